@@ -11,14 +11,15 @@ import dev.lanekeeper.engine.internal.message.Decoder;
 import dev.lanekeeper.engine.internal.message.KeyRules;
 import dev.lanekeeper.engine.internal.message.RawMessage;
 import dev.lanekeeper.engine.internal.message.SequenceRule;
+import dev.lanekeeper.engine.internal.process.HandlerSlot;
 import dev.lanekeeper.engine.internal.process.OnExhausted;
 import dev.lanekeeper.engine.internal.process.OnReordered;
 import dev.lanekeeper.engine.internal.process.Outcome;
 import dev.lanekeeper.engine.internal.process.ProcessListener;
 import dev.lanekeeper.engine.internal.process.Processing;
-import dev.lanekeeper.engine.internal.process.SharedTransaction;
 import dev.lanekeeper.engine.internal.process.effect.EffectOutcome;
 import dev.lanekeeper.engine.internal.process.effect.OnUnknownEffect;
+import dev.lanekeeper.engine.internal.process.failure.CircuitBreaker;
 import dev.lanekeeper.engine.internal.process.failure.FailureClassifier;
 import dev.lanekeeper.engine.internal.process.failure.RetryPolicy;
 import dev.lanekeeper.engine.internal.process.transaction.ProvidedTransaction;
@@ -74,6 +75,7 @@ public final class ProcessingFixture implements AutoCloseable {
   private volatile InboxBody inboxBody = InboxBody.KEEP;
   private final List<Boolean> shared = new CopyOnWriteArrayList<>();
   private volatile Processing processing;
+
   private final AtomicInteger runs = new AtomicInteger();
   private final List<FailureClassifier.Kind> failures = new CopyOnWriteArrayList<>();
   private final List<Throwable> causes = new CopyOnWriteArrayList<>();
@@ -175,6 +177,7 @@ public final class ProcessingFixture implements AutoCloseable {
             GAP_TIMEOUT,
             inboxBody),
         Listeners.of(new Listener()),
+        CircuitBreaker.neverOpen(),
         traces,
         FaultPoints.NONE,
         UUID.randomUUID().toString());
@@ -264,7 +267,7 @@ public final class ProcessingFixture implements AutoCloseable {
 
   /** Returns the message with its message group resolved, as its lane sees it. */
   public RawMessage grouped(RawMessage raw) {
-    return processing.processor().grouped(raw);
+    return processing.processor().decoder().grouped(raw);
   }
 
   /** Returns the ids of duplicates that were resent rather than redelivered. */
@@ -332,29 +335,30 @@ public final class ProcessingFixture implements AutoCloseable {
 
   /** Processes a message once more, continuing the given delivery. */
   public Outcome process(RawMessage message, TestDelivery delivery) {
-    return processing.processor().process(message, delivery.state);
+    return delivery.attempt(processing.processor(), delivery.envelope(message));
   }
 
   /** Makes one attempt on the next held message of a group. */
   public Outcome drainNext(GroupKey group, TestDelivery delivery) {
-    return processing.heldMessages().drainNext(group, delivery.state);
-  }
-
-  /** Returns a message to the broker, as a lane does when it stops. */
-  public void handBack(TestDelivery delivery) {
-    processing.processor().handBack(delivery.state);
+    return delivery
+        .retry()
+        .or(() -> processing.waiting().nextHeld(group))
+        .map(message -> delivery.attempt(processing.processor(), message))
+        .orElseGet(Outcome.Unprocessed::new);
   }
 
   /** Applies messages in one transaction, and returns whether it has committed. */
   public boolean applyTogether(List<RawMessage> messages) {
-    return processing.shared().apply(parts(messages));
+    return processTogether(messages) instanceof Outcome.Applied;
   }
 
-  /** Returns first deliveries of messages that share a transaction. */
-  public static List<SharedTransaction.Part> parts(List<RawMessage> messages) {
-    return messages.stream()
-        .map(raw -> new SharedTransaction.Part(raw, TestDelivery.first().state))
-        .toList();
+  /** Makes an attempt on first deliveries that share a transaction. */
+  public Outcome processTogether(List<RawMessage> messages) {
+    return processing
+        .processor()
+        .process(
+            messages.stream().map(raw -> TestDelivery.first().envelope(raw)).toList(),
+            HandlerSlot.NONE);
   }
 
   /** Processes and retries a message as a lane would, and returns the final outcome. */
@@ -396,7 +400,7 @@ public final class ProcessingFixture implements AutoCloseable {
   public List<Outcome> redrive(String group) {
     List<Outcome> outcomes = new ArrayList<>();
     while (true) {
-      Outcome outcome = processing.heldMessages().redriveNext(key(group), "test");
+      Outcome outcome = processing.redrives().redriveNext(key(group), "test");
       if (!(outcome instanceof Outcome.Unprocessed)) {
         outcomes.add(outcome);
       }
@@ -408,7 +412,7 @@ public final class ProcessingFixture implements AutoCloseable {
   }
 
   public List<GroupKey> groupsToDrain() {
-    return processing.heldMessages().groupsToDrain();
+    return processing.waiting().groupsToDrain();
   }
 
   public static GroupKey key(String group) {

@@ -8,11 +8,13 @@ import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.common.Listeners;
 import dev.lanekeeper.common.jdbc.Proxies;
 import dev.lanekeeper.engine.Lanekeeper;
-import dev.lanekeeper.engine.internal.process.MessageProcessor;
+import dev.lanekeeper.engine.internal.message.RawMessage;
+import dev.lanekeeper.engine.internal.process.Envelope;
+import dev.lanekeeper.engine.internal.process.HandlerSlot;
+import dev.lanekeeper.engine.internal.process.MessageLease;
 import dev.lanekeeper.engine.internal.process.Outcome;
 import dev.lanekeeper.engine.internal.process.ProcessListener;
 import dev.lanekeeper.engine.internal.process.Processing;
-import dev.lanekeeper.engine.internal.process.ProcessingState;
 import dev.lanekeeper.engine.internal.process.failure.FailureClassifier;
 import dev.lanekeeper.engine.internal.runtime.EngineConsumer;
 import dev.lanekeeper.engine.internal.store.GroupKey;
@@ -21,8 +23,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import javax.sql.DataSource;
 
 /**
@@ -50,7 +53,7 @@ public final class TestConsumer {
   private final EngineConsumer consumer;
   private final Processing processing;
   private final List<Throwable> failures = new ArrayList<>();
-  private final Map<TestMessage, ProcessingState> rolledBack = new HashMap<>();
+  private final Map<TestMessage, Envelope> rolledBack = new HashMap<>();
   private boolean failsBeforeCommit;
 
   private TestConsumer(EngineConsumer consumer) {
@@ -98,8 +101,7 @@ public final class TestConsumer {
    * @throws IllegalStateException if a worker would keep waiting for the database or a service
    */
   public DeliveryResult deliver(TestMessage message) {
-    ProcessingState state = takeState(message);
-    Outcome outcome = retry(() -> attempt(message, state));
+    Outcome outcome = process(takeEnvelope(message));
     drain();
     return resultOf(outcome);
   }
@@ -112,14 +114,13 @@ public final class TestConsumer {
    * @throws IllegalStateException if the handler was not called or did not return normally
    */
   public void failBeforeCommit(TestMessage message) {
-    ProcessingState state = takeState(message);
     failsBeforeCommit = true;
     try {
-      Outcome outcome = attempt(message, state);
-      if (failsBeforeCommit) {
+      Outcome outcome = attempt(takeEnvelope(message));
+      if (failsBeforeCommit || !(outcome instanceof Outcome.TryAgain again)) {
         throw new IllegalStateException("the handler did not reach the commit: " + outcome);
       }
-      rolledBack.put(message, state);
+      rolledBack.put(message, again.next());
     } finally {
       failsBeforeCommit = false;
     }
@@ -138,7 +139,7 @@ public final class TestConsumer {
     GroupKey key = new GroupKey(consumer.consumerGroup(), consumer.topic(), messageGroup);
     Outcome outcome;
     do {
-      outcome = retry(() -> processing.heldMessages().redriveNext(key, DEFAULT_NAME));
+      outcome = retry(last -> processing.redrives().redriveNext(key, DEFAULT_NAME));
     } while (outcome instanceof Outcome.Settled settled && settled.moreMayFollow());
     return !parkedGroups().contains(messageGroup);
   }
@@ -149,11 +150,15 @@ public final class TestConsumer {
    */
   public void drain() {
     processing.gapTimeout().resumeClosedGaps();
-    for (GroupKey key : processing.heldMessages().groupsToDrain()) {
+    for (GroupKey key : processing.waiting().groupsToDrain()) {
       Outcome outcome;
       do {
-        ProcessingState state = new ProcessingState(false);
-        outcome = retry(() -> processing.heldMessages().drainNext(key, state));
+        outcome =
+            processing
+                .waiting()
+                .nextHeld(key)
+                .map(this::process)
+                .orElseGet(Outcome.Unprocessed::new);
       } while (outcome instanceof Outcome.Settled settled && settled.moreMayFollow());
     }
   }
@@ -191,21 +196,30 @@ public final class TestConsumer {
                     .list());
   }
 
-  private ProcessingState takeState(TestMessage message) {
-    return requireNonNullElse(rolledBack.remove(message), new ProcessingState(false));
+  private Envelope takeEnvelope(TestMessage message) {
+    RawMessage raw = processing.processor().decoder().grouped(message.toRaw(consumer.topic()));
+    GroupKey key = new GroupKey(consumer.consumerGroup(), raw.topic(), raw.messageGroup());
+    return requireNonNullElse(
+        rolledBack.remove(message), Envelope.of(key, raw, MessageLease.unlimited(), false));
   }
 
-  private Outcome attempt(TestMessage message, ProcessingState state) {
-    MessageProcessor processor = processing.processor();
-    return processor.process(processor.grouped(message.toRaw(consumer.topic())), state);
+  private Outcome attempt(Envelope message) {
+    return processing.processor().process(List.of(message), HandlerSlot.NONE);
   }
 
-  private static Outcome retry(Supplier<Outcome> attempt) {
+  private Outcome process(Envelope message) {
+    return retry(next -> attempt(next.orElse(message)));
+  }
+
+  /** Repeats an attempt, which gets the envelope that the one before it has returned. */
+  private static Outcome retry(Function<Optional<Envelope>, Outcome> attempt) {
+    Optional<Envelope> next = Optional.empty();
     for (int tries = 1; ; tries++) {
-      Outcome outcome = attempt.get();
+      Outcome outcome = attempt.apply(next);
       if (!(outcome instanceof Outcome.TryAgain again)) {
         return outcome;
       }
+      next = Optional.of(again.next());
       if (tries == MAX_TRIES) {
         throw new IllegalStateException(
             "the message is not settled after " + tries + " tries; a worker would keep retrying",

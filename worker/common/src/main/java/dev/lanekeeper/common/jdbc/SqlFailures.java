@@ -7,10 +7,14 @@ import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
+import org.jdbi.v3.core.JdbiException;
 import org.jspecify.annotations.Nullable;
 
 /** Interprets the exceptions of drivers and pools. Stateless. */
 public final class SqlFailures {
+  private static final String CONSTRAINT_VIOLATION_CLASS = "23";
+
   /** PostgreSQL's crash_shutdown and cannot_connect_now. */
   private static final Set<String> SHUTDOWN_STATES = Set.of("57P02", "57P03");
 
@@ -18,6 +22,19 @@ public final class SqlFailures {
   private static final Set<Integer> SHUTDOWN_CODES = Set.of(1927, 90067, 90098, 90121);
 
   private SqlFailures() {}
+
+  /** Runs inserts and returns their result, or false if they violate a constraint. */
+  public static boolean unlessDuplicate(BooleanSupplier inserts) {
+    try {
+      return inserts.getAsBoolean();
+    } catch (JdbiException failure) {
+      if (failure.getCause() instanceof SQLException sql
+          && String.valueOf(sql.getSQLState()).startsWith(CONSTRAINT_VIOLATION_CLASS)) {
+        return false;
+      }
+      throw failure;
+    }
+  }
 
   /**
    * Returns the server's or the network's error message, which the pool wraps in a generic timeout

@@ -12,7 +12,7 @@ import dev.lanekeeper.engine.internal.operate.request.RequestActions;
 import dev.lanekeeper.engine.internal.operate.request.RequestClient;
 import dev.lanekeeper.engine.internal.process.Processing;
 import dev.lanekeeper.engine.internal.process.effect.OnUnknownEffect;
-import dev.lanekeeper.engine.internal.receive.CircuitBreaker;
+import dev.lanekeeper.engine.internal.process.failure.CircuitBreaker;
 import dev.lanekeeper.engine.internal.settings.ConsumerSettings;
 import dev.lanekeeper.engine.internal.settings.EngineSetting;
 import dev.lanekeeper.engine.internal.store.Dialect;
@@ -20,7 +20,6 @@ import dev.lanekeeper.engine.internal.store.consumer.ConsumerRules;
 import dev.lanekeeper.engine.internal.store.consumer.RecordedRules;
 import dev.lanekeeper.engine.internal.telemetry.OutageLog;
 import dev.lanekeeper.engine.internal.telemetry.ProcessEvents;
-import dev.lanekeeper.engine.internal.telemetry.ProcessingOutageDetector;
 import dev.lanekeeper.engine.internal.trace.MessageTraces;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.worker.config.HandlerOptions;
@@ -104,14 +103,9 @@ public final class LocalHandler implements AutoCloseable {
             decoder,
             handler,
             settings.processing(consumerGroup, handler, consumerRules.sequences()),
-            Listeners.of(
-                new ProcessingOutageDetector(
-                    new CircuitBreaker(
-                        CircuitBreaker.Side.SETTLING,
-                        OUTAGE_THRESHOLD,
-                        System::nanoTime,
-                        new OutageLog())),
-                ProcessEvents.withoutMetrics()),
+            Listeners.of(ProcessEvents.withoutMetrics()),
+            new CircuitBreaker(
+                CircuitBreaker.Side.SETTLING, OUTAGE_THRESHOLD, System::nanoTime, new OutageLog()),
             MessageTraces.OFF,
             FaultPoints.ofThisProcess(),
             UUID.randomUUID().toString());

@@ -77,7 +77,7 @@ class ExistingStreamsTest {
     use("--dedup-key json:/id --dedup-compare id");
     fixture
         .processing()
-        .heldMessages()
+        .redrives()
         .redriveNext(ProcessingFixture.key(QueueGroup.name("broker-a", 0)), "ann");
 
     assertThat(deliver(plain("", "{\"id\":1,\"at\":3}"), plain("", "{\"id\":2,\"at\":3}")))
@@ -115,7 +115,7 @@ class ExistingStreamsTest {
                 .filter(each -> each.dedupKey().id().equals(id))
                 .findFirst()
                 .orElseThrow();
-        dead.processing().deadLetters().apply(letter.key(), letter.row(), handle -> {});
+        dead.processing().redrives().replay(letter.key(), letter.row(), handle -> {});
       }
 
       assertThat(dead.query("select event_id from effect_log")).containsExactly("a b");
@@ -303,7 +303,7 @@ class ExistingStreamsTest {
         .containsExactly(REJECTED, HELD, HELD, HELD);
 
     use("--group-key json:/g --dedup-key key");
-    fixture.processing().heldMessages().regroupParkedQueues();
+    fixture.processing().waiting().regroupParkedQueues();
     deliver(plain("4", "{'g':'A'}"));
     drainAll();
 
@@ -320,7 +320,7 @@ class ExistingStreamsTest {
         .containsExactly(REJECTED, HELD);
 
     use("--group-key json:/g --dedup-key key");
-    fixture.processing().heldMessages().regroupParkedQueues();
+    fixture.processing().waiting().regroupParkedQueues();
     drainAll();
     assertThat(fixture.effects("A")).containsExactly("1", "2");
   }

@@ -12,6 +12,7 @@ import dev.lanekeeper.engine.internal.lane.LaneSettings;
 import dev.lanekeeper.engine.internal.message.BodyLimits;
 import dev.lanekeeper.engine.internal.process.CrashDetection;
 import dev.lanekeeper.engine.internal.process.OnExhausted;
+import dev.lanekeeper.engine.internal.process.failure.CircuitBreaker;
 import dev.lanekeeper.engine.internal.receive.order.QueueOrder;
 import dev.lanekeeper.engine.internal.store.FirstSequence;
 import dev.lanekeeper.engine.internal.telemetry.OutageLog;

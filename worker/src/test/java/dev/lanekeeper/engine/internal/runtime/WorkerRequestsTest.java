@@ -14,7 +14,7 @@ import dev.lanekeeper.engine.internal.operate.request.RequestRunner;
 import dev.lanekeeper.engine.internal.operate.request.Requests;
 import dev.lanekeeper.engine.internal.process.OnExhausted;
 import dev.lanekeeper.engine.internal.process.effect.OnUnknownEffect;
-import dev.lanekeeper.engine.internal.receive.CircuitBreaker;
+import dev.lanekeeper.engine.internal.process.failure.CircuitBreaker;
 import dev.lanekeeper.engine.internal.store.FirstSequence;
 import dev.lanekeeper.engine.internal.store.consumer.WorkerRow;
 import dev.lanekeeper.engine.internal.store.consumer.WorkerRows;

@@ -84,8 +84,7 @@ public final class Batch {
         awaitQuietly(ended, left);
         continue;
       }
-      Duration timeUntilDeferral =
-          settings.deferAfter().get().minus(capacity.idleTime().minus(idleTimeAtStart));
+      Duration timeUntilDeferral = timeUntilDeferral();
       if (!timeUntilDeferral.isNegative() && !endedOrBlocked.isDone()) {
         awaitQuietly(
             endedOrBlocked, Collections.min(List.of(left, timeUntilDeferral.plusMillis(1))));
@@ -96,6 +95,25 @@ public final class Batch {
       }
     }
     return ended.isDone();
+  }
+
+  /** Defers the unfinished messages if they are due, for a caller that cannot wait. */
+  public void deferIfDue() {
+    if (settings.deferAfter().isPresent()
+        && !ended.isDone()
+        && (timeUntilDeferral().isNegative() || endedOrBlocked.isDone())
+        && capacity.idleHandlers() > 0) {
+      defer();
+    }
+  }
+
+  /** Returns whether every message has an outcome. */
+  public boolean hasEnded() {
+    return ended.isDone();
+  }
+
+  private Duration timeUntilDeferral() {
+    return settings.deferAfter().orElseThrow().minus(capacity.idleTime().minus(idleTimeAtStart));
   }
 
   private boolean defer() {

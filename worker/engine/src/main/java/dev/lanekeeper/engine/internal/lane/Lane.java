@@ -1,7 +1,7 @@
 package dev.lanekeeper.engine.internal.lane;
 
 import dev.lanekeeper.engine.internal.process.Outcome;
-import dev.lanekeeper.engine.internal.process.ProcessingState;
+import dev.lanekeeper.engine.internal.process.WaitingMessages;
 import dev.lanekeeper.engine.internal.store.DeferredCopy;
 import dev.lanekeeper.engine.internal.store.GroupKey;
 import java.time.Duration;
@@ -104,15 +104,15 @@ final class Lane {
     return state != State.SLEEPING || left.isNegative() ? Duration.ZERO : left;
   }
 
-  /** Returns the leading messages that may share a transaction. */
-  List<MessageTask> shareable(int limit) {
+  /** Returns the leading messages that may join a batch with the given {@code maxBatch}. */
+  List<MessageTask> shareable(int maxBatch, int limit) {
     List<MessageTask> shareable = new ArrayList<>();
     for (LaneTask task : tasks) {
       // Do not mix deferred and delivered messages in one transaction: the database may have
       // further deferred messages that must be processed between them.
       if (shareable.size() == limit
           || !(task instanceof MessageTask message)
-          || !message.mayShare()
+          || message.maxBatch() != maxBatch
           || isDelivered(task) != isDelivered(head())) {
         break;
       }
@@ -122,29 +122,26 @@ final class Lane {
   }
 
   /**
-   * Ends the first task with the given outcome, and returns the messages that must therefore leave
-   * the lane unprocessed.
+   * Ends the first message with the given outcome, and returns the messages that must therefore
+   * leave the lane unprocessed.
    */
   List<MessageTask> end(Outcome outcome, long now) {
-    LaneTask task = head();
+    MessageTask message = (MessageTask) head();
     headSince = now;
     full = false;
     if (outcome instanceof Outcome.BehindDeferred) {
       mustLoad = true;
       return remove(MessageTask::isDeferred);
     }
-    if (task instanceof MessageTask message && outcome instanceof Outcome.Unprocessed) {
+    if (outcome instanceof Outcome.Unprocessed && (message.isDelivered() || message.isDeferred())) {
       // If a delivered message returns to the broker, the later deliveries must return too, or
       // they would overtake it. Deferred messages are dropped from memory and loaded again.
-      boolean isDeferred = message.isDeferred();
-      return remove(later -> later.isDeferred() == isDeferred);
+      return remove(message.isDeferred() ? MessageTask::isDeferred : MessageTask::isDelivered);
     }
     tasks.removeFirst();
-    if (task instanceof MessageTask message) {
-      message.state().deferredCopy().ifPresent(this::settled);
-    }
+    message.envelope().lease().copy().ifPresent(this::settled);
     if (outcome instanceof Outcome.Settled settled && settled.moreMayFollow()) {
-      tasks.addFirst(new LaneTask.NextHeld(new ProcessingState(true)));
+      tasks.addFirst(LaneTask.Load.HELD);
     }
     return List.of();
   }
@@ -174,12 +171,12 @@ final class Lane {
   }
 
   private static boolean isDelivered(LaneTask task) {
-    return task instanceof MessageTask message && !message.isDeferred();
+    return task instanceof MessageTask message && message.isDelivered();
   }
 
   /** Returns whether the group has deferred messages, as far as this process knows. */
   boolean hasDeferred() {
-    return mustLoad || tasks.peekFirst() instanceof LaneTask.LoadDeferred;
+    return mustLoad || tasks.peekFirst() == LaneTask.Load.DEFERRED;
   }
 
   /**
@@ -203,51 +200,40 @@ final class Lane {
     }
     for (MessageTask message : stored) {
       if (message.outcome().getNow(new Outcome.Unprocessed()) instanceof Outcome.Settled) {
-        settledCopies.add(message.state().deferredCopy().orElseThrow());
+        settledCopies.add(message.envelope().lease().copy().orElseThrow());
       }
-      message.state().markDeferred();
+      message.envelope().lease().markDeferred();
       message.complete(new Outcome.Deferred());
     }
     mustLoad = true;
   }
 
   /**
-   * Inserts a {@link LaneTask.LoadDeferred} task at the head of the lane if the group's next
-   * message may be a deferred one that is not in memory.
+   * Inserts a load at the head of the lane if the group's next message may be a deferred one that
+   * is not in memory.
    */
   void loadIfNecessary() {
     if (mustLoad && (tasks.isEmpty() || isDelivered(head()))) {
       mustLoad = false;
-      tasks.addFirst(new LaneTask.LoadDeferred());
+      tasks.addFirst(LaneTask.Load.DEFERRED);
       delivered().forEach(MessageTask::markBlocked);
     }
   }
 
-  /**
-   * Returns the row identifiers of the deferred messages that this lane has finished processing
-   * since it last loaded messages from the database.
-   */
-  Set<DeferredCopy> settledCopies() {
-    return Set.copyOf(settledCopies);
+  /** Returns what the load at the head of the lane asks for. */
+  WaitingMessages.Request request() {
+    return head() == LaneTask.Load.HELD
+        ? new WaitingMessages.Request.Held()
+        : new WaitingMessages.Request.Deferred(Set.copyOf(settledCopies), takenOver);
   }
 
-  /**
-   * Returns whether this or another worker may already have attempted the next deferred messages.
-   */
-  boolean isTakenOver() {
-    return takenOver;
-  }
-
-  /**
-   * Replaces the {@link LaneTask.LoadDeferred} task at the head of the lane with the messages that
-   * it has read.
-   */
+  /** Replaces the load at the head of the lane with the messages that it has read. */
   void loaded(List<MessageTask> page) {
-    tasks.removeFirst();
+    LaneTask load = tasks.removeFirst();
     for (int i = page.size() - 1; i >= 0; i--) {
       tasks.addFirst(page.get(i));
     }
-    if (!page.isEmpty()) {
+    if (load == LaneTask.Load.DEFERRED && !page.isEmpty()) {
       settledCopies.clear();
       takenOver = true;
       mustLoad = true;
@@ -255,12 +241,8 @@ final class Lane {
   }
 
   LaneView view(long now) {
-    int failed = 0;
-    if (head() instanceof MessageTask message) {
-      failed = message.state().failedAttempts();
-    } else if (head() instanceof LaneTask.NextHeld held) {
-      failed = held.state().failedAttempts();
-    }
+    int failed =
+        head() instanceof MessageTask message ? message.envelope().failures().counted() : 0;
     return new LaneView(
         key,
         Duration.ofNanos(now - headSince),

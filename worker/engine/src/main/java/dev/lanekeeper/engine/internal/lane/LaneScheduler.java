@@ -4,7 +4,6 @@ import dev.lanekeeper.engine.internal.message.RawMessage;
 import dev.lanekeeper.engine.internal.process.CrashDetection;
 import dev.lanekeeper.engine.internal.process.Outcome;
 import dev.lanekeeper.engine.internal.process.Processing;
-import dev.lanekeeper.engine.internal.process.ProcessingState;
 import dev.lanekeeper.engine.internal.store.DeferredGroup;
 import dev.lanekeeper.engine.internal.store.GroupKey;
 import java.time.Duration;
@@ -71,11 +70,8 @@ public final class LaneScheduler {
     this.workerPool = new WorkerPool(threads, settings, capacity, onFatal);
     this.lanes =
         new Lanes(
-            capacity,
-            settings.deferAfter().orElse(Duration.ZERO),
-            this::scheduleTurn,
-            processing.processor()::handBack,
-            nanoTime);
+            capacity, settings.deferAfter().orElse(Duration.ZERO), this::scheduleTurn, nanoTime);
+
     this.runner =
         new TurnRunner(
             lanes,
@@ -105,12 +101,10 @@ public final class LaneScheduler {
   }
 
   private MessageTask task(DeliveredMessage delivered) {
-    RawMessage raw = processing.processor().grouped(delivered.raw());
+    RawMessage raw = processing.processor().decoder().grouped(delivered.raw());
+    GroupKey key = new GroupKey(consumerGroup, raw.topic(), raw.messageGroup());
     return new MessageTask(
-        new GroupKey(consumerGroup, raw.topic(), raw.messageGroup()),
-        raw,
-        crashDetection.begin(raw, delivered.hasLease()),
-        delivered.trace());
+        crashDetection.delivered(key, raw, delivered.hasLease()), delivered.trace());
   }
 
   /**
@@ -118,7 +112,7 @@ public final class LaneScheduler {
    * periodic task then calls this method again later.
    */
   public void drain(GroupKey key) {
-    lanes.open(key, new LaneTask.NextHeld(new ProcessingState(true)));
+    lanes.open(key, LaneTask.Load.HELD);
   }
 
   /**
@@ -132,7 +126,7 @@ public final class LaneScheduler {
     int groups = Math.max(1, idleHandlers()) * TAKEOVERS_PER_HANDLER;
     long bytes = lanes.freeBytes();
     for (DeferredGroup group : processing.deferrals().refresh().available()) {
-      if (groups > 0 && bytes > 0 && lanes.open(group.key(), new LaneTask.LoadDeferred())) {
+      if (groups > 0 && bytes > 0 && lanes.open(group.key(), LaneTask.Load.DEFERRED)) {
         groups--;
         bytes -= Math.min(group.bytes(), MAX_PAGE_BYTES);
       }

@@ -5,9 +5,10 @@ import static java.util.stream.Collectors.groupingBy;
 
 import dev.lanekeeper.engine.internal.message.BodyLimits;
 import dev.lanekeeper.engine.internal.process.Deferrals;
+import dev.lanekeeper.engine.internal.process.Envelope;
 import dev.lanekeeper.engine.internal.process.Outcome;
-import dev.lanekeeper.engine.internal.process.ProcessingState;
-import dev.lanekeeper.engine.internal.store.DeferredCopy;
+import dev.lanekeeper.engine.internal.process.WaitingMessages;
+import dev.lanekeeper.engine.internal.process.failure.GroupFullException;
 import dev.lanekeeper.engine.internal.store.GroupKey;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -24,7 +25,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
@@ -46,14 +46,21 @@ final class Lanes {
   /** The most lanes that look for further deferred messages with the same statements. */
   private static final int MAX_SHARED_LOADS = 32;
 
-  /** The leading tasks of a lane, which one thread has taken. */
-  record Turn(GroupKey key, List<? extends LaneTask> tasks) {}
+  /** No further message joins a transaction whose bodies have reached this size. */
+  private static final int MAX_BATCH_BYTES = 1 << 20;
 
   /**
-   * The state that a lane needs to load deferred messages: which ones it has already finished, and
-   * whether this or another worker may already have attempted the next ones.
+   * The work that one thread has taken. The thread owns these lanes until it reports the result.
    */
-  record LoadRequest(Set<DeferredCopy> settled, boolean isTakenOver) {}
+  sealed interface Turn {
+    /** Leading messages of one or more lanes, for one transaction. */
+    record Messages(List<MessageTask> tasks, List<Envelope> envelopes) implements Turn {}
+
+    /**
+     * Lanes that must load their next messages: one for held ones, or several for deferred ones.
+     */
+    record Loads(LaneTask.Load kind, List<GroupKey> keys) implements Turn {}
+  }
 
   private final Map<GroupKey, Lane> lanes = new HashMap<>();
   private final Deque<Lane> ready = new ArrayDeque<>();
@@ -73,31 +80,25 @@ final class Lanes {
   private final Capacity capacity;
   private final Duration deferAfter;
   private final Runnable onReady;
-  private final Consumer<ProcessingState> onUnsettled;
+
   private final LongSupplier nanoTime;
   private int sleeping;
   private volatile boolean stopping;
   private volatile boolean paused;
 
   /**
-   * Creates the lanes. The callbacks run under this object's lock.
+   * Creates the lanes. The callback runs under this object's lock.
    *
    * @param deferAfter if a lane must wait longer than this for a retry, its messages may be
    *     deferred immediately
    * @param onReady is called once each time a lane becomes ready
-   * @param onUnsettled is called for each message that is removed from its lane without being
-   *     processed
    */
-  Lanes(
-      Capacity capacity,
-      Duration deferAfter,
-      Runnable onReady,
-      Consumer<ProcessingState> onUnsettled,
-      LongSupplier nanoTime) {
+  Lanes(Capacity capacity, Duration deferAfter, Runnable onReady, LongSupplier nanoTime) {
+
     this.capacity = capacity;
     this.deferAfter = deferAfter;
     this.onReady = onReady;
-    this.onUnsettled = onUnsettled;
+
     this.nanoTime = nanoTime;
   }
 
@@ -116,7 +117,7 @@ final class Lanes {
    * Creates a group's lane with the given task. Returns false if the group already has a lane, or
    * the lanes are paused or stopped.
    */
-  synchronized boolean open(GroupKey key, LaneTask task) {
+  synchronized boolean open(GroupKey key, LaneTask.Load task) {
     if (isHalted() || lanes.containsKey(key)) {
       return false;
     }
@@ -142,71 +143,96 @@ final class Lanes {
   }
 
   /**
-   * Takes the next ready task, several messages that may share a transaction, or several {@link
-   * LaneTask.LoadDeferred} tasks of one topic, and returns one turn per lane. The caller owns each
-   * lane until it calls {@link #end}, {@link #loaded}, {@link #sleep} or {@link #putBack} for that
-   * lane.
+   * Takes the work of the next ready lane, and of further lanes that can join it. It takes what is
+   * waiting, and never waits for more.
+   *
+   * @return empty if other threads have taken all ready lanes
    */
-  synchronized List<Turn> take(int maxShared) {
-    if (!ready.isEmpty() && ready.getFirst().head() instanceof LaneTask.LoadDeferred) {
-      return takeLoads(ready.getFirst().key().topic());
+  synchronized Optional<Turn> take(int maxMessages) {
+    Lane first = ready.peekFirst();
+    if (first == null) {
+      return Optional.empty();
     }
-    List<Lane> taken = new ArrayList<>();
-    while (!ready.isEmpty()
-        && taken.size() < maxShared
-        && (taken.isEmpty() || (mayShare(taken.get(0)) && mayShare(ready.getFirst())))) {
-      taken.add(ready.removeFirst());
-    }
-    List<Turn> turns = new ArrayList<>();
-    int spare = maxShared - taken.size();
-    for (Lane lane : taken) {
-      List<MessageTask> shareable = lane.shareable(1 + spare);
-      List<? extends LaneTask> tasks = shareable.isEmpty() ? List.of(lane.head()) : shareable;
-      spare -= tasks.size() - 1;
-      lane.run(tasks.size(), nanoTime.getAsLong());
-      turns.add(new Turn(lane.key(), tasks));
-    }
-    return turns;
+    return Optional.of(
+        first.head() instanceof MessageTask message
+            ? takeMessages(message, Math.min(maxMessages, message.maxBatch()))
+            : takeLoads(first));
   }
 
-  private List<Turn> takeLoads(String topic) {
+  /** Takes one message of each lane, and fills the batch with their further messages. */
+  private Turn takeMessages(MessageTask first, int limit) {
+    int maxBatch = first.envelope().maxBatch();
+    List<Lane> taken = new ArrayList<>(List.of(ready.removeFirst()));
+    long bytes = first.envelope().raw().body().length;
+    while (taken.size() < limit
+        && bytes < MAX_BATCH_BYTES
+        && !ready.isEmpty()
+        && ready.getFirst().head() instanceof MessageTask next
+        && next.maxBatch() == maxBatch
+        && next.key().topic().equals(first.key().topic())) {
+      taken.add(ready.removeFirst());
+      bytes += next.envelope().raw().body().length;
+    }
+    List<MessageTask> tasks = new ArrayList<>();
+    int spare = limit - taken.size();
+    for (Lane lane : taken) {
+      int before = tasks.size();
+      tasks.add((MessageTask) lane.head());
+      for (MessageTask next : lane.shareable(maxBatch, 1 + spare)) {
+        if (!next.equals(lane.head()) && bytes < MAX_BATCH_BYTES) {
+          tasks.add(next);
+          bytes += next.envelope().raw().body().length;
+          spare--;
+        }
+      }
+      lane.run(tasks.size() - before, nanoTime.getAsLong());
+    }
+    return new Turn.Messages(tasks, tasks.stream().map(MessageTask::envelope).toList());
+  }
+
+  private Turn takeLoads(Lane first) {
+    LaneTask.Load kind = (LaneTask.Load) first.head();
     List<Lane> taken =
         ready.stream()
-            .filter(lane -> lane.head() instanceof LaneTask.LoadDeferred)
-            .filter(lane -> lane.key().topic().equals(topic))
-            .limit(MAX_SHARED_LOADS)
+            .filter(lane -> lane.head() == kind && lane.key().topic().equals(first.key().topic()))
+            .limit(kind == LaneTask.Load.DEFERRED ? MAX_SHARED_LOADS : 1)
             .toList();
     ready.removeAll(taken);
     taken.forEach(lane -> lane.run(1, nanoTime.getAsLong()));
-    return taken.stream().map(lane -> new Turn(lane.key(), List.of(lane.head()))).toList();
+    return new Turn.Loads(kind, taken.stream().map(Lane::key).toList());
   }
 
-  private static boolean mayShare(Lane lane) {
-    return lane.head() instanceof MessageTask message && message.mayShare();
-  }
-
-  /** Ends all tasks of a turn with the given outcome. */
-  synchronized void end(Turn turn, Outcome outcome) {
-    Lane lane = lane(turn.key());
-    for (LaneTask task : turn.tasks()) {
-      for (MessageTask unsettled : lane.end(outcome, nanoTime.getAsLong())) {
-        onUnsettled.accept(unsettled.state());
+  /** Ends a turn. After {@link Outcome.TryAgain}, the lane sleeps until {@link #wake} is called. */
+  synchronized void end(Turn.Messages turn, Outcome outcome) {
+    if (outcome instanceof Outcome.TryAgain retry) {
+      boolean isFull = retry.cause() instanceof GroupFullException;
+      turn.tasks().get(0).update(retry.next());
+      sleep(
+          retry.next().key(),
+          retry.delay(),
+          retry.next().failures().waits() > 0 && !isFull,
+          isFull);
+      return;
+    }
+    for (MessageTask message : turn.tasks()) {
+      if (outcome instanceof Outcome.Split split) {
+        split.next().forEach(message::update);
+        continue;
+      }
+      for (MessageTask unsettled : lane(message.key()).end(outcome, nanoTime.getAsLong())) {
         unsettled.complete(new Outcome.Unprocessed());
       }
-      if (task instanceof MessageTask message && outcome.isDurable()) {
+      if (outcome.isDurable()) {
         message.complete(outcome);
       }
     }
     if (outcome instanceof Outcome.Applied) {
       stalled.clear();
     }
-    proceed(lane);
+    turn.tasks().stream().map(MessageTask::key).distinct().forEach(key -> proceed(lane(key)));
   }
 
-  /**
-   * Completes a lane's {@link LaneTask.LoadDeferred} task, and puts the loaded messages at the head
-   * of the lane.
-   */
+  /** Completes a lane's load, and puts the loaded messages at the head of the lane. */
   synchronized void loaded(GroupKey key, List<MessageTask> page) {
     Lane lane = lane(key);
     lane.loaded(page);
@@ -224,13 +250,6 @@ final class Lanes {
     } else {
       makeReady(lane);
     }
-  }
-
-  /**
-   * Puts a lane obtained from {@link #take} back into the ready queue without completing its tasks.
-   */
-  synchronized void putBack(GroupKey key) {
-    makeReady(lane(key));
   }
 
   /**
@@ -285,7 +304,8 @@ final class Lanes {
             .toList();
     if (isHalted()
         || unsettled.stream()
-            .anyMatch(message -> message.outcome().isDone() || !message.state().hasLease())
+            .anyMatch(
+                message -> message.outcome().isDone() || !message.envelope().lease().isValid())
         || !byGroup(unsettled).entrySet().stream()
             .allMatch(group -> lane(group.getKey()).mayDefer(group.getValue()))
         || freeBytes() <= 0) {
@@ -297,8 +317,7 @@ final class Lanes {
       storing.add(message.key());
       Duration retryIn =
           lane.head().equals(message) ? lane.retryIn(nanoTime.getAsLong()) : Duration.ZERO;
-      requests.put(
-          message, new Deferrals.Request(message.key(), message.raw(), message.state(), retryIn));
+      requests.put(message, new Deferrals.Request(message.envelope(), retryIn));
     }
     return requests;
   }
@@ -333,20 +352,16 @@ final class Lanes {
         - lanes.values().stream()
             .flatMap(Lane::messages)
             .filter(MessageTask::isDeferred)
-            .mapToLong(message -> message.raw().body().length)
+            .mapToLong(message -> message.envelope().raw().body().length)
             .sum();
   }
 
   /**
-   * Returns the state needed to load a group's deferred messages. Returns empty while messages of
-   * the group are being stored, because the lane could load messages that it already has, and
-   * process them twice.
+   * Returns what a lane must load. Returns empty while messages of the group are being stored,
+   * because the lane could load messages that it already has, and process them twice.
    */
-  synchronized Optional<LoadRequest> toLoad(GroupKey key) {
-    Lane lane = lane(key);
-    return storing.contains(key)
-        ? Optional.empty()
-        : Optional.of(new LoadRequest(lane.settledCopies(), lane.isTakenOver()));
+  synchronized Optional<WaitingMessages.Request> toLoad(GroupKey key) {
+    return storing.contains(key) ? Optional.empty() : Optional.of(lane(key).request());
   }
 
   /**

@@ -1,42 +1,38 @@
 package dev.lanekeeper.engine.internal.lane;
 
-import dev.lanekeeper.engine.internal.message.RawMessage;
+import dev.lanekeeper.engine.internal.process.Envelope;
 import dev.lanekeeper.engine.internal.process.Outcome;
-import dev.lanekeeper.engine.internal.process.ProcessingState;
+import dev.lanekeeper.engine.internal.process.Source;
 import dev.lanekeeper.engine.internal.store.GroupKey;
 import dev.lanekeeper.engine.internal.trace.DeliveryTrace;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * A message in its lane, either delivered by the broker or deferred. Thread-safe, except for its
- * {@link ProcessingState}.
- */
+/** A message in its lane. Guarded by the lock of {@link Lanes}, except for its futures. */
 final class MessageTask implements LaneTask {
 
-  private final GroupKey key;
-  private final RawMessage raw;
-  private final ProcessingState state;
   private final DeliveryTrace trace;
   private final CompletableFuture<Outcome> outcome = new CompletableFuture<>();
   private final CompletableFuture<Boolean> endedOrBlocked = new CompletableFuture<>();
+  private Envelope envelope;
 
-  MessageTask(GroupKey key, RawMessage raw, ProcessingState state, DeliveryTrace trace) {
-    this.key = key;
-    this.raw = raw;
-    this.state = state;
+  MessageTask(Envelope envelope, DeliveryTrace trace) {
+    this.envelope = envelope;
     this.trace = trace;
   }
 
+  Envelope envelope() {
+    return envelope;
+  }
+
+  /** Takes the envelope for the next attempt, if it is this message's. */
+  void update(Envelope next) {
+    if (next.lease().equals(envelope.lease())) {
+      envelope = next;
+    }
+  }
+
   GroupKey key() {
-    return key;
-  }
-
-  RawMessage raw() {
-    return raw;
-  }
-
-  ProcessingState state() {
-    return state;
+    return envelope.key();
   }
 
   DeliveryTrace trace() {
@@ -44,11 +40,17 @@ final class MessageTask implements LaneTask {
   }
 
   boolean isDeferred() {
-    return state.isDeferred();
+    return envelope.lease().isDeferred();
   }
 
-  boolean mayShare() {
-    return state.mayShare() && state.hasLease();
+  /** Returns whether the message is unacknowledged, and so blocks its queue in the broker. */
+  boolean isDelivered() {
+    return !isDeferred() && !(envelope.source() instanceof Source.Stored);
+  }
+
+  /** Returns the most messages that its transaction may have. */
+  int maxBatch() {
+    return envelope.lease().isValid() ? envelope.maxBatch() : 1;
   }
 
   /**

@@ -1,13 +1,11 @@
 package dev.lanekeeper.engine.internal.lane;
 
 import dev.lanekeeper.engine.internal.process.CrashDetection;
+import dev.lanekeeper.engine.internal.process.Envelope;
 import dev.lanekeeper.engine.internal.process.HandlerSlot;
 import dev.lanekeeper.engine.internal.process.Outcome;
 import dev.lanekeeper.engine.internal.process.Processing;
-import dev.lanekeeper.engine.internal.process.ProcessingState;
-import dev.lanekeeper.engine.internal.process.SharedTransaction;
-import dev.lanekeeper.engine.internal.process.failure.GroupFullException;
-import dev.lanekeeper.engine.internal.store.DeferredMessages;
+import dev.lanekeeper.engine.internal.process.WaitingMessages;
 import dev.lanekeeper.engine.internal.store.GroupKey;
 import dev.lanekeeper.engine.internal.trace.DeliveryTrace;
 import io.github.resilience4j.core.IntervalFunction;
@@ -19,14 +17,13 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Takes the next ready lane, runs one turn, and reports the result to {@link Lanes}. A turn makes
- * one attempt on the lane's next message, applies several messages in one shared transaction, or
- * starts to load the deferred messages of one or more groups. Thread-safe.
+ * one attempt on one or more messages, or loads the waiting messages of one or more groups.
+ * Thread-safe.
  */
 final class TurnRunner {
 
@@ -85,32 +82,16 @@ final class TurnRunner {
   void runNext(WorkerPool.Slot slot) {
     long start = nanoTime.getAsLong();
     boolean mayShare = start - sharingResumesAt >= 0 && !throttle.isEnabled() && !lanes.isHalted();
-    List<Lanes.Turn> turns = lanes.take(mayShare ? processing.shared().maxMessages() : 1);
-    if (turns.isEmpty()) {
-      return; // Another thread has already taken the ready lane into a shared turn.
-    }
-    slot.onAbandon(() -> putBack(turns));
-    Lanes.Turn first = turns.get(0);
-    LaneTask task = first.tasks().get(0);
-    if (task instanceof LaneTask.LoadDeferred) {
-      loadDeferred(turns);
-    } else if (turns.size() > 1 || first.tasks().size() > 1) {
-      runShared(turns, slot);
-    } else if (task instanceof MessageTask message) {
-      attempt(
-          first,
-          message.state(),
-          slot,
-          () ->
-              message
-                  .trace()
-                  .within(() -> processing.processor().process(message.raw(), message.state())));
-    } else if (task instanceof LaneTask.NextHeld held) {
-      attempt(
-          first,
-          held.state(),
-          slot,
-          () -> processing.heldMessages().drainNext(first.key(), held.state()));
+    Lanes.Turn turn = lanes.take(mayShare ? processing.maxBatch() : 1).orElse(null);
+    if (turn instanceof Lanes.Turn.Messages messages) {
+      slot.onAbandon(ending -> pool.execute(other -> end(messages, ending.get())));
+      end(messages, attempt(messages, slot));
+    } else if (turn instanceof Lanes.Turn.Loads loads) {
+      if (loads.kind() == LaneTask.Load.DEFERRED) {
+        loadDeferred(loads.keys());
+      } else {
+        loads.keys().forEach(this::load);
+      }
     }
     long end = nanoTime.getAsLong();
     if (end - start > SLOW_TURN_THRESHOLD.toNanos()) {
@@ -118,49 +99,27 @@ final class TurnRunner {
     }
   }
 
-  private void attempt(
-      Lanes.Turn turn, ProcessingState state, HandlerSlot slot, Supplier<Outcome> attempt) {
-    if (!throttle.awaitStart(slot) || !state.hasLease()) {
-      processing.processor().handBack(state);
-      lanes.end(turn, new Outcome.Unprocessed());
-      return;
+  private Outcome attempt(Lanes.Turn.Messages turn, HandlerSlot slot) {
+    List<Envelope> batch = turn.envelopes();
+    if (batch.size() == 1 && !(throttle.awaitStart(slot) && batch.get(0).lease().isValid())) {
+      return new Outcome.Unprocessed();
     }
-    state.setSlot(slot);
-    Outcome outcome = attempt.get();
+    return turn.tasks().get(0).trace().within(() -> processing.processor().process(batch, slot));
+  }
+
+  private void end(Lanes.Turn.Messages turn, Outcome outcome) {
     if (outcome instanceof Outcome.TryAgain retry) {
-      state
-          .deferredCopy()
-          .ifPresent(copy -> processing.deferrals().postpone(turn.key(), copy, retry));
-      boolean isFull = retry.cause() instanceof GroupFullException;
-      lanes.sleep(turn.key(), retry.delay(), state.waitsForEnvironment() && !isFull, isFull);
-      wakeAfter(turn.key(), retry.delay());
+      processing.deferrals().postpone(retry);
+      lanes.end(turn, retry);
+      wakeAfter(retry.next().key(), retry.delay());
     } else {
       lanes.end(turn, outcome);
     }
   }
 
-  private void runShared(List<Lanes.Turn> turns, HandlerSlot slot) {
-    List<SharedTransaction.Part> parts =
-        turns.stream()
-            .flatMap(turn -> turn.tasks().stream())
-            .map(MessageTask.class::cast)
-            .map(message -> new SharedTransaction.Part(message.raw(), message.state()))
-            .toList();
-    parts.forEach(part -> part.state().setSlot(slot));
-    if (processing.shared().apply(parts)) {
-      turns.forEach(turn -> lanes.end(turn, new Outcome.Applied(false)));
-    } else {
-      putBack(turns);
-    }
-  }
-
-  private void putBack(List<Lanes.Turn> turns) {
-    turns.forEach(turn -> lanes.putBack(turn.key()));
-  }
-
-  private void loadDeferred(List<Lanes.Turn> turns) {
+  private void loadDeferred(List<GroupKey> taken) {
     List<GroupKey> keys = new ArrayList<>();
-    turns.forEach(turn -> ifLoadable(turn.key(), request -> keys.add(turn.key())));
+    taken.forEach(key -> ifLoadable(key, request -> keys.add(key)));
     if (keys.isEmpty()) {
       return;
     }
@@ -177,13 +136,13 @@ final class TurnRunner {
         lanes.loaded(key, List.of());
       } else {
         // A load can wait for a claim that a frozen worker has locked, so each is a separate task.
-        pool.execute(slot -> ifLoadable(key, request -> load(key, request)));
+        pool.execute(slot -> load(key));
       }
     }
   }
 
   /** Runs the action if the group may be loaded now. Otherwise ends the group's turn. */
-  private void ifLoadable(GroupKey key, Consumer<Lanes.LoadRequest> action) {
+  private void ifLoadable(GroupKey key, Consumer<WaitingMessages.Request> action) {
     if (lanes.isHalted()) {
       lanes.loaded(key, List.of());
     } else {
@@ -191,31 +150,34 @@ final class TurnRunner {
     }
   }
 
-  private void load(GroupKey key, Lanes.LoadRequest request) {
-    Optional<List<DeferredMessages.Row>> page;
+  private void load(GroupKey key) {
+    ifLoadable(key, request -> load(key, request));
+  }
+
+  private void load(GroupKey key, WaitingMessages.Request request) {
+    Optional<WaitingMessages.Page> page;
     try {
-      page = processing.deferrals().load(key, request.settled());
+      page = processing.waiting().next(key, request, crashDetection);
     } catch (RuntimeException failure) {
       loadFailed(key, failure);
       return;
     }
-    List<DeferredMessages.Row> rows = page.orElse(List.of());
     if (page.isEmpty() && lanes.hasDelivered(key)) {
       loadLater(key, CLAIM_POLL_INTERVAL);
-    } else if (!rows.isEmpty() && !rows.get(0).message().retryIn().isZero()) {
-      loadLater(key, rows.get(0).message().retryIn());
+    } else if (page.isPresent() && !page.get().dueIn().isZero()) {
+      loadLater(key, page.get().dueIn());
     } else {
-      lanes.loaded(key, rows.stream().map(row -> task(key, row, request.isTakenOver())).toList());
+      lanes.loaded(
+          key,
+          page.stream()
+              .flatMap(found -> found.messages().stream())
+              .map(message -> new MessageTask(message, DeliveryTrace.NONE))
+              .toList());
     }
   }
 
-  private MessageTask task(GroupKey key, DeferredMessages.Row row, boolean isTakenOver) {
-    return new MessageTask(
-        key, row.message().raw(), crashDetection.begin(row, isTakenOver), DeliveryTrace.NONE);
-  }
-
   private void loadFailed(GroupKey key, RuntimeException failure) {
-    log.debug("cannot read the deferred messages of {}", key, failure);
+    log.debug("cannot read the waiting messages of {}", key, failure);
     loadLater(key, Duration.ofMillis(LOAD_RETRY_INTERVAL.apply(1)));
   }
 

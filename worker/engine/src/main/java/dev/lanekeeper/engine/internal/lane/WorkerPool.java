@@ -1,11 +1,13 @@
 package dev.lanekeeper.engine.internal.lane;
 
 import dev.lanekeeper.engine.internal.process.HandlerSlot;
+import dev.lanekeeper.engine.internal.process.Outcome;
 import dev.lanekeeper.engine.internal.process.failure.AbandonedAttemptError;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * The threads that run attempts. Each attempt also holds a permit for a database connection, except
@@ -89,10 +91,10 @@ final class WorkerPool {
 
     private boolean hasConnection = true;
     private boolean abandoned;
-    private Runnable takeOver = () -> {};
+    private Consumer<Supplier<Outcome>> takeOver = ending -> {};
 
     /** Sets the action that passes the task's work to another thread if the attempt times out. */
-    void onAbandon(Runnable action) {
+    void onAbandon(Consumer<Supplier<Outcome>> action) {
       takeOver = action;
     }
 
@@ -113,11 +115,11 @@ final class WorkerPool {
     }
 
     @Override
-    public boolean abandon() {
+    public boolean abandon(Supplier<Outcome> ending) {
       abandoned = true;
       resize(1);
       free();
-      takeOver.run();
+      takeOver.accept(ending);
       return true;
     }
 

@@ -2,7 +2,9 @@ package dev.lanekeeper.engine.internal.operate;
 
 import dev.lanekeeper.common.output.CountText;
 import dev.lanekeeper.common.output.ShellCommand;
+import dev.lanekeeper.engine.internal.process.GroupStore;
 import dev.lanekeeper.engine.internal.store.Fate;
+import dev.lanekeeper.engine.internal.store.GroupAction;
 import dev.lanekeeper.engine.internal.store.GroupKey;
 import dev.lanekeeper.engine.internal.store.GroupState;
 import dev.lanekeeper.engine.internal.store.HeldMessage;
@@ -61,10 +63,8 @@ public final class GroupOperations {
 
   void pause(Handle handle, GroupKey key, Operator operator) {
     MessageGroup group = groups.lock(handle, key);
-    NotPossibleException.unless(
-        group.state() != GroupState.PAUSED && group.state() != GroupState.ENDED,
-        key + " is " + group.state().label() + " already, so it cannot be paused");
-    change(handle, key, group, GroupState.PAUSED, operator);
+    require(GroupAction.PAUSE, key, group, " already, so it cannot be paused");
+    change(handle, key, group.after(GroupAction.PAUSE), operator);
     actions.record(handle, key, Action.PAUSE, operator, group.heldCount());
   }
 
@@ -77,10 +77,8 @@ public final class GroupOperations {
     jdbi.useTransaction(
         handle -> {
           MessageGroup group = ParkedGroup.lockKnown(handle, key);
-          NotPossibleException.unless(
-              group.state() == GroupState.PAUSED,
-              key + " is " + group.state().label() + ", not paused");
-          change(handle, key, group, unblockedState(group.heldCount()), operator);
+          require(GroupAction.RESUME, key, group, ", not paused");
+          change(handle, key, group.after(GroupAction.RESUME), operator);
           actions.record(handle, key, Action.RESUME, operator, group.heldCount());
         });
   }
@@ -94,10 +92,8 @@ public final class GroupOperations {
     jdbi.useTransaction(
         handle -> {
           MessageGroup group = ParkedGroup.lockKnown(handle, key);
-          NotPossibleException.unless(
-              group.state() == GroupState.ENDED,
-              key + " is " + group.state().label() + ", not ended");
-          change(handle, key, group, unblockedState(group.heldCount()), operator);
+          require(GroupAction.REOPEN, key, group, ", not ended");
+          change(handle, key, group.after(GroupAction.REOPEN), operator);
           actions.record(handle, key, Action.REOPEN, operator, 0);
         });
   }
@@ -114,22 +110,20 @@ public final class GroupOperations {
     return jdbi.inTransaction(
         handle -> {
           MessageGroup group = ParkedGroup.lockKnown(handle, key);
-          NotPossibleException.unless(
-              group.state() == GroupState.PARKED || group.state() == GroupState.ENDED,
-              key + " is " + group.state().label() + "; only a parked or ended group can restart");
+          require(GroupAction.RESTART, key, group, "; only a parked or ended group can restart");
           RestartedSequence messages = new RestartedSequence(handle, key);
-          int held =
-              group.heldCount() + (group.state() == GroupState.ENDED ? messages.holdRefused() : 0);
+          int refused = group.state() == GroupState.ENDED ? messages.holdRefused() : 0;
           OptionalLong lowest = messages.releaseUpTo(group.lastSequence());
           NotPossibleException.unless(
               lowest.isPresent(),
               key
                   + " has kept no message with a number that it had already used; see: "
                   + commands.group("groups explain", key));
-          groups.start(handle, key, Math.min(group.firstSequence().orElse(1), lowest.getAsLong()));
-          groups.change(handle, key, GroupState.WAITING, held, Optional.empty(), operator.author());
-          actions.record(handle, key, Action.RESTART, operator, held);
-          return held;
+          long first = Math.min(group.firstSequence().orElse(1), lowest.getAsLong());
+          MessageGroup next = group.addHeld(refused).startAt(first).after(GroupAction.RESTART);
+          change(handle, key, next, operator);
+          actions.record(handle, key, Action.RESTART, operator, next.heldCount());
+          return next.heldCount();
         });
   }
 
@@ -166,11 +160,9 @@ public final class GroupOperations {
   String skipConflicts(Handle handle, GroupKey key, Operator operator) {
     MessageGroup group = ParkedGroup.lock(handle, key, commands).group();
     NotPossibleException.unless(
-        group.reason().equals(Optional.of(Reason.CONFLICT.label())),
-        key + " is not parked for a conflict");
+        group.isParkedFor(Reason.CONFLICT), key + " is not parked for a conflict");
     int skipped = heldMessages.deadLetterConflicts(handle, key);
-    int left = group.heldCount() - skipped;
-    groups.change(handle, key, unblockedState(left), left, Optional.empty(), operator.author());
+    change(handle, key, group.addHeld(-skipped).after(GroupAction.UNPARK), operator);
     actions.record(handle, key, Action.SKIP_HEAD, operator, skipped);
     return "turned " + CountText.of(skipped, "conflict") + " into dead letters";
   }
@@ -190,8 +182,7 @@ public final class GroupOperations {
     for (long sequence = from; sequence <= to; sequence++) {
       inbox.skipGap(handle, key, sequence);
     }
-    groups.advance(handle, key, Math.max(group.lastSequence(), to));
-    change(handle, key, group, GroupState.WAITING, operator);
+    change(handle, key, group.pass(to, 0).after(GroupAction.UNPARK), operator);
     actions.record(handle, key, Action.SKIP_HEAD, operator, 0);
     if (to < from) {
       return "the gap is closed already; the workers process the held messages";
@@ -220,24 +211,15 @@ public final class GroupOperations {
     // another order in its body.
     boolean ofThisGroup =
         message.reason() != Reason.MISROUTED && message.reason() != Reason.CONFLICT;
+    MessageGroup next = group.addHeld(-1);
     if (ofThisGroup) {
       inbox.settleDead(handle, key, head.position(), Fate.DEAD_LETTERED);
-      groups.advance(
-          handle,
-          key,
-          Math.max(group.lastSequence(), message.sequence().orElse(group.lastSequence())),
-          message.raw().bornAt());
+      long sequence = message.sequence().orElse(group.lastSequence());
+      next = next.pass(sequence, message.raw().bornAt().toEpochMilli());
     }
-    if (ofThisGroup && message.isLast()) {
-      heldMessages
-          .deadLetterRemaining(handle, key, OptionalLong.empty())
-          .forEach(position -> inbox.settleDead(handle, key, position, Fate.REJECTED));
-      groups.change(handle, key, GroupState.ENDED, 0, Optional.empty(), operator.author());
-      return skipped + "; it was the last of its sequence, so the group has ended";
-    }
-    int left = group.heldCount() - 1;
-    groups.change(handle, key, unblockedState(left), left, Optional.empty(), operator.author());
-    return skipped;
+    boolean ends = ofThisGroup && message.isLast();
+    change(handle, key, ends ? next.end() : next.after(GroupAction.UNPARK), operator);
+    return ends ? skipped + "; it was the last of its sequence, so the group has ended" : skipped;
   }
 
   /**
@@ -315,18 +297,13 @@ public final class GroupOperations {
     return commands.group("groups skip-head", key).option("--reason", "TEXT");
   }
 
-  private void change(
-      Handle handle, GroupKey key, MessageGroup group, GroupState state, Operator operator) {
-    groups.change(
-        handle,
-        key,
-        state,
-        group.heldCount(),
-        state == GroupState.PAUSED ? Optional.of("operator") : Optional.empty(),
-        operator.author());
+  private static void require(
+      GroupAction action, GroupKey key, MessageGroup group, String refusal) {
+    NotPossibleException.unless(
+        action.isPossibleIn(group.state()), key + " is " + group.state().label() + refusal);
   }
 
-  private static GroupState unblockedState(int held) {
-    return held > 0 ? GroupState.WAITING : GroupState.OPEN;
+  static void change(Handle handle, GroupKey key, MessageGroup next, Operator operator) {
+    GroupStore.change(handle, key, next, Optional.of(operator.author()));
   }
 }

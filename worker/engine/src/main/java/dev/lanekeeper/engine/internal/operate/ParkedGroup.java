@@ -7,7 +7,6 @@ import dev.lanekeeper.engine.internal.store.HeldRow;
 import dev.lanekeeper.engine.internal.store.MessageGroup;
 import dev.lanekeeper.engine.internal.store.MessageGroups;
 import dev.lanekeeper.engine.internal.store.Reason;
-import java.util.Optional;
 import org.jdbi.v3.core.Handle;
 
 /**
@@ -54,6 +53,6 @@ public record ParkedGroup(MessageGroup group, HeldRow head) {
 
   /** Returns whether the group is parked for a missing message. */
   boolean isForGap() {
-    return group.reason().equals(Optional.of(Reason.GAP.label()));
+    return group.isParkedFor(Reason.GAP);
   }
 }

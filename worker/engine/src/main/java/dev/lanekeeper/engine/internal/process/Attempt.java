@@ -1,10 +1,124 @@
 package dev.lanekeeper.engine.internal.process;
 
+import dev.lanekeeper.api.Message;
+import dev.lanekeeper.engine.internal.message.Decoder;
+import dev.lanekeeper.engine.internal.process.effect.EffectResult;
+import dev.lanekeeper.engine.internal.store.GroupKey;
+import dev.lanekeeper.engine.internal.store.InboxBody;
 import dev.lanekeeper.engine.internal.store.IncomingMessage;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
- * One run of the handler for a message.
- *
- * @param number the number of this attempt, starting at 1
+ * One attempt on a message, and how far it has come. It exists only during {@link
+ * Processor#process}. Not thread-safe: if its handler times out, another thread takes it over.
  */
-record Attempt(IncomingMessage message, ProcessingState state, int number) {}
+final class Attempt {
+
+  private final Envelope envelope;
+  private final IncomingMessage message;
+  private int number;
+  private boolean recorded;
+  private boolean handlerStarted;
+  private boolean atFault;
+  private volatile boolean partlyApplied;
+  private @Nullable EffectResult effect;
+
+  Attempt(Envelope envelope, Decoder decoder) {
+    this.envelope = envelope;
+    IncomingMessage decoded =
+        envelope.source() instanceof Source.Stored stored
+            ? IncomingMessage.held(
+                decoder.decode(envelope.raw(), stored.row().message().keys()), stored.row())
+            : IncomingMessage.of(decoder.decode(envelope.raw()), envelope.lease()::sinceDelivery);
+    this.message = envelope.failures().isTooLarge() ? InboxBody.HASH.of(decoded) : decoded;
+  }
+
+  Envelope envelope() {
+    return envelope;
+  }
+
+  GroupKey key() {
+    return envelope.key();
+  }
+
+  /** Returns the message at its current position among the deferred messages. */
+  IncomingMessage message() {
+    return message.isHeld() ? message : message.atDeferredPosition(envelope.lease().position());
+  }
+
+  /** Returns the message as the handler sees it. */
+  Message forHandler() {
+    return message.message().withAttempt(number);
+  }
+
+  /** Returns whether a transaction of its own must decide if, and as which attempt, it may run. */
+  boolean needsPreparation() {
+    return envelope.isSuspect()
+        || message.decoded().isIgnored()
+        || message.decoded().problem().isPresent();
+  }
+
+  /** Throws if the lease has ended, which can happen while the transaction waits for a lock. */
+  void requireLease() {
+    if (!envelope.lease().isValid()) {
+      throw new LostLeaseException();
+    }
+  }
+
+  /** Returns the number of this attempt, from 1; 0 until it has begun. */
+  int number() {
+    return number;
+  }
+
+  /** Begins the attempt as the first, unless the database has a record of its number. */
+  void begin() {
+    number = Math.max(number, 1);
+  }
+
+  void setNumber(int given, boolean isRecorded) {
+    number = given;
+    recorded = isRecorded;
+  }
+
+  /** Returns whether the start of this attempt is recorded in the database. */
+  boolean isRecorded() {
+    return recorded;
+  }
+
+  /** Notes that the handler has started. It is not the cause of an earlier failure. */
+  void markHandlerStarted() {
+    handlerStarted = true;
+  }
+
+  boolean hasHandlerStarted() {
+    return handlerStarted;
+  }
+
+  /** Notes that this message keeps its batch from being committed. */
+  void markAtFault() {
+    atFault = true;
+  }
+
+  boolean isAtFault() {
+    return atFault;
+  }
+
+  /** Notes that the message is held because a handler has committed. Any thread may call this. */
+  void markPartlyApplied() {
+    partlyApplied = true;
+  }
+
+  boolean isPartlyApplied() {
+    return partlyApplied;
+  }
+
+  /** Returns the result of the message's call to another service, if that has happened. */
+  Optional<EffectResult> effect() {
+    return Optional.ofNullable(effect);
+  }
+
+  void setEffect(@Nullable EffectResult result) {
+    effect = result;
+  }
+}

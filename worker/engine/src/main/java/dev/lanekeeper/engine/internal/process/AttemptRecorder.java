@@ -3,12 +3,16 @@ package dev.lanekeeper.engine.internal.process;
 import dev.lanekeeper.engine.internal.fault.FaultPoints;
 import dev.lanekeeper.engine.internal.fault.Step;
 import dev.lanekeeper.engine.internal.message.ErrorText;
-import dev.lanekeeper.engine.internal.process.effect.EffectRecords;
+import dev.lanekeeper.engine.internal.process.effect.ClaimedEffectException;
+import dev.lanekeeper.engine.internal.process.failure.RetryPolicy;
 import dev.lanekeeper.engine.internal.process.transaction.MessageTransaction;
-import dev.lanekeeper.engine.internal.store.AttemptCounter;
+import dev.lanekeeper.engine.internal.store.Attempts;
+import dev.lanekeeper.engine.internal.store.Effect;
+import dev.lanekeeper.engine.internal.store.EffectKey;
+import dev.lanekeeper.engine.internal.store.Effects;
 import dev.lanekeeper.engine.internal.store.GroupEvent;
 import dev.lanekeeper.engine.internal.store.GroupHistory;
-import dev.lanekeeper.engine.internal.store.MessageGroup;
+import dev.lanekeeper.engine.internal.store.IncomingMessage;
 import dev.lanekeeper.engine.internal.store.Reason;
 import java.time.Duration;
 import java.util.Optional;
@@ -28,33 +32,23 @@ final class AttemptRecorder {
 
   private final GroupHistory history = new GroupHistory();
   private final Jdbi jdbi;
-  private final EffectRecords effects;
-  private final PendingWrites pendingWrites;
-  private final FailureHandler failures;
+  private final RetryPolicy retryPolicy;
   private final FaultPoints faults;
   private final String self;
 
   /**
-   * The running message that is suspected of having crashed a worker, because its recorded attempt
-   * never ended. Suspects run one at a time, so that another crash is counted only against the
-   * message that caused it. Correctness does not depend on this field.
+   * The running attempt on a message that is suspected of having crashed a worker, because its last
+   * attempt never ended. Suspects run one at a time, so that another crash is counted only against
+   * the message that caused it. Correctness does not depend on this field.
    */
-  private final AtomicReference<@Nullable ProcessingState> suspect = new AtomicReference<>();
+  private final AtomicReference<@Nullable Attempt> suspect = new AtomicReference<>();
 
   /**
    * @param self the unique id of this process
    */
-  AttemptRecorder(
-      Jdbi jdbi,
-      EffectRecords effects,
-      PendingWrites pendingWrites,
-      FailureHandler failures,
-      FaultPoints faults,
-      String self) {
+  AttemptRecorder(Jdbi jdbi, RetryPolicy retryPolicy, FaultPoints faults, String self) {
     this.jdbi = jdbi;
-    this.effects = effects;
-    this.pendingWrites = pendingWrites;
-    this.failures = failures;
+    this.retryPolicy = retryPolicy;
     this.faults = faults;
     this.self = self;
   }
@@ -62,121 +56,95 @@ final class AttemptRecorder {
   /**
    * Records the attempt that is about to start on a message that is next in its group.
    *
-   * @param group the group's locked row
    * @return an outcome if the attempt must not start; empty if it may start after the commit
    */
-  Optional<Outcome> start(
-      Handle handle, Candidate candidate, MessageGroup group, ProcessingState state) {
-    AttemptCounter.RecordedAttempts known = candidate.attempts().read(handle);
-    boolean mayHaveCrashed = known.started() > state.failedAttempts();
-    if (known.attemptOwner().is(self) && mayHaveCrashed) {
-      // Reuse the attempt that this process has already recorded: either the commit of that record
-      // succeeded despite an error, or the attempt has not been released yet.
-      pendingWrites.cancel(candidate.incoming().message().dedupKey());
-      state.recorded(candidate, known.started());
+  Optional<Outcome> start(Turns.Turn turn, Attempt attempt) {
+    Handle handle = turn.handle();
+    Envelope envelope = attempt.envelope();
+    IncomingMessage message = attempt.message();
+    if (message.decoded().problem().isPresent()) {
+      return Optional.of(
+          turn.giveUp(Reason.REJECTED, 0, ErrorText.of(message.decoded().problem().get())));
+    }
+    Attempts.Recorded known = new Attempts(message).read(handle);
+    boolean mayHaveCrashed = known.started() > envelope.failures().counted();
+    if (mayHaveCrashed && known.owner().is(self)) {
+      // The commit of this process's earlier record has succeeded despite an error.
+      attempt.setNumber(known.started(), true);
       return Optional.empty();
     }
-    if (known.attemptOwner().isOtherLiveProcess(self)) {
-      return Optional.of(Outcome.TryAgain.elsewhere());
+    if (known.owner().isOtherLiveProcess(self)) {
+      return Optional.of(Outcome.TryAgain.elsewhere(envelope));
     }
     if (mayHaveCrashed) {
-      effects.requireUnclaimed(handle, candidate.incoming());
+      requireUnclaimed(handle, message);
     }
-    int before = Math.max(known.started(), state.failedAttempts());
-    if (!candidate.getsOneAttempt()) {
-      if (failures.isExhaustedAfter(before)) {
-        state.begin(before);
-        // If the handler has completed a call to an external service, record its result first.
-        // Otherwise the message would be given up with the reason that the call's outcome is
-        // unknown.
-        effects.recordResult(handle, state.effect());
-        Reason reason = effects.reason(handle, candidate.incoming(), Reason.ATTEMPTS);
-        String error = state.lastError().orElseGet(() -> unfinishedAttemptError(known));
-        return Optional.of(candidate.giveUp(handle, group, reason, before, error));
+    int before = Math.max(known.started(), envelope.failures().counted());
+    if (!envelope.source().getsOneAttempt()) {
+      if (retryPolicy.isExhaustedAfter(before)) {
+        attempt.setNumber(before, false);
+        String error = envelope.failures().lastError().orElseGet(() -> unfinished(known));
+        return Optional.of(turn.giveUp(Reason.ATTEMPTS, before, error));
       }
-      if (mayHaveCrashed && !suspect.compareAndSet(null, state)) {
+      if (mayHaveCrashed && !suspect.compareAndSet(null, attempt)) {
+        String reason = "another message suspected of crashing a worker is running in isolation";
         return Optional.of(
-            new Outcome.TryAgain(
-                RECHECK_INTERVAL,
-                new IllegalStateException(
-                    "another message suspected of crashing a worker is running in isolation")));
+            new Outcome.TryAgain(RECHECK_INTERVAL, new IllegalStateException(reason), envelope));
       }
     }
-    if (mayHaveCrashed && known.attemptOwner().process().isPresent()) {
-      history.record(
-          handle,
-          candidate.incoming(),
-          GroupEvent.FAILED,
-          "",
-          known.started(),
-          unfinishedAttemptError(known));
+    if (mayHaveCrashed && known.owner().process().isPresent()) {
+      history.record(handle, message, GroupEvent.FAILED, "", known.started(), unfinished(known));
     }
-    candidate.attempts().start(handle, before + 1, state.lastError(), self);
+    new Attempts(message).start(handle, before + 1, envelope.failures().lastError(), self);
     handle.afterCommit(
         () -> {
-          state.recorded(candidate, before + 1);
+          attempt.setNumber(before + 1, true);
           faults.passed(Step.ATTEMPT_RECORDED);
         });
     return Optional.empty();
   }
 
-  private static String unfinishedAttemptError(AttemptCounter.RecordedAttempts known) {
+  /** An unfinished attempt is no sign of a crash while a process may still be making its call. */
+  private static void requireUnclaimed(Handle handle, IncomingMessage message) {
+    Optional<Duration> left =
+        new Effects().find(handle, EffectKey.of(message.message())).flatMap(Effect::claimLeft);
+    if (left.isPresent()) {
+      throw ClaimedEffectException.busy(left.get());
+    }
+  }
+
+  private static String unfinished(Attempts.Recorded known) {
     return "attempt "
         + known.started()
         + " did not end: the worker stopped or crashed"
         + known.lastError().map(error -> "\nbefore that: " + error).orElse("");
   }
 
-  /** Lets the next suspect run, if this message was the running suspect. */
-  void ended(ProcessingState state) {
-    suspect.compareAndSet(state, null);
+  /** Lets the next suspect run, if this attempt was the running suspect. */
+  void ended(Attempt attempt) {
+    suspect.compareAndSet(attempt, null);
   }
 
-  /** Releases a recorded attempt that does not count. */
-  void release(ProcessingState state, Exception failure) {
-    try {
-      state
-          .recorded()
-          .ifPresent(
-              attempt -> MessageTransaction.run(jdbi, handle -> attempt.release(handle, self)));
-      state.released();
-    } catch (RuntimeException unavailable) {
-      failure.addSuppressed(unavailable); // The next attempt reuses the record.
-    }
+  /** Releases a recorded attempt that does not count. Idempotent. */
+  void release(Attempt attempt) {
+    MessageTransaction.run(
+        jdbi, handle -> new Attempts(attempt.message()).release(handle, attempt.number(), self));
   }
 
-  /** Records that an attempt failed and another one follows. */
-  void fail(Candidate candidate, int number, Throwable failure) {
+  /** Records that an attempt has failed, and that its message is not given up. */
+  void fail(Attempt attempt, Throwable failure) {
+    String error = ErrorText.of(failure);
     try {
-      String error = ErrorText.of(failure);
       MessageTransaction.run(
           jdbi,
           handle -> {
-            candidate.attempts().fail(handle, number, error, self);
-            history.record(handle, candidate.incoming(), GroupEvent.FAILED, "", number, error);
+            new Attempts(attempt.message()).fail(handle, attempt.number(), error, self);
+            history.record(
+                handle, attempt.message(), GroupEvent.FAILED, "", attempt.number(), error);
           });
     } catch (RuntimeException unavailable) {
-      // The message's ProcessingState keeps the error of the failed attempt, so that it is recorded
-      // when the next attempt starts.
+      // The next envelope keeps the error, which is recorded when the next attempt starts.
       failure.addSuppressed(unavailable);
     }
-  }
-
-  /**
-   * Called when a message leaves this process without a committed result. Schedules database writes
-   * that release the attempt recorded in advance, and store the result of a completed call to an
-   * external service.
-   */
-  void handBack(ProcessingState state) {
-    state
-        .recorded()
-        .ifPresent(
-            attempt ->
-                pendingWrites.add(
-                    attempt.candidate().incoming().message().dedupKey(),
-                    () -> MessageTransaction.run(jdbi, handle -> attempt.release(handle, self))));
-    state
-        .unrecordedEffect()
-        .ifPresent(effect -> pendingWrites.add(effect.key(), () -> effects.recordResult(effect)));
   }
 }

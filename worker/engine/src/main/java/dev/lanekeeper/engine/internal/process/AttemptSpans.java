@@ -4,7 +4,6 @@ import static io.opentelemetry.api.common.AttributeKey.longKey;
 import static io.opentelemetry.api.common.AttributeKey.stringKey;
 
 import dev.lanekeeper.common.tracing.MessageSpans;
-import dev.lanekeeper.engine.internal.message.RawMessage;
 import dev.lanekeeper.engine.internal.trace.MessageTraces;
 import io.opentelemetry.api.common.AttributeKey;
 import io.opentelemetry.api.trace.Span;
@@ -28,17 +27,20 @@ final class AttemptSpans {
 
   // The Scope variable is never read; it exists only so that try-with-resources closes it.
   @SuppressWarnings("try")
-  Outcome around(Supplier<Outcome> attempt, RawMessage raw, ProcessingState state) {
-    Span span = traces.process(raw);
+  Outcome around(Attempt attempt, Supplier<Outcome> work) {
+    if (!traces.isEnabled()) {
+      return work.get();
+    }
+    Span span = traces.process(attempt.envelope().raw());
     try (Scope ignored = span.makeCurrent()) {
-      Outcome outcome = attempt.get();
+      Outcome outcome = work.get();
       recordOutcome(span, outcome);
       return outcome;
     } catch (Throwable failure) {
       MessageSpans.recordFailure(span, failure);
       throw failure;
     } finally {
-      span.setAttribute(ATTEMPT, (long) state.currentAttempt()).end();
+      span.setAttribute(ATTEMPT, (long) attempt.number()).end();
     }
   }
 

@@ -29,10 +29,9 @@ final class ConnectionLosses {
 
   /**
    * Returns a {@link LostConnectionException} if the failure is a lost connection and the database
-   * is still reachable, otherwise the failure itself. If the message is too large for the database,
-   * marks it as too large in its {@link ProcessingState}.
+   * is still reachable, otherwise the failure itself.
    */
-  Throwable explain(RawMessage message, ProcessingState state, Throwable failure) {
+  Throwable explain(RawMessage message, Throwable failure) {
     boolean isLost =
         MessageTransaction.lostConnection(failure) && classifier.isConnectionFailure(failure);
     if (!isLost && !classifier.isPacketTooLarge(failure)) {
@@ -51,7 +50,7 @@ final class ConnectionLosses {
     }
     String name = "message " + message.messageId() + " of group " + message.messageGroup();
     if (message.body().length + STATEMENT_OVERHEAD_BYTES > maxPacket) {
-      state.markTooLarge();
+
       return new LostConnectionException(
           String.format(
               Locale.ROOT,
@@ -59,12 +58,14 @@ final class ConnectionLosses {
               name,
               message.body().length,
               maxPacket),
-          failure);
+          failure,
+          true);
     }
     return new LostConnectionException(
         name
             + " lost its connection although the database is reachable; its handler may exceed"
             + " --idle-in-transaction-timeout, --statement-timeout or the server's packet size",
-        failure);
+        failure,
+        false);
   }
 }

@@ -2,6 +2,7 @@ package dev.lanekeeper.engine.internal.process;
 
 import dev.lanekeeper.engine.internal.message.RawMessage;
 import dev.lanekeeper.engine.internal.store.DeferredMessages;
+import dev.lanekeeper.engine.internal.store.GroupKey;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -24,34 +25,30 @@ public final class CrashDetection {
   }
 
   /**
-   * Creates the {@link ProcessingState} that tracks the attempts on a delivered message. It notes
-   * whether the message is suspected of a crash.
+   * Returns the envelope of a delivered message.
    *
    * @param hasLease whether the message's lease (invisible time) is still valid
    */
-  public ProcessingState begin(RawMessage raw, BooleanSupplier hasLease) {
-    long delivered = nanoTime.getAsLong();
-    return new ProcessingState(
-        isSuspect(raw), hasLease, () -> Duration.ofNanos(nanoTime.getAsLong() - delivered));
+  public Envelope delivered(GroupKey key, RawMessage raw, BooleanSupplier hasLease) {
+    return Envelope.of(key, raw, lease(hasLease, Duration.ZERO), isSuspect(raw));
   }
 
   /**
-   * Creates the {@link ProcessingState} that tracks the attempts on a deferred message that was
-   * read from the database.
+   * Returns the envelope of a deferred message that was read from the database.
    *
    * @param isTakenOver whether this or another worker may already have attempted the message
    */
-  public ProcessingState begin(DeferredMessages.Row row, boolean isTakenOver) {
-    long read = nanoTime.getAsLong();
-    Duration age = row.message().age();
-    ProcessingState state =
-        new ProcessingState(
-            isTakenOver || isSuspect(row.message().raw()),
-            () -> true,
-            () -> age.plusNanos(nanoTime.getAsLong() - read));
-    state.setDeferredCopy(row.copy());
-    state.markDeferred();
-    return state;
+  Envelope deferred(GroupKey key, DeferredMessages.Row row, boolean isTakenOver) {
+    MessageLease lease = lease(() -> true, row.message().age());
+    lease.setCopy(row.copy());
+    lease.markDeferred();
+    RawMessage raw = row.message().raw();
+    return Envelope.of(key, raw, lease, isTakenOver || isSuspect(raw));
+  }
+
+  private MessageLease lease(BooleanSupplier isValid, Duration age) {
+    long start = nanoTime.getAsLong();
+    return new MessageLease(isValid, () -> age.plusNanos(nanoTime.getAsLong() - start));
   }
 
   private boolean isSuspect(RawMessage raw) {

@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
@@ -34,8 +35,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Defers messages that block their queue: stores them in the database, and reads them back for the
  * worker that has claimed their group (ops/adr/0013). A claim is an expiring, exclusive right to
- * process a group's deferred messages. {@link MessageProcessor} processes deferred messages like
- * those from the broker. Thread-safe.
+ * process a group's deferred messages. The {@link Processor} processes deferred messages like those
+ * from the broker. Thread-safe.
  */
 public final class Deferrals {
 
@@ -56,7 +57,7 @@ public final class Deferrals {
    *
    * @param retryIn the time until its next attempt; zero unless it waits for a retry
    */
-  public record Request(GroupKey key, RawMessage raw, ProcessingState state, Duration retryIn) {}
+  public record Request(Envelope message, Duration retryIn) {}
 
   private final DeferredMessages messages = new DeferredMessages();
   private final FailureClassifier classifier = new FailureClassifier();
@@ -88,7 +89,7 @@ public final class Deferrals {
    * @return whether the messages are committed, and may be acknowledged
    */
   public boolean store(List<Request> requests, int maxPerGroup) {
-    GroupKey first = requests.get(0).key();
+    GroupKey first = requests.get(0).message().key();
     if (backlog.hasOlderWorker()) {
       return refuse(
           first,
@@ -107,21 +108,24 @@ public final class Deferrals {
       // Storing failed, so treat the messages as not deferred. This is safe even if the commit did
       // succeed: the stored copies are then processed first, and the delivered messages are
       // recognized as duplicates.
-      requests.forEach(request -> request.state().setDeferredCopy(null));
+      requests.forEach(request -> request.message().lease().setCopy(null));
       return !classifier.isOutage(failure) && refuse(first, ErrorText.brief(failure));
     }
     faults.passed(Step.DEFERRED);
     totalMessages.addAndGet(requests.size());
-    totalBytes.addAndGet(requests.stream().mapToLong(request -> request.raw().body().length).sum());
+    totalBytes.addAndGet(requests.stream().mapToLong(it -> it.message().raw().body().length).sum());
     listeners.notifyListeners(listener -> listener.deferred(requests.size()));
     return true;
   }
 
   private boolean insert(Handle handle, List<Request> requests, int maxPerGroup) {
-    List<GroupKey> keys = requests.stream().map(Request::key).distinct().toList();
-    List<GroupKey> full = messages.withAtLeast(handle, keys, maxPerGroup);
-    if (!full.isEmpty()) {
-      return refuse(full.get(0), "the group has reached --max-deferred");
+    List<GroupKey> keys = requests.stream().map(it -> it.message().key()).distinct().toList();
+    Map<String, DeferredMessages.Extent> extents = messages.extents(handle, keys);
+    for (GroupKey key : keys) {
+      DeferredMessages.Extent extent = extents.get(key.name());
+      if (extent != null && extent.messages() >= maxPerGroup) {
+        return refuse(key, "the group has reached --max-deferred");
+      }
     }
     claims.add(handle, keys);
     List<DeferredCopy> copies =
@@ -131,17 +135,18 @@ public final class Deferrals {
     // is already running on the message would otherwise mistake that row for an earlier deferred
     // message.
     for (int i = 0; i < copies.size(); i++) {
-      requests.get(i).state().setDeferredCopy(copies.get(i));
+      requests.get(i).message().lease().setCopy(copies.get(i));
     }
     faults.passed(Step.DEFERRING);
     return true;
   }
 
   private DeferredMessage toMessage(Request request) {
+    RawMessage raw = request.message().raw();
     return new DeferredMessage(
-        request.raw(),
-        decoder.decode(request.raw()).message().dedupKey(),
-        request.state().sinceDelivery(),
+        raw,
+        decoder.decode(raw).message().dedupKey(),
+        request.message().lease().sinceDelivery(),
         request.retryIn());
   }
 
@@ -192,8 +197,8 @@ public final class Deferrals {
   }
 
   private List<GroupKey> withoutMessages(Handle handle, List<GroupKey> keys) {
-    List<GroupKey> withMessages = messages.withAtLeast(handle, keys, 1);
-    return keys.stream().filter(key -> !withMessages.contains(key)).toList();
+    Set<String> withMessages = messages.extents(handle, keys).keySet();
+    return keys.stream().filter(key -> !withMessages.contains(key.name())).toList();
   }
 
   private Optional<List<DeferredMessages.Row>> readPage(
@@ -204,7 +209,7 @@ public final class Deferrals {
     List<DeferredMessages.Row> page = new ArrayList<>();
     for (DeferredMessages.Row row : messages.first(handle, key, PAGE_MESSAGES, PAGE_BYTES)) {
       if (settled.contains(row.copy()) && hasResult(handle, key, row.message())) {
-        messages.remove(handle, key, row.copy());
+        messages.remove(handle, List.of(Map.entry(key, row.copy())));
       } else {
         page.add(row);
       }
@@ -226,12 +231,15 @@ public final class Deferrals {
   }
 
   /** Stores when the next attempt is due, in case another worker takes the group over. */
-  public void postpone(GroupKey key, DeferredCopy copy, Outcome.TryAgain retry) {
-    if (classifier.isOutage(retry.cause())) {
+  public void postpone(Outcome.TryAgain retry) {
+    GroupKey key = retry.next().key();
+    Optional<DeferredCopy> copy = retry.next().lease().copy();
+    if (copy.isEmpty() || classifier.isOutage(retry.cause())) {
       return;
     }
     try {
-      MessageTransaction.run(jdbi, handle -> messages.postpone(handle, key, copy, retry.delay()));
+      MessageTransaction.run(
+          jdbi, handle -> messages.postpone(handle, key, copy.get(), retry.delay()));
     } catch (RuntimeException failure) {
       log.debug("the time of the next attempt in {} is not recorded", key, failure);
     }

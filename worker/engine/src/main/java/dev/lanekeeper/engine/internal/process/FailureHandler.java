@@ -3,129 +3,241 @@ package dev.lanekeeper.engine.internal.process;
 import dev.lanekeeper.api.ConflictingMessageException;
 import dev.lanekeeper.common.Listeners;
 import dev.lanekeeper.engine.internal.message.ErrorText;
-import dev.lanekeeper.engine.internal.message.RawMessage;
 import dev.lanekeeper.engine.internal.process.effect.UnknownEffectException;
+import dev.lanekeeper.engine.internal.process.failure.CircuitBreaker;
 import dev.lanekeeper.engine.internal.process.failure.FailureClassifier;
+import dev.lanekeeper.engine.internal.process.failure.GroupFullException;
 import dev.lanekeeper.engine.internal.process.failure.LostConnectionException;
 import dev.lanekeeper.engine.internal.process.failure.RetryPolicy;
 import dev.lanekeeper.engine.internal.process.failure.UnusableTablesException;
 import dev.lanekeeper.engine.internal.store.EnvironmentFailure;
+import dev.lanekeeper.engine.internal.store.Fate;
 import dev.lanekeeper.engine.internal.store.Reason;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
- * Chooses the action after a failed attempt, based on the cause and the attempt number.
- * Thread-safe.
+ * Chooses and records what follows a failure: a batch is split, and a single message waits, is
+ * retried or is given up (worker/design.md, "Failures"). Thread-safe.
  */
 final class FailureHandler {
+
+  private static final Logger log = LoggerFactory.getLogger(FailureHandler.class);
+
   private final FailureClassifier classifier = new FailureClassifier();
+  private final LongAdder settled = new LongAdder();
+  private final Set<Class<?>> loggedFailures = ConcurrentHashMap.newKeySet();
+  private final Turns turns;
+  private final AttemptRecorder attempts;
+  private final EffectCalls effects;
+  private final PendingWrites pendingWrites;
   private final ConnectionLosses connectionLosses;
   private final RetryPolicy retryPolicy;
+  private final CircuitBreaker breaker;
   private final Listeners<ProcessListener> listeners;
-  private final LongAdder settled = new LongAdder();
 
   FailureHandler(
+      Turns turns,
+      AttemptRecorder attempts,
+      EffectCalls effects,
+      PendingWrites pendingWrites,
       ConnectionLosses connectionLosses,
       RetryPolicy retryPolicy,
+      CircuitBreaker breaker,
       Listeners<ProcessListener> listeners) {
+    this.turns = turns;
+    this.attempts = attempts;
+    this.effects = effects;
+    this.pendingWrites = pendingWrites;
     this.connectionLosses = connectionLosses;
     this.retryPolicy = retryPolicy;
+    this.breaker = breaker;
     this.listeners = listeners;
-  }
-
-  /**
-   * The action that follows a failed attempt.
-   *
-   * @param delay the time until the next attempt
-   * @param reason why the message is given up; only used with {@link Action#GIVE_UP}
-   * @param cause the failure as it is recorded
-   */
-  record Decision(Action action, Duration delay, Reason reason, Throwable cause) {}
-
-  enum Action {
-    /** Try again later; the attempt does not count. */
-    WAIT,
-    /** Try again later; the attempt counts. */
-    RETRY,
-    /** Do not try again. */
-    GIVE_UP
   }
 
   /** Counts a message whose result was committed, as evidence that the database works. */
   void settled() {
     settled.increment();
+    breaker.succeeded();
   }
 
-  boolean isExhaustedAfter(int attempts) {
-    return retryPolicy.isExhaustedAfter(attempts);
-  }
-
-  /** Decides what follows an attempt that threw, and updates the state of the message. */
-  Decision decide(Candidate message, ProcessingState state, Throwable thrown) {
-    Throwable explained = explainConnectionLoss(message, state, thrown);
-    Throwable failure =
-        state.hasHandlerStarted() ? explained : UnusableTablesException.explain(explained);
-    FailureClassifier.Kind kind = kind(state, failure);
-    listeners.notifyListeners(listener -> listener.failed(kind, failure));
-    if (classifier.isServiceOutage(failure)) {
-      listeners.notifyListeners(
-          listener -> listener.serviceFailed(message.incoming().key(), failure));
-    }
-    return switch (kind) {
-      case ENVIRONMENT -> {
-        int consecutiveFailures = state.environmentFailed();
-        if (consecutiveFailures == 1 && failure instanceof UnusableTablesException) {
-          listeners.notifyListeners(listener -> listener.internalStatementFailed(failure));
-        }
-        yield new Decision(
-            Action.WAIT, delay(failure, consecutiveFailures), Reason.ATTEMPTS, failure);
+  /** Returns the outcome of attempts that threw. Their transaction has rolled back. */
+  Outcome outcome(List<Attempt> batch, Exception thrown) {
+    Attempt first = batch.get(0);
+    first.effect().ifPresent(effect -> pendingWrites.add(first.key(), () -> effects.record(first)));
+    Exception failure = thrown;
+    if (first.number() > 0) {
+      try {
+        // This finds out whether a handler has committed, and stores the result of a call.
+        batch.forEach(attempt -> pendingWrites.flush(attempt.key()));
+      } catch (RuntimeException unavailable) {
+        unavailable.addSuppressed(thrown);
+        failure = unavailable;
       }
-      case REJECTED -> new Decision(Action.GIVE_UP, Duration.ZERO, rejection(failure), failure);
-      case FAILED -> {
-        int attempt = state.currentAttempt();
-        state.recordFailure(attempt, ErrorText.of(failure));
-        boolean isLast = message.getsOneAttempt() || retryPolicy.isExhaustedAfter(attempt);
-        yield new Decision(
-            isLast ? Action.GIVE_UP : Action.RETRY,
-            delay(failure, attempt),
-            Reason.ATTEMPTS,
-            failure);
-      }
-    };
-  }
-
-  private FailureClassifier.Kind kind(ProcessingState state, Throwable failure) {
-    FailureClassifier.Kind kind = classifier.classify(failure);
-    if (kind == FailureClassifier.Kind.ENVIRONMENT
-        && classifier.isTimeoutOrLostConnection(failure)) {
-      return state.timeoutStreak().recordTimeout(settled.sum())
-          ? FailureClassifier.Kind.FAILED
-          : kind;
     }
-    resetTimeoutStreak(state, failure);
-    return kind;
+    if (batch.stream().allMatch(Attempt::isPartlyApplied)) {
+      return new Outcome.Parked(Fate.HELD, Reason.PARTLY_APPLIED);
+    }
+    return batch.size() > 1 ? split(batch, failure) : judge(first, failure);
   }
 
   /**
-   * Resets the message's count of consecutive timeouts, unless the failure is lock contention. On
-   * MySQL, an update that timed out in an earlier attempt can still hold its locks, so the
-   * contention may result from that timeout.
+   * Narrows a batch down. The messages at fault get transactions of their own; if it is unknown
+   * which they are, the batch is halved.
    */
-  private void resetTimeoutStreak(ProcessingState state, Throwable failure) {
-    if (!classifier.isCausedBy(EnvironmentFailure.CONTENTION, failure)) {
-      state.timeoutStreak().reset();
+  Outcome split(List<Attempt> batch) {
+    boolean isCauseKnown = batch.stream().anyMatch(Attempt::isAtFault);
+    List<Envelope> next = new ArrayList<>();
+    for (Attempt attempt : batch) {
+      int others = isCauseKnown ? attempt.envelope().maxBatch() : (batch.size() + 1) / 2;
+      next.add(attempt.envelope().limitedTo(attempt.isAtFault() ? 1 : others));
+    }
+    return new Outcome.Split(next);
+  }
+
+  /** Splitting is safe even if the commit has succeeded, because the inbox finds the duplicates. */
+  private Outcome split(List<Attempt> batch, Exception failure) {
+    // A failure that occurs only in shared transactions is reported nowhere else.
+    boolean isNew =
+        !(failure instanceof LostLeaseException) && loggedFailures.add(failure.getClass());
+    log.atLevel(isNew ? Level.INFO : Level.DEBUG)
+        .log(
+            "{} messages could not share a transaction, so they are tried separately. This is logged"
+                + " once for each kind of failure: {}",
+            batch.size(),
+            ErrorText.brief(failure));
+    if (classifier.isOutage(failure)) {
+      batch.forEach(Attempt::markAtFault); // Halving would only delay the detection of the outage.
+    }
+    return split(batch);
+  }
+
+  private Outcome judge(Attempt attempt, Exception thrown) {
+    if (thrown instanceof BehindDeferredException || thrown instanceof LostLeaseException) {
+      release(attempt, thrown);
+      return thrown instanceof LostLeaseException
+          ? new Outcome.Unprocessed()
+          : new Outcome.BehindDeferred();
+    }
+    if (attempt.number() == 0) {
+      return waitForDatabase(attempt, attempt.envelope().failures(), thrown);
+    }
+    Failures before = attempt.envelope().failures();
+    Throwable explained = connectionLosses.explain(attempt.envelope().raw(), thrown);
+    Throwable failure =
+        attempt.hasHandlerStarted() ? explained : UnusableTablesException.explain(explained);
+    FailureClassifier.Kind kind = classifier.classify(failure);
+    TimeoutStreak timeouts = streakAfter(before, failure);
+    if (kind == FailureClassifier.Kind.ENVIRONMENT
+        && classifier.isTimeoutOrLostConnection(failure)) {
+      timeouts = before.timeouts().next(settled.sum());
+      kind = timeouts.hasReachedThreshold(settled.sum()) ? FailureClassifier.Kind.FAILED : kind;
+    }
+    report(attempt, kind, failure);
+    if (kind == FailureClassifier.Kind.ENVIRONMENT) {
+      if (before.waits() == 0 && failure instanceof UnusableTablesException) {
+        listeners.notifyListeners(listener -> listener.internalStatementFailed(failure));
+      }
+      release(attempt, thrown);
+      return waitFor(attempt, before, timeouts, failure, thrown);
+    }
+    int number = attempt.number();
+    Failures after =
+        new Failures(
+            number, Optional.of(ErrorText.of(failure)), 0, timeouts, isTooLarge(before, failure));
+    Source source = attempt.envelope().source();
+    boolean isRejected = kind == FailureClassifier.Kind.REJECTED;
+    boolean isLast = isRejected || source.getsOneAttempt() || retryPolicy.isExhaustedAfter(number);
+    if (isLast && !(source instanceof Source.DeadLetter)) {
+      return isRejected
+          ? giveUp(attempt, before, rejection(failure), failure)
+          : giveUp(attempt, after, Reason.ATTEMPTS, failure);
+    }
+    attempts.fail(attempt, failure);
+    return new Outcome.TryAgain(delay(failure, number), thrown, attempt.envelope().after(after));
+  }
+
+  private Outcome giveUp(Attempt attempt, Failures soFar, Reason reason, Throwable failure) {
+    try {
+      return turns
+          .ifNext(
+              attempt,
+              turn -> Optional.of(turn.giveUp(reason, attempt.number(), ErrorText.of(failure))))
+          .orElseThrow();
+    } catch (BehindDeferredException behind) {
+      return new Outcome.BehindDeferred();
+    } catch (RuntimeException unavailable) {
+      unavailable.addSuppressed(failure);
+      return waitForDatabase(attempt, soFar, unavailable);
     }
   }
 
-  private Throwable explainConnectionLoss(
-      Candidate message, ProcessingState state, Throwable thrown) {
-    RawMessage raw = message.incoming().raw();
-    Throwable failure = connectionLosses.explain(raw, state, thrown);
-    if (failure instanceof LostConnectionException) {
-      listeners.notifyListeners(listener -> listener.connectionLost(raw, failure));
+  /** Schedules a retry after one of the worker's own statements failed, which is no attempt. */
+  private Outcome waitForDatabase(Attempt attempt, Failures soFar, Exception thrown) {
+    Throwable failure = connectionLosses.explain(attempt.envelope().raw(), thrown);
+    report(attempt, FailureClassifier.Kind.ENVIRONMENT, UnusableTablesException.explain(failure));
+    if (soFar.waits() == 0 && classifier.classify(failure) != FailureClassifier.Kind.ENVIRONMENT) {
+      listeners.notifyListeners(listener -> listener.internalStatementFailed(failure));
     }
-    return failure;
+    return waitFor(attempt, soFar, streakAfter(soFar, failure), failure, failure);
+  }
+
+  private Outcome waitFor(
+      Attempt attempt, Failures soFar, TimeoutStreak timeouts, Throwable failure, Throwable cause) {
+    int waits = soFar.waits() + 1;
+    Failures after =
+        new Failures(
+            soFar.counted(), soFar.lastError(), waits, timeouts, isTooLarge(soFar, failure));
+    return new Outcome.TryAgain(delay(failure, waits), cause, attempt.envelope().after(after));
+  }
+
+  /** Undoes the record of an attempt that does not count, now or when the database is back. */
+  private void release(Attempt attempt, Exception failure) {
+    if (attempt.isRecorded()) {
+      pendingWrites.add(attempt.key(), () -> attempts.release(attempt));
+      try {
+        pendingWrites.flush(attempt.key());
+      } catch (RuntimeException unavailable) {
+        failure.addSuppressed(unavailable);
+      }
+    }
+  }
+
+  private void report(Attempt attempt, FailureClassifier.Kind kind, Throwable failure) {
+    if (failure instanceof LostConnectionException) {
+      listeners.notifyListeners(it -> it.connectionLost(attempt.envelope().raw(), failure));
+    } else if (failure instanceof GroupFullException) {
+      listeners.notifyListeners(it -> it.groupFull(attempt.key()));
+    }
+    listeners.notifyListeners(it -> it.failed(kind, failure));
+    if (classifier.isServiceOutage(failure)) {
+      breaker.serviceFailed(attempt.key(), failure);
+    } else if (classifier.isOutage(failure)) {
+      breaker.failed(failure);
+    }
+  }
+
+  /**
+   * Ends a streak of timeouts, unless the failure is lock contention. On MySQL, an update that
+   * timed out in an earlier attempt can still hold its locks.
+   */
+  private TimeoutStreak streakAfter(Failures before, Throwable failure) {
+    return classifier.isCausedBy(EnvironmentFailure.CONTENTION, failure)
+        ? before.timeouts()
+        : TimeoutStreak.NONE;
+  }
+
+  private static boolean isTooLarge(Failures before, Throwable failure) {
+    return before.isTooLarge()
+        || (failure instanceof LostConnectionException lost && lost.isTooLarge());
   }
 
   private Duration delay(Throwable failure, int failures) {
@@ -148,28 +260,5 @@ final class FailureHandler {
       return Reason.UNKNOWN_EFFECT;
     }
     return failure instanceof ConflictingMessageException ? Reason.CONFLICT : Reason.REJECTED;
-  }
-
-  /** Returns the outcome that schedules a retry of a message whose result could not be recorded. */
-  Outcome retryAfterInternalFailure(Candidate message, ProcessingState state, Throwable failure) {
-    return retryAfterInternalFailure(state, explainConnectionLoss(message, state, failure));
-  }
-
-  /**
-   * Returns the outcome that schedules a retry after one of the worker's own statements failed. The
-   * failure does not count as an attempt.
-   */
-  Outcome retryAfterInternalFailure(ProcessingState state, Throwable failure) {
-    resetTimeoutStreak(state, failure);
-    listeners.notifyListeners(
-        listener ->
-            listener.failed(
-                FailureClassifier.Kind.ENVIRONMENT, UnusableTablesException.explain(failure)));
-    int consecutiveFailures = state.environmentFailed();
-    if (consecutiveFailures == 1
-        && classifier.classify(failure) != FailureClassifier.Kind.ENVIRONMENT) {
-      listeners.notifyListeners(listener -> listener.internalStatementFailed(failure));
-    }
-    return new Outcome.TryAgain(delay(failure, consecutiveFailures), failure);
   }
 }

@@ -1,21 +1,20 @@
 package dev.lanekeeper.engine.internal.process;
 
 import dev.lanekeeper.engine.internal.process.failure.FailureClassifier;
+import dev.lanekeeper.engine.internal.process.transaction.MessageTransaction;
 import dev.lanekeeper.engine.internal.store.ClosedGaps;
 import dev.lanekeeper.engine.internal.store.DeferredMessages;
+import dev.lanekeeper.engine.internal.store.GroupAction;
 import dev.lanekeeper.engine.internal.store.GroupHistory;
 import dev.lanekeeper.engine.internal.store.GroupKey;
-import dev.lanekeeper.engine.internal.store.GroupState;
 import dev.lanekeeper.engine.internal.store.HeldKeys;
 import dev.lanekeeper.engine.internal.store.HeldMessages;
+import dev.lanekeeper.engine.internal.store.MessageGroup;
 import dev.lanekeeper.engine.internal.store.MessageGroups;
-import dev.lanekeeper.engine.internal.store.Reason;
 import dev.lanekeeper.engine.internal.store.consumer.ReceivingPeriods;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.function.Consumer;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 import org.slf4j.Logger;
@@ -32,7 +31,7 @@ public final class GapTimeout {
   private final FailureClassifier classifier = new FailureClassifier();
   private final Jdbi jdbi;
   private final Processing.Rules rules;
-  private final LockedGroups groups;
+  private final GroupStore store;
   private final HeldMessages heldMessages = new HeldMessages();
   private final MessageGroups messageGroups = new MessageGroups();
   private final DeferredMessages deferred = new DeferredMessages();
@@ -41,10 +40,10 @@ public final class GapTimeout {
   private final GroupHistory history = new GroupHistory();
   private final ReceivingPeriods periods = new ReceivingPeriods();
 
-  GapTimeout(Jdbi jdbi, Processing.Rules rules, LockedGroups groups) {
+  GapTimeout(Jdbi jdbi, Processing.Rules rules, GroupStore store) {
     this.jdbi = jdbi;
     this.rules = rules;
-    this.groups = groups;
+    this.store = store;
   }
 
   /**
@@ -64,17 +63,10 @@ public final class GapTimeout {
         jdbi.withHandle(handle -> closedGaps.find(handle, rules.consumerGroup())), this::resume);
   }
 
-  private void resume(GroupKey key) {
-    groups.inTransaction(
-        key,
-        (handle, group) -> {
-          boolean isClosed = closedGaps.contains(handle, key);
-          if (isClosed) {
-            groups.change(
-                handle, key, group, GroupState.WAITING, group.heldCount(), Optional.empty());
-          }
-          return isClosed;
-        });
+  private void resume(Handle handle, GroupKey key, MessageGroup group) {
+    if (closedGaps.contains(handle, key)) {
+      store.change(handle, key, group, group.after(GroupAction.UNPARK));
+    }
   }
 
   /** Parks every group that has waited longer than the timeout. */
@@ -97,11 +89,12 @@ public final class GapTimeout {
    * check. Any other failure of one group is thrown after the remaining groups, unless it is an
    * outage.
    */
-  private void changeEach(List<GroupKey> keys, Consumer<GroupKey> change) {
+  private void changeEach(List<GroupKey> keys, Change change) {
     List<RuntimeException> failures = new ArrayList<>();
     for (GroupKey key : keys) {
       try {
-        change.accept(key);
+        MessageTransaction.run(
+            jdbi, handle -> change.make(handle, key, messageGroups.lock(handle, key)));
       } catch (RuntimeException failure) {
         if (classifier.isOutage(failure)) {
           throw failure;
@@ -118,28 +111,18 @@ public final class GapTimeout {
     }
   }
 
-  private void park(GroupKey key) {
-    groups.inTransaction(
-        key,
-        (handle, group) -> {
-          if (!rules.sequences().isConsecutive()) {
-            heldKeys.stopWaitingForGaps(handle, key);
-            return false;
-          }
-          boolean isGapOpen =
-              heldMessages.next(handle, key, group.lastSequence()).isEmpty()
-                  && deferred.count(handle, key) == 0;
-          if (group.state() == GroupState.WAITING && isGapOpen) {
-            groups.change(
-                handle,
-                key,
-                group,
-                GroupState.PARKED,
-                group.heldCount(),
-                Optional.of(Reason.GAP.label()));
-            history.recordGap(handle, key, group.lastSequence() + 1);
-          }
-          return isGapOpen;
-        });
+  private interface Change {
+    void make(Handle handle, GroupKey key, MessageGroup locked);
+  }
+
+  private void park(Handle handle, GroupKey key, MessageGroup group) {
+    if (!rules.sequences().isConsecutive()) {
+      heldKeys.stopWaitingForGaps(handle, key);
+    } else if (heldMessages.next(handle, key, group.lastSequence()).isEmpty()
+        && deferred.count(handle, key) == 0
+        && GroupAction.TIME_OUT.isPossibleIn(group.state())) {
+      store.change(handle, key, group, group.after(GroupAction.TIME_OUT));
+      history.recordGap(handle, key, group.lastSequence() + 1);
+    }
   }
 }

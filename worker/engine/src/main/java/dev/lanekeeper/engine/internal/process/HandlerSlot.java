@@ -1,5 +1,7 @@
 package dev.lanekeeper.engine.internal.process;
 
+import java.util.function.Supplier;
+
 /** The resources of a running attempt: its thread, and its permit to use a database connection. */
 public interface HandlerSlot {
 
@@ -13,12 +15,12 @@ public interface HandlerSlot {
   default void acquireConnection() {}
 
   /**
-   * Lets another thread retry the message whose handler hangs, and any other messages that share
-   * its transaction.
+   * Lets another thread end an attempt whose handler hangs.
    *
-   * @return false if no other thread can take them over
+   * @param ending handles the failure, and returns the attempt's outcome
+   * @return false if no other thread can take over
    */
-  default boolean abandon() {
+  default boolean abandon(Supplier<Outcome> ending) {
     return false;
   }
 }

@@ -48,6 +48,14 @@ public final class HandlerWatchdog {
     }
   }
 
+  /**
+   * How a handler is called.
+   *
+   * @param externalTime how long its call to another service may take; empty in a transaction
+   * @param abort ends the handler's transaction
+   */
+  record Call(HandlerThread thread, Optional<Duration> externalTime, Consumer<Throwable> abort) {}
+
   private final Set<RunningHandler> running = ConcurrentHashMap.newKeySet();
   private final MessageGroups groups = new MessageGroups();
   private final Jdbi jdbi;
@@ -60,20 +68,12 @@ public final class HandlerWatchdog {
     this.nanoTime = nanoTime;
   }
 
-  /**
-   * Runs a handler's code and monitors its duration. See {@link RunningHandler} for the parameters.
-   */
-  <T> T watch(
-      Attempt attempt,
-      Optional<Duration> externalCallTime,
-      Consumer<Throwable> abort,
-      Callable<T> code)
-      throws Exception {
-    RunningHandler handler =
-        new RunningHandler(attempt, nanoTime.getAsLong(), externalCallTime, abort);
+  /** Runs a handler's code and monitors its duration. */
+  <T> T watch(Attempt attempt, Call call, Callable<T> code) throws Exception {
+    RunningHandler handler = new RunningHandler(attempt.message(), call, nanoTime.getAsLong());
     running.add(handler);
     try {
-      return code.call();
+      return HandlerCode.guarded(code);
     } finally {
       running.remove(handler);
       handler.finish();

@@ -3,6 +3,7 @@ package dev.lanekeeper.engine.internal.process;
 import dev.lanekeeper.engine.internal.store.Fate;
 import dev.lanekeeper.engine.internal.store.Reason;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /** The result of one attempt on a message. A message is settled once its fate is committed. */
@@ -71,13 +72,24 @@ public sealed interface Outcome {
   /** The message is a dead letter. */
   record DeadLettered(Fate fate, Reason reason, boolean moreMayFollow) implements Settled {}
 
-  /** The message is not settled, and must be retried after the delay. */
-  record TryAgain(Duration delay, Throwable cause) implements Outcome {
+  /**
+   * The messages could not share a transaction, which does not count as an attempt.
+   *
+   * @param next their envelopes for smaller batches
+   */
+  record Split(List<Envelope> next) implements Outcome {}
+
+  /**
+   * The message is not settled, and must be retried after the delay.
+   *
+   * @param next its envelope for that attempt
+   */
+  record TryAgain(Duration delay, Throwable cause, Envelope next) implements Outcome {
     private static final Duration RECHECK_INTERVAL = Duration.ofSeconds(1);
 
     /** Returns the outcome for a message that another process is about to run. */
-    static TryAgain elsewhere() {
-      return new TryAgain(RECHECK_INTERVAL, new TriedElsewhereException());
+    static TryAgain elsewhere(Envelope next) {
+      return new TryAgain(RECHECK_INTERVAL, new TriedElsewhereException(), next);
     }
   }
 

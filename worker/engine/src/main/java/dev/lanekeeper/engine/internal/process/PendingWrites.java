@@ -1,33 +1,38 @@
 package dev.lanekeeper.engine.internal.process;
 
 import dev.lanekeeper.engine.internal.process.failure.FailureClassifier;
+import dev.lanekeeper.engine.internal.store.GroupKey;
 import java.util.Map;
+import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Database writes that are retried until they succeed, even after this process has stopped working
  * on their message. An example is undoing a recorded attempt that must not count, so that an outage
- * does not use up the message's attempts. Every write must be idempotent. Thread-safe.
+ * does not use up the message's attempts. A group's writes run before its next attempt. Every write
+ * must be idempotent. Thread-safe.
  */
 public final class PendingWrites {
   private static final Logger log = LoggerFactory.getLogger(PendingWrites.class);
 
   private final FailureClassifier classifier = new FailureClassifier();
-  private final Map<Object, Runnable> writes = new ConcurrentHashMap<>();
+  private final Map<GroupKey, Queue<Runnable>> writes = new ConcurrentHashMap<>();
 
-  /** Adds a write, in place of an earlier one with the same key. */
-  void add(Object key, Runnable write) {
-    writes.put(key, write);
-  }
-
-  void cancel(Object key) {
-    writes.remove(key);
+  void add(GroupKey key, Runnable write) {
+    writes.compute(
+        key,
+        (same, earlier) -> {
+          Queue<Runnable> queue = earlier == null ? new ConcurrentLinkedQueue<>() : earlier;
+          queue.add(write);
+          return queue;
+        });
   }
 
   public int size() {
-    return writes.size();
+    return writes.values().stream().mapToInt(Queue::size).sum();
   }
 
   /**
@@ -36,7 +41,7 @@ public final class PendingWrites {
    * @throws org.jdbi.v3.core.JdbiException if the database is unavailable
    */
   public void flush() {
-    for (Object key : writes.keySet()) {
+    for (GroupKey key : writes.keySet()) {
       try {
         flush(key);
       } catch (RuntimeException failure) {
@@ -48,12 +53,16 @@ public final class PendingWrites {
     }
   }
 
-  /** Runs the write with this key, if there is one. It remains pending if it throws. */
-  void flush(Object key) {
-    Runnable write = writes.get(key);
-    if (write != null) {
-      write.run();
-      writes.remove(key, write);
+  /** Runs the writes of a group in their order. One that throws remains pending. */
+  void flush(GroupKey key) {
+    Queue<Runnable> queue = writes.get(key);
+    if (queue != null) {
+      synchronized (queue) { // A write must not run again after the next attempt has begun.
+        for (; !queue.isEmpty(); queue.remove()) {
+          queue.element().run();
+        }
+      }
+      writes.computeIfPresent(key, (same, left) -> left.isEmpty() ? null : left);
     }
   }
 }

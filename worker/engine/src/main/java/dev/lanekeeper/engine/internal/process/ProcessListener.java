@@ -2,16 +2,25 @@ package dev.lanekeeper.engine.internal.process;
 
 import dev.lanekeeper.api.Message;
 import dev.lanekeeper.engine.internal.message.RawMessage;
-import dev.lanekeeper.engine.internal.process.effect.EffectListener;
+import dev.lanekeeper.engine.internal.process.effect.EffectOutcome;
 import dev.lanekeeper.engine.internal.process.failure.FailureClassifier;
 import dev.lanekeeper.engine.internal.store.Fate;
 import dev.lanekeeper.engine.internal.store.GroupKey;
 import dev.lanekeeper.engine.internal.store.GroupState;
 import dev.lanekeeper.engine.internal.store.Reason;
+import java.time.Duration;
 import java.util.Optional;
 
 /** Observes the processing of messages, for metrics and logs. Implementations are thread-safe. */
-public interface ProcessListener extends EffectListener {
+public interface ProcessListener {
+
+  /** Called with the outcome of a handler's call to an external service. */
+  default void effect(Message message, EffectOutcome outcome) {}
+
+  default void handlerStarted() {}
+
+  /** Called when a handler returns or throws. */
+  default void handlerEnded(Duration duration) {}
 
   /**
    * Called after a message's fate was committed.
@@ -31,9 +40,6 @@ public interface ProcessListener extends EffectListener {
 
   /** Called when an attempt failed, in the handler or in the transaction around it. */
   default void failed(FailureClassifier.Kind kind, Throwable cause) {}
-
-  /** Called after {@link #failed} if a service that the handler needs is unavailable. */
-  default void serviceFailed(GroupKey group, Throwable cause) {}
 
   /**
    * Called when one of the worker's own statements failed with a permanent error. The message is

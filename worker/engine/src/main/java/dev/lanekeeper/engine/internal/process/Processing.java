@@ -4,14 +4,12 @@ import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.common.Listeners;
 import dev.lanekeeper.engine.internal.fault.FaultPoints;
 import dev.lanekeeper.engine.internal.message.Decoder;
-import dev.lanekeeper.engine.internal.process.effect.EffectCaller;
 import dev.lanekeeper.engine.internal.process.effect.OnUnknownEffect;
+import dev.lanekeeper.engine.internal.process.failure.CircuitBreaker;
 import dev.lanekeeper.engine.internal.process.failure.RetryPolicy;
 import dev.lanekeeper.engine.internal.store.DeferredClaims;
 import dev.lanekeeper.engine.internal.store.Dialect;
-import dev.lanekeeper.engine.internal.store.FastPath;
 import dev.lanekeeper.engine.internal.store.InboxBody;
-import dev.lanekeeper.engine.internal.store.KeyOrderFastPath;
 import dev.lanekeeper.engine.internal.store.SequencePolicy;
 import dev.lanekeeper.engine.internal.trace.MessageTraces;
 import java.lang.management.ManagementFactory;
@@ -22,22 +20,19 @@ import org.jdbi.v3.core.Jdbi;
 /**
  * The components that process messages, and their wiring.
  *
- * @param processor processes messages that the broker delivers
- * @param shared applies several messages in one transaction
- * @param heldMessages processes held messages when their group is unblocked or redriven
+ * @param maxBatch the most messages in one transaction
  * @param deferrals stores and loads deferred messages
  * @param watchdog detects handlers that hang
- * @param deadLetters replays dead letters for operators
  * @param gapTimeout parks groups that wait too long
  * @param pendingWrites retries writes until the database accepts them
  */
 public record Processing(
-    MessageProcessor processor,
-    SharedTransaction shared,
-    HeldMessageProcessor heldMessages,
+    Processor processor,
+    int maxBatch,
+    WaitingMessages waiting,
     Deferrals deferrals,
     HandlerWatchdog watchdog,
-    DeadLetterReplay deadLetters,
+    Redrives redrives,
     GapTimeout gapTimeout,
     PendingWrites pendingWrites) {
 
@@ -77,6 +72,7 @@ public record Processing(
         handler,
         rules,
         listeners,
+        CircuitBreaker.neverOpen(),
         MessageTraces.OFF,
         FaultPoints.NONE,
         UUID.randomUUID().toString());
@@ -96,89 +92,65 @@ public record Processing(
       MessageHandler handler,
       Rules rules,
       Listeners<ProcessListener> listeners,
+      CircuitBreaker breaker,
       MessageTraces traces,
       FaultPoints faults,
       String self) {
     PendingWrites pendingWrites = new PendingWrites();
-    FastPath fastPath = new KeyOrderFastPath(dialect.fastPath(rules.sequences()));
-    FailureHandler failures =
-        new FailureHandler(new ConnectionLosses(jdbi, dialect), rules.retryPolicy(), listeners);
-    LockedGroups groups = new LockedGroups(jdbi, listeners, faults);
-    DeadLetterPolicy deadLetter = new DeadLetterPolicy(groups, listeners);
-    ParkPolicy park = new ParkPolicy(groups, deadLetter, listeners, faults);
-    PartialCommits partialCommits = new PartialCommits(jdbi, park, pendingWrites);
-    FailurePolicy policy =
-        switch (rules.onExhausted()) {
-          case PARK -> park;
-          case SKIP -> deadLetter;
-        };
-    InboxTransaction transaction =
-        new InboxTransaction(
-            groups,
-            policy,
-            park,
-            deadLetter,
-            new ReorderCheck(rules.onReordered(), park, listeners),
-            rules,
-            listeners,
-            faults);
-    EffectCaller effects =
-        new EffectCaller(
-            jdbi,
-            handler,
-            rules.onUnknownEffect(),
-            ManagementFactory.getRuntimeMXBean().getName(),
-            listeners,
-            faults,
-            System::nanoTime);
+    GroupRules groupRules =
+        new GroupRules(
+            rules.sequences(), rules.onExhausted(), rules.onReordered(), rules.maxHeld());
+    GroupStore store = new GroupStore(dialect, groupRules, rules.inboxBody(), listeners, faults);
+    Turns turns = new Turns(jdbi, groupRules, store, faults);
     HandlerWatchdog watchdog = new HandlerWatchdog(jdbi, listeners, System::nanoTime);
-    HandlerInvoker invoker =
-        new HandlerInvoker(
-            groups,
-            watchdog,
-            handler,
-            effects,
-            dialect.transactionCheck(),
-            partialCommits,
-            listeners,
-            faults);
-    AttemptRecorder attempts =
-        new AttemptRecorder(jdbi, effects.records(), pendingWrites, failures, faults, self);
-    AttemptRunner runner =
-        new AttemptRunner(
-            handlerJdbi,
-            groups,
-            fastPath,
-            rules.inboxBody(),
-            invoker,
-            effects.records(),
-            attempts,
-            failures,
-            partialCommits,
-            listeners,
-            traces,
-            faults);
-    return new Processing(
-        new MessageProcessor(decoder, transaction, attempts, runner, faults),
-        new SharedTransaction(
+    AttemptRecorder attempts = new AttemptRecorder(jdbi, rules.retryPolicy(), faults, self);
+    String name = ManagementFactory.getRuntimeMXBean().getName();
+    EffectCalls effects =
+        new EffectCalls(
+            jdbi, handler, rules.onUnknownEffect(), name, turns, watchdog, listeners, faults);
+    PartialCommits partialCommits = new PartialCommits(jdbi, groupRules, store, pendingWrites);
+    Processor processor =
+        new Processor(
             handlerJdbi,
             decoder,
-            invoker,
-            fastPath,
+            store,
+            turns,
+            attempts,
             effects,
-            failures,
-            partialCommits,
+            new HandlerCall(
+                handler,
+                effects,
+                watchdog,
+                dialect.transactionCheck(),
+                partialCommits,
+                listeners,
+                faults),
+            new FailureHandler(
+                turns,
+                attempts,
+                effects,
+                pendingWrites,
+                new ConnectionLosses(jdbi, dialect),
+                rules.retryPolicy(),
+                breaker,
+                listeners),
+            pendingWrites,
+            new AttemptSpans(traces),
             listeners,
-            faults,
-            rules,
-            traces),
-        new HeldMessageProcessor(
-            jdbi, rules.consumerGroup(), decoder, groups, transaction, runner, failures, self),
-        new Deferrals(
-            jdbi, new DeferredClaims(rules.consumerGroup(), self), decoder, listeners, faults),
+            faults);
+    DeferredClaims claims = new DeferredClaims(rules.consumerGroup(), self);
+    Deferrals deferrals = new Deferrals(jdbi, claims, decoder, listeners, faults);
+    Rekeying rekeying = new Rekeying(jdbi, decoder, groupRules, store, turns);
+    WaitingMessages waiting = new WaitingMessages(jdbi, rules.consumerGroup(), deferrals, rekeying);
+    return new Processing(
+        processor,
+        // Tracing disables sharing, because each message's span must enclose its own transaction.
+        traces.isEnabled() ? 1 : rules.messagesPerTransaction(),
+        waiting,
+        deferrals,
         watchdog,
-        new DeadLetterReplay(decoder, runner, effects.records(), rules.inboxBody()),
-        new GapTimeout(jdbi, rules, groups),
+        new Redrives(jdbi, decoder, waiting, processor),
+        new GapTimeout(jdbi, rules, store),
         pendingWrites);
   }
 }

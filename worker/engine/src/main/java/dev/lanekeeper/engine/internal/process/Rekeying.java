@@ -4,7 +4,6 @@ import dev.lanekeeper.engine.internal.message.DecodedMessage;
 import dev.lanekeeper.engine.internal.message.Decoder;
 import dev.lanekeeper.engine.internal.process.failure.GroupFullException;
 import dev.lanekeeper.engine.internal.store.GroupKey;
-import dev.lanekeeper.engine.internal.store.GroupState;
 import dev.lanekeeper.engine.internal.store.HeldKeys;
 import dev.lanekeeper.engine.internal.store.HeldMessage;
 import dev.lanekeeper.engine.internal.store.HeldMessages;
@@ -36,14 +35,16 @@ final class Rekeying {
   private final MessageGroups groupRows = new MessageGroups();
   private final Jdbi jdbi;
   private final Decoder decoder;
-  private final LockedGroups groups;
-  private final InboxTransaction transaction;
+  private final GroupRules rules;
+  private final GroupStore store;
+  private final Turns turns;
 
-  Rekeying(Jdbi jdbi, Decoder decoder, LockedGroups groups, InboxTransaction transaction) {
+  Rekeying(Jdbi jdbi, Decoder decoder, GroupRules rules, GroupStore store, Turns turns) {
     this.jdbi = jdbi;
     this.decoder = decoder;
-    this.groups = groups;
-    this.transaction = transaction;
+    this.rules = rules;
+    this.store = store;
+    this.turns = turns;
   }
 
   /**
@@ -115,20 +116,19 @@ final class Rekeying {
       Handle handle, GroupKey key, MessageGroup group, HeldRow row, DecodedMessage decoded) {
     if (decoded.raw().messageGroup().equals(key.name())) {
       IncomingMessage held = IncomingMessage.held(decoded, row);
-      transaction.startSequence(handle, held, group);
+      store.change(handle, key, group, rules.start(group, held));
       heldKeys.setKeys(handle, held);
       return;
     }
     heldMessages.remove(handle, key, row.position());
-    int left = group.heldCount() - 1;
-    boolean opens = left == 0 && group.state() != GroupState.PAUSED;
-    groups.change(
-        handle, key, group, opens ? GroupState.OPEN : group.state(), left, Optional.empty());
+    store.change(handle, key, group, group.release(1));
 
     IncomingMessage moved = IncomingMessage.of(decoded, () -> Duration.ZERO);
     MessageGroup target = groupRows.lock(handle, moved.key());
-    if (transaction.settleUnlessNext(handle, moved, target).isEmpty()) {
-      transaction.hold(handle, moved, target, Reason.BEHIND);
+    Decision decision = turns.decide(handle, Source.BROKER, moved, target);
+    if (decision.runsHandler()) {
+      decision = rules.hold(rules.start(target, moved), moved, Reason.BEHIND);
     }
+    store.write(handle, moved, target, decision, 0);
   }
 }

@@ -4,47 +4,33 @@ import dev.lanekeeper.engine.internal.process.failure.AbandonedAttemptError;
 import dev.lanekeeper.engine.internal.process.failure.HandlerTimeoutException;
 import dev.lanekeeper.engine.internal.store.IncomingMessage;
 import java.time.Duration;
-import java.util.Optional;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** One call of a handler, which ends either by returning or by a timeout. Thread-safe. */
 final class RunningHandler {
 
   private final Thread thread = Thread.currentThread();
-  private final Attempt attempt;
+  private final IncomingMessage message;
+  private final HandlerWatchdog.Call call;
   private final long startedAt;
-  private final Optional<Duration> externalCallTime;
-  private final Consumer<Throwable> abort;
   private boolean returned;
   private volatile boolean reported;
   private boolean abandoned;
   private volatile @Nullable HandlerTimeoutException timeout;
 
-  /**
-   * Creates an instance for a handler call that runs in the current thread.
-   *
-   * @param externalCallTime how long the handler's call to another service may take; empty if the
-   *     handler runs in a transaction
-   * @param abort ends the handler's transaction
-   */
-  RunningHandler(
-      Attempt attempt,
-      long startedAt,
-      Optional<Duration> externalCallTime,
-      Consumer<Throwable> abort) {
-    this.attempt = attempt;
+  /** Creates an instance for a handler call that runs in the current thread. */
+  RunningHandler(IncomingMessage message, HandlerWatchdog.Call call, long startedAt) {
+    this.message = message;
+    this.call = call;
     this.startedAt = startedAt;
-    this.externalCallTime = externalCallTime;
-    this.abort = abort;
   }
 
   IncomingMessage message() {
-    return attempt.message();
+    return message;
   }
 
   boolean isInTransaction() {
-    return externalCallTime.isEmpty();
+    return call.externalTime().isEmpty();
   }
 
   Duration age(long now) {
@@ -56,7 +42,8 @@ final class RunningHandler {
    * that the handler declared for its call to another service.
    */
   boolean exceeds(Duration limit, long now) {
-    return age(now).compareTo(limit) > 0 && age(now).compareTo(externalCallTime.orElse(limit)) > 0;
+    return age(now).compareTo(limit) > 0
+        && age(now).compareTo(call.externalTime().orElse(limit)) > 0;
   }
 
   /** Returns an exception with the handler's current stack trace. */
@@ -88,10 +75,9 @@ final class RunningHandler {
     timeout = snapshot(reason);
     // Abort the transaction before interrupting the thread, because H2 closes its database file if
     // a statement is interrupted.
-    abort.accept(timeout);
+    call.abort().accept(timeout);
     thread.interrupt();
-    attempt.state().timedOut(timeout);
-    abandoned = attempt.state().slot().abandon();
+    abandoned = call.thread().abandon(timeout);
   }
 
   /**
@@ -105,7 +91,7 @@ final class RunningHandler {
       if (abandoned) {
         throw new AbandonedAttemptError();
       }
-      attempt.state().throwIfTimedOut();
+      throw timeout;
     }
   }
 }

@@ -4,9 +4,14 @@ package dev.lanekeeper.engine.internal.process;
  * Counts the consecutive timeouts and lost connections of one message. A single timeout can result
  * from a slow database or a frozen process, and does not count as a failed attempt. Once a
  * threshold is reached, each timeout does count, so that a handler that is always too slow fails
- * like one that throws. Not thread-safe.
+ * like one that throws. Immutable.
+ *
+ * @param settledAtFirst how many messages this process had settled at the first timeout
  */
-final class TimeoutStreak {
+record TimeoutStreak(int length, long settledAtFirst) {
+
+  static final TimeoutStreak NONE = new TimeoutStreak(0, 0);
+
   /** The threshold if other messages are settled (their results committed) between the timeouts. */
   static final int THRESHOLD = 3;
 
@@ -16,25 +21,13 @@ final class TimeoutStreak {
    */
   static final int THRESHOLD_WITHOUT_PROGRESS = 10;
 
-  private int consecutiveTimeouts;
-  private long settledAtFirstTimeout;
-
-  /**
-   * Counts a timeout, and returns whether the threshold is reached.
-   *
-   * @param settledSoFar how many messages this process has settled
-   */
-  boolean recordTimeout(long settledSoFar) {
-    if (consecutiveTimeouts == 0) {
-      settledAtFirstTimeout = settledSoFar;
-    }
-    consecutiveTimeouts++;
-    return consecutiveTimeouts >= THRESHOLD_WITHOUT_PROGRESS
-        || (consecutiveTimeouts >= THRESHOLD && settledSoFar > settledAtFirstTimeout);
+  /** Adds a timeout, given how many messages this process has settled. */
+  TimeoutStreak next(long settled) {
+    return new TimeoutStreak(length + 1, length == 0 ? settled : settledAtFirst);
   }
 
-  /** Restarts the count after another kind of failure. */
-  void reset() {
-    consecutiveTimeouts = 0;
+  boolean hasReachedThreshold(long settled) {
+    return length >= THRESHOLD_WITHOUT_PROGRESS
+        || (length >= THRESHOLD && settled > settledAtFirst);
   }
 }

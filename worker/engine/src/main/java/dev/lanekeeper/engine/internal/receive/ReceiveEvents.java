@@ -3,6 +3,7 @@ package dev.lanekeeper.engine.internal.receive;
 import dev.lanekeeper.common.Listeners;
 import dev.lanekeeper.engine.internal.fault.FaultPoints;
 import dev.lanekeeper.engine.internal.fault.Step;
+import dev.lanekeeper.engine.internal.process.failure.CircuitBreaker;
 import java.time.Duration;
 
 /**

@@ -2,6 +2,7 @@ package dev.lanekeeper.engine.internal.receive;
 
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.engine.internal.lane.LaneScheduler;
+import dev.lanekeeper.engine.internal.process.failure.CircuitBreaker;
 import io.github.resilience4j.core.IntervalFunction;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;

@@ -22,6 +22,7 @@ import dev.lanekeeper.engine.internal.fault.FaultPoints;
 import dev.lanekeeper.engine.internal.operate.BlockedGroups;
 import dev.lanekeeper.engine.internal.operate.Operator;
 import dev.lanekeeper.engine.internal.process.ProcessListener;
+import dev.lanekeeper.engine.internal.process.failure.CircuitBreaker;
 import dev.lanekeeper.engine.internal.process.transaction.TrialTransaction;
 import dev.lanekeeper.engine.internal.schema.Schema;
 import dev.lanekeeper.engine.internal.settings.ConsumerSettings;
@@ -243,6 +244,7 @@ public final class EngineConsumer implements LaneConsumer {
             definition.settings(),
             database(),
             listeners,
+            CircuitBreaker.neverOpen(),
             FaultPoints.NONE,
             UUID.randomUUID().toString());
     WorkerRules.record(

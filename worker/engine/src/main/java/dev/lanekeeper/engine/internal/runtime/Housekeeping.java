@@ -1,9 +1,9 @@
 package dev.lanekeeper.engine.internal.runtime;
 
 import dev.lanekeeper.engine.internal.message.ErrorText;
+import dev.lanekeeper.engine.internal.process.failure.CircuitBreaker;
 import dev.lanekeeper.engine.internal.process.failure.FailureClassifier;
 import dev.lanekeeper.engine.internal.process.failure.UnusableTablesException;
-import dev.lanekeeper.engine.internal.receive.CircuitBreaker;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

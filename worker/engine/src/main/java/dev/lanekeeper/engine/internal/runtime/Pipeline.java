@@ -8,6 +8,7 @@ import dev.lanekeeper.engine.internal.message.Decoder;
 import dev.lanekeeper.engine.internal.operate.request.RequestActions;
 import dev.lanekeeper.engine.internal.process.ProcessListener;
 import dev.lanekeeper.engine.internal.process.Processing;
+import dev.lanekeeper.engine.internal.process.failure.CircuitBreaker;
 import dev.lanekeeper.engine.internal.process.transaction.ProvidedTransaction;
 import dev.lanekeeper.engine.internal.settings.ConsumerSettings;
 import dev.lanekeeper.engine.internal.store.Dialect;
@@ -41,6 +42,7 @@ public record Pipeline(
       ConsumerSettings settings,
       SqlDatabase database,
       Listeners<ProcessListener> listeners,
+      CircuitBreaker breaker,
       FaultPoints faults,
       String workerId) {
     String consumerGroup = consumer.consumerGroup();
@@ -68,6 +70,7 @@ public record Pipeline(
             handler,
             rules,
             listeners,
+            breaker,
             traces,
             faults,
             workerId);

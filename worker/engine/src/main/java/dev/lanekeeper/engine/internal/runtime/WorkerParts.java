@@ -17,7 +17,7 @@ import dev.lanekeeper.engine.internal.operate.request.RequestActions;
 import dev.lanekeeper.engine.internal.operate.request.RequestRunner;
 import dev.lanekeeper.engine.internal.process.CrashDetection;
 import dev.lanekeeper.engine.internal.process.Processing;
-import dev.lanekeeper.engine.internal.receive.CircuitBreaker;
+import dev.lanekeeper.engine.internal.process.failure.CircuitBreaker;
 import dev.lanekeeper.engine.internal.receive.IdleTimer;
 import dev.lanekeeper.engine.internal.receive.OrderFilter;
 import dev.lanekeeper.engine.internal.receive.PauseWatch;
@@ -54,7 +54,6 @@ import dev.lanekeeper.engine.internal.telemetry.HealthReport;
 import dev.lanekeeper.engine.internal.telemetry.Metric;
 import dev.lanekeeper.engine.internal.telemetry.OutageLog;
 import dev.lanekeeper.engine.internal.telemetry.ProcessEvents;
-import dev.lanekeeper.engine.internal.telemetry.ProcessingOutageDetector;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.time.Duration;
@@ -159,7 +158,8 @@ final class WorkerParts {
             consumer.handler(),
             settings,
             database,
-            Listeners.of(new ProcessingOutageDetector(processingBreaker), processEvents),
+            Listeners.of(processEvents),
+            processingBreaker,
             faults,
             workerId);
     this.processing = pipeline.processing();
@@ -180,7 +180,7 @@ final class WorkerParts {
             consumer.spelling(),
             () -> {
               WorkerRules.record(database.jdbi(), group, pipeline.keyRules(), consumer.spelling());
-              pipeline.processing().heldMessages().regroupParkedQueues();
+              pipeline.processing().waiting().regroupParkedQueues();
             },
             consumerEvents);
     this.heartbeat =

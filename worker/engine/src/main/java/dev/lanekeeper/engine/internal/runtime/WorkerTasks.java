@@ -207,7 +207,7 @@ final class WorkerTasks {
   }
 
   private void drain() {
-    processing.heldMessages().groupsToDrain().forEach(parts.lanes::drain);
+    processing.waiting().groupsToDrain().forEach(parts.lanes::drain);
   }
 
   /** Parks groups that have waited too long for a missing message. */

@@ -1,5 +1,8 @@
 package dev.lanekeeper.engine.internal.store;
 
+import static dev.lanekeeper.engine.internal.store.Column.number;
+import static dev.lanekeeper.engine.internal.store.Column.text;
+
 import dev.lanekeeper.api.DedupKey;
 import dev.lanekeeper.api.Message;
 import dev.lanekeeper.api.internal.JsonTrees;
@@ -8,11 +11,52 @@ import dev.lanekeeper.engine.internal.message.RawMessage;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Timestamp;
+import java.util.List;
 import java.util.OptionalLong;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jdbi.v3.core.statement.Query;
 import org.jdbi.v3.core.statement.SqlStatement;
 
 /** Binds parameters that are named like their columns, and reads nullable columns. */
 public final class Columns {
+  /** The columns of an inbox row that come from its message. */
+  static final List<Column<IncomingMessage>> INBOX =
+      List.of(
+          text("consumer_group", it -> it.message().consumerGroup()),
+          text("source", it -> it.message().dedupKey().source()),
+          text("event_id", it -> it.message().dedupKey().id()),
+          text("type", it -> it.decoded().recordedType()),
+          text("topic", it -> it.message().topic()),
+          text("message_group", it -> it.message().messageGroup()),
+          number("sequence", it -> Column.orNull(it.message().sequence())),
+          text("fingerprint", IncomingMessage::fingerprint),
+          text("json_fingerprint", it -> it.storedJsonFingerprint().orElse(null)),
+          text("message_keys", it -> it.searchableKeys().orElse(null)),
+          number("attempt_id", IncomingMessage::attemptId),
+          text("message_id", it -> it.raw().messageId()),
+          number("delivery_attempt", it -> (long) it.raw().deliveryAttempt()),
+          text("queue_name", it -> it.raw().queueOffset().map(QueueOffset::queue).orElse("")),
+          number(
+              "queue_offset", it -> it.raw().queueOffset().map(QueueOffset::offset).orElse(null)),
+          new Column<>("body", Column.Kind.BYTES, it -> it.keepsBody() ? it.raw().body() : null),
+          new Column<>(
+              "received_at",
+              Column.Kind.SECONDS_AGO,
+              it -> it.sinceDelivery().get().toNanos() / 1e9));
+
+  /** Those columns, and what the fast path needs to advance the message's group. */
+  static final List<Column<IncomingMessage>> MESSAGE =
+      Stream.concat(
+              INBOX.stream(),
+              Stream.<Column<IncomingMessage>>of(
+                  text("state", it -> it.stateAfter().label()),
+                  number("sent_millis", IncomingMessage::sentMillis),
+                  text("origin_queue", it -> it.origin().map(Origin::queue).orElse(null)),
+                  number("origin_millis", it -> it.origin().map(Origin::millis).orElse(null)),
+                  number("deferred_position", IncomingMessage::deferredPosition)))
+          .toList();
+
   private Columns() {}
 
   /** Returns the user properties of a message as their column stores them. */
@@ -48,28 +92,28 @@ public final class Columns {
         .bind("attempt_id", incoming.attemptId());
   }
 
-  /** Binds the columns of an inbox row. */
+  /** Binds the columns of an inbox row, and the parameters of the fast path. */
   static <S extends SqlStatement<S>> S bind(S statement, IncomingMessage incoming, int attempts) {
-    Message message = incoming.message();
-    RawMessage raw = incoming.raw();
-    return bindAttempt(statement, incoming)
-        .bind("type", incoming.decoded().recordedType())
-        .bind("topic", message.topic())
-        .bind("message_group", message.messageGroup())
-        .bind("sequence", message.sequence())
-        .bind("sent_millis", incoming.sentMillis())
-        .bind("fingerprint", incoming.fingerprint())
-        .bind("json_fingerprint", incoming.storedJsonFingerprint().orElse(null))
-        .bind("message_keys", incoming.searchableKeys().orElse(null))
+    return bind(statement, MESSAGE, incoming)
         .bind("attempts", attempts)
-        .bind("deferred_position", incoming.deferredPosition())
-        .bind("received_at", incoming.receivedAt().map(Timestamp::from))
-        .bind("seconds_here", incoming.sinceDelivery().get().toNanos() / 1e9)
-        .bind("message_id", raw.messageId())
-        .bind("delivery_attempt", raw.deliveryAttempt())
-        .bind("queue_name", raw.queueOffset().map(QueueOffset::queue).orElse(""))
-        .bind("queue_offset", raw.queueOffset().map(QueueOffset::offset).orElse(null))
-        .bind("body", incoming.keepsBody() ? raw.body() : null);
+        .bind("held_received_at", incoming.receivedAt().map(Timestamp::from).orElse(null));
+  }
+
+  static <S extends SqlStatement<S>, T> S bind(S statement, List<Column<T>> columns, T row) {
+    columns.forEach(column -> statement.bind(column.name(), column.argument(row)));
+    return statement;
+  }
+
+  /**
+   * Binds groups of one topic, with their names as the list {@code names}. The list is padded to a
+   * power of two, so that only a few different statements are prepared.
+   */
+  static Query bindGroups(Query query, List<GroupKey> keys) {
+    int size = Integer.highestOneBit(2 * keys.size() - 1);
+    return bindGroup(query, keys.get(0))
+        .bindList(
+            "names",
+            IntStream.range(0, size).mapToObj(i -> keys.get(i % keys.size()).name()).toList());
   }
 
   /** Binds the columns of a held message, except its group and position. */

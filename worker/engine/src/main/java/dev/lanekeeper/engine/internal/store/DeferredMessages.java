@@ -8,6 +8,7 @@ import java.sql.SQLException;
 import java.sql.Timestamp;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.jdbi.v3.core.Handle;
@@ -79,13 +80,12 @@ public final class DeferredMessages {
       """
           + OF_COPY;
 
-  private static final String GROUPS_WITH_AT_LEAST =
+  private static final String EXTENTS =
       """
-      select message_group
+      select message_group, count(*) as messages, min(position) as first_position
         from deferred_message
        where consumer_group = :consumer_group and topic = :topic and message_group in (<names>)
        group by message_group
-      having count(*) >= :min_messages
       """;
 
   private static final String GROUPS =
@@ -161,21 +161,18 @@ public final class DeferredMessages {
             .list();
   }
 
-  /**
-   * Returns those of the given groups that have at least {@code minMessages} deferred messages. The
-   * groups must belong to one topic.
-   */
-  public List<GroupKey> withAtLeast(Handle handle, List<GroupKey> keys, int minMessages) {
-    GroupKey first = keys.get(0);
-    return handle
-        .createQuery(GROUPS_WITH_AT_LEAST)
-        .bind("consumer_group", first.consumerGroup())
-        .bind("topic", first.topic())
-        .bindList("names", keys.stream().map(GroupKey::name).toList())
-        .bind("min_messages", minMessages)
-        .mapTo(String.class)
-        .map(name -> new GroupKey(first.consumerGroup(), first.topic(), name))
-        .list();
+  /** How many deferred messages a group has, and the position of the first. */
+  public record Extent(int messages, long firstPosition) {}
+
+  /** Returns those of the given groups of one topic that have deferred messages, by name. */
+  public Map<String, Extent> extents(Handle handle, List<GroupKey> keys) {
+    return Columns.bindGroups(handle.createQuery(EXTENTS), keys)
+        .map(
+            (row, context) ->
+                Map.entry(
+                    row.getString("message_group"),
+                    new Extent(row.getInt("messages"), row.getLong("first_position"))))
+        .collectToMap(Map.Entry::getKey, Map.Entry::getValue);
   }
 
   public int count(Handle handle, GroupKey key) {
@@ -201,8 +198,13 @@ public final class DeferredMessages {
         .isPresent();
   }
 
-  public void remove(Handle handle, GroupKey key, DeferredCopy copy) {
-    bind(handle.createUpdate("delete from deferred_message" + OF_COPY), key, copy).execute();
+  /** Deletes rows, in one round trip. */
+  public void remove(Handle handle, List<Map.Entry<GroupKey, DeferredCopy>> rows) {
+    if (!rows.isEmpty()) {
+      PreparedBatch batch = handle.prepareBatch("delete from deferred_message" + OF_COPY);
+      rows.forEach(row -> bind(batch, row.getKey(), row.getValue()).add());
+      batch.execute();
+    }
   }
 
   /** Records when the next attempt of a message is due. */

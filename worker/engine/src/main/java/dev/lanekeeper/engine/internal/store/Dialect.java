@@ -42,6 +42,22 @@ public interface Dialect {
   /** Returns the fastest way to record a message that is new and next in its group. */
   FastPath fastPath(SequencePolicy sequences);
 
+  /** Returns whether a statement can read its rows from arrays, with {@code unnest}. */
+  default boolean bindsArrays() {
+    return false;
+  }
+
+  /**
+   * Returns a statement that overwrites the given columns of existing rows. It has a {@code %s}
+   * each for the table, the list of all columns and the rows.
+   */
+  String upsert(List<String> key, List<String> changed);
+
+  /** Returns an SQL expression for the time that lies some seconds back. */
+  default String secondsAgo(String seconds) {
+    return "current_timestamp - cast(" + seconds + " as double precision) * interval '1' second";
+  }
+
   /**
    * Returns an SQL expression for the database's current time. In some databases, {@code
    * current_timestamp} is the start time of the transaction, which is outdated after a wait for a

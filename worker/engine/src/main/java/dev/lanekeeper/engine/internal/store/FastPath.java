@@ -1,6 +1,5 @@
 package dev.lanekeeper.engine.internal.store;
 
-import java.util.List;
 import org.jdbi.v3.core.Handle;
 
 /**
@@ -19,12 +18,4 @@ public interface FastPath {
    *     optimization
    */
   boolean tryRecord(Handle handle, IncomingMessage incoming, int attempt);
-
-  /**
-   * Tries the fast path for several messages, in list order.
-   *
-   * @return an empty list if all messages are recorded. Otherwise some or all of the messages that
-   *     could not be recorded, and the caller must roll back
-   */
-  List<IncomingMessage> tryRecordAll(Handle handle, List<IncomingMessage> messages, int attempt);
 }

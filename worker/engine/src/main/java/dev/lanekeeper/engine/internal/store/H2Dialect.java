@@ -1,6 +1,9 @@
 package dev.lanekeeper.engine.internal.store;
 
+import static java.util.stream.Collectors.joining;
+
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.jdbi.v3.core.Handle;
@@ -50,6 +53,14 @@ final class H2Dialect implements Dialect {
   @Override
   public FastPath fastPath(SequencePolicy sequences) {
     return new PlainFastPath(sequences);
+  }
+
+  @Override
+  public String upsert(List<String> key, List<String> changed) {
+    return "merge into %s known using (%3$s) given(%2$s) on "
+        + key.stream().map(name -> "known." + name + " = given." + name).collect(joining(" and "))
+        + " when matched then update set "
+        + changed.stream().map(name -> name + " = given." + name).collect(joining(", "));
   }
 
   @Override

@@ -5,7 +5,6 @@ import dev.lanekeeper.engine.internal.message.ErrorText;
 import java.sql.Timestamp;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.jdbi.v3.core.Handle;
@@ -25,12 +24,10 @@ public final class HeldMessages {
          and position = :position
       """;
 
-  private static final String OTHERS_HELD =
+  private static final String ALL_HELD =
       """
        where consumer_group = :consumer_group and topic = :topic
-         and message_group = :message_group
-         and status = 'held'
-         and position <> :position
+         and message_group = :message_group and status = 'held'
       """;
 
   private static final String INSERT =
@@ -69,38 +66,32 @@ public final class HeldMessages {
    * because they wait for no predecessor, only for the group to be unblocked.
    */
   private static final String NEXT =
-      String.format(
-          Locale.ROOT,
-          """
-      select held_message.*, %s
-        from held_message
+      """
+      select * from held_message
        where consumer_group = :consumer_group and topic = :topic
-         and message_group = :message_group
-         and status = 'held'
+         and message_group = :message_group and status = 'held'
          and (sequence is null or sequence <= :next_sequence)
        order by sequence nulls first, position
        fetch first 1 row only
-      """,
-          AttemptOwner.recently("started_at"));
+      """;
 
   private static final String COUNT_DEAD =
       "select count(*) from held_message\n" + AT_POSITION + "   and status = 'dead'\n";
 
-  private static final String HELD_POSITIONS = "select position from held_message\n" + OTHERS_HELD;
+  private static final String HELD_POSITIONS = "select position from held_message\n" + ALL_HELD;
 
   private static final String REFUSE =
-      "update held_message set status = 'dead', why = 'ended'\n" + OTHERS_HELD;
+      "update held_message set status = 'dead', why = 'ended'\n" + ALL_HELD;
 
   private static final String REFUSE_CONFLICTS =
-      """
-      update held_message set status = 'dead'
-       where consumer_group = :consumer_group and topic = :topic and message_group = :message_group
-         and status = 'held' and why = 'conflict'
-      """;
+      "update held_message set status = 'dead'\n" + ALL_HELD + "   and why = 'conflict'";
+
+  private static final String ANY_WITH_REASON =
+      "select 1 from held_message\n" + ALL_HELD + "   and why = :why fetch first 1 row only";
 
   private static final String MARK_OVERTAKEN =
       "update held_message set why = 'reordered'\n"
-          + OTHERS_HELD
+          + ALL_HELD
           + "   and why = 'behind' and queue_name != :queue_name and born_at < :born_at";
 
   private static final String REMOVE = "delete from held_message\n" + AT_POSITION;
@@ -175,7 +166,7 @@ public final class HeldMessages {
       change(handle, incoming.key(), position, status, reason, attempts, error);
       return;
     }
-    SettledOffsets.record(handle, incoming.message().consumerGroup(), incoming.raw());
+
     HeldMessage message = incoming.hold(reason, attempts, error);
     add(handle, incoming.key(), status, message, incoming.sinceDelivery().get());
   }
@@ -196,25 +187,25 @@ public final class HeldMessages {
   public Optional<HeldRow> next(Handle handle, GroupKey key, long lastSequence) {
     return Columns.bindGroup(handle.createQuery(NEXT), key)
         .bind("next_sequence", lastSequence + 1)
-        .map((row, context) -> HeldRow.readWithAttempt(row))
+        .map((row, context) -> HeldRow.readWithoutAttempt(row))
         .findOne();
   }
 
-  /**
-   * Turns the held messages of a group into dead letters, except the one at this position.
-   *
-   * @return the positions of the new dead letters
-   */
-  public List<Long> deadLetterRemaining(Handle handle, GroupKey key, OptionalLong exceptPosition) {
+  /** Turns the held messages of a group into dead letters, and returns their positions. */
+  public List<Long> deadLetterRemaining(Handle handle, GroupKey key) {
     List<Long> positions =
-        Columns.bindGroup(handle.createQuery(HELD_POSITIONS), key)
-            .bind("position", exceptPosition.orElse(0))
-            .mapTo(Long.class)
-            .list();
-    Columns.bindGroup(handle.createUpdate(REFUSE), key)
-        .bind("position", exceptPosition.orElse(0))
-        .execute();
+        Columns.bindGroup(handle.createQuery(HELD_POSITIONS), key).mapTo(Long.class).list();
+    Columns.bindGroup(handle.createUpdate(REFUSE), key).execute();
     return positions;
+  }
+
+  /** Returns whether a message of the group is held for the reason with the given label. */
+  public boolean hasReason(Handle handle, GroupKey key, String why) {
+    return Columns.bindGroup(handle.createQuery(ANY_WITH_REASON), key)
+        .bind("why", why)
+        .mapTo(Integer.class)
+        .findOne()
+        .isPresent();
   }
 
   /**
@@ -225,13 +216,11 @@ public final class HeldMessages {
   }
 
   /**
-   * Sets {@link Reason#REORDERED} on a group's overtaken held messages, except the one at {@code
-   * exceptPosition}. A message was overtaken if it was sent before a message that is already
-   * applied, but to a different queue.
+   * Sets {@link Reason#REORDERED} on a group's overtaken held messages. A message was overtaken if
+   * it was sent before a message that is already applied, but to a different queue.
    */
-  public void markOvertaken(Handle handle, GroupKey key, long exceptPosition, Origin applied) {
+  public void markOvertaken(Handle handle, GroupKey key, Origin applied) {
     Columns.bindGroup(handle.createUpdate(MARK_OVERTAKEN), key)
-        .bind("position", exceptPosition)
         .bind("queue_name", applied.queue())
         .bind("born_at", new Timestamp(applied.millis()))
         .execute();

@@ -18,31 +18,19 @@ import java.util.OptionalLong;
  * @param position a number that increases in the order in which the group's messages were stored,
  *     and is never reused
  * @param receivedAt when the broker delivered it
- * @param attemptOwner the process that has started an attempt
  */
-public record HeldRow(
-    long position, HeldMessage message, Instant receivedAt, AttemptOwner attemptOwner) {
+public record HeldRow(long position, HeldMessage message, Instant receivedAt) {
 
-  /**
-   * Returns whether this row has the same message and content as {@code before}, and no other
-   * process has started an attempt since {@code before} was read.
-   */
-  public boolean isUnchangedSince(HeldRow before, String self) {
+  /** Returns whether this row has the same message and content as {@code before}. */
+  public boolean isSameAs(HeldRow before) {
     return position == before.position
         && message.dedupKey().equals(before.message.dedupKey())
-        && message.fingerprint().equals(before.message.fingerprint())
-        && (message.attempts() == before.message.attempts() || attemptOwner.is(self));
+        && message.fingerprint().equals(before.message.fingerprint());
   }
 
-  /** Reads a row, including the columns that show which process has started an attempt. */
-  static HeldRow readWithAttempt(ResultSet row) throws SQLException {
-    return new HeldRow(
-        row.getLong("position"), message(row), receivedAt(row), AttemptOwner.read(row));
-  }
-
-  /** Reads a row, but not the columns that show which process has started an attempt. */
+  /** Reads a row of {@code held_message}. */
   public static HeldRow readWithoutAttempt(ResultSet row) throws SQLException {
-    return new HeldRow(row.getLong("position"), message(row), receivedAt(row), AttemptOwner.NONE);
+    return new HeldRow(row.getLong("position"), message(row), receivedAt(row));
   }
 
   /**

@@ -4,6 +4,9 @@ import dev.lanekeeper.api.DedupKey;
 import dev.lanekeeper.api.Message;
 import java.sql.Timestamp;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jdbi.v3.core.Handle;
 
@@ -45,10 +48,22 @@ public final class Inbox {
         (:consumer_group, :source, :event_id, :type, :topic, :message_group, :sequence,
          :fingerprint, :fate, :attempts,
          coalesce(
-           cast(:received_at as timestamp with time zone),
-           current_timestamp - cast(:seconds_here as double precision) * interval '1' second),
+           cast(:held_received_at as timestamp with time zone),
+           current_timestamp - cast(:received_at as double precision) * interval '1' second),
          current_timestamp, :message_id, :delivery_attempt, :body, :attempt_id, :json_fingerprint,
          :message_keys, :queue_name, :queue_offset)
+      """;
+
+  private static final RowSet<IncomingMessage> APPLIED =
+      new RowSet<>(
+          "inbox",
+          Columns.INBOX,
+          Map.of("fate", "'applied'", "attempts", "1", "settled_at", "current_timestamp"));
+
+  private static final String FIND_ATTEMPTS =
+      """
+      select source, event_id, attempt_id from inbox
+       where consumer_group = :consumer_group and source in (<sources>) and event_id in (<ids>)
       """;
 
   private static final String SKIP_GAP =
@@ -143,6 +158,48 @@ public final class Inbox {
   }
 
   /**
+   * Records delivered messages as applied at their first attempt, with one statement.
+   *
+   * @return the messages that have a row already. Unless there are none, the caller must roll back
+   */
+  public List<IncomingMessage> applyAll(
+      Handle handle, Dialect dialect, List<IncomingMessage> messages) {
+    if (APPLIED.insert(handle, dialect, messages)) {
+      return messages.stream().filter(message -> hasOtherKeyOrder(handle, message)).toList();
+    }
+    List<DedupKey> keys = messages.stream().map(it -> it.message().dedupKey()).toList();
+    Map<DedupKey, Long> attemptIds =
+        handle
+            .createQuery(FIND_ATTEMPTS)
+            .bind("consumer_group", messages.get(0).message().consumerGroup())
+            .bindList("sources", keys.stream().map(DedupKey::source).distinct().toList())
+            .bindList("ids", keys.stream().map(DedupKey::id).toList())
+            .map(
+                (row, context) ->
+                    Map.entry(
+                        new DedupKey(row.getString("source"), row.getString("event_id")),
+                        row.getLong("attempt_id")))
+            .collectToMap(Map.Entry::getKey, Map.Entry::getValue);
+    List<IncomingMessage> known = new ArrayList<>();
+    for (IncomingMessage message : messages) {
+      // The first of two copies in the list counts as the row's writer.
+      if (attemptIds.computeIfAbsent(message.message().dedupKey(), key -> message.attemptId())
+          != message.attemptId()) {
+        known.add(message);
+      }
+    }
+    return known.isEmpty() ? messages : known;
+  }
+
+  /**
+   * Returns whether the inbox has the message under an id with the same RocketMQ keys in another
+   * order. The caller holds the lock on the group's row.
+   */
+  public boolean hasOtherKeyOrder(Handle handle, IncomingMessage incoming) {
+    return KeyOrderSearch.find(handle, incoming).isPresent();
+  }
+
+  /**
    * Records that a group skipped a missing sequence number. If that message arrives later, it
    * becomes a dead letter instead of being treated as a duplicate.
    */
@@ -163,16 +220,11 @@ public final class Inbox {
   }
 
   /**
-   * Replaces the inbox row of a dead letter with a row whose fate is applied. Deletes and inserts
-   * instead of updating, because the insertion order of rows shows the order in which messages were
-   * applied.
+   * Deletes the row of a dead letter that is about to be applied. It is not updated, because the
+   * insertion order of rows shows the order in which messages were applied.
    */
-  public void replaceWithApplied(
-      Handle handle, KnownMessage dead, IncomingMessage incoming, int attempts) {
-    Columns.bindKey(
-            handle.createUpdate(DELETE), incoming.message().consumerGroup(), dead.dedupKey())
-        .execute();
-    settle(handle, incoming, Fate.APPLIED, attempts);
+  public void delete(Handle handle, String consumerGroup, DedupKey dedupKey) {
+    Columns.bindKey(handle.createUpdate(DELETE), consumerGroup, dedupKey).execute();
   }
 
   /** Stores the handler's result, which the handler receives when a duplicate arrives. */

@@ -116,7 +116,7 @@ public record IncomingMessage(
   }
 
   /** Returns the send time that the group's row records; 0 without a sequence number. */
-  long sentMillis() {
+  public long sentMillis() {
     return message().sequence().isPresent() ? raw().bornAt().toEpochMilli() : 0;
   }
 

@@ -1,5 +1,7 @@
 package dev.lanekeeper.engine.internal.store;
 
+import static java.util.stream.Collectors.joining;
+
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
 import java.util.ArrayList;
@@ -80,6 +82,17 @@ final class MariaDbDialect implements Dialect {
   @Override
   public FastPath fastPath(SequencePolicy sequences) {
     return new MariaDbFastPath(sequences);
+  }
+
+  @Override
+  public String upsert(List<String> key, List<String> changed) {
+    return "insert into %s (%s) %s on duplicate key update "
+        + changed.stream().map(name -> name + " = values(" + name + ")").collect(joining(", "));
+  }
+
+  @Override
+  public String secondsAgo(String seconds) {
+    return "current_timestamp - interval " + seconds + " second";
   }
 
   @Override

@@ -1,11 +1,19 @@
 package dev.lanekeeper.engine.internal.store;
 
+import static dev.lanekeeper.engine.internal.store.Column.number;
+import static dev.lanekeeper.engine.internal.store.Column.text;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.Query;
 
@@ -36,46 +44,53 @@ public final class MessageGroups {
   private static final String LOCK =
       READ + "   and " + DeferredMessages.NONE_AHEAD + "   for update";
 
-  private static final String ADVANCE =
+  private static final String LOCK_ALL =
       """
-      update message_group
-         set last_sequence = :last_sequence, sent_millis = greatest(sent_millis, :sent_millis)
-       where consumer_group = :consumer_group and topic = :topic and name = :message_group
+      select name, state, first_sequence, last_sequence, sent_millis, held_count, reason,
+             origin_queue, origin_millis
+        from message_group
+       where consumer_group = :consumer_group and topic = :topic and name in (<names>)
+       order by name
+         for update
       """;
 
-  private static final String SET_ORIGIN =
+  private static final String UPDATE =
       """
       update message_group
-         set origin_queue = :origin_queue,
-             origin_millis = :origin_millis
-       where consumer_group = :consumer_group and topic = :topic and name = :message_group
+         set state = :state, first_sequence = :first_sequence, last_sequence = :last_sequence,
+             sent_millis = :sent_millis, held_count = :held_count, reason = :reason,
+             origin_queue = :origin_queue, origin_millis = :origin_millis,
+             changed_by = coalesce(:changed_by, changed_by),
+             changed_at = case when cast(:changed_by as varchar) is null then changed_at
+                               else current_timestamp end
+       where consumer_group = :consumer_group and topic = :topic and name = :name
       """;
 
-  private static final String START =
-      """
-      update message_group
-         set first_sequence = :first_sequence,
-             last_sequence = :last_sequence
-       where consumer_group = :consumer_group and topic = :topic and name = :message_group
-      """;
+  private static final RowSet<Row> ROWS =
+      new RowSet<>(
+          "message_group",
+          List.of(
+              text("consumer_group", row -> row.key().consumerGroup()),
+              text("topic", row -> row.key().topic()),
+              text("name", row -> row.key().name()),
+              text("state", row -> row.group().state().label()),
+              number("first_sequence", row -> Column.orNull(row.group().firstSequence())),
+              number("last_sequence", row -> row.group().lastSequence()),
+              number("sent_millis", row -> row.group().sentMillis()),
+              number("held_count", row -> (long) row.group().heldCount()),
+              text("reason", row -> row.group().reason().orElse(null)),
+              text("origin_queue", row -> row.group().origin().map(Origin::queue).orElse(null)),
+              number(
+                  "origin_millis", row -> row.group().origin().map(Origin::millis).orElse(null))),
+          Map.of("changed_by", "'worker'", "changed_at", "current_timestamp"));
 
-  private static final String CHANGE =
-      """
-      update message_group
-         set state = :state,
-             held_count = :held_count,
-             reason = :reason,
-             changed_by = :changed_by,
-             changed_at = current_timestamp
-       where consumer_group = :consumer_group and topic = :topic and name = :message_group
-      """;
+  private static final List<String> KEY = List.of("consumer_group", "topic", "name");
 
-  private static final String COUNT_HELD =
-      """
-      update message_group
-         set held_count = held_count + :more
-       where consumer_group = :consumer_group and topic = :topic and name = :message_group
-      """;
+  private static final List<String> PROGRESS =
+      List.of("first_sequence", "last_sequence", "sent_millis", "origin_queue", "origin_millis");
+
+  private static final List<String> PROGRESS_AND_STATE =
+      Stream.concat(PROGRESS.stream(), Stream.of("state", "changed_at")).toList();
 
   /**
    * Allocates the position of a group's next held message. The position also exceeds those in
@@ -128,6 +143,9 @@ public final class MessageGroups {
       having min(held.held_at) < :since
       """;
 
+  /** A group with its key. */
+  public record Row(GroupKey key, MessageGroup group) {}
+
   /** Locks a group's row until the transaction ends. Creates the row if it is missing. */
   public MessageGroup lock(Handle handle, GroupKey key) {
     return lockIfFirst(handle, key, DeferredCopy.HELD_POSITION).orElseThrow();
@@ -155,37 +173,37 @@ public final class MessageGroups {
     return query(handle.createQuery(READ), key);
   }
 
-  /** Sets the number with which a group's sequence starts, and returns the changed row. */
-  public MessageGroup start(Handle handle, GroupKey key, long firstSequence) {
-    Columns.bindGroup(handle.createUpdate(START), key)
-        .bind("first_sequence", firstSequence)
-        .bind("last_sequence", firstSequence - 1)
+  /** Locks those groups of one topic that exist, in the order of their names, and returns them. */
+  public Map<String, MessageGroup> lockAll(Handle handle, List<GroupKey> keys) {
+    return Columns.bindGroups(handle.createQuery(LOCK_ALL), keys)
+        .map((row, context) -> Map.entry(row.getString("name"), group(row)))
+        .collectToMap(Map.Entry::getKey, Map.Entry::getValue);
+  }
+
+  /** Creates groups. Returns false if one exists, in which case the caller must roll back. */
+  public boolean createAll(Handle handle, Dialect dialect, List<Row> rows) {
+    return ROWS.insert(handle, dialect, rows);
+  }
+
+  /** Writes locked groups that were open, and have advanced or ended. */
+  public void advanceAll(Handle handle, Dialect dialect, List<Row> rows) {
+    rows.stream()
+        .collect(Collectors.partitioningBy(row -> row.group().isActive()))
+        .forEach(
+            (isOpen, alike) ->
+                ROWS.update(handle, dialect, alike, KEY, isOpen ? PROGRESS : PROGRESS_AND_STATE));
+  }
+
+  /**
+   * Writes a locked group.
+   *
+   * @param changedBy who has changed the state; empty to keep the author and time of the last
+   *     change
+   */
+  public void update(Handle handle, Row row, Optional<String> changedBy) {
+    Columns.bind(handle.createUpdate(UPDATE), ROWS.columns(), row)
+        .bind("changed_by", changedBy.orElse(null))
         .execute();
-    return lock(handle, key);
-  }
-
-  /** Sets the group's highest sequence number that has a final result. */
-  public void advance(Handle handle, GroupKey key, long lastSequence) {
-    advance(handle, key, lastSequence, Instant.EPOCH);
-  }
-
-  /** Advances a group past a message that was sent at the given time. */
-  public void advance(Handle handle, GroupKey key, long lastSequence, Instant sentAt) {
-    Columns.bindGroup(handle.createUpdate(ADVANCE), key)
-        .bind("last_sequence", lastSequence)
-        .bind("sent_millis", sentAt.toEpochMilli())
-        .execute();
-  }
-
-  /** Records the queue and send time of the group's newest applied message. */
-  public void setOrigin(Handle handle, GroupKey key, Origin origin) {
-    Origin.bind(Columns.bindGroup(handle.createUpdate(SET_ORIGIN), key), Optional.of(origin))
-        .execute();
-  }
-
-  /** Adds a positive or negative number to the count of held messages. */
-  public void adjustHeldCount(Handle handle, GroupKey key, int delta) {
-    Columns.bindGroup(handle.createUpdate(COUNT_HELD), key).bind("more", delta).execute();
   }
 
   /**
@@ -194,22 +212,6 @@ public final class MessageGroups {
    */
   void takePosition(Handle handle, GroupKey key) {
     Columns.bindGroup(handle.createUpdate(TAKE_POSITION), key).execute();
-  }
-
-  /** Sets the state of a group, and records why and by whom it was changed. */
-  public void change(
-      Handle handle,
-      GroupKey key,
-      GroupState state,
-      int heldCount,
-      Optional<String> reason,
-      String changedBy) {
-    Columns.bindGroup(handle.createUpdate(CHANGE), key)
-        .bind("state", state.label())
-        .bind("held_count", heldCount)
-        .bind("reason", reason)
-        .bind("changed_by", changedBy)
-        .execute();
   }
 
   /**
@@ -242,17 +244,17 @@ public final class MessageGroups {
   }
 
   private static Optional<MessageGroup> query(Query query, GroupKey key) {
-    return Columns.bindGroup(query, key)
-        .map(
-            (row, context) ->
-                new MessageGroup(
-                    GroupState.ofLabel(row.getString("state")),
-                    Columns.optionalLong(row, "first_sequence"),
-                    row.getLong("last_sequence"),
-                    row.getLong("sent_millis"),
-                    row.getInt("held_count"),
-                    Optional.ofNullable(row.getString("reason")),
-                    Origin.read(row)))
-        .findOne();
+    return Columns.bindGroup(query, key).map((row, context) -> group(row)).findOne();
+  }
+
+  private static MessageGroup group(ResultSet row) throws SQLException {
+    return new MessageGroup(
+        GroupState.ofLabel(row.getString("state")),
+        Columns.optionalLong(row, "first_sequence"),
+        row.getLong("last_sequence"),
+        row.getLong("sent_millis"),
+        row.getInt("held_count"),
+        Optional.ofNullable(row.getString("reason")),
+        Origin.read(row));
   }
 }

@@ -5,7 +5,6 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
-import org.jdbi.v3.core.statement.SqlStatement;
 
 /**
  * The queue of a message and its time of sending. For messages without sequence numbers, these
@@ -39,12 +38,6 @@ public record Origin(String queue, long millis) {
     long millis = row.getLong("origin_millis");
     return Optional.ofNullable(row.getString("origin_queue"))
         .map(queue -> new Origin(queue, millis));
-  }
-
-  static <S extends SqlStatement<S>> S bind(S statement, Optional<Origin> origin) {
-    return statement
-        .bind("origin_queue", origin.map(Origin::queue).orElse(null))
-        .bind("origin_millis", origin.map(Origin::millis).orElse(null));
   }
 
   @Override

@@ -1,5 +1,7 @@
 package dev.lanekeeper.engine.internal.store;
 
+import static java.util.stream.Collectors.joining;
+
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -106,6 +108,19 @@ final class PostgresDialect implements Dialect {
   @Override
   public FastPath fastPath(SequencePolicy sequences) {
     return new PostgresFastPath(sequences);
+  }
+
+  @Override
+  public boolean bindsArrays() {
+    return true;
+  }
+
+  @Override
+  public String upsert(List<String> key, List<String> changed) {
+    return "insert into %s (%s) %s on conflict ("
+        + String.join(", ", key)
+        + ") do update set "
+        + changed.stream().map(name -> name + " = excluded." + name).collect(joining(", "));
   }
 
   @Override

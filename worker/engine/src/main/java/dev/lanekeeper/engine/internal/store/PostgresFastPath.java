@@ -1,11 +1,7 @@
 package dev.lanekeeper.engine.internal.store;
 
-import java.util.List;
 import java.util.Locale;
-import java.util.stream.IntStream;
 import org.jdbi.v3.core.Handle;
-import org.jdbi.v3.core.statement.PreparedBatch;
-import org.jdbi.v3.core.statement.SqlStatement;
 import org.jdbi.v3.core.statement.Update;
 
 /**
@@ -28,7 +24,7 @@ final class PostgresFastPath implements FastPath {
          json_fingerprint, message_keys, queue_name, queue_offset)
       select consumer_group, :source, :event_id, :type, topic, name, :sequence, :fingerprint,
              'applied', :attempts,
-             current_timestamp - cast(:seconds_here as double precision) * interval '1' second,
+             current_timestamp - cast(:received_at as double precision) * interval '1' second,
              current_timestamp, :message_id, :delivery_attempt, :body, :attempt_id,
              :json_fingerprint, :message_keys, :queue_name, :queue_offset
         from advanced
@@ -123,36 +119,7 @@ final class PostgresFastPath implements FastPath {
   @Override
   public boolean tryRecord(Handle handle, IncomingMessage incoming, int attempt) {
     Update statement = handle.createUpdate(sql(incoming));
-    return bind(statement, incoming, attempt).execute() == 1;
-  }
-
-  /** Sends consecutive messages that use the same statement in one round trip. */
-  @Override
-  public List<IncomingMessage> tryRecordAll(
-      Handle handle, List<IncomingMessage> messages, int attempt) {
-    List<IncomingMessage> refused = List.of();
-    for (int from = 0; from < messages.size() && refused.isEmpty(); ) {
-      List<IncomingMessage> sameStatement = sameStatement(messages.subList(from, messages.size()));
-      refused = enterBatch(handle, sameStatement, attempt);
-      from += sameStatement.size();
-    }
-    return refused;
-  }
-
-  private List<IncomingMessage> sameStatement(List<IncomingMessage> messages) {
-    String sql = sql(messages.get(0));
-    return messages.stream().takeWhile(incoming -> sql(incoming).equals(sql)).toList();
-  }
-
-  private List<IncomingMessage> enterBatch(
-      Handle handle, List<IncomingMessage> sameStatement, int attempt) {
-    PreparedBatch batch = handle.prepareBatch(sql(sameStatement.get(0)));
-    sameStatement.forEach(incoming -> bind(batch, incoming, attempt).add());
-    int[] rows = batch.execute();
-    return IntStream.range(0, rows.length)
-        .filter(i -> rows[i] != 1)
-        .mapToObj(sameStatement::get)
-        .toList();
+    return Columns.bind(statement, incoming, attempt).execute() == 1;
   }
 
   private String sql(IncomingMessage incoming) {
@@ -160,11 +127,5 @@ final class PostgresFastPath implements FastPath {
       return enterUnsequenced;
     }
     return sequences.canStartGroup(incoming.message()) ? enterFirst : enterNext;
-  }
-
-  private static <S extends SqlStatement<S>> S bind(
-      S statement, IncomingMessage incoming, int attempt) {
-    return Columns.bind(Origin.bind(statement, incoming.origin()), incoming, attempt)
-        .bind("state", incoming.stateAfter().label());
   }
 }

@@ -29,7 +29,7 @@ public record SequencePolicy(SequenceRule rule, FirstSequence first) {
   }
 
   /** Returns whether the message may be the first of a new group. */
-  boolean canStartGroup(Message message) {
+  public boolean canStartGroup(Message message) {
     if (message.sequence().isEmpty() || !isConsecutive()) {
       return true;
     }

@@ -3,7 +3,7 @@ package dev.lanekeeper.engine.internal.telemetry;
 import dev.lanekeeper.engine.internal.backlog.BacklogWatch;
 import dev.lanekeeper.engine.internal.message.RawMessage;
 import dev.lanekeeper.engine.internal.process.HandlerWatchdog;
-import dev.lanekeeper.engine.internal.receive.CircuitBreaker;
+import dev.lanekeeper.engine.internal.process.failure.CircuitBreaker;
 import dev.lanekeeper.engine.internal.store.consumer.BrokerWatch;
 import dev.lanekeeper.engine.internal.store.consumer.Condition;
 import dev.lanekeeper.engine.internal.store.consumer.WorkerHealth;

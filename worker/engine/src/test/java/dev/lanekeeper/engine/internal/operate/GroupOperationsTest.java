@@ -26,7 +26,9 @@ import dev.lanekeeper.testing.EachDatabase;
 import dev.lanekeeper.testing.Messages;
 import dev.lanekeeper.testing.ProcessingFixture;
 import dev.lanekeeper.testing.TestRequests;
+import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -379,6 +381,27 @@ class GroupOperationsTest {
   }
 
   @Test
+  void replayRecordsItsAttemptFirstAndIsReported() throws Exception {
+    park("A");
+    operations.skipHead(key("A"), OPERATOR);
+    DeadLetters.DeadLetter letter =
+        new DeadLetters(fixture.database().jdbi())
+            .find(ProcessingFixture.CONSUMER_GROUP, "test", "A/1")
+            .orElseThrow();
+    List<String> committedAttempts = new ArrayList<>();
+    fixture.handlerDoes(
+        (message, handle) -> {
+          committedAttempts.addAll(fixture.query("select attempts from held_message"));
+          return Optional.empty();
+        });
+
+    fixture.processing().redrives().replay(letter.key(), letter.row(), handle -> {});
+
+    assertThat(committedAttempts).containsExactly("4");
+    assertThat(fixture.attempts()).endsWith(4);
+  }
+
+  @Test
   void deadLetterIsReplayedOnceAndOnlyWhenItSucceeds() throws Exception {
     park("A");
     operations.skipHead(key("A"), OPERATOR);
@@ -387,15 +410,14 @@ class GroupOperationsTest {
         letters.find(ProcessingFixture.CONSUMER_GROUP, "test", "A/1").orElseThrow();
     fixture.handlerFails();
     assertThatThrownBy(
-            () ->
-                fixture.processing().deadLetters().apply(letter.key(), letter.row(), handle -> {}))
+            () -> fixture.processing().redrives().replay(letter.key(), letter.row(), handle -> {}))
         .hasMessageContaining("the handler is broken");
     assertThat(letters.list(ProcessingFixture.CONSUMER_GROUP)).hasSize(1);
 
     fixture.handlerSucceeds();
-    assertThat(fixture.processing().deadLetters().apply(letter.key(), letter.row(), handle -> {}))
+    assertThat(fixture.processing().redrives().replay(letter.key(), letter.row(), handle -> {}))
         .isTrue();
-    assertThat(fixture.processing().deadLetters().apply(letter.key(), letter.row(), handle -> {}))
+    assertThat(fixture.processing().redrives().replay(letter.key(), letter.row(), handle -> {}))
         .isFalse();
     assertThat(fixture.effects("A")).containsExactly("1");
     assertThat(letters.list(ProcessingFixture.CONSUMER_GROUP)).isEmpty();

@@ -1,5 +1,6 @@
 package dev.lanekeeper.engine.internal.process;
 
+import static dev.lanekeeper.testing.ProcessingFixture.key;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -15,8 +16,8 @@ class PendingWritesTest {
 
   @Test
   void lockedGroupDoesNotBlockOtherWrites() {
-    pendingWrites.add("A", failing("55P03"));
-    pendingWrites.add("B", () -> released.add("B"));
+    pendingWrites.add(key("A"), failing("55P03"));
+    pendingWrites.add(key("B"), () -> released.add("B"));
     pendingWrites.flush();
 
     assertThat(released).containsExactly("B");
@@ -25,17 +26,20 @@ class PendingWritesTest {
 
   @Test
   void databaseOutageIsThrownAndTheWriteStaysPending() {
-    pendingWrites.add("A", failing("08006"));
+    pendingWrites.add(key("A"), failing("08006"));
     assertThatThrownBy(pendingWrites::flush).hasRootCauseMessage("as the test says");
     assertThat(pendingWrites.size()).isEqualTo(1);
   }
 
   @Test
-  void cancelledWriteIsNotFlushed() {
-    pendingWrites.add("A", () -> released.add("A"));
-    pendingWrites.cancel("A");
+  void writesOfAGroupRunOnceAndInOrder() {
+    pendingWrites.add(key("A"), () -> released.add("first"));
+    pendingWrites.add(key("A"), () -> released.add("second"));
+
+    pendingWrites.flush(key("A"));
     pendingWrites.flush();
-    assertThat(released).isEmpty();
+
+    assertThat(released).containsExactly("first", "second");
   }
 
   private static Runnable failing(String state) {

@@ -8,11 +8,7 @@ import dev.lanekeeper.engine.internal.message.KeyRules;
 import dev.lanekeeper.engine.internal.message.RawMessage;
 import dev.lanekeeper.engine.internal.store.DeferredMessage;
 import dev.lanekeeper.engine.internal.store.DeferredMessages;
-import dev.lanekeeper.engine.internal.store.Dialect;
-import dev.lanekeeper.engine.internal.store.FastPath;
 import dev.lanekeeper.engine.internal.store.FirstSequence;
-import dev.lanekeeper.engine.internal.store.IncomingMessage;
-import dev.lanekeeper.engine.internal.store.consumer.ConsumerRules;
 import dev.lanekeeper.testing.EachDatabase;
 import dev.lanekeeper.testing.Messages;
 import dev.lanekeeper.testing.ProcessingFixture;
@@ -117,19 +113,11 @@ class ReorderCheckTest {
   void sharedTransactionRefusesALateMessage(DatabaseProduct product) {
     try (ProcessingFixture fixture = fixture(product, OnReordered.APPLY)) {
       Decoder decoder = new Decoder(ProcessingFixture.CONSUMER_GROUP, KeyRules.DEFAULT);
-      List<IncomingMessage> messages =
-          Stream.of("a1", "b3", "a2")
-              .map(id -> IncomingMessage.of(decoder.decode(message(id)), () -> Duration.ZERO))
-              .toList();
-      FastPath fastPath = Dialect.of(product).fastPath(ConsumerRules.DEFAULT.sequences());
+      Outcome.Split split =
+          (Outcome.Split)
+              fixture.processTogether(List.of(message("a1"), message("b3"), message("a2")));
 
-      List<IncomingMessage> refused =
-          fixture
-              .database()
-              .jdbi()
-              .inTransaction(handle -> fastPath.tryRecordAll(handle, messages, 1));
-
-      assertThat(refused).containsExactly(messages.get(2));
+      assertThat(split.next()).map(it -> it.maxBatch() == 1).containsExactly(false, false, true);
     }
   }
 

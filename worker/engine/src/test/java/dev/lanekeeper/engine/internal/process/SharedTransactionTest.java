@@ -179,21 +179,30 @@ class SharedTransactionTest {
 
   @Test
   void onlyTheOffendingMessageIsExcludedFromSharing() {
-    List<SharedTransaction.Part> parts =
-        parts(sequenced("A", 1), sequenced("B", 2), sequenced("C", 1));
-    assertThat(fixture.processing().shared().apply(parts)).isFalse();
-
-    assertThat(parts.stream().map(part -> part.state().mayShare()))
-        .containsExactly(true, false, true);
-    assertThat(parts.stream().map(part -> part.state().mayTakeFastPath()))
-        .containsExactly(true, false, true);
+    assertThat(excluded(sequenced("A", 1), sequenced("B", 2), sequenced("C", 1)))
+        .containsExactly("B");
     assertThat(fixture.runs()).isZero();
 
+    fixture.process(unsequenced("D", "known"));
+    assertThat(excluded(sequenced("A", 1), unsequenced("D", "known"), sequenced("C", 1)))
+        .containsExactly("D");
+
     fixture.handlerDoes(failing("C"));
-    assertThat(fixture.processing().shared().apply(List.of(parts.get(0), parts.get(2)))).isFalse();
-    assertThat(parts.stream().map(part -> part.state().mayShare()))
-        .containsExactly(true, false, false);
-    assertThat(parts.get(2).state().mayTakeFastPath()).isTrue();
+    assertThat(excluded(sequenced("A", 1), sequenced("B", 1), sequenced("C", 1)))
+        .containsExactly("C");
+  }
+
+  @Test
+  void copyWithinTheSameTransactionIsExcluded() {
+    assertThat(excluded(unsequenced("A", "x"), unsequenced("B", "y"), unsequenced("B", "y")))
+        .containsExactly("B");
+    assertNothingCommitted();
+  }
+
+  /** Returns the groups of the messages that get their own transactions after a failure. */
+  private List<String> excluded(RawMessage... messages) {
+    return ((Outcome.Split) fixture.processTogether(List.of(messages)))
+        .next().stream().filter(it -> it.maxBatch() == 1).map(it -> it.key().name()).toList();
   }
 
   private static MessageHandler failing(String group) {
@@ -206,11 +215,7 @@ class SharedTransactionTest {
   }
 
   private boolean apply(RawMessage... messages) {
-    return fixture.processing().shared().apply(parts(messages));
-  }
-
-  private static List<SharedTransaction.Part> parts(RawMessage... messages) {
-    return ProcessingFixture.parts(List.of(messages));
+    return fixture.applyTogether(List.of(messages));
   }
 
   private void assertNothingCommitted() {

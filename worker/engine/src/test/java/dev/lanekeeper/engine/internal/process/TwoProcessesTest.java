@@ -5,7 +5,6 @@ import static dev.lanekeeper.testing.ProcessingFixture.key;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.api.Message;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.engine.internal.message.Decoder;
 import dev.lanekeeper.engine.internal.message.KeyRules;
@@ -15,6 +14,7 @@ import dev.lanekeeper.engine.internal.operate.Operator;
 import dev.lanekeeper.engine.internal.operate.Payload;
 import dev.lanekeeper.engine.internal.store.Attempts;
 import dev.lanekeeper.engine.internal.store.FirstSequence;
+import dev.lanekeeper.engine.internal.store.IncomingMessage;
 import dev.lanekeeper.engine.internal.store.MessageGroups;
 import dev.lanekeeper.testing.EachDatabase;
 import dev.lanekeeper.testing.ProcessingFixture;
@@ -182,8 +182,10 @@ class TwoProcessesTest {
   void failureAfterAnotherProcessAppliedTheMessageLeavesNoAttemptRow() {
     RawMessage raw = sequenced("A", 1);
     second.process(raw);
-    Message message =
-        new Decoder(ProcessingFixture.CONSUMER_GROUP, KeyRules.DEFAULT).decode(raw).message();
+    IncomingMessage message =
+        IncomingMessage.of(
+            new Decoder(ProcessingFixture.CONSUMER_GROUP, KeyRules.DEFAULT).decode(raw),
+            () -> Duration.ZERO);
     first
         .database()
         .jdbi()
@@ -215,7 +217,7 @@ class TwoProcessesTest {
 
   private static boolean recordsAttempt(StatementContext context) {
     String sql = String.valueOf(context.getRawSql()); // Null for a batch of statements.
-    return sql.contains("started_by = :process")
+    return sql.contains("set attempts = :started")
         || (sql.contains("insert into attempt") && sql.contains(":started_by"));
   }
 

@@ -2,6 +2,7 @@ package dev.lanekeeper.engine.internal.receive;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lanekeeper.engine.internal.process.failure.CircuitBreaker;
 import dev.lanekeeper.testing.ProcessingFixture;
 import java.time.Duration;
 import java.util.ArrayList;

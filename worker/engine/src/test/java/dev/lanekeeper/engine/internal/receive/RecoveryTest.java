@@ -11,6 +11,7 @@ import dev.lanekeeper.engine.internal.lane.LaneSettings;
 import dev.lanekeeper.engine.internal.process.CrashDetection;
 import dev.lanekeeper.engine.internal.process.OnExhausted;
 import dev.lanekeeper.engine.internal.process.Outcome;
+import dev.lanekeeper.engine.internal.process.failure.CircuitBreaker;
 import dev.lanekeeper.engine.internal.store.FirstSequence;
 import dev.lanekeeper.engine.internal.telemetry.OutageLog;
 import dev.lanekeeper.testing.ProcessingFixture;

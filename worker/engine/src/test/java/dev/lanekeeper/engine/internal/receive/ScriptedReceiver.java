@@ -5,6 +5,7 @@ import dev.lanekeeper.common.broker.ClientStart;
 import dev.lanekeeper.common.broker.Endpoints;
 import dev.lanekeeper.engine.internal.fault.FaultPoints;
 import dev.lanekeeper.engine.internal.lane.LaneScheduler;
+import dev.lanekeeper.engine.internal.process.failure.CircuitBreaker;
 import dev.lanekeeper.engine.internal.telemetry.OutageLog;
 import dev.lanekeeper.engine.internal.trace.MessageTraces;
 import java.time.Duration;

@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.engine.internal.process.OnExhausted;
 import dev.lanekeeper.engine.internal.process.Outcome;
-import dev.lanekeeper.engine.internal.receive.CircuitBreaker;
+import dev.lanekeeper.engine.internal.process.failure.CircuitBreaker;
 import dev.lanekeeper.engine.internal.store.FirstSequence;
 import dev.lanekeeper.engine.internal.telemetry.OutageLog;
 import dev.lanekeeper.testing.ProcessingFixture;
@@ -121,7 +121,6 @@ class HousekeepingStopTest {
           throw new SQLTransientConnectionException("no connection");
         });
     assertThat(fixture.process(sequenced("A", 1), run)).isInstanceOf(Outcome.TryAgain.class);
-    fixture.handBack(run);
     assertThat(fixture.processing().pendingWrites().size()).isEqualTo(1);
   }
 

@@ -2,7 +2,7 @@ package dev.lanekeeper.engine.internal.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.engine.internal.receive.CircuitBreaker;
+import dev.lanekeeper.engine.internal.process.failure.CircuitBreaker;
 import dev.lanekeeper.engine.internal.telemetry.OutageLog;
 import java.sql.SQLException;
 import java.time.Duration;

@@ -10,8 +10,8 @@ import dev.lanekeeper.engine.internal.lane.LaneSettings;
 import dev.lanekeeper.engine.internal.process.CrashDetection;
 import dev.lanekeeper.engine.internal.process.OnExhausted;
 import dev.lanekeeper.engine.internal.process.Outcome;
+import dev.lanekeeper.engine.internal.process.failure.CircuitBreaker;
 import dev.lanekeeper.engine.internal.process.failure.FailureClassifier;
-import dev.lanekeeper.engine.internal.receive.CircuitBreaker;
 import dev.lanekeeper.engine.internal.settings.PoolSizes;
 import dev.lanekeeper.engine.internal.store.FirstSequence;
 import dev.lanekeeper.engine.internal.telemetry.OutageLog;
@@ -65,7 +65,7 @@ class SmallPoolTest {
               Task.background(
                   "held messages",
                   Duration.ZERO,
-                  () -> fixture.processing().heldMessages().groupsToDrain())),
+                  () -> fixture.processing().waiting().groupsToDrain())),
           new Threads(""),
           () -> false,
           outage,

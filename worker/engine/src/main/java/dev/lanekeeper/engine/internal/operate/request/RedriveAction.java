@@ -6,12 +6,13 @@ import dev.lanekeeper.engine.internal.operate.OperatorActions;
 import dev.lanekeeper.engine.internal.operate.SelectedGroups;
 import dev.lanekeeper.engine.internal.operate.blocked.BlockedGroup;
 import dev.lanekeeper.engine.internal.operate.blocked.GroupHeads;
-import dev.lanekeeper.engine.internal.process.HeldMessageProcessor;
+import dev.lanekeeper.engine.internal.process.GroupStore;
 import dev.lanekeeper.engine.internal.process.Outcome;
+import dev.lanekeeper.engine.internal.process.Redrives;
 import dev.lanekeeper.engine.internal.process.effect.ClaimedEffectException;
-import dev.lanekeeper.engine.internal.store.Columns;
 import dev.lanekeeper.engine.internal.store.GroupKey;
 import dev.lanekeeper.engine.internal.store.GroupState;
+import dev.lanekeeper.engine.internal.store.HeldMessages;
 import dev.lanekeeper.engine.internal.store.MessageGroup;
 import dev.lanekeeper.engine.internal.store.MessageGroups;
 import dev.lanekeeper.engine.internal.store.Reason;
@@ -22,32 +23,16 @@ import org.jdbi.v3.core.Jdbi;
 
 /** Processes the held messages of a parked group in order, until one fails. Thread-safe. */
 final class RedriveAction implements ItemAction {
-  /**
-   * Changes a group's parking reason to "unfinished redrive" once the messages that caused the
-   * parking have been processed. The old reason would be wrong for the remaining messages.
-   */
-  private static final String MARK_UNFINISHED =
-      """
-      update message_group
-         set reason = :reason
-       where consumer_group = :consumer_group and topic = :topic and name = :message_group
-         and state = 'parked' and reason <> :reason
-         and not exists (select 1
-                           from held_message held
-                          where held.consumer_group = :consumer_group and held.topic = :topic
-                            and held.message_group = :message_group
-                            and held.status = 'held' and held.why = message_group.reason)
-      """;
 
   private final Jdbi jdbi;
-  private final HeldMessageProcessor heldMessages;
+  private final Redrives redrives;
   private final OperatorActions actions = new OperatorActions();
   private final MessageGroups groups = new MessageGroups();
   private final GroupHeads heads = new GroupHeads();
 
-  RedriveAction(Jdbi jdbi, HeldMessageProcessor heldMessages) {
+  RedriveAction(Jdbi jdbi, Redrives redrives) {
     this.jdbi = jdbi;
-    this.heldMessages = heldMessages;
+    this.redrives = redrives;
   }
 
   @Override
@@ -64,7 +49,7 @@ final class RedriveAction implements ItemAction {
       return finish(key, headError(key, Reason.PARTLY_APPLIED));
     }
     long actionNumber = context.row().actionNumber().orElseGet(() -> start(context, key));
-    Outcome outcome = heldMessages.redriveNext(key, context.request().operator().author());
+    Outcome outcome = redrives.redriveNext(key, context.request().operator().author());
     if (outcome instanceof Outcome.Parked parked) {
       return new Finished(ItemOutcome.failed(headError(key, parked.reason())));
     }
@@ -98,10 +83,13 @@ final class RedriveAction implements ItemAction {
   private void countMessage(ItemContext context, GroupKey key, long actionNumber) {
     jdbi.useTransaction(
         handle -> {
-          groups.lock(handle, key);
-          Columns.bindGroup(handle.createUpdate(MARK_UNFINISHED), key)
-              .bind("reason", BlockedGroup.UNFINISHED_REDRIVE)
-              .execute();
+          MessageGroup group = groups.lock(handle, key);
+          // Once the messages that caused the parking are processed, its reason would be wrong.
+          if (group.state() == GroupState.PARKED
+              && !new HeldMessages().hasReason(handle, key, group.reason().orElse(""))) {
+            MessageGroup next = group.park(BlockedGroup.UNFINISHED_REDRIVE);
+            GroupStore.change(handle, key, next, Optional.empty());
+          }
           actions.count(handle, actionNumber);
           context.countMessage(handle);
         });
@@ -114,9 +102,7 @@ final class RedriveAction implements ItemAction {
   }
 
   private boolean isPartlyApplied(GroupKey key) {
-    return parked(key)
-        .flatMap(MessageGroup::reason)
-        .equals(Optional.of(Reason.PARTLY_APPLIED.label()));
+    return parked(key).filter(group -> group.isParkedFor(Reason.PARTLY_APPLIED)).isPresent();
   }
 
   private Finished finish(GroupKey key, String errorIfParked) {

@@ -5,7 +5,7 @@ import dev.lanekeeper.engine.internal.message.ErrorText;
 import dev.lanekeeper.engine.internal.operate.Action;
 import dev.lanekeeper.engine.internal.operate.DeadLetters;
 import dev.lanekeeper.engine.internal.operate.OperatorActions;
-import dev.lanekeeper.engine.internal.process.DeadLetterReplay;
+import dev.lanekeeper.engine.internal.process.Redrives;
 import dev.lanekeeper.engine.internal.process.effect.ClaimedEffectException;
 import java.time.Duration;
 import java.util.OptionalLong;
@@ -21,12 +21,12 @@ final class ReplayAction implements ItemAction {
   private static final Duration CLAIM_POLL_INTERVAL = Duration.ofSeconds(1);
 
   private final Jdbi jdbi;
-  private final DeadLetterReplay replay;
+  private final Redrives redrives;
   private final OperatorActions actions = new OperatorActions();
 
-  ReplayAction(Jdbi jdbi, DeadLetterReplay replay) {
+  ReplayAction(Jdbi jdbi, Redrives redrives) {
     this.jdbi = jdbi;
-    this.replay = replay;
+    this.redrives = redrives;
   }
 
   @Override
@@ -53,7 +53,7 @@ final class ReplayAction implements ItemAction {
     jdbi.useTransaction(handle -> context.start(handle, OptionalLong.empty()));
     try {
       boolean isApplied =
-          replay.apply(
+          redrives.replay(
               letter.key(),
               letter.row(),
               handle -> {

@@ -18,8 +18,8 @@ public final class RequestActions {
    * processing} uses.
    */
   public RequestActions(Jdbi jdbi, Processing processing, Decoder decoder, MessageHandler handler) {
-    this.redrive = new RedriveAction(jdbi, processing.heldMessages());
-    this.replay = new ReplayAction(jdbi, processing.deadLetters());
+    this.redrive = new RedriveAction(jdbi, processing.redrives());
+    this.replay = new ReplayAction(jdbi, processing.redrives());
     this.reconcile = new ReconcileAction(jdbi, decoder, handler);
   }
 

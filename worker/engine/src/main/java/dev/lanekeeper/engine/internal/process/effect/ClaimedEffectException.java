@@ -29,7 +29,7 @@ public final class ClaimedEffectException extends EnvironmentException {
    * Returns the exception for a claim that this process made too long ago. The claim could expire
    * during the call, and another process could then call at the same time.
    */
-  static ClaimedEffectException late(Duration since) {
+  public static ClaimedEffectException late(Duration since) {
     return new ClaimedEffectException(
         "its effect was claimed " + DurationText.of(since) + " ago", MIN_RETRY_DELAY);
   }

@@ -17,7 +17,7 @@ public record EffectResult(Message message, Source source, long epoch, Optional<
   private static final Effects EFFECTS = new Effects();
 
   /** Where the result came from. */
-  enum Source {
+  public enum Source {
     /** The database already had the result. */
     RECORD,
     /** This process made the call. */
@@ -26,7 +26,7 @@ public record EffectResult(Message message, Source source, long epoch, Optional<
     RECONCILIATION
   }
 
-  public EffectKey key() {
+  private EffectKey key() {
     return EffectKey.of(message);
   }
 
@@ -37,7 +37,7 @@ public record EffectResult(Message message, Source source, long epoch, Optional<
    * @return false if another process has changed the effect's state; changes that rely on this
    *     result must then be rolled back
    */
-  boolean record(Handle handle) {
+  public boolean record(Handle handle) {
     return switch (source) {
       case RECORD -> true;
       case CALL ->
@@ -46,9 +46,5 @@ public record EffectResult(Message message, Source source, long epoch, Optional<
           EFFECTS.resolveAsDone(handle, key(), epoch, result)
               || EFFECTS.isDone(handle, key(), epoch);
     };
-  }
-
-  public boolean isRecorded() {
-    return source == Source.RECORD;
   }
 }

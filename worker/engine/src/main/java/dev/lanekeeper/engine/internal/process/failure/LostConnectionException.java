@@ -7,7 +7,15 @@ package dev.lanekeeper.engine.internal.process.failure;
 public final class LostConnectionException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  public LostConnectionException(String message, Throwable cause) {
+  private final boolean tooLarge;
+
+  public LostConnectionException(String message, Throwable cause, boolean tooLarge) {
     super(message, cause);
+    this.tooLarge = tooLarge;
+  }
+
+  /** Returns whether the message exceeds the database's maximum statement size. */
+  public boolean isTooLarge() {
+    return tooLarge;
   }
 }

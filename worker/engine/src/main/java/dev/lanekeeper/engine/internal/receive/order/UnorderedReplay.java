@@ -1,8 +1,8 @@
 package dev.lanekeeper.engine.internal.receive.order;
 
+import dev.lanekeeper.engine.internal.lane.Batch;
 import dev.lanekeeper.engine.internal.lane.DeliveredMessage;
 import dev.lanekeeper.engine.internal.lane.LaneScheduler;
-import dev.lanekeeper.engine.internal.process.Outcome;
 import dev.lanekeeper.engine.internal.store.QueueKey;
 import dev.lanekeeper.engine.internal.store.QueuePositions.Position;
 import dev.lanekeeper.engine.internal.store.UnorderedMessages.Entry;
@@ -15,18 +15,16 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
-import java.util.stream.IntStream;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 
 /**
  * Restores the order of messages that were stored because the broker delivered them without its
  * ordering guarantee. Submits them to their lanes in the order of their offsets, and removes them
- * once they are settled, that is, once their results are committed. Pauses the consumer group if an
- * offset stays missing, or if later messages of the same queue have overtaken a stored message. One
- * thread runs this task every {@link #INTERVAL}; the task never waits for a handler.
+ * once they are settled or deferred. Pauses the consumer group if an offset stays missing, or if
+ * later messages of the same queue have overtaken a stored message. One thread runs this task every
+ * {@link #INTERVAL}; the task never waits for a handler.
  */
 public final class UnorderedReplay implements Runnable {
   public static final Duration INTERVAL = Duration.ofMillis(100);
@@ -44,7 +42,7 @@ public final class UnorderedReplay implements Runnable {
   private static final Duration GAP_TIMEOUT = Duration.ofSeconds(30);
 
   private final String workerId;
-  private final Map<QueueKey, List<Submission>> running = new HashMap<>();
+  private final Map<QueueKey, Submission> running = new HashMap<>();
   private final Map<QueueKey, Wait> waits = new HashMap<>();
   private final Jdbi jdbi;
   private final QueueOrder order;
@@ -60,7 +58,7 @@ public final class UnorderedReplay implements Runnable {
    */
   private record Ready(Entry entry, long nextOffset) {}
 
-  private record Submission(Ready message, CompletableFuture<Outcome> outcome) {}
+  private record Submission(List<Ready> messages, Batch batch) {}
 
   /**
    * The waiting times of a queue that has stored messages. Times are readings of the monotonic
@@ -103,6 +101,7 @@ public final class UnorderedReplay implements Runnable {
     if (lanes.isHalted()) {
       return;
     }
+    running.values().forEach(submission -> submission.batch().deferIfDue());
     if (!removeSettled() && !hasElapsed(POLL_INTERVAL, lastPoll)) {
       return;
     }
@@ -132,16 +131,11 @@ public final class UnorderedReplay implements Runnable {
    * processing. Returns whether there was such a queue.
    */
   private boolean removeSettled() {
-    List<List<Submission>> finished =
-        running.values().stream()
-            .filter(batch -> batch.stream().allMatch(submission -> submission.outcome().isDone()))
-            .toList();
-    for (List<Submission> batch : finished) {
-      jdbi.useTransaction(
-          handle ->
-              batch.stream()
-                  .takeWhile(submission -> submission.outcome().join() instanceof Outcome.Settled)
-                  .forEach(submission -> remove(handle, submission.message())));
+    List<Submission> finished =
+        running.values().stream().filter(submission -> submission.batch().hasEnded()).toList();
+    for (Submission submission : finished) {
+      List<Ready> durable = submission.messages().subList(0, submission.batch().durableCount());
+      jdbi.useTransaction(handle -> durable.forEach(message -> remove(handle, message)));
     }
     return running.values().removeAll(finished);
   }
@@ -201,18 +195,11 @@ public final class UnorderedReplay implements Runnable {
   }
 
   private void submit(QueueKey queue, List<Ready> ready) {
-    List<CompletableFuture<Outcome>> outcomes =
-        lanes
-            .submit(
-                ready.stream()
-                    .map(next -> new DeliveredMessage(next.entry().message(), () -> true))
-                    .toList())
-            .outcomes();
-    running.put(
-        queue,
-        IntStream.range(0, ready.size())
-            .mapToObj(i -> new Submission(ready.get(i), outcomes.get(i)))
-            .toList());
+    List<DeliveredMessage> messages =
+        ready.stream()
+            .map(next -> new DeliveredMessage(next.entry().message(), () -> true))
+            .toList();
+    running.put(queue, new Submission(ready, lanes.submit(messages)));
   }
 
   /**

@@ -3,18 +3,10 @@ package dev.lanekeeper.engine.internal.process.effect;
 import static dev.lanekeeper.testing.Messages.redelivered;
 import static dev.lanekeeper.testing.Messages.sequenced;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.lanekeeper.api.DedupKey;
-import dev.lanekeeper.api.EnvironmentException;
-import dev.lanekeeper.api.Message;
-import dev.lanekeeper.api.MessageBuilder;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
-import dev.lanekeeper.engine.internal.fault.FaultPoints;
 import dev.lanekeeper.engine.internal.process.Outcome;
 import dev.lanekeeper.engine.internal.process.failure.FailureClassifier;
-import dev.lanekeeper.engine.internal.store.ClaimResult;
-import dev.lanekeeper.engine.internal.store.Effects;
 import dev.lanekeeper.engine.internal.store.Fate;
 import dev.lanekeeper.engine.internal.store.Reason;
 import dev.lanekeeper.testing.ProcessingFixture;
@@ -30,8 +22,6 @@ import org.jdbi.v3.core.statement.StatementContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the three steps of an effect: claiming it, making the call, and settling the message. */
 @ParameterizedClass
@@ -158,10 +148,8 @@ class EffectCallsTest {
     caller.settleFailures = 1;
     TestDelivery run = TestDelivery.first();
     assertThat(fixture.process(sequenced("A", 1), run)).isInstanceOf(Outcome.TryAgain.class);
-    fixture.handBack(run);
     fixture.processing().pendingWrites().flush();
-    fixture.handBack(run);
-    fixture.processing().pendingWrites().flush(); // As after a commit that was in doubt.
+
     assertThat(fixture.effectOutcomes()).doesNotContain(EffectOutcome.CLAIM_LOST);
     assertThat(effects.states()).containsExactly("done 1");
     fixture.simulateCrash();
@@ -227,33 +215,6 @@ class EffectCallsTest {
     caller.result = "a\0b";
     assertThat(fixture.process(sequenced("A", 1))).isInstanceOf(Outcome.Applied.class);
     assertThat(fixture.query("select result from effect").get(0)).contains("NUL character");
-  }
-
-  /**
-   * The process stalled between the claim and the call, so another worker could reconcile while the
-   * call still runs. The outcome of an earlier call remains unknown.
-   */
-  @ParameterizedTest
-  @CsvSource({"false, failed 1", "true, unknown 2"})
-  void callThatCouldOutliveItsClaimIsNotMade(boolean mayHaveHappened, String state) {
-    Message message = new MessageBuilder("A", new DedupKey("/test/A", "1"), "test.v1").build();
-    long[] now = {0};
-    EffectCall call =
-        new EffectCall(
-            fixture.database().jdbi(), fixture.listeners(), FaultPoints.NONE, () -> now[0]);
-    ClaimResult begun =
-        fixture
-            .database()
-            .jdbi()
-            .inTransaction(
-                handle -> new Effects().tryClaim(handle, message, "w", Duration.ofMinutes(1)));
-    assertThat(begun).extracting(ClaimResult::epoch).isEqualTo(1L);
-    now[0] = EffectCall.MARGIN.toNanos() + 1;
-    assertThatThrownBy(() -> call.make(caller, message, 1, 0, mayHaveHappened))
-        .isInstanceOf(EnvironmentException.class)
-        .hasMessageContaining("was claimed 5");
-    assertThat(caller.calls).isEmpty();
-    assertThat(effects.states()).containsExactly(state);
   }
 
   /** A class missing from the handler's jar must not stop the worker, even before the call. */

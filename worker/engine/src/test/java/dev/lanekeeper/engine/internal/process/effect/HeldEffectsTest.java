@@ -11,8 +11,8 @@ import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.engine.internal.operate.DeadLetters;
 import dev.lanekeeper.engine.internal.operate.GroupOperations;
 import dev.lanekeeper.engine.internal.operate.Operator;
-import dev.lanekeeper.engine.internal.process.HeldMessageProcessor;
 import dev.lanekeeper.engine.internal.process.Outcome;
+import dev.lanekeeper.engine.internal.process.Redrives;
 import dev.lanekeeper.engine.internal.store.Fate;
 import dev.lanekeeper.engine.internal.store.HeldRow;
 import dev.lanekeeper.engine.internal.store.Reason;
@@ -100,7 +100,6 @@ class HeldEffectsTest {
     caller.settleFailures = 1;
     TestDelivery run = TestDelivery.repeated();
     assertThat(fixture.drainNext(key("A"), run)).isInstanceOf(Outcome.TryAgain.class);
-    fixture.handBack(run);
     fixture.processing().pendingWrites().flush();
     assertThat(effects.states()).containsExactly("done 1", "done 1");
     fixture.simulateCrash();
@@ -218,7 +217,7 @@ class HeldEffectsTest {
   void secondRedriveDoesNotRepeatARunningCall() {
     parkWithoutAnEffect();
     List<Outcome> meanwhile = new ArrayList<>();
-    HeldMessageProcessor first = fixture.processing().heldMessages();
+    Redrives first = fixture.processing().redrives();
     caller.during =
         () -> {
           caller.during = () -> {};
@@ -269,7 +268,7 @@ class HeldEffectsTest {
   }
 
   private boolean replay(HeldRow letter) throws Exception {
-    return fixture.processing().deadLetters().apply(key("A"), letter, handle -> {});
+    return fixture.processing().redrives().replay(key("A"), letter, handle -> {});
   }
 
   private HeldRow deadLetter() {

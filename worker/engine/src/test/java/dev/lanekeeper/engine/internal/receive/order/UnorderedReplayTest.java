@@ -30,9 +30,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -157,6 +160,30 @@ class UnorderedReplayTest {
   }
 
   @Test
+  void slowGroupDoesNotDelayLaterUnorderedDeliveriesOfOtherGroups() throws Exception {
+    CountDownLatch release = new CountDownLatch(1);
+    try (Workers workers = new Workers(DatabaseProduct.POSTGRESQL)) {
+      workers.fixture.handlerDoes(
+          (message, handle) -> {
+            if (message.messageGroup().equals("slow")) {
+              release.await();
+            }
+            return Optional.empty();
+          });
+      workers.first.store(List.of(Entry.of(handle(0, false), Messages.unsequenced("slow", "0"))));
+      workers.runUntil(() -> workers.fixture.runs() == 1);
+
+      workers.first.store(unordered(1));
+      workers.runUntil(() -> workers.applied().equals(List.of("1")));
+
+      release.countDown();
+      workers.runUntil(
+          () -> workers.fixture.query("select event_id from deferred_message").isEmpty());
+      assertThat(workers.fixture.effects("slow")).containsExactly("0");
+    }
+  }
+
+  @Test
   void sequenceNumbersNeedNoOffsets() throws Exception {
     try (Workers workers = new Workers(DatabaseProduct.POSTGRESQL)) {
       workers.first.store(List.of(Entry.of(handle(70, false), Messages.sequenced("A", 1))));
@@ -254,13 +281,14 @@ class UnorderedReplayTest {
       LaneScheduler lanes =
           new LaneScheduler(
               CONSUMER_GROUP,
-              LaneSettings.STRICT,
+              new LaneSettings(2, Optional.of(Duration.ofMillis(500)), 100, OptionalDouble.empty()),
               fixture.processing(),
               new CrashDetection(now::get, () -> false),
               threads,
               timer,
               System::nanoTime,
               fatal::add);
+      fixture.processing().deferrals().refresh();
       OffsetExemption exemption =
           new OffsetExemption(
               new Decoder(CONSUMER_GROUP, KeyRules.DEFAULT), SequencePolicy.DEFAULT);

@@ -1,4 +1,4 @@
-package dev.lanekeeper.engine.internal.process.effect;
+package dev.lanekeeper.engine.internal.process;
 
 import dev.lanekeeper.common.Listeners;
 import dev.lanekeeper.engine.internal.process.failure.AbandonedAttemptError;
@@ -35,10 +35,10 @@ public final class HandlerCode {
     return new IllegalStateException("the handler failed: " + error, error);
   }
 
-  /** Runs the code, and reports its start and duration to each {@link EffectListener}. */
-  public static <T> T timed(Listeners<? extends EffectListener> listeners, Callable<T> code)
+  /** Runs the code, and reports its start and duration to each listener. */
+  public static <T> T timed(Listeners<ProcessListener> listeners, Callable<T> code)
       throws Exception {
-    listeners.notifyListeners(EffectListener::handlerStarted);
+    listeners.notifyListeners(ProcessListener::handlerStarted);
     long startedAt = System.nanoTime();
     try {
       return code.call();

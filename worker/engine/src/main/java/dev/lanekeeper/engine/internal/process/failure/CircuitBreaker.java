@@ -1,4 +1,4 @@
-package dev.lanekeeper.engine.internal.receive;
+package dev.lanekeeper.engine.internal.process.failure;
 
 import dev.lanekeeper.engine.internal.store.GroupKey;
 import java.time.Duration;
@@ -27,9 +27,11 @@ public final class CircuitBreaker {
 
   /** Observes the start and the end of each outage. */
   public interface Listener {
-    void began(Side side, Duration failing, Throwable cause);
+    Listener NONE = new Listener() {};
 
-    void ended(Side side, Duration length);
+    default void began(Side side, Duration failing, Throwable cause) {}
+
+    default void ended(Side side, Duration length) {}
   }
 
   private final Side side;
@@ -59,6 +61,11 @@ public final class CircuitBreaker {
     this.listener = listener;
     this.streak = new FailureStreak(nanoTime);
     this.serviceStreak = new FailureStreak(nanoTime);
+  }
+
+  /** Returns a breaker for commands and tests, which have no receiver to pause. */
+  public static CircuitBreaker neverOpen() {
+    return new CircuitBreaker(Side.SETTLING, Duration.ofDays(1), () -> 0, Listener.NONE);
   }
 
   /**
@@ -101,7 +108,7 @@ public final class CircuitBreaker {
     return open && !onTrial;
   }
 
-  long failures() {
+  public long failures() {
     return failures;
   }
 
@@ -128,7 +135,7 @@ public final class CircuitBreaker {
   }
 
   /** Returns the time since a service last failed, if that has caused or prolonged the outage. */
-  synchronized Optional<Duration> sinceServiceFailure() {
+  public synchronized Optional<Duration> sinceServiceFailure() {
     return lastServiceFailure.stream()
         .mapToObj(time -> Duration.ofNanos(nanoTime.getAsLong() - time))
         .findFirst();
@@ -163,7 +170,7 @@ public final class CircuitBreaker {
    *
    * @return false if the breaker has already closed
    */
-  synchronized boolean hold() {
+  public synchronized boolean hold() {
     held = open;
     onTrial = false;
     hasPendingSuccess = false;
@@ -171,7 +178,7 @@ public final class CircuitBreaker {
   }
 
   /** Returns whether a success occurred while the breaker was held open, and clears that flag. */
-  synchronized boolean takePendingSuccess() {
+  public synchronized boolean takePendingSuccess() {
     boolean succeeded = hasPendingSuccess;
     hasPendingSuccess = false;
     return succeeded;
@@ -181,7 +188,7 @@ public final class CircuitBreaker {
    * Lets the next success close the breaker. Closes it now if a success occurred while it was held
    * open.
    */
-  synchronized void release() {
+  public synchronized void release() {
     held = false;
     onTrial = open;
     serviceStreak.end();

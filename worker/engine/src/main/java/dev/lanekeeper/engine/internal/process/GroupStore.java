@@ -1,0 +1,244 @@
+package dev.lanekeeper.engine.internal.process;
+
+import dev.lanekeeper.common.Listeners;
+import dev.lanekeeper.engine.internal.fault.FaultPoints;
+import dev.lanekeeper.engine.internal.fault.Step;
+import dev.lanekeeper.engine.internal.store.Attempts;
+import dev.lanekeeper.engine.internal.store.DeferredMessages;
+import dev.lanekeeper.engine.internal.store.Dialect;
+import dev.lanekeeper.engine.internal.store.FastPath;
+import dev.lanekeeper.engine.internal.store.Fate;
+import dev.lanekeeper.engine.internal.store.GroupEvent;
+import dev.lanekeeper.engine.internal.store.GroupHistory;
+import dev.lanekeeper.engine.internal.store.GroupKey;
+import dev.lanekeeper.engine.internal.store.GroupState;
+import dev.lanekeeper.engine.internal.store.HeldKeys;
+import dev.lanekeeper.engine.internal.store.HeldMessages;
+import dev.lanekeeper.engine.internal.store.HeldStatus;
+import dev.lanekeeper.engine.internal.store.Inbox;
+import dev.lanekeeper.engine.internal.store.InboxBody;
+import dev.lanekeeper.engine.internal.store.IncomingMessage;
+import dev.lanekeeper.engine.internal.store.MessageGroup;
+import dev.lanekeeper.engine.internal.store.MessageGroups;
+import dev.lanekeeper.engine.internal.store.Reason;
+import dev.lanekeeper.engine.internal.store.SettledOffsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jdbi.v3.core.Handle;
+
+/**
+ * Writes the decisions about groups: to the group's row, the inbox, the held messages, the history
+ * and the settled offsets. No other class changes a group. The caller holds the lock on the group's
+ * row (worker/design.md, G6). Thread-safe.
+ */
+public final class GroupStore {
+
+  private static final Optional<String> WORKER = Optional.of("worker");
+  private static final MessageGroups GROUPS = new MessageGroups();
+  private static final HeldMessages HELD = new HeldMessages();
+  private static final Inbox INBOX = new Inbox();
+  private static final GroupHistory HISTORY = new GroupHistory();
+
+  private final Dialect dialect;
+  private final FastPath fastPath;
+  private final GroupRules rules;
+  private final InboxBody inboxBody;
+  private final Listeners<ProcessListener> listeners;
+  private final FaultPoints faults;
+
+  GroupStore(
+      Dialect dialect,
+      GroupRules rules,
+      InboxBody inboxBody,
+      Listeners<ProcessListener> listeners,
+      FaultPoints faults) {
+    this.dialect = dialect;
+    this.fastPath = dialect.fastPath(rules.sequences());
+    this.rules = rules;
+    this.inboxBody = inboxBody;
+    this.listeners = listeners;
+    this.faults = faults;
+  }
+
+  /**
+   * Writes a row that an action has changed. If the group ends, its held messages become dead
+   * letters.
+   *
+   * @param author who has acted; empty to keep the author and time of the last change
+   */
+  public static void change(
+      Handle handle, GroupKey key, MessageGroup next, Optional<String> author) {
+    if (next.state() == GroupState.ENDED && author.isPresent()) {
+      HELD.deadLetterRemaining(handle, key)
+          .forEach(position -> INBOX.settleDead(handle, key, position, Fate.REJECTED));
+    }
+    GROUPS.update(handle, new MessageGroups.Row(key, next), author);
+  }
+
+  /** Writes a row that this worker has changed, and reports a new state after the commit. */
+  void change(Handle handle, GroupKey key, MessageGroup before, MessageGroup next) {
+    if (next.state() != before.state()) {
+      change(handle, key, next, WORKER);
+      report(handle, it -> it.groupChanged(key, before.state(), next.state(), next.reason()));
+    } else if (!next.equals(before)) {
+      change(handle, key, next, Optional.empty());
+    }
+  }
+
+  /**
+   * Writes the decision about a message.
+   *
+   * @param attempt the number of the attempt that applies the message, if one does
+   */
+  void write(
+      Handle handle, IncomingMessage message, MessageGroup before, Decision decision, int attempt) {
+    Outcome.Settled outcome = decision.outcome();
+    if (!decision.runsHandler()) {
+      SettledOffsets.record(handle, message.key().consumerGroup(), message.raw());
+    }
+    decision
+        .overtaking()
+        .ifPresent(
+            explanation -> {
+              HISTORY.record(handle, message, GroupEvent.REORDERED, "", 0, explanation);
+              report(handle, it -> it.reordered(message.message(), explanation));
+            });
+    if (outcome instanceof Outcome.Held held) {
+      hold(handle, message, before, held.reason());
+    } else if (outcome instanceof Outcome.Parked parked) {
+      handle.afterCommit(() -> faults.passed(Step.PARKED));
+      keep(handle, message, decision, HeldStatus.HELD, parked.reason());
+    } else if (outcome instanceof Outcome.DeadLettered dead) {
+      keep(handle, message, decision, HeldStatus.DEAD, dead.reason());
+    } else {
+      message.heldPosition().ifPresent(position -> HELD.remove(handle, message.key(), position));
+    }
+    if (outcome instanceof Outcome.Duplicate) {
+      HISTORY.record(handle, message, GroupEvent.DUPLICATE, decision.note(), 0, "");
+      if (decision.note().equals(Decision.SENT_AGAIN)) {
+        report(handle, it -> it.resent(message.message()));
+      }
+    }
+    if (decision.entersInbox()) {
+      // Only a message that was applied or ignored may lose its body (worker/design.md, G5).
+      boolean isDone = decision.runsHandler() || outcome.fate() == Fate.IGNORED;
+      int attempts = decision.runsHandler() ? attempt : decision.attempts();
+      INBOX.settle(handle, isDone ? inboxBody.of(message) : message, outcome.fate(), attempts);
+    }
+    if (outcome instanceof Outcome.Parked || (decision.entersInbox() && !decision.runsHandler())) {
+      new Attempts(message).delete(handle);
+    }
+    if (outcome instanceof Outcome.Parked && message.isHeld() && !before.isActive()) {
+      change(handle, message.key(), decision.next(), WORKER); // A redrive has parked it again.
+    } else {
+      change(handle, message.key(), before, decision.next());
+    }
+  }
+
+  private void hold(Handle handle, IncomingMessage message, MessageGroup group, Reason reason) {
+    if (group.heldCount() > 0 && !rules.sequences().isConsecutive()) {
+      // Messages that were held while --sequence-rule was still "consecutive" must stop waiting
+      // for missing numbers, or this message would overtake them.
+      new HeldKeys().stopWaitingForGaps(handle, message.key());
+    }
+    int started = new Attempts(message).read(handle).started();
+    HELD.store(handle, message, HeldStatus.HELD, reason, started, Optional.empty());
+    HISTORY.record(handle, message, GroupEvent.HELD, reason.label(), started, "");
+    handle.afterCommit(() -> faults.passed(Step.HELD));
+  }
+
+  /** Stores a message that was given up, as the head of its parked group or as a dead letter. */
+  private void keep(
+      Handle handle, IncomingMessage message, Decision decision, HeldStatus status, Reason reason) {
+    GroupEvent event = status == HeldStatus.HELD ? GroupEvent.PARKED : GroupEvent.DEAD_LETTERED;
+    int attempts = decision.attempts();
+    String error = decision.note();
+    HELD.store(handle, message, status, reason, attempts, Optional.of(error));
+    HISTORY.record(
+        handle,
+        message,
+        reason == Reason.CONFLICT ? GroupEvent.CONFLICT : event,
+        reason.label(),
+        attempts,
+        error);
+    report(
+        handle,
+        it -> it.givenUp(message.raw(), decision.outcome().fate(), reason, attempts, error));
+  }
+
+  /**
+   * Locks the groups of delivered messages and records them as applied, if each is new and next in
+   * an open group. The number of statements does not depend on the number of messages.
+   *
+   * @param batch messages of one topic, sorted by group and in the order of each group
+   * @return false if the caller must roll back. The messages that are not next are then marked
+   */
+  boolean enterIfNext(Handle handle, List<Attempt> batch) {
+    List<IncomingMessage> messages = batch.stream().map(it -> inboxBody.of(it.message())).toList();
+    if (batch.size() == 1) {
+      return fastPath.tryRecord(handle, messages.get(0), batch.get(0).number())
+          && !INBOX.hasOtherKeyOrder(handle, messages.get(0));
+    }
+    if (!precedesDeferred(handle, batch) || !advanceGroups(handle, batch)) {
+      return false;
+    }
+    List<IncomingMessage> known = INBOX.applyAll(handle, dialect, messages);
+    known.forEach(message -> batch.get(messages.indexOf(message)).markAtFault());
+    return known.isEmpty();
+  }
+
+  /** Returns whether no group has a deferred message before its first message in the batch. */
+  private static boolean precedesDeferred(Handle handle, List<Attempt> batch) {
+    Map<String, DeferredMessages.Extent> deferred =
+        new HashMap<>(new DeferredMessages().extents(handle, keys(batch)));
+    for (Attempt attempt : batch) {
+      // A lease gets its position before the commit of its row, so it is read after the query.
+      DeferredMessages.Extent extent = deferred.remove(attempt.key().name());
+      if (extent != null && extent.firstPosition() < attempt.envelope().lease().position()) {
+        attempt.markAtFault();
+      }
+    }
+    return batch.stream().noneMatch(Attempt::isAtFault);
+  }
+
+  private boolean advanceGroups(Handle handle, List<Attempt> batch) {
+    Map<String, MessageGroup> locked = GROUPS.lockAll(handle, keys(batch));
+    Map<GroupKey, MessageGroup> next = new LinkedHashMap<>();
+    Set<GroupKey> stopped = new HashSet<>();
+    for (Attempt attempt : batch) {
+      GroupKey key = attempt.key();
+      MessageGroup group = next.getOrDefault(key, locked.get(key.name()));
+      Optional<MessageGroup> advanced = rules.advanceIfNext(group, attempt.message());
+      advanced.ifPresent(row -> next.put(key, row));
+      if (advanced.isEmpty() && stopped.add(key)) {
+        attempt.markAtFault();
+      }
+    }
+    List<MessageGroups.Row> created = new ArrayList<>();
+    List<MessageGroups.Row> changed = new ArrayList<>();
+    next.forEach(
+        (key, row) ->
+            (locked.containsKey(key.name()) ? changed : created)
+                .add(new MessageGroups.Row(key, row)));
+    if (!stopped.isEmpty() || !GROUPS.createAll(handle, dialect, created)) {
+      return false;
+    }
+    GROUPS.advanceAll(handle, dialect, changed);
+    return true;
+  }
+
+  private static List<GroupKey> keys(List<Attempt> batch) {
+    return batch.stream().map(Attempt::key).distinct().toList();
+  }
+
+  private void report(Handle handle, Consumer<ProcessListener> event) {
+    handle.afterCommit(() -> listeners.notifyListeners(event));
+  }
+}

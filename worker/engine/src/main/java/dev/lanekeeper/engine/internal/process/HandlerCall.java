@@ -1,0 +1,121 @@
+package dev.lanekeeper.engine.internal.process;
+
+import dev.lanekeeper.api.Message;
+import dev.lanekeeper.api.MessageHandler;
+import dev.lanekeeper.api.internal.EventIds;
+import dev.lanekeeper.common.Listeners;
+import dev.lanekeeper.engine.internal.fault.FaultPoints;
+import dev.lanekeeper.engine.internal.fault.Step;
+import dev.lanekeeper.engine.internal.process.effect.HandlerResults;
+import dev.lanekeeper.engine.internal.process.transaction.MessageTransaction;
+import dev.lanekeeper.engine.internal.store.Attempts;
+import dev.lanekeeper.engine.internal.store.Inbox;
+import dev.lanekeeper.engine.internal.store.TransactionCheck;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jdbi.v3.core.Handle;
+
+/**
+ * Runs the handler in the transaction of its messages, and verifies that it has left the
+ * transaction intact. Thread-safe.
+ */
+record HandlerCall(
+    MessageHandler handler,
+    EffectCalls effects,
+    HandlerWatchdog watchdog,
+    TransactionCheck check,
+    PartialCommits partialCommits,
+    Listeners<ProcessListener> listeners,
+    FaultPoints faults) {
+
+  /**
+   * Runs the handler for messages whose inbox rows are written.
+   *
+   * @throws Exception what the handler threw, or why the transaction cannot commit
+   */
+  void run(MessageTransaction transaction, List<Attempt> batch, HandlerThread thread)
+      throws Exception {
+    Consumer<Throwable> onUnverified = failure -> partialCommits.suspect(batch, failure);
+    HandlerWatchdog.Call call =
+        new HandlerWatchdog.Call(
+            thread,
+            Optional.empty(),
+            failure -> {
+              transaction.abort();
+              onUnverified.accept(failure);
+            });
+    // A framework's before-commit actions can send too, so ids stay derived until the end.
+    transaction.onEnd(EventIds::clear);
+    transaction.runHandlers(
+        check,
+        batch.get(0).message(),
+        handle -> {
+          for (Attempt attempt : batch) {
+            try {
+              run(handle, attempt, call);
+            } catch (Exception failure) {
+              attempt.markAtFault();
+              throw failure;
+            }
+          }
+          if (batch.size() > 1) {
+            EventIds.clear(); // Later sends could belong to any of the messages.
+          }
+          // The rows of deferred messages go last, so that they are not locked while handlers run.
+          Turns.removeDeferred(handle, batch);
+        },
+        onUnverified);
+  }
+
+  private void run(Handle handle, Attempt attempt, HandlerWatchdog.Call call) throws Exception {
+    Message message = attempt.forHandler();
+    EventIds.deriveFrom(message, attempt.message().fingerprint());
+    faults.passed(Step.INBOX_WRITTEN);
+    if (attempt.effect().isEmpty()) {
+      attempt.requireLease();
+    }
+    attempt.markHandlerStarted();
+    Optional<String> result =
+        watchdog.watch(
+            attempt,
+            call,
+            () ->
+                attempt.effect().isPresent()
+                    ? effects.settle(handle, attempt)
+                    : handle(handle, message));
+    faults.passed(Step.HANDLER_RAN);
+    if (result.isPresent()) {
+      HandlerResults.problem(result.get())
+          .ifPresent(
+              problem -> {
+                throw new IllegalStateException(problem);
+              });
+      new Inbox().storeResult(handle, message, result.get());
+    }
+    // To save a statement, the count of attempts is deleted only if it can exist: the attempt was
+    // counted in advance, or the message has an effect, which another worker may have attempted.
+    if (attempt.isRecorded() || attempt.effect().isPresent()) {
+      new Attempts(attempt.message()).delete(handle);
+    }
+  }
+
+  private Optional<String> handle(Handle handle, Message message) throws Exception {
+    MisroutedMessageException.requireOwnGroup(handler, message);
+    return HandlerCode.timed(listeners, () -> handler.handle(message, handle));
+  }
+
+  /** Passes the stored result of a duplicate to the handler. A failure is only reported. */
+  void repeated(Attempt attempt, String result) {
+    Message message = attempt.message().message();
+    try {
+      HandlerCode.guarded(
+          () -> {
+            handler.repeated(message, result);
+            return true;
+          });
+    } catch (Exception failure) {
+      listeners.notifyListeners(listener -> listener.duplicateCallbackFailed(message, failure));
+    }
+  }
+}

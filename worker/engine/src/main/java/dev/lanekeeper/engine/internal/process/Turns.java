@@ -1,0 +1,208 @@
+package dev.lanekeeper.engine.internal.process;
+
+import dev.lanekeeper.engine.internal.fault.FaultPoints;
+import dev.lanekeeper.engine.internal.fault.Step;
+import dev.lanekeeper.engine.internal.process.transaction.MessageTransaction;
+import dev.lanekeeper.engine.internal.store.DeferredCopy;
+import dev.lanekeeper.engine.internal.store.DeferredMessages;
+import dev.lanekeeper.engine.internal.store.Effect;
+import dev.lanekeeper.engine.internal.store.EffectKey;
+import dev.lanekeeper.engine.internal.store.Effects;
+import dev.lanekeeper.engine.internal.store.Fate;
+import dev.lanekeeper.engine.internal.store.GroupKey;
+import dev.lanekeeper.engine.internal.store.GroupState;
+import dev.lanekeeper.engine.internal.store.HeldMessages;
+import dev.lanekeeper.engine.internal.store.Inbox;
+import dev.lanekeeper.engine.internal.store.IncomingMessage;
+import dev.lanekeeper.engine.internal.store.KnownMessage;
+import dev.lanekeeper.engine.internal.store.MessageGroup;
+import dev.lanekeeper.engine.internal.store.MessageGroups;
+import dev.lanekeeper.engine.internal.store.Reason;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.Jdbi;
+
+/**
+ * The general way to find out whether it is a message's turn. It locks the group's row, reads what
+ * is recorded, and lets the {@link GroupRules} decide. A message that is not next gets its fate in
+ * the same transaction. Thread-safe.
+ */
+final class Turns {
+
+  private final MessageGroups groups = new MessageGroups();
+  private final Inbox inbox = new Inbox();
+  private final HeldMessages held = new HeldMessages();
+  private final DeferredMessages deferred = new DeferredMessages();
+  private final Jdbi jdbi;
+  private final GroupRules rules;
+  private final GroupStore store;
+  private final FaultPoints faults;
+
+  Turns(Jdbi jdbi, GroupRules rules, GroupStore store, FaultPoints faults) {
+    this.jdbi = jdbi;
+    this.rules = rules;
+    this.store = store;
+    this.faults = faults;
+  }
+
+  /** A message that is next in its locked group. Valid until the transaction ends. */
+  final class Turn {
+    private final Handle handle;
+    private final Attempt attempt;
+    private final MessageGroup group;
+    private final Decision decision;
+
+    private Turn(Handle handle, Attempt attempt, MessageGroup group, Decision decision) {
+      this.handle = handle;
+      this.attempt = attempt;
+      this.group = group;
+      this.decision = decision;
+    }
+
+    Handle handle() {
+      return handle;
+    }
+
+    /** Records the message as applied. Its handler must run in this transaction. */
+    Outcome apply() {
+      IncomingMessage message = attempt.message();
+      Source source = attempt.envelope().source();
+      if (source instanceof Source.DeadLetter letter) {
+        inbox
+            .find(handle, message)
+            .ifPresent(row -> inbox.delete(handle, message.key().consumerGroup(), row.dedupKey()));
+        letter.onApplied().accept(handle);
+      } else if (source instanceof Source.Stored stored
+          && GroupRules.hasParked(stored.row().message())) {
+        // The operator's decision to apply it out of order covers the other overtaken messages.
+        group.origin().ifPresent(newest -> held.markOvertaken(handle, message.key(), newest));
+      }
+      store.write(handle, message, group, decision, attempt.number());
+      return decision.outcome();
+    }
+
+    /**
+     * Settles the message without applying it.
+     *
+     * @param attempts how often its handler was started
+     */
+    Outcome giveUp(Reason cause, int attempts, String error) {
+      IncomingMessage message = attempt.message();
+      // If the outcome of the message's call is unknown, an operator must resolve that first.
+      boolean hasOpenEffect =
+          (cause == Reason.ATTEMPTS || cause == Reason.REJECTED)
+              && new Effects()
+                  .find(handle, EffectKey.of(message.message()))
+                  .filter(Effect::isOpen)
+                  .isPresent();
+      Reason reason = hasOpenEffect ? Reason.UNKNOWN_EFFECT : cause;
+      Decision givenUp = rules.giveUp(rules.start(group, message), message, reason, error, false);
+      return settle(handle, attempt, group, givenUp.after(attempts));
+    }
+  }
+
+  /** Calls {@link #ifNext(Handle, Attempt, Function)} in a new transaction. */
+  Optional<Outcome> ifNext(Attempt attempt, Function<Turn, Optional<Outcome>> action) {
+    return MessageTransaction.call(jdbi, it -> ifNext(it.handle(), attempt, action));
+  }
+
+  /**
+   * Locks the message's group. If the message is next, runs the action and returns its result.
+   * Otherwise settles the message, unless another process has taken care of it.
+   *
+   * @throws BehindDeferredException if deferred messages precede the message
+   */
+  Optional<Outcome> ifNext(
+      Handle handle, Attempt attempt, Function<Turn, Optional<Outcome>> action) {
+    MessageGroup group = lock(handle, attempt);
+    if (!isStillWaiting(handle, attempt, group)) {
+      return Optional.of(new Outcome.Unprocessed());
+    }
+    Decision decision = decide(handle, attempt.envelope().source(), attempt.message(), group);
+    return decision.runsHandler()
+        ? action.apply(new Turn(handle, attempt, group, decision))
+        : Optional.of(settle(handle, attempt, group, decision));
+  }
+
+  private MessageGroup lock(Handle handle, Attempt attempt) {
+    long position = attempt.message().deferredPosition();
+    Optional<MessageGroup> group = groups.lockIfFirst(handle, attempt.key(), position);
+    if (group.isPresent()) {
+      faults.passed(Step.GROUP_LOCKED);
+      return group.get();
+    }
+    if (attempt.message().deferredPosition() == position) {
+      throw new BehindDeferredException();
+    }
+    // The message was deferred meanwhile, so its own row may have been taken for a predecessor.
+    return lock(handle, attempt);
+  }
+
+  /** Returns whether a message that was read from the database is still there, and unchanged. */
+  private boolean isStillWaiting(Handle handle, Attempt attempt, MessageGroup group) {
+    Source source = attempt.envelope().source();
+    GroupKey key = attempt.key();
+    if (source instanceof Source.DeadLetter letter) {
+      return held.isDead(handle, key, letter.row().position())
+          && inbox
+              .find(handle, attempt.message())
+              .filter(it -> it.fate() == Fate.APPLIED)
+              .isEmpty();
+    }
+    if (source instanceof Source.Stored stored) {
+      return (source instanceof Source.Held ? group.isActive() : group.state() == GroupState.PARKED)
+          && held.next(handle, key, group.lastSequence())
+              .filter(now -> now.isSameAs(stored.row()))
+              // Of two concurrent redrives, only one makes an attempt.
+              .filter(
+                  now ->
+                      source instanceof Source.Held
+                          || now.message().attempts()
+                              == Math.max(attempt.number(), stored.row().message().attempts()))
+              .isPresent();
+    }
+    MessageLease lease = attempt.envelope().lease();
+    return !lease.isDeferred() || deferred.contains(handle, key, lease.copy().orElseThrow());
+  }
+
+  /** Reads what is recorded about a message, and decides about it. */
+  Decision decide(Handle handle, Source source, IncomingMessage message, MessageGroup row) {
+    if (source instanceof Source.DeadLetter) {
+      return new Decision(new Outcome.Applied(false), row, true, "");
+    }
+    MessageGroup group = rules.start(row, message);
+    Optional<KnownMessage> settled = inbox.find(handle, message);
+    long sequence = message.message().sequence().orElse(Long.MAX_VALUE);
+    if (settled.isEmpty()
+        && rules.sequences().isConsecutive()
+        && sequence <= group.lastSequence()) {
+      settled = inbox.findBySequence(handle, message.key(), sequence);
+    }
+    if (source instanceof Source.Stored stored) {
+      return rules.resume(group, message, stored, new GroupRules.Known(settled, List.of()));
+    }
+    List<KnownMessage> copies =
+        held.find(handle, message.key(), message.message().dedupKey()).stream()
+            .map(KnownMessage::held)
+            .toList();
+    return rules.arrive(group, message, new GroupRules.Known(settled, copies));
+  }
+
+  private Outcome settle(Handle handle, Attempt attempt, MessageGroup group, Decision decision) {
+    store.write(handle, attempt.message(), group, decision, 0);
+    removeDeferred(handle, List.of(attempt));
+    return decision.outcome();
+  }
+
+  /** Deletes the rows of those messages that are deferred. */
+  static void removeDeferred(Handle handle, List<Attempt> batch) {
+    List<Map.Entry<GroupKey, DeferredCopy>> rows = new ArrayList<>();
+    batch.forEach(
+        it -> it.envelope().lease().copy().ifPresent(copy -> rows.add(Map.entry(it.key(), copy))));
+    new DeferredMessages().remove(handle, rows);
+  }
+}

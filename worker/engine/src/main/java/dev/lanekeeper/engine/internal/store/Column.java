@@ -1,0 +1,87 @@
+package dev.lanekeeper.engine.internal.store;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.math.BigDecimal;
+import java.sql.Types;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+import org.jdbi.v3.core.argument.Argument;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A value that is written for each row, and the name of its column or parameter. Immutable.
+ *
+ * @param value returns a {@code String}, {@code Long}, {@code Double} or {@code byte[]}, or null
+ */
+record Column<T>(String name, Kind kind, Function<T, @Nullable Object> value) {
+
+  /** The SQL type, and the types of an array of such values in PostgreSQL and in Java. */
+  enum Kind {
+    TEXT(Types.VARCHAR, "text", String[]::new),
+    NUMBER(Types.BIGINT, "int8", Long[]::new),
+    SECONDS_AGO(Types.DOUBLE, "float8", Double[]::new),
+    BYTES(Types.VARBINARY, "bytea", byte[][]::new);
+
+    private final int sqlType;
+    private final String postgresType;
+    private final IntFunction<Object[]> array;
+
+    Kind(int sqlType, String postgresType, IntFunction<Object[]> array) {
+      this.sqlType = sqlType;
+      this.postgresType = postgresType;
+      this.array = array;
+    }
+  }
+
+  static <T> Column<T> text(String name, Function<T, @Nullable Object> value) {
+    return new Column<>(name, Kind.TEXT, value);
+  }
+
+  static <T> Column<T> number(String name, Function<T, @Nullable Object> value) {
+    return new Column<>(name, Kind.NUMBER, value);
+  }
+
+  static @Nullable Long orNull(OptionalLong number) {
+    return number.isPresent() ? number.getAsLong() : null;
+  }
+
+  /** Returns the value of one row. It is computed only if the statement has the parameter. */
+  Argument argument(T row) {
+    return (position, statement, context) -> {
+      Object given = value.apply(row);
+      if (given == null) {
+        statement.setNull(position, kind.sqlType);
+      } else {
+        statement.setObject(position, given);
+      }
+    };
+  }
+
+  /** Returns the values of all rows as one PostgreSQL array. */
+  Argument array(List<T> rows) {
+    return (position, statement, context) ->
+        statement.setArray(
+            position,
+            context
+                .getConnection()
+                .createArrayOf(kind.postgresType, rows.stream().map(value).toArray(kind.array)));
+  }
+
+  /** Returns the value as a literal of MariaDB. Text is hexadecimal, so it needs no escaping. */
+  String literal(T row) {
+    Object given = value.apply(row);
+    if (given instanceof String text) {
+      return "_utf8mb4 x'" + HexFormat.of().formatHex(text.getBytes(UTF_8)) + "'";
+    }
+    if (given instanceof Double seconds) {
+      return BigDecimal.valueOf(seconds).toPlainString();
+    }
+    return given instanceof byte[] bytes
+        ? "x'" + HexFormat.of().formatHex(bytes) + "'"
+        : String.valueOf(given);
+  }
+}
