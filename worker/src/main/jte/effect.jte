@@ -3,13 +3,13 @@
 @import dev.lanekeeper.worker.console.Links
 @import dev.lanekeeper.worker.console.PayloadText
 @import dev.lanekeeper.worker.console.Text
-@import dev.lanekeeper.engine.internal.operate.Advice
-@import dev.lanekeeper.engine.internal.operate.EffectReport
+@import dev.lanekeeper.worker.operate.Advice
+@import dev.lanekeeper.engine.internal.store.EffectRow
 @import dev.lanekeeper.engine.internal.store.HeldMessage
 @import java.util.Map
 @import java.util.Optional
 @param PageLayout layout
-@param EffectReport.Effect effect
+@param EffectRow effect
 @param Advice advice
 @param boolean mayCallAgain
 @param Optional<HeldMessage> message

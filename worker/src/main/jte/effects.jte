@@ -1,10 +1,10 @@
 @import dev.lanekeeper.worker.console.PageLayout
 @import dev.lanekeeper.worker.console.Links
 @import dev.lanekeeper.worker.console.Text
-@import dev.lanekeeper.engine.internal.operate.EffectReport
+@import dev.lanekeeper.engine.internal.store.EffectRow
 @import java.util.List
 @param PageLayout layout
-@param List<EffectReport.Effect> effects
+@param List<EffectRow> effects
 @param boolean isCut
 @template.layout(layout = layout, isLive = true, content = @`
   <h1>Effects</h1>
@@ -15,7 +15,7 @@
     <table class="rows">
       <thead><tr><th scope="col">Message</th><th scope="col">Group</th><th scope="col">State</th><th scope="col">Since</th><th scope="col">Called by</th></tr></thead>
       <tbody>
-      @for(EffectReport.Effect effect : effects)
+      @for(EffectRow effect : effects)
         <tr>
           <td data-label="Message"><a class="open name" href="${Links.effect(effect)}">${Text.id(effect.key().dedupKey())}</a></td>
           <td data-label="Group"><a class="name" href="${Links.group(effect.group())}">${effect.group().name()}</a></td>

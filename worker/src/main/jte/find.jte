@@ -2,9 +2,9 @@
 @import dev.lanekeeper.worker.console.Links
 @import dev.lanekeeper.worker.console.MessageView
 @import dev.lanekeeper.worker.console.Text
-@import dev.lanekeeper.engine.internal.operate.MessageSearch
-@import dev.lanekeeper.engine.internal.operate.blocked.BlockedGroup
-@import dev.lanekeeper.engine.internal.store.FoundMessage
+@import dev.lanekeeper.worker.operate.MessageSearch
+@import dev.lanekeeper.engine.internal.store.blocked.BlockedGroup
+@import dev.lanekeeper.worker.store.FoundMessage
 @import java.util.List
 @param PageLayout layout
 @param String text

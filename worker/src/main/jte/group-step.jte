@@ -3,7 +3,7 @@
 @import dev.lanekeeper.worker.console.Links
 @import dev.lanekeeper.worker.console.PayloadText
 @import dev.lanekeeper.worker.console.ConsoleUser
-@import dev.lanekeeper.engine.internal.operate.GroupReport
+@import dev.lanekeeper.worker.operate.GroupReport
 @import java.util.Map
 @import java.util.Optional
 @param PageLayout layout

@@ -3,11 +3,11 @@
 @import dev.lanekeeper.worker.console.Links
 @import dev.lanekeeper.worker.console.PayloadText
 @import dev.lanekeeper.worker.console.Text
-@import dev.lanekeeper.engine.internal.operate.Advice
-@import dev.lanekeeper.engine.internal.operate.GroupReport
-@import dev.lanekeeper.engine.internal.operate.HeldSummary
-@import dev.lanekeeper.engine.internal.operate.HistoryReport
-@import dev.lanekeeper.engine.internal.operate.Timeline
+@import dev.lanekeeper.worker.operate.Advice
+@import dev.lanekeeper.worker.operate.GroupReport
+@import dev.lanekeeper.worker.store.HeldSummary
+@import dev.lanekeeper.worker.operate.HistoryReport
+@import dev.lanekeeper.worker.store.Timeline
 @import dev.lanekeeper.engine.internal.store.HeldMessage
 @import java.util.List
 @import java.util.Optional

@@ -2,7 +2,7 @@
 @import dev.lanekeeper.worker.console.GroupQuery
 @import dev.lanekeeper.worker.console.Links
 @import dev.lanekeeper.worker.console.Text
-@import dev.lanekeeper.engine.internal.operate.blocked.BlockedGroup
+@import dev.lanekeeper.engine.internal.store.blocked.BlockedGroup
 @import dev.lanekeeper.engine.internal.store.GroupState
 @import dev.lanekeeper.engine.internal.store.Reason
 @import java.time.Instant

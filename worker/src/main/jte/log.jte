@@ -1,10 +1,10 @@
 @import dev.lanekeeper.worker.console.PageLayout
 @import dev.lanekeeper.worker.console.Links
 @import dev.lanekeeper.worker.console.Text
-@import dev.lanekeeper.engine.internal.operate.ActionLog
+@import dev.lanekeeper.worker.store.ReportQueries
 @import java.util.List
 @param PageLayout layout
-@param List<ActionLog.Row> actions
+@param List<ReportQueries.LoggedAction> actions
 @param String older
 @template.layout(layout = layout, isLive = true, content = @`
   <h1>Log of actions</h1>
@@ -14,7 +14,7 @@
     <table class="rows">
       <thead><tr><th scope="col">Time (UTC)</th><th scope="col">Who</th><th scope="col">Action</th><th scope="col">Group</th><th scope="col" class="right">Messages</th><th scope="col">Reason</th></tr></thead>
       <tbody>
-      @for(ActionLog.Row action : actions)
+      @for(ReportQueries.LoggedAction action : actions)
         <tr>
           <td data-label="Time (UTC)">${Text.time(action.entry().doneAt())}</td>
           <td data-label="Who">${action.entry().author()}</td>

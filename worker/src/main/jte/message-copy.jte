@@ -2,7 +2,7 @@
 @import dev.lanekeeper.worker.console.Links
 @import dev.lanekeeper.worker.console.MessageView
 @import dev.lanekeeper.worker.console.Text
-@import dev.lanekeeper.engine.internal.store.FoundMessage
+@import dev.lanekeeper.worker.store.FoundMessage
 @param PageLayout layout
 @param MessageView view
 !{FoundMessage message = view.message();}

@@ -6,7 +6,7 @@
 @import dev.lanekeeper.engine.internal.store.consumer.WorkerRow
 @import dev.lanekeeper.engine.internal.operate.BlockedGroups
 @import dev.lanekeeper.engine.internal.operate.ConsumerStatus
-@import dev.lanekeeper.engine.internal.operate.GroupCounts
+@import dev.lanekeeper.engine.internal.store.GroupCounts
 @import dev.lanekeeper.engine.internal.store.DeferredGroup
 @import dev.lanekeeper.engine.internal.store.GroupState
 @import java.util.List

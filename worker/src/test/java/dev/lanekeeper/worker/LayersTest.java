@@ -39,6 +39,7 @@ class LayersTest {
           WORKER + "handler",
           WORKER + "monitor",
           WORKER + "operate",
+          WORKER + "store",
           ENGINE + "runtime",
           ENGINE + "settings",
           ENGINE + "doctor",

@@ -2,8 +2,8 @@ package dev.lanekeeper.worker.console;
 
 import dev.lanekeeper.engine.internal.operate.CommandHints;
 import dev.lanekeeper.engine.internal.operate.DeadLetters;
-import dev.lanekeeper.engine.internal.operate.NewestDeadLetters;
 import dev.lanekeeper.engine.internal.store.GroupKey;
+import dev.lanekeeper.worker.store.ReportQueries;
 import io.javalin.http.Context;
 import io.javalin.http.NotFoundResponse;
 import java.util.List;
@@ -16,21 +16,21 @@ final class DeadLetterPages {
   private static final int MAX_ROWS = 100;
 
   private final Pages pages;
-  private final NewestDeadLetters list;
+  private final ReportQueries queries;
   private final DeadLetters letters;
   private final CommandHints commands;
   private final boolean hidesBodies;
 
   DeadLetterPages(Pages pages, Jdbi jdbi, CommandHints commands, boolean hidesBodies) {
     this.pages = pages;
-    this.list = new NewestDeadLetters(jdbi);
+    this.queries = new ReportQueries(jdbi, pages.consumerGroup());
     this.letters = new DeadLetters(jdbi);
     this.commands = commands;
     this.hidesBodies = hidesBodies;
   }
 
   void list(Context request) {
-    List<NewestDeadLetters.Row> found = list.read(pages.consumerGroup(), MAX_ROWS + 1);
+    List<ReportQueries.DeadLetterSummary> found = queries.newestDeadLetters(MAX_ROWS + 1);
     pages.show(
         request,
         "dead-letters",

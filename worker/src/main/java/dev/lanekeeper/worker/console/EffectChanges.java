@@ -2,8 +2,8 @@ package dev.lanekeeper.worker.console;
 
 import dev.lanekeeper.api.Reconciliation;
 import dev.lanekeeper.engine.internal.operate.EffectOperations;
-import dev.lanekeeper.engine.internal.operate.EffectReport;
 import dev.lanekeeper.engine.internal.operate.NotPossibleException;
+import dev.lanekeeper.engine.internal.store.EffectRow;
 import java.util.Map;
 import java.util.Optional;
 import org.jdbi.v3.core.Jdbi;
@@ -14,12 +14,12 @@ import org.jdbi.v3.core.Jdbi;
  */
 final class EffectChanges {
   private final String consumerGroup;
-  private final EffectReport report;
+
   private final EffectOperations effects;
 
   EffectChanges(String consumerGroup, Jdbi jdbi) {
     this.consumerGroup = consumerGroup;
-    this.report = new EffectReport(jdbi);
+
     this.effects = new EffectOperations(jdbi);
   }
 
@@ -28,7 +28,7 @@ final class EffectChanges {
   }
 
   private String resolve(Form form) {
-    EffectReport.Effect effect = report.find(consumerGroup, form.required("key"));
+    EffectRow effect = effects.find(consumerGroup, form.required("key"));
     effects.resolve(effect, finding(form), form.operatorWithReason());
     return "Recorded. If "
         + effect.group().name()

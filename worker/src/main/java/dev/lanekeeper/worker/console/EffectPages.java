@@ -1,11 +1,12 @@
 package dev.lanekeeper.worker.console;
 
 import dev.lanekeeper.engine.internal.operate.CommandHints;
-import dev.lanekeeper.engine.internal.operate.EffectAdvice;
 import dev.lanekeeper.engine.internal.operate.EffectOperations;
-import dev.lanekeeper.engine.internal.operate.EffectReport;
+import dev.lanekeeper.engine.internal.store.EffectRow;
 import dev.lanekeeper.engine.internal.store.EffectState;
 import dev.lanekeeper.engine.internal.store.HeldMessage;
+import dev.lanekeeper.engine.internal.store.MessageQueries;
+import dev.lanekeeper.worker.operate.EffectAdvice;
 import io.javalin.http.Context;
 import java.util.EnumSet;
 import java.util.List;
@@ -21,25 +22,22 @@ final class EffectPages {
   private static final int MAX_ROWS = 100;
 
   private final Pages pages;
-  private final EffectReport effects;
+  private final MessageQueries queries;
   private final EffectOperations operations;
   private final CommandHints commands;
   private final boolean hidesBodies;
 
   EffectPages(Pages pages, Jdbi jdbi, CommandHints commands, boolean hidesBodies) {
     this.pages = pages;
-    this.effects = new EffectReport(jdbi);
+    this.queries = new MessageQueries(jdbi, pages.consumerGroup());
     this.operations = new EffectOperations(jdbi);
     this.commands = commands;
     this.hidesBodies = hidesBodies;
   }
 
   void list(Context request) {
-    List<EffectReport.Effect> found =
-        effects.list(
-            pages.consumerGroup(),
-            EnumSet.of(EffectState.UNKNOWN, EffectState.IN_PROGRESS),
-            MAX_ROWS + 1);
+    List<EffectRow> found =
+        queries.effects(EnumSet.of(EffectState.UNKNOWN, EffectState.IN_PROGRESS), MAX_ROWS + 1);
     pages.show(
         request,
         "effects",
@@ -49,10 +47,9 @@ final class EffectPages {
   }
 
   void show(Context request) {
-    EffectReport.Effect effect =
-        effects.find(pages.consumerGroup(), GroupPage.parameter(request, "key"));
+    EffectRow effect = operations.find(pages.consumerGroup(), GroupPage.parameter(request, "key"));
     Optional<HeldMessage> message = operations.messageOf(effect);
-    boolean mayCallAgain = effects.mayCallAgain(effect);
+    boolean mayCallAgain = queries.mayCallAgain(effect);
     pages.show(
         request,
         "effect",

@@ -1,14 +1,15 @@
 package dev.lanekeeper.worker.console;
 
 import dev.lanekeeper.common.output.ShellCommand;
-import dev.lanekeeper.engine.internal.operate.Advice;
 import dev.lanekeeper.engine.internal.operate.CommandHints;
-import dev.lanekeeper.engine.internal.operate.Explanation;
-import dev.lanekeeper.engine.internal.operate.GroupReport;
-import dev.lanekeeper.engine.internal.operate.HistoryReport;
-import dev.lanekeeper.engine.internal.operate.KnownGroups;
 import dev.lanekeeper.engine.internal.store.GroupKey;
 import dev.lanekeeper.engine.internal.store.Reason;
+import dev.lanekeeper.worker.operate.Advice;
+import dev.lanekeeper.worker.operate.Explanation;
+import dev.lanekeeper.worker.operate.GroupReport;
+import dev.lanekeeper.worker.operate.HistoryReport;
+import dev.lanekeeper.worker.operate.KnownGroups;
+import dev.lanekeeper.worker.store.ReportQueries;
 import io.javalin.http.Context;
 import io.javalin.http.NotFoundResponse;
 import java.util.HashMap;
@@ -64,7 +65,7 @@ final class GroupPage {
    * Returns the shell commands that apply to the group, except those that the advice already
    * suggests.
    */
-  private List<ShellCommand> otherCommands(GroupReport.Group group, Advice advice) {
+  private List<ShellCommand> otherCommands(ReportQueries.Group group, Advice advice) {
     Stream<String> names =
         switch (group.state()) {
           case OPEN, WAITING -> Stream.of("pause");

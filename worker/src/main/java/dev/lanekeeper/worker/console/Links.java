@@ -5,8 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.lanekeeper.api.DedupKey;
 import dev.lanekeeper.engine.internal.operate.ConditionalHeadChanges;
 import dev.lanekeeper.engine.internal.operate.DeadLetters;
-import dev.lanekeeper.engine.internal.operate.EffectReport;
 import dev.lanekeeper.engine.internal.store.EffectKey;
+import dev.lanekeeper.engine.internal.store.EffectRow;
 import dev.lanekeeper.engine.internal.store.GroupKey;
 import dev.lanekeeper.engine.internal.store.HeldMessage;
 import io.javalin.http.Context;
@@ -103,7 +103,7 @@ public record Links(String css, String script, String htmx, String root, boolean
   }
 
   /** Returns the URL of the page for one effect: a handler's call to another service. */
-  public static String effect(EffectReport.Effect effect) {
+  public static String effect(EffectRow effect) {
     return "effect?key=" + encoded(effect.idempotencyKey());
   }
 

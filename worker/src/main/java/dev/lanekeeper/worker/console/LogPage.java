@@ -1,6 +1,6 @@
 package dev.lanekeeper.worker.console;
 
-import dev.lanekeeper.engine.internal.operate.ActionLog;
+import dev.lanekeeper.worker.store.ReportQueries;
 import io.javalin.http.BadRequestResponse;
 import io.javalin.http.Context;
 import java.util.List;
@@ -12,16 +12,16 @@ final class LogPage {
   private static final int MAX_ROWS = 100;
 
   private final Pages pages;
-  private final ActionLog actions;
+  private final ReportQueries queries;
 
   LogPage(Pages pages, Jdbi jdbi) {
     this.pages = pages;
-    this.actions = new ActionLog(jdbi);
+    this.queries = new ReportQueries(jdbi, pages.consumerGroup());
   }
 
   void show(Context request) {
-    List<ActionLog.Row> found = actions.read(pages.consumerGroup(), before(request), MAX_ROWS + 1);
-    List<ActionLog.Row> shown = found.stream().limit(MAX_ROWS).toList();
+    List<ReportQueries.LoggedAction> found = queries.actions(before(request), MAX_ROWS + 1);
+    List<ReportQueries.LoggedAction> shown = found.stream().limit(MAX_ROWS).toList();
     pages.show(
         request,
         "log",

@@ -1,7 +1,7 @@
 package dev.lanekeeper.worker.console;
 
 import dev.lanekeeper.api.DedupKey;
-import dev.lanekeeper.engine.internal.operate.MessageSearch;
+import dev.lanekeeper.worker.operate.MessageSearch;
 import io.javalin.http.Context;
 import io.javalin.http.NotFoundResponse;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.lanekeeper.worker.console;
 
-import dev.lanekeeper.engine.internal.operate.MessageSearch;
-import dev.lanekeeper.engine.internal.store.FoundMessage;
+import dev.lanekeeper.worker.operate.MessageSearch;
+import dev.lanekeeper.worker.store.FoundMessage;
 import java.util.List;
 
 /** A message with its content, as the web console shows it. Immutable. */

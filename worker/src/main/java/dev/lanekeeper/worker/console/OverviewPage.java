@@ -3,9 +3,10 @@ package dev.lanekeeper.worker.console;
 import dev.lanekeeper.engine.internal.operate.BlockedGroups;
 import dev.lanekeeper.engine.internal.operate.ConsumerOperations;
 import dev.lanekeeper.engine.internal.operate.ConsumerStatus;
-import dev.lanekeeper.engine.internal.operate.GroupCounts;
-import dev.lanekeeper.engine.internal.operate.RecentActivity;
+import dev.lanekeeper.engine.internal.store.GroupCounts;
+import dev.lanekeeper.engine.internal.store.GroupQueries;
 import dev.lanekeeper.engine.internal.store.GroupState;
+import dev.lanekeeper.worker.store.RecentActivity;
 import io.javalin.http.Context;
 import java.util.EnumSet;
 import java.util.List;
@@ -33,7 +34,8 @@ final class OverviewPage {
     this.statuses = statuses;
     String group = pages.consumerGroup();
     this.consumers = new ConsumerOperations(jdbi);
-    this.counts = new QueryCache<>(() -> GroupCounts.read(jdbi, group), queries, System::nanoTime);
+    this.counts =
+        new QueryCache<>(() -> new GroupQueries(jdbi, group).counts(), queries, System::nanoTime);
     this.activity =
         new QueryCache<>(() -> RecentActivity.read(jdbi, group), queries, System::nanoTime);
     this.causes =

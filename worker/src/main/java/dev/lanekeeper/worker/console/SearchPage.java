@@ -1,9 +1,9 @@
 package dev.lanekeeper.worker.console;
 
 import dev.lanekeeper.engine.internal.operate.BlockedGroups;
-import dev.lanekeeper.engine.internal.operate.MessageSearch;
-import dev.lanekeeper.engine.internal.operate.blocked.BlockedGroup;
-import dev.lanekeeper.engine.internal.operate.blocked.BlockedSearch;
+import dev.lanekeeper.engine.internal.store.blocked.BlockedGroup;
+import dev.lanekeeper.engine.internal.store.blocked.BlockedSearch;
+import dev.lanekeeper.worker.operate.MessageSearch;
 import io.javalin.http.BadRequestResponse;
 import io.javalin.http.Context;
 import java.time.Instant;

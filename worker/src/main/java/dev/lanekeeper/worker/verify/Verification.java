@@ -3,6 +3,8 @@ package dev.lanekeeper.worker.verify;
 import dev.lanekeeper.api.Receipt;
 import dev.lanekeeper.program.sort.SortedRows;
 import dev.lanekeeper.program.sort.TextDigest;
+import dev.lanekeeper.worker.store.MessageRecord;
+import dev.lanekeeper.worker.store.ReceiptLookup;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.core.domain.JavaMethod;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
-import dev.lanekeeper.engine.internal.operate.GroupCounts;
 import dev.lanekeeper.engine.internal.process.OnExhausted;
 import dev.lanekeeper.engine.internal.process.OnReordered;
 import dev.lanekeeper.engine.internal.process.Outcome;
 import dev.lanekeeper.engine.internal.store.FirstSequence;
+import dev.lanekeeper.engine.internal.store.GroupQueries;
 import dev.lanekeeper.testing.Incident;
 import dev.lanekeeper.testing.Messages;
 import dev.lanekeeper.testing.ProcessingFixture;
@@ -191,7 +191,9 @@ class IncidentsTest {
   private double groups(String state) {
     PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     TestEvents.consumer(registry)
-        .counted(GroupCounts.read(fixture.database().reading(), ProcessingFixture.CONSUMER_GROUP));
+        .counted(
+            new GroupQueries(fixture.database().reading(), ProcessingFixture.CONSUMER_GROUP)
+                .counts());
     return registry.get("lanekeeper.groups").tag("state", state).gauge().value();
   }
 

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
-import dev.lanekeeper.engine.internal.doctor.InboxSize;
 import dev.lanekeeper.engine.internal.process.Outcome;
 import dev.lanekeeper.engine.internal.schema.Schema;
 import dev.lanekeeper.engine.internal.store.Dialect;
@@ -141,8 +140,7 @@ class MySqlIT {
               assertThat(dialect.sessionProblems(handle)).isEmpty();
               assertThat(dialect.durabilityProblems(handle)).isEmpty();
               assertThat(dialect.connectionProblems(handle, 10)).isEmpty();
-              assertThat(InboxSize.read(handle, ProcessingFixture.CONSUMER_GROUP).bytes())
-                  .isPresent();
+              assertThat(dialect.inboxBytes(handle)).isPresent();
             });
   }
 }

@@ -1,7 +1,7 @@
 package dev.lanekeeper.common.relay;
 
 import dev.lanekeeper.api.OutboxMessage;
-import java.time.OffsetDateTime;
+import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -22,7 +22,7 @@ record OutboxRow(
     String eventId,
     String type,
     Optional<String> subject,
-    Optional<OffsetDateTime> eventTime,
+    Optional<Instant> eventTime,
     String contentType,
     Optional<String> tag,
     boolean lastInSequence,

@@ -1,23 +1,17 @@
 package dev.lanekeeper.common.relay;
 
-import java.sql.ResultSet;
-import java.sql.SQLException;
-import java.sql.Timestamp;
-import java.time.OffsetDateTime;
-import java.time.ZoneOffset;
-import java.time.temporal.ChronoUnit;
+import dev.lanekeeper.common.jdbc.Rows;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.result.ResultIterable;
 import org.jdbi.v3.core.result.ResultIterator;
-import org.jspecify.annotations.Nullable;
+import org.jdbi.v3.core.statement.Query;
 
 /** Reads unsent rows from the outbox. Thread-safe. */
 final class OutboxRows {
@@ -138,36 +132,14 @@ final class OutboxRows {
 
   private ResultIterable<OutboxRow> query(
       Handle transaction, long after, int page, Collection<String> excluded) {
-    return transaction
-        .createQuery(UNSENT)
-        .setFetchSize(FETCH_SIZE)
-        .bind("topic", topic)
-        .bind("after", after)
-        .bind("page", page)
-        .bindList("excluded", Stream.concat(Stream.of(NO_GROUP), excluded.stream()).toList())
-        .map((row, context) -> row(row));
-  }
-
-  private static OutboxRow row(ResultSet row) throws SQLException {
-    return new OutboxRow(
-        row.getLong("number"),
-        row.getString("message_group"),
-        row.getLong("sequence"),
-        row.getLong("last_sent"),
-        row.getString("source"),
-        row.getString("event_id"),
-        row.getString("type"),
-        Optional.ofNullable(row.getString("subject")),
-        time(row.getTimestamp("event_time")),
-        row.getString("content_type"),
-        Optional.ofNullable(row.getString("tag")),
-        row.getBoolean("last_in_sequence"),
-        Optional.ofNullable(row.getString("trace_parent")),
-        row.getBytes("body"));
-  }
-
-  private static Optional<OffsetDateTime> time(@Nullable Timestamp time) {
-    return Optional.ofNullable(time)
-        .map(at -> at.toInstant().truncatedTo(ChronoUnit.MICROS).atOffset(ZoneOffset.UTC));
+    Query query =
+        transaction
+            .createQuery(UNSENT)
+            .setFetchSize(FETCH_SIZE)
+            .bind("topic", topic)
+            .bind("after", after)
+            .bind("page", page)
+            .bindList("excluded", Stream.concat(Stream.of(NO_GROUP), excluded.stream()).toList());
+    return Rows.of(query, OutboxRow.class);
   }
 }

@@ -1,10 +1,12 @@
 package dev.lanekeeper.common.relay;
 
+import dev.lanekeeper.common.jdbc.Rows;
 import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.statement.Query;
 
 /**
  * A lease that lets one process at a time relay a topic, that is, send its outbox rows to RocketMQ.
@@ -26,7 +28,7 @@ final class RelayLease {
 
   private static final String READ_HOLDER =
       """
-      select holder, case when held_until <= current_timestamp then 1 else 0 end as ended
+      select holder, case when held_until <= current_timestamp then 1 else 0 end as has_expired
         from outbox_relay
        where topic = :topic
       """;
@@ -123,25 +125,13 @@ final class RelayLease {
   }
 
   private Optional<LeaseState> readHolder(Handle transaction) {
-    return transaction
-        .createQuery(READ_HOLDER)
-        .bind("topic", topic)
-        .map((row, context) -> new LeaseState(row.getString("holder"), row.getInt("ended") == 1))
-        .findOne();
+    Query query = transaction.createQuery(READ_HOLDER).bind("topic", topic);
+    return Rows.of(query, LeaseState.class).findOne();
   }
 
   private Optional<Row> lock(Handle transaction) {
-    return transaction
-        .createQuery(LOCK)
-        .bind("topic", topic)
-        .bind("holder", holder)
-        .map(
-            (row, context) ->
-                new Row(
-                    row.getString("holder"),
-                    row.getLong("epoch"),
-                    row.getTimestamp("now").toInstant()))
-        .findOne();
+    Query query = transaction.createQuery(LOCK).bind("topic", topic).bind("holder", holder);
+    return Rows.of(query, Row.class).findOne();
   }
 
   /** Releases the lease, so that another relay need not wait for its expiry. */

@@ -9,6 +9,8 @@ import io.cloudevents.core.builder.CloudEventBuilder;
 import io.cloudevents.rw.CloudEventRWException;
 import java.net.URI;
 import java.net.URLEncoder;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
 
 /** Builds the message of an outbox row: the same row gives the same message. Stateless. */
 final class RowMessage {
@@ -53,7 +55,9 @@ final class RowMessage {
             .withExtension(MessageAttributes.PARTITION_KEY, row.messageGroup())
             .withExtension(MessageAttributes.SEQUENCE, sequence);
     row.subject().ifPresent(builder::withSubject);
-    row.eventTime().ifPresent(builder::withTime);
+    row.eventTime()
+        .ifPresent(
+            time -> builder.withTime(time.truncatedTo(ChronoUnit.MICROS).atOffset(ZoneOffset.UTC)));
     row.traceParent()
         .ifPresent(trace -> builder.withExtension(MessageAttributes.TRACE_PARENT, trace));
     if (row.lastInSequence()) {

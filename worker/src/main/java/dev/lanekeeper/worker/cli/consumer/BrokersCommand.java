@@ -2,7 +2,6 @@ package dev.lanekeeper.worker.cli.consumer;
 
 import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.ProgramException;
-import dev.lanekeeper.engine.internal.operate.BrokerOperations;
 import dev.lanekeeper.engine.internal.operate.Operator;
 import dev.lanekeeper.engine.internal.store.consumer.KnownBroker;
 import dev.lanekeeper.program.CommonOptions;
@@ -10,6 +9,7 @@ import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.output.Table;
 import dev.lanekeeper.worker.cli.groups.ConsumerGroupOptions;
 import dev.lanekeeper.worker.cli.groups.OperatorOptions;
+import dev.lanekeeper.worker.operate.BrokerOperations;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.Callable;

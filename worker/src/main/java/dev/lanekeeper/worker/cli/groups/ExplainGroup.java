@@ -1,8 +1,8 @@
 package dev.lanekeeper.worker.cli.groups;
 
 import dev.lanekeeper.common.ExitCode;
-import dev.lanekeeper.engine.internal.operate.Explanation;
 import dev.lanekeeper.program.CommonOptions;
+import dev.lanekeeper.worker.operate.Explanation;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

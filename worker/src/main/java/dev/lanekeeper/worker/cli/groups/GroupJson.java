@@ -1,10 +1,11 @@
 package dev.lanekeeper.worker.cli.groups;
 
 import dev.lanekeeper.engine.internal.operate.BodyText;
-import dev.lanekeeper.engine.internal.operate.GroupReport;
-import dev.lanekeeper.engine.internal.operate.HeldSummary;
 import dev.lanekeeper.engine.internal.operate.OperatorActions;
 import dev.lanekeeper.engine.internal.store.HeldMessage;
+import dev.lanekeeper.worker.operate.GroupReport;
+import dev.lanekeeper.worker.store.HeldSummary;
+import dev.lanekeeper.worker.store.ReportQueries;
 import java.io.PrintWriter;
 import java.util.Base64;
 import tools.jackson.databind.node.ArrayNode;
@@ -16,7 +17,7 @@ final class GroupJson {
   private GroupJson() {}
 
   static void print(PrintWriter out, GroupReport.Detail detail, String explanation) {
-    GroupReport.Group group = detail.group();
+    ReportQueries.Group group = detail.group();
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     json.put("group", group.key().name());
     json.put("topic", group.key().topic());

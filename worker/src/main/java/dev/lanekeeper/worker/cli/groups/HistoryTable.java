@@ -1,10 +1,10 @@
 package dev.lanekeeper.worker.cli.groups;
 
 import dev.lanekeeper.engine.internal.message.ErrorText;
-import dev.lanekeeper.engine.internal.operate.HistoryReport;
 import dev.lanekeeper.engine.internal.operate.IdText;
-import dev.lanekeeper.engine.internal.operate.Timeline;
 import dev.lanekeeper.program.output.Table;
+import dev.lanekeeper.worker.operate.HistoryReport;
+import dev.lanekeeper.worker.store.Timeline;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;

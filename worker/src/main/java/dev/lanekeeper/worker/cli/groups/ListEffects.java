@@ -1,9 +1,10 @@
 package dev.lanekeeper.worker.cli.groups;
 
 import dev.lanekeeper.common.ExitCode;
-import dev.lanekeeper.engine.internal.operate.EffectReport;
 import dev.lanekeeper.engine.internal.operate.IdText;
+import dev.lanekeeper.engine.internal.store.EffectRow;
 import dev.lanekeeper.engine.internal.store.EffectState;
+import dev.lanekeeper.engine.internal.store.MessageQueries;
 import dev.lanekeeper.program.CommonOptions;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.output.Table;
@@ -52,13 +53,14 @@ final class ListEffects implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     Set<EffectState> wanted = states.isEmpty() ? OPEN : EnumSet.copyOf(states);
-    List<EffectReport.Effect> effects =
+    List<EffectRow> effects =
         groupOptions.read(
             spec,
             database ->
-                new EffectReport(database.reading()).list(groupOptions.consumerGroup(), wanted));
+                new MessageQueries(database.reading(), groupOptions.consumerGroup())
+                    .effects(wanted));
     Table table = new Table("key", "state", "topic", "group", "id", "owner", "since");
-    for (EffectReport.Effect effect : effects) {
+    for (EffectRow effect : effects) {
       table.row(
           effect.idempotencyKey(),
           effect.state().label(),

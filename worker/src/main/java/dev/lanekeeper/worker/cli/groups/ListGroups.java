@@ -2,11 +2,11 @@ package dev.lanekeeper.worker.cli.groups;
 
 import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.engine.internal.operate.BlockedGroups;
-import dev.lanekeeper.engine.internal.operate.GroupReport;
 import dev.lanekeeper.engine.internal.store.GroupState;
 import dev.lanekeeper.program.CommonOptions;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.output.Table;
+import dev.lanekeeper.worker.store.ReportQueries;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -83,15 +83,15 @@ final class ListGroups implements Callable<Integer> {
   }
 
   private Table all(Set<GroupState> wanted) throws Exception {
-    List<GroupReport.Group> groups =
+    List<ReportQueries.Group> groups =
         groupOptions.read(
             spec,
             database ->
-                new GroupReport(database.reading()).list(groupOptions.consumerGroup(), wanted));
+                new ReportQueries(database.reading(), groupOptions.consumerGroup()).groups(wanted));
     Table table =
         new Table(
             "group", "topic", "state", "reason", "last_sequence", "held", "since", "by", "missing");
-    for (GroupReport.Group group : groups) {
+    for (ReportQueries.Group group : groups) {
       table.row(
           group.key().name(),
           group.key().topic(),

@@ -2,10 +2,12 @@ package dev.lanekeeper.worker.cli.groups;
 
 import dev.lanekeeper.api.HandlerProvider;
 import dev.lanekeeper.common.ExitCode;
-import dev.lanekeeper.engine.internal.operate.EffectReport;
+import dev.lanekeeper.engine.internal.operate.EffectOperations;
 import dev.lanekeeper.engine.internal.operate.request.ItemResult;
 import dev.lanekeeper.engine.internal.operate.request.Request;
 import dev.lanekeeper.engine.internal.operate.request.RequestItem;
+import dev.lanekeeper.engine.internal.store.EffectRow;
+import dev.lanekeeper.engine.internal.store.MessageQueries;
 import dev.lanekeeper.program.CommonOptions;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.output.OutputOptions;
@@ -14,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
+import org.jdbi.v3.core.Jdbi;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -65,8 +68,7 @@ final class ReconcileEffects implements Callable<Integer> {
   }
 
   private Integer reconcile(Database database, LocalHandler handler) throws InterruptedException {
-    List<RequestItem> items =
-        effects(new EffectReport(database.reading())).stream().map(RequestItem::of).toList();
+    List<RequestItem> items = effects(database.reading()).stream().map(RequestItem::of).toList();
     Request request = Request.of(Request.Kind.RECONCILE, operator.operator(), Request.Limits.NONE);
     Table table = new Table("key", "group", "found");
     Consumer<ItemResult> addRow =
@@ -83,13 +85,14 @@ final class ReconcileEffects implements Callable<Integer> {
     }
   }
 
-  private List<EffectReport.Effect> effects(EffectReport report) {
+  private List<EffectRow> effects(Jdbi jdbi) {
     String consumerGroup = groupOptions.consumerGroup();
     return keys.isEmpty()
-        ? report.list(consumerGroup, ListEffects.OPEN).stream()
-            .filter(effect -> effect.group().topic().equals(groupOptions.topic()))
-            .filter(effect -> !effect.isClaimed())
-            .toList()
-        : keys.stream().map(key -> report.find(consumerGroup, key)).toList();
+        ? new MessageQueries(jdbi, consumerGroup)
+            .effects(ListEffects.OPEN).stream()
+                .filter(effect -> effect.group().topic().equals(groupOptions.topic()))
+                .filter(effect -> !effect.isClaimed())
+                .toList()
+        : keys.stream().map(key -> new EffectOperations(jdbi).find(consumerGroup, key)).toList();
   }
 }

@@ -5,17 +5,17 @@ import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.output.ShellWord;
 import dev.lanekeeper.engine.internal.operate.BlockedGroups;
-import dev.lanekeeper.engine.internal.operate.KnownGroups;
-import dev.lanekeeper.engine.internal.operate.blocked.BlockedGroup;
 import dev.lanekeeper.engine.internal.operate.request.ItemResult;
 import dev.lanekeeper.engine.internal.operate.request.Request;
 import dev.lanekeeper.engine.internal.operate.request.RequestItem;
 import dev.lanekeeper.engine.internal.operate.request.RequestProgress;
-import dev.lanekeeper.engine.internal.operate.request.Requests;
+import dev.lanekeeper.engine.internal.store.GroupQueries;
+import dev.lanekeeper.engine.internal.store.blocked.BlockedGroup;
 import dev.lanekeeper.program.CommonOptions;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.output.Table;
+import dev.lanekeeper.worker.operate.KnownGroups;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -181,7 +181,7 @@ final class RedriveGroups implements Callable<Integer> {
           && !reasonIs.equals(BlockedGroup.UNFINISHED_REDRIVE)) {
         // A group whose redrive was interrupted no longer has its original parking reason, so
         // --reason-is misses it. Add such groups, so that repeating the command finishes them.
-        new Requests(database, groupOptions.consumerGroup())
+        new GroupQueries(database.reading(), groupOptions.consumerGroup())
             .unfinishedRedrives(groupOptions.topic(), reasonIs)
             .forEach(key -> groups.parked(key).ifPresent(selected::add));
       }

@@ -1,8 +1,8 @@
 package dev.lanekeeper.worker.cli.groups;
 
-import dev.lanekeeper.engine.internal.operate.KnownGroups;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.database.DatabaseOptions;
+import dev.lanekeeper.worker.operate.KnownGroups;
 import java.io.PrintWriter;
 import picocli.CommandLine.Model.CommandSpec;
 

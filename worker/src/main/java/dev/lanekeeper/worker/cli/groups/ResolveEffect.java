@@ -4,8 +4,8 @@ import dev.lanekeeper.api.Reconciliation;
 import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.engine.internal.operate.EffectOperations;
-import dev.lanekeeper.engine.internal.operate.EffectReport;
 import dev.lanekeeper.engine.internal.operate.Operator;
+import dev.lanekeeper.engine.internal.store.EffectRow;
 import dev.lanekeeper.program.CommonOptions;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -73,11 +73,11 @@ final class ResolveEffect implements Callable<Integer> {
         happened
             ? Reconciliation.happened(Optional.ofNullable(result))
             : Reconciliation.didNotHappen();
-    EffectReport.Effect effect =
+    EffectRow effect =
         groupOptions.run(
             database -> {
-              EffectReport.Effect unresolved =
-                  new EffectReport(database.reading()).find(groupOptions.consumerGroup(), key);
+              EffectRow unresolved =
+                  new EffectOperations(database.reading()).find(groupOptions.consumerGroup(), key);
               new EffectOperations(database.jdbi()).resolve(unresolved, decision, author);
               return unresolved;
             });

@@ -1,13 +1,15 @@
 package dev.lanekeeper.worker.cli.groups;
 
 import dev.lanekeeper.common.ExitCode;
-import dev.lanekeeper.engine.internal.operate.EffectAdvice;
-import dev.lanekeeper.engine.internal.operate.EffectReport;
+import dev.lanekeeper.engine.internal.operate.EffectOperations;
 import dev.lanekeeper.engine.internal.operate.IdText;
+import dev.lanekeeper.engine.internal.store.EffectRow;
+import dev.lanekeeper.engine.internal.store.MessageQueries;
 import dev.lanekeeper.program.CommonOptions;
+import dev.lanekeeper.worker.operate.EffectAdvice;
 import java.io.PrintWriter;
-import java.util.Locale;
 import java.util.concurrent.Callable;
+import org.jdbi.v3.core.Jdbi;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -34,27 +36,26 @@ final class ShowEffect implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    return groupOptions.read(spec, database -> show(new EffectReport(database.reading())));
+    return groupOptions.read(spec, database -> show(database.reading()));
   }
 
-  private Integer show(EffectReport report) {
-    EffectReport.Effect effect = report.find(groupOptions.consumerGroup(), key);
+  private Integer show(Jdbi jdbi) {
+    EffectRow effect = new EffectOperations(jdbi).find(groupOptions.consumerGroup(), key);
     PrintWriter out = spec.commandLine().getOut();
-    out.printf(Locale.ROOT, "key            %s%n", effect.idempotencyKey());
-    out.printf(
-        Locale.ROOT, "message        %s%n", IdText.readable(effect.key().dedupKey().toString()));
-    out.printf(Locale.ROOT, "group          %s%n", effect.group().name());
-    out.printf(Locale.ROOT, "topic          %s%n", effect.group().topic());
-    out.printf(Locale.ROOT, "state          %s%n", effect.state().label());
-    out.printf(Locale.ROOT, "since          %s%n", effect.changedAt());
-    out.printf(Locale.ROOT, "owner          %s%n", effect.owner());
-    out.printf(Locale.ROOT, "claimed until  %s%n", effect.claimedUntil());
-    out.printf(Locale.ROOT, "epoch          %d%n", effect.epoch());
-    out.printf(Locale.ROOT, "result         %s%n", effect.result().orElse(""));
-    out.printf(
-        Locale.ROOT,
-        "%n%s%n",
-        EffectAdvice.of(effect, report.mayCallAgain(effect), groupOptions.hints(spec)));
+    boolean mayCallAgain =
+        new MessageQueries(jdbi, groupOptions.consumerGroup()).mayCallAgain(effect);
+    out.println("key            " + effect.idempotencyKey());
+    out.println("message        " + IdText.readable(effect.key().dedupKey().toString()));
+    out.println("group          " + effect.group().name());
+    out.println("topic          " + effect.group().topic());
+    out.println("state          " + effect.state().label());
+    out.println("since          " + effect.changedAt());
+    out.println("owner          " + effect.owner());
+    out.println("claimed until  " + effect.claimedUntil());
+    out.println("epoch          " + effect.epoch());
+    out.println("result         " + effect.result().orElse(""));
+    out.println();
+    out.println(EffectAdvice.of(effect, mayCallAgain, groupOptions.hints(spec)));
     return ExitCode.OK.code();
   }
 }

@@ -1,8 +1,10 @@
 package dev.lanekeeper.worker.handler.ledger;
 
+import dev.lanekeeper.common.jdbc.Rows;
 import java.math.BigDecimal;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import org.jdbi.v3.core.Jdbi;
 
 /** An order with its balance, as the {@code orders} command prints it. Immutable. */
@@ -16,26 +18,17 @@ public record OrderReport(
        where consumer_group = :consumer_group
       """;
 
+  public OrderReport {
+    balance = balance.stripTrailingZeros();
+  }
+
   /**
    * Returns all orders of a consumer group, sorted by id. Sorting in Java makes the result
    * independent of the database's collation.
    */
   public static List<OrderReport> read(Jdbi jdbi, String consumerGroup) {
-    return jdbi.withHandle(
-        handle ->
-            handle
-                .createQuery(READ)
-                .bind("consumer_group", consumerGroup)
-                .map(
-                    (row, context) ->
-                        new OrderReport(
-                            row.getString("order_id"),
-                            row.getString("status"),
-                            row.getBigDecimal("balance").stripTrailingZeros(),
-                            row.getString("currency"),
-                            row.getInt("operations")))
-                .stream()
-                .sorted(Comparator.comparing(OrderReport::orderId))
-                .toList());
+    return Rows.list(jdbi, consumerGroup, OrderReport.class, READ, Map.of()).stream()
+        .sorted(Comparator.comparing(OrderReport::orderId))
+        .toList();
   }
 }

@@ -21,7 +21,7 @@ public record BrokerConfig(
   private static final int GET_BROKER_CONFIG = 26;
   private static final int ORDINAL_OF_5_0_0 = 413;
 
-  static BrokerConfig read(RemotingConnection connection) throws IOException {
+  public static BrokerConfig read(RemotingConnection connection) throws IOException {
     RemotingConnection.Response response =
         Brokers.requireSuccess(connection.request(GET_BROKER_CONFIG, Map.of()));
     Properties settings = new Properties();

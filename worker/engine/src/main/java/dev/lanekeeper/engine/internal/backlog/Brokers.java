@@ -13,7 +13,7 @@ import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
 /** Looks up the brokers of a topic at a NameServer, and queries them. Thread-safe. */
-final class Brokers {
+public final class Brokers {
   private static final int GET_ROUTE = 105;
   private static final int GET_CLUSTER_INFO = 106;
   private static final int NO_PERMISSION = 16;
@@ -24,14 +24,14 @@ final class Brokers {
   private final NameServers nameServers;
   private final String topic;
 
-  Brokers(NameServers nameServers, String topic) {
+  public Brokers(NameServers nameServers, String topic) {
     this.nameServers = nameServers;
     this.topic = topic;
   }
 
   /** The requests to send to each broker. */
   @FunctionalInterface
-  interface BrokerQuery<T> {
+  public interface BrokerQuery<T> {
     /**
      * Queries one broker.
      *
@@ -46,7 +46,7 @@ final class Brokers {
    *
    * @throws IOException if a broker is unreachable or refuses the request
    */
-  <T> List<T> request(BrokerQuery<T> query) throws IOException {
+  public <T> List<T> request(BrokerQuery<T> query) throws IOException {
     JsonNode route = route();
     return request(route.path("brokerDatas"), route, query);
   }
@@ -68,7 +68,7 @@ final class Brokers {
    * Throws if a broker of the topic has only replicas, because {@link #request} would skip a broker
    * without a master.
    */
-  void requireMasters() throws IOException {
+  public void requireMasters() throws IOException {
     for (JsonNode broker : route().path("brokerDatas")) {
       if (!broker.path("brokerAddrs").has(MASTER)) {
         throw new IOException(
@@ -156,7 +156,7 @@ final class Brokers {
     return Endpoints.parse(text).addresses().get(0);
   }
 
-  static RemotingConnection.Response requireSuccess(RemotingConnection.Response response)
+  public static RemotingConnection.Response requireSuccess(RemotingConnection.Response response)
       throws IOException {
     if (response.code() == NO_PERMISSION) {
       throw new IOException(

@@ -12,7 +12,7 @@ import tools.jackson.databind.JsonNode;
 /**
  * The broker requests that read and change the offsets of a topic and consumer group. Immutable.
  */
-record Offsets(String topic, String consumerGroup) {
+public record Offsets(String topic, String consumerGroup) {
   private static final int QUERY_CONSUMER_OFFSET = 14;
   private static final int UPDATE_CONSUMER_OFFSET = 15;
   private static final int SEARCH_OFFSET_BY_TIMESTAMP = 29;
@@ -78,17 +78,17 @@ record Offsets(String topic, String consumerGroup) {
   }
 
   /** Returns the offset after the last message. */
-  long end(RemotingConnection connection, int queue) throws IOException {
+  public long end(RemotingConnection connection, int queue) throws IOException {
     return offset(connection.request(GET_MAX_OFFSET, queue(queue)));
   }
 
   /** Returns the offset of the first message that the broker still has. */
-  long begin(RemotingConnection connection, int queue) throws IOException {
+  public long begin(RemotingConnection connection, int queue) throws IOException {
     return offset(connection.request(GET_MIN_OFFSET, queue(queue)));
   }
 
   /** Returns the offset of the first message that was stored at or after the given time. */
-  long at(RemotingConnection connection, int queue, Instant time) throws IOException {
+  public long at(RemotingConnection connection, int queue, Instant time) throws IOException {
     Map<String, String> fields = new HashMap<>(queue(queue));
     fields.put("timestamp", Long.toString(time.toEpochMilli()));
     fields.put("boundaryType", "LOWER");

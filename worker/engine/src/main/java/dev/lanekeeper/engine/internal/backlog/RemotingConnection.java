@@ -33,7 +33,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
  * JSON header and a body (see {@code RemotingCommand} in RocketMQ 5.5.0). Requests are sequential
  * and unencrypted. Not thread-safe.
  */
-final class RemotingConnection implements AutoCloseable {
+public final class RemotingConnection implements AutoCloseable {
   /** The maximum frame length in bytes, as in RocketMQ's {@code NettySystemConfig}. */
   private static final int MAX_FRAME = 16 << 20;
 
@@ -78,15 +78,15 @@ final class RemotingConnection implements AutoCloseable {
    * @param fields the custom header fields
    * @param body the payload, possibly empty
    */
-  record Response(int code, int version, String remark, JsonNode fields, byte[] body) {
+  public record Response(int code, int version, String remark, JsonNode fields, byte[] body) {
 
-    JsonNode json() throws IOException {
+    public JsonNode json() throws IOException {
       return parse(body);
     }
   }
 
   /** Sends a request and waits for its response. */
-  Response request(int code, Map<String, String> fields) throws IOException {
+  public Response request(int code, Map<String, String> fields) throws IOException {
     requestId++;
     Map<String, String> signed =
         credentials.map(provider -> sign(fields, provider.getSessionCredentials())).orElse(fields);

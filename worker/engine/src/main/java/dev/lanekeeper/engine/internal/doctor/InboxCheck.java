@@ -25,8 +25,7 @@ final class InboxCheck implements Check {
     if (new Schema(database).pending() > 0) {
       return List.of(Finding.ok(name(), "nothing yet"));
     }
-    InboxSize size =
-        database.reading().withHandle(handle -> InboxSize.read(handle, context.consumerGroup()));
+    InboxSize size = InboxSize.read(database.reading(), context.consumerGroup());
     return List.of(Finding.ok(name(), text(size)));
   }
 

@@ -1,9 +1,10 @@
 package dev.lanekeeper.engine.internal.doctor;
 
 import dev.lanekeeper.engine.internal.store.Dialect;
+import dev.lanekeeper.engine.internal.store.MessageQueries;
 import java.time.Duration;
 import java.util.OptionalLong;
-import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.Jdbi;
 
 /**
  * The size and age of the inbox. Immutable.
@@ -13,30 +14,10 @@ import org.jdbi.v3.core.Handle;
  */
 public record InboxSize(OptionalLong bytes, Duration age) {
 
-  /** Selects the oldest applied message. Reads one index entry, whatever the table's size. */
-  private static final String OLDEST =
-      """
-      select settled_at, current_timestamp as now
-        from inbox
-       where consumer_group = :consumer_group and fate = 'applied'
-       order by settled_at
-       fetch first 1 row only
-      """;
-
   /** Reads the size and age without scanning the table. */
-  public static InboxSize read(Handle handle, String consumerGroup) {
-    Duration age =
-        handle
-            .createQuery(OLDEST)
-            .bind("consumer_group", consumerGroup)
-            .map(
-                (row, context) ->
-                    Duration.between(
-                        row.getTimestamp("settled_at").toInstant(),
-                        row.getTimestamp("now").toInstant()))
-            .findOne()
-            .orElse(Duration.ZERO);
-    return new InboxSize(Dialect.of(handle).inboxBytes(handle), age);
+  public static InboxSize read(Jdbi jdbi, String consumerGroup) {
+    OptionalLong bytes = jdbi.withHandle(handle -> Dialect.of(handle).inboxBytes(handle));
+    return new InboxSize(bytes, new MessageQueries(jdbi, consumerGroup).inboxAge());
   }
 
   /** Returns the average growth per day, or empty if the inbox is less than an hour old. */

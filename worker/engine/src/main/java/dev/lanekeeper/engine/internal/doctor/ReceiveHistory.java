@@ -2,6 +2,7 @@ package dev.lanekeeper.engine.internal.doctor;
 
 import dev.lanekeeper.common.jdbc.SqlDatabase;
 import dev.lanekeeper.engine.internal.schema.Schema;
+import dev.lanekeeper.engine.internal.store.GroupQueries;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -18,28 +19,7 @@ public final class ReceiveHistory implements BooleanSupplier {
 
   @Override
   public boolean getAsBoolean() {
-    return new Schema(database).pending() == 0 && hasMessageGroup();
-  }
-
-  private boolean hasMessageGroup() {
-    return database
-            .reading()
-            .withHandle(
-                handle ->
-                    handle
-                        .createQuery(
-                            """
-                            select count(*)
-                            from (select 1
-                                  from message_group
-                                  where consumer_group = :consumer_group
-                                    and topic = :topic
-                                  limit 1) known
-                            """)
-                        .bind("consumer_group", context.consumerGroup())
-                        .bind("topic", context.topic())
-                        .mapTo(Integer.class)
-                        .one())
-        > 0;
+    return new Schema(database).pending() == 0
+        && new GroupQueries(database.reading(), context.consumerGroup()).hasTopic(context.topic());
   }
 }

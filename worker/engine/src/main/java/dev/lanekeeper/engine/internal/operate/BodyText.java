@@ -33,7 +33,7 @@ public final class BodyText {
   }
 
   /** Formats a body as one line, truncated to the given number of characters. */
-  static String line(byte[] body, int limit) {
+  public static String line(byte[] body, int limit) {
     return decode(body).map(text -> line(text, body.length, limit)).orElseGet(() -> binary(body));
   }
 

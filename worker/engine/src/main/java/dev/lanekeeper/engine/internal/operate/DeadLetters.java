@@ -6,6 +6,7 @@ import dev.lanekeeper.engine.internal.store.Columns;
 import dev.lanekeeper.engine.internal.store.GroupKey;
 import dev.lanekeeper.engine.internal.store.HeldMessage;
 import dev.lanekeeper.engine.internal.store.HeldRow;
+import dev.lanekeeper.engine.internal.store.MessageQueries;
 import dev.lanekeeper.engine.internal.store.Reason;
 import java.util.List;
 import java.util.Optional;
@@ -15,14 +16,6 @@ import org.jdbi.v3.core.Jdbi;
 
 /** Reads and discards the dead letters of a consumer group. Thread-safe. */
 public final class DeadLetters {
-  private static final String OPEN =
-      """
-      select *
-        from held_message
-       where consumer_group = :consumer_group and status = 'dead' and why <> 'replaced'
-       order by held_at
-       fetch first 10000 rows only
-      """;
 
   private static final String AT_POSITION =
       """
@@ -31,9 +24,6 @@ public final class DeadLetters {
          and message_group = :message_group
          and position = :position
       """;
-
-  private static final String ONE =
-      "select * from held_message\n" + AT_POSITION + "   and status in ('dead', 'discarded')\n";
 
   /** Marks a dead letter as discarded. Its row stays until the retention period ends. */
   private static final String DISCARD =
@@ -84,14 +74,10 @@ public final class DeadLetters {
 
   /** Returns all dead letters, the oldest first, 10,000 at most. */
   public List<DeadLetter> list(String consumerGroup) {
-    return jdbi.withHandle(
-        handle ->
-            handle
-                .createQuery(OPEN)
-                .bind("consumer_group", consumerGroup)
-                .map((row, context) -> HeldRow.readWithoutAttempt(row))
-                .map(row -> new DeadLetter(key(consumerGroup, row), row, Optional.empty()))
-                .list());
+    return new MessageQueries(jdbi, consumerGroup)
+        .deadLetters().stream()
+            .map(row -> new DeadLetter(key(consumerGroup, row), row, Optional.empty()))
+            .toList();
   }
 
   private static GroupKey key(String consumerGroup, HeldRow row) {
@@ -111,14 +97,10 @@ public final class DeadLetters {
     long position = Long.parseLong(parts.group(2));
     return jdbi.withHandle(
         handle ->
-            Columns.bindGroup(handle.createQuery(ONE), key)
-                .bind("position", position)
-                .map((row, context) -> HeldRow.readWithoutAttempt(row))
-                .findOne()
+            MessageQueries.deadLetter(handle, key, position)
                 .map(
-                    row ->
-                        new DeadLetter(
-                            key, row, actions.findDiscardAction(handle, key, position))));
+                    dead ->
+                        new DeadLetter(key, dead.row(), actions.find(handle, dead.discardedBy()))));
   }
 
   /**

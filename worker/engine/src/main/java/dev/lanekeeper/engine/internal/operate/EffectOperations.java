@@ -1,11 +1,14 @@
 package dev.lanekeeper.engine.internal.operate;
 
 import dev.lanekeeper.api.Reconciliation;
+import dev.lanekeeper.engine.internal.store.EffectRow;
 import dev.lanekeeper.engine.internal.store.EffectState;
 import dev.lanekeeper.engine.internal.store.Effects;
 import dev.lanekeeper.engine.internal.store.HeldMessage;
 import dev.lanekeeper.engine.internal.store.HeldMessages;
 import dev.lanekeeper.engine.internal.store.MessageGroups;
+import dev.lanekeeper.engine.internal.store.MessageQueries;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.jdbi.v3.core.Handle;
@@ -35,8 +38,7 @@ public final class EffectOperations {
    * @throws NotPossibleException if the effect's outcome is already known, or its call may still be
    *     running
    */
-  public void resolve(
-      EffectReport.Effect effect, Reconciliation reconciliation, Operator operator) {
+  public void resolve(EffectRow effect, Reconciliation reconciliation, Operator operator) {
     jdbi.useTransaction(
         handle -> {
           groups.lock(handle, effect.group());
@@ -57,7 +59,7 @@ public final class EffectOperations {
    * Returns the epoch of an unknown effect. An effect that is still recorded as in progress,
    * although its worker's time to make the call has expired, is first marked as unknown.
    */
-  private long epochOfUnknown(Handle handle, EffectReport.Effect effect) {
+  private long epochOfUnknown(Handle handle, EffectRow effect) {
     require(
         !effect.isClaimed(),
         effect,
@@ -79,16 +81,42 @@ public final class EffectOperations {
   }
 
   /** Returns the effect's message if it is stored in the database. */
-  public Optional<HeldMessage> messageOf(EffectReport.Effect effect) {
+  public Optional<HeldMessage> messageOf(EffectRow effect) {
     return jdbi
         .withHandle(handle -> heldMessages.find(handle, effect.group(), effect.key().dedupKey()))
         .stream()
         .findFirst();
   }
 
-  private static void require(boolean condition, EffectReport.Effect effect, String explanation) {
+  private static void require(boolean condition, EffectRow effect, String explanation) {
     if (!condition) {
       throw new NotPossibleException("effect " + effect.idempotencyKey() + ": " + explanation);
     }
+  }
+
+  /**
+   * Finds an effect by a prefix of its idempotency key.
+   *
+   * @throws NotPossibleException unless exactly one effect matches
+   */
+  public EffectRow find(String consumerGroup, String prefix) {
+    if (!prefix.matches("[0-9a-f]{1,64}")) {
+      throw new NotPossibleException(
+          "\""
+              + prefix
+              + "\" is not an idempotency key: these have hexadecimal digits, 64 at"
+              + " most");
+    }
+    List<EffectRow> found = new MessageQueries(jdbi, consumerGroup).effectsByKey(prefix);
+    if (found.size() != 1) {
+      throw new NotPossibleException(
+          String.format(
+              Locale.ROOT,
+              "%s effect of consumer group %s has a key that begins with %s",
+              found.isEmpty() ? "no" : "more than one",
+              consumerGroup,
+              prefix));
+    }
+    return found.get(0);
   }
 }

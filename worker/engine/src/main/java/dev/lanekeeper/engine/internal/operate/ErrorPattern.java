@@ -1,7 +1,7 @@
 package dev.lanekeeper.engine.internal.operate;
 
 import dev.lanekeeper.engine.internal.message.ErrorText;
-import dev.lanekeeper.engine.internal.operate.blocked.BlockedGroup;
+import dev.lanekeeper.engine.internal.store.blocked.BlockedGroup;
 import java.util.List;
 import java.util.UUID;
 import java.util.regex.Matcher;

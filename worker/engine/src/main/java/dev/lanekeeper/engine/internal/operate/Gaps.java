@@ -28,7 +28,7 @@ public final class Gaps {
    * Finds the gaps between the group's last processed sequence number and the sorted numbers of
    * held messages.
    */
-  static Gaps between(long lastSettled, List<Long> held) {
+  public static Gaps between(long lastSettled, List<Long> held) {
     List<Gap> gaps = new ArrayList<>();
     long previous = lastSettled;
     for (long sequence : held) {
@@ -45,7 +45,7 @@ public final class Gaps {
     return new Gaps(gaps.stream().limit(1).toList());
   }
 
-  boolean isSingleNumber() {
+  public boolean isSingleNumber() {
     return gaps.size() == 1 && gaps.get(0).first() == gaps.get(0).last();
   }
 

@@ -41,7 +41,7 @@ public final class IdText {
   }
 
   /** Returns the dedup keys that a text of the form {@code source#id} can stand for. */
-  static List<DedupKey> dedupKeys(String text) {
+  public static List<DedupKey> dedupKeys(String text) {
     return IntStream.of(text.indexOf('#'), text.lastIndexOf('#'))
         .filter(separator -> separator > 0)
         .boxed()

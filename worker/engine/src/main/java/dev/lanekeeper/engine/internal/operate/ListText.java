@@ -3,11 +3,11 @@ package dev.lanekeeper.engine.internal.operate;
 import java.util.List;
 
 /** Formats lists as English text. Stateless. */
-final class ListText {
+public final class ListText {
   private ListText() {}
 
   /** Returns a text such as "a, b and c". */
-  static String of(List<String> items) {
+  public static String of(List<String> items) {
     int last = items.size() - 1;
     return last < 1
         ? String.join("", items)

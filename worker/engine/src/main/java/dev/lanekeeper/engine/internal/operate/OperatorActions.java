@@ -1,13 +1,13 @@
 package dev.lanekeeper.engine.internal.operate;
 
+import dev.lanekeeper.common.jdbc.Rows;
 import dev.lanekeeper.engine.internal.message.ErrorText;
 import dev.lanekeeper.engine.internal.store.Columns;
 import dev.lanekeeper.engine.internal.store.GroupKey;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.jdbi.v3.core.Handle;
 
 /** Writes and reads the log of operator actions. Stateless and thread-safe. */
@@ -38,16 +38,9 @@ public final class OperatorActions {
        fetch first 10 rows only
       """;
 
-  private static final String DISCARD =
+  private static final String FIND =
       """
-      select action.action, action.author, action.reason, action.messages, action.done_at
-        from held_message held
-        join operator_action action
-          on action.number = held.discarded_by
-       where held.consumer_group = :consumer_group
-         and held.topic = :topic
-         and held.message_group = :message_group
-         and held.position = :position
+      select action, author, reason, messages, done_at from operator_action where number = :number
       """;
 
   /** One recorded action. Immutable. */
@@ -77,25 +70,10 @@ public final class OperatorActions {
 
   /** Returns the last actions on a group, newest first. */
   public List<Entry> last(Handle handle, GroupKey key) {
-    return Columns.bindGroup(handle.createQuery(LAST), key)
-        .map((row, context) -> entry(row))
-        .list();
+    return Rows.of(Columns.bindGroup(handle.createQuery(LAST), key), Entry.class).list();
   }
 
-  /** Returns the action that discarded a dead letter, if any. */
-  Optional<Entry> findDiscardAction(Handle handle, GroupKey key, long position) {
-    return Columns.bindGroup(handle.createQuery(DISCARD), key)
-        .bind("position", position)
-        .map((row, context) -> entry(row))
-        .findOne();
-  }
-
-  private static Entry entry(ResultSet row) throws SQLException {
-    return new Entry(
-        row.getString("action"),
-        row.getString("author"),
-        row.getString("reason"),
-        row.getInt("messages"),
-        row.getTimestamp("done_at").toInstant());
+  Optional<Entry> find(Handle handle, OptionalLong number) {
+    return Rows.of(handle.createQuery(FIND).bind("number", number), Entry.class).findOne();
   }
 }

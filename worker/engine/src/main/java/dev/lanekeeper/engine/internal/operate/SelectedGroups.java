@@ -1,10 +1,10 @@
 package dev.lanekeeper.engine.internal.operate;
 
-import dev.lanekeeper.engine.internal.operate.blocked.BlockedGroup;
-import dev.lanekeeper.engine.internal.operate.blocked.GroupHeads;
 import dev.lanekeeper.engine.internal.store.GroupKey;
 import dev.lanekeeper.engine.internal.store.MessageGroup;
 import dev.lanekeeper.engine.internal.store.MessageGroups;
+import dev.lanekeeper.engine.internal.store.blocked.BlockedGroup;
+import dev.lanekeeper.engine.internal.store.blocked.GroupHeads;
 import java.util.List;
 import java.util.Optional;
 import org.jdbi.v3.core.Handle;

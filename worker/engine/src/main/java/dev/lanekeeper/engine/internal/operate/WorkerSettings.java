@@ -16,23 +16,6 @@ import org.jdbi.v3.core.Jdbi;
  * outcome is repeated. Thread-safe.
  */
 public final class WorkerSettings {
-  /**
-   * An SQL condition that is true if the policy allows repeating a held message's external call.
-   * The query must give the message's row the alias {@code held}. With the policy {@code auto}, the
-   * handler decides. SQL cannot ask the handler, so the condition is then false only if the
-   * message's last error says that the call's outcome is unknown.
-   */
-  public static final String MAY_CALL_AGAIN =
-      """
-      exists (select 1
-                from consumer_rule recorded
-               where recorded.consumer_group = held.consumer_group
-                 and recorded.name = 'on-unknown-effect'
-                 and (recorded.setting = 'again'
-                      or (recorded.setting = 'auto'
-                          and coalesce(held.last_error, '')
-                              not like '%it is unknown whether the effect % happened%')))
-      """;
 
   private static final int MAX_NAME_LENGTH = 255;
   private static final String INSERT_POLICY =

@@ -1,7 +1,7 @@
 package dev.lanekeeper.engine.internal.runtime;
 
 import dev.lanekeeper.common.jdbc.SqlDatabase;
-import dev.lanekeeper.engine.internal.operate.KnownGroups;
+import dev.lanekeeper.engine.internal.store.GroupQueries;
 import dev.lanekeeper.engine.internal.telemetry.LogEvent;
 
 /**
@@ -14,8 +14,8 @@ final class SecondTopicWarning {
   private SecondTopicWarning() {}
 
   static void log(SqlDatabase database, String consumerGroup, String topic) {
-    new KnownGroups(database.reading())
-        .otherTopic(consumerGroup, topic)
+    new GroupQueries(database.reading(), consumerGroup)
+        .otherTopic(topic)
         .ifPresent(
             other ->
                 LogEvent.SECOND_TOPIC

@@ -7,8 +7,6 @@ import dev.lanekeeper.api.EnvironmentException;
 import dev.lanekeeper.common.jdbc.SqlDatabase;
 import dev.lanekeeper.common.output.CountText;
 import dev.lanekeeper.engine.internal.backlog.BacklogWatch;
-import dev.lanekeeper.engine.internal.operate.GroupCounts;
-import dev.lanekeeper.engine.internal.operate.LongestBlockedGroup;
 import dev.lanekeeper.engine.internal.operate.request.AutomaticRedrives;
 import dev.lanekeeper.engine.internal.operate.request.RequestRunner;
 import dev.lanekeeper.engine.internal.process.HandlerWatchdog;
@@ -18,7 +16,10 @@ import dev.lanekeeper.engine.internal.restore.LossWatch;
 import dev.lanekeeper.engine.internal.settings.ConsumerSettings;
 import dev.lanekeeper.engine.internal.settings.EngineSetting;
 import dev.lanekeeper.engine.internal.store.Dialect;
+import dev.lanekeeper.engine.internal.store.GroupCounts;
+import dev.lanekeeper.engine.internal.store.GroupQueries;
 import dev.lanekeeper.engine.internal.store.GroupState;
+import dev.lanekeeper.engine.internal.store.LongestBlockedGroup;
 import dev.lanekeeper.engine.internal.store.PendingWork;
 import dev.lanekeeper.engine.internal.store.PendingWork.Kind;
 import dev.lanekeeper.engine.internal.store.consumer.BrokerWatch;
@@ -219,12 +220,10 @@ final class WorkerTasks {
   }
 
   private void countGroups() {
-    counts = GroupCounts.read(database.reading(), consumerGroup);
+    GroupQueries queries = new GroupQueries(database.reading(), consumerGroup);
+    counts = queries.counts();
     parts.consumerEvents.counted(counts);
-    slowestHeld =
-        counts.held() == 0
-            ? List.of()
-            : LongestBlockedGroup.read(database.reading(), consumerGroup, HeadOfLine.MAX_GROUPS);
+    slowestHeld = counts.held() == 0 ? List.of() : queries.longestBlocked(HeadOfLine.MAX_GROUPS);
   }
 
   private void redriveKnownTypes() {

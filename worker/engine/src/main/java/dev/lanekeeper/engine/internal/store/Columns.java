@@ -77,7 +77,7 @@ public final class Columns {
         .bind("message_group", key.name());
   }
 
-  static <S extends SqlStatement<S>> S bindKey(
+  public static <S extends SqlStatement<S>> S bindKey(
       S statement, String consumerGroup, DedupKey dedupKey) {
     return statement
         .bind("consumer_group", consumerGroup)

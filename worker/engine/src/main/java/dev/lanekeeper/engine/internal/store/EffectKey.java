@@ -10,9 +10,10 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
+import org.jdbi.v3.core.mapper.Nested;
 
 /** Identifies an effect: a call to another service that is made for one message. Immutable. */
-public record EffectKey(String consumerGroup, DedupKey dedupKey) {
+public record EffectKey(String consumerGroup, @Nested DedupKey dedupKey) {
 
   /**
    * The effect's name in the {@code effect} table and in the idempotency key. It is constant,

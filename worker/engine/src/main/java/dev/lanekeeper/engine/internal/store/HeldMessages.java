@@ -17,7 +17,7 @@ import org.jdbi.v3.core.Handle;
 public final class HeldMessages {
 
   /** The condition that selects one row of a group. */
-  static final String AT_POSITION =
+  public static final String AT_POSITION =
       """
        where consumer_group = :consumer_group and topic = :topic
          and message_group = :message_group

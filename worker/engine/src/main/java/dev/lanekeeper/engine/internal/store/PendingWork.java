@@ -29,6 +29,16 @@ public final class PendingWork {
     MISSING_BROKER
   }
 
+  /**
+   * An SQL condition that matches open requests. A request that the submitting process executes
+   * itself is open only while that process keeps renewing its lease.
+   */
+  public static final String IS_OPEN_REQUEST =
+      """
+       request.state in ('new', 'started')
+         and (request.is_local = false or request.leased_until > current_timestamp)
+      """;
+
   private static final String SELECT =
       """
       select exists (select 1 from consumer_pause

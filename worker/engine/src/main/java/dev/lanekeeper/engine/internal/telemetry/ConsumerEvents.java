@@ -1,8 +1,8 @@
 package dev.lanekeeper.engine.internal.telemetry;
 
 import dev.lanekeeper.common.output.CountText;
-import dev.lanekeeper.engine.internal.operate.GroupCounts;
 import dev.lanekeeper.engine.internal.restore.OnLostCommits;
+import dev.lanekeeper.engine.internal.store.GroupCounts;
 import dev.lanekeeper.engine.internal.store.GroupState;
 import dev.lanekeeper.engine.internal.store.consumer.CommitLoss;
 import dev.lanekeeper.engine.internal.store.consumer.Condition;

@@ -38,9 +38,6 @@ class InboxSizeTest {
   }
 
   private static InboxSize read(ProcessingFixture fixture) {
-    return fixture
-        .database()
-        .reading()
-        .withHandle(handle -> InboxSize.read(handle, CONSUMER_GROUP));
+    return InboxSize.read(fixture.database().reading(), CONSUMER_GROUP);
   }
 }

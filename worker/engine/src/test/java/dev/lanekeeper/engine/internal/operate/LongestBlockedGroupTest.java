@@ -7,7 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.engine.internal.process.OnExhausted;
 import dev.lanekeeper.engine.internal.store.FirstSequence;
+import dev.lanekeeper.engine.internal.store.GroupQueries;
 import dev.lanekeeper.engine.internal.store.GroupState;
+import dev.lanekeeper.engine.internal.store.LongestBlockedGroup;
 import dev.lanekeeper.testing.EachDatabase;
 import dev.lanekeeper.testing.ProcessingFixture;
 import java.time.Duration;
@@ -53,7 +55,7 @@ class LongestBlockedGroupTest {
   }
 
   private List<LongestBlockedGroup> read(int limit) {
-    return LongestBlockedGroup.read(
-        fixture.database().jdbi(), ProcessingFixture.CONSUMER_GROUP, limit);
+    return new GroupQueries(fixture.database().jdbi(), ProcessingFixture.CONSUMER_GROUP)
+        .longestBlocked(limit);
   }
 }

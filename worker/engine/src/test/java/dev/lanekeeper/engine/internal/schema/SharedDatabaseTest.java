@@ -125,8 +125,7 @@ class SharedDatabaseTest {
       schema.requireCurrent();
       assertThat(schema.missing()).isEmpty();
       assertThat(schema.describeLocation()).isEqualTo("in database \"Order Service\"");
-      assertThat(database.reading().withHandle(handle -> InboxSize.read(handle, "g")).bytes())
-          .isPresent();
+      assertThat(InboxSize.read(database.reading(), "g").bytes()).isPresent();
       database
           .jdbi()
           .useTransaction(

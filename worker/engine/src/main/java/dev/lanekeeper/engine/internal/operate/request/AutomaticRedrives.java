@@ -1,8 +1,9 @@
 package dev.lanekeeper.engine.internal.operate.request;
 
 import dev.lanekeeper.engine.internal.operate.Operator;
-import dev.lanekeeper.engine.internal.operate.blocked.BlockedGroup;
 import dev.lanekeeper.engine.internal.store.GroupKey;
+import dev.lanekeeper.engine.internal.store.blocked.BlockedGroup;
+import dev.lanekeeper.engine.internal.store.blocked.RedriveSchedule;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

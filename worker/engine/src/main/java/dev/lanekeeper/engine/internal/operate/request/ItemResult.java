@@ -1,6 +1,7 @@
 package dev.lanekeeper.engine.internal.operate.request;
 
 import dev.lanekeeper.engine.internal.store.GroupState;
+import org.jdbi.v3.core.mapper.Nested;
 
 /**
  * The stored result of one item of an operator's request, such as one group of a redrive, with the
@@ -10,4 +11,8 @@ import dev.lanekeeper.engine.internal.store.GroupState;
  * @param heldCount the number of messages that the group still held
  */
 public record ItemResult(
-    RequestItem item, ItemOutcome outcome, int processed, int heldCount, GroupState groupState) {}
+    @Nested RequestItem item,
+    @Nested ItemOutcome outcome,
+    int processed,
+    int heldCount,
+    GroupState groupState) {}

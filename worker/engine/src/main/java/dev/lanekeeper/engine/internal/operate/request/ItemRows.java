@@ -1,16 +1,14 @@
 package dev.lanekeeper.engine.internal.operate.request;
 
+import dev.lanekeeper.common.jdbc.Rows;
 import dev.lanekeeper.engine.internal.message.ErrorText;
-import dev.lanekeeper.engine.internal.store.Columns;
-import dev.lanekeeper.engine.internal.store.GroupKey;
 import dev.lanekeeper.engine.internal.store.GroupState;
 import dev.lanekeeper.engine.internal.store.MessageGroup;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.mapper.Nested;
 import org.jdbi.v3.core.statement.PreparedBatch;
 import org.jdbi.v3.core.statement.Query;
 import org.jdbi.v3.core.statement.Update;
@@ -29,7 +27,15 @@ final class ItemRows {
       """;
   private static final String AT_POSITION =
       " where request_id = :request_id and position = :position";
-  private static final String READ = "select * from request_item" + AT_POSITION;
+  private static final String SELECT =
+      """
+      select cast(:consumer_group as varchar) as consumer_group, topic, message_group as name,
+             position, target, parked_for, is_started, action_number, processed, status, detail,
+             held_count, group_state
+        from request_item
+      """;
+
+  private static final String READ = SELECT + AT_POSITION;
   private static final String START =
       "update request_item set is_started = true, action_number = :action_number" + AT_POSITION;
   private static final String COUNT =
@@ -41,25 +47,22 @@ final class ItemRows {
       """
           + AT_POSITION;
   private static final String RESULTS =
-      """
-      select *
-        from request_item
+      SELECT
+          + """
        where request_id = :request_id and position >= :position and position <= :last
          and status is not null
        order by position
       """;
   private static final String FAILURES =
-      """
-      select *
-        from request_item
+      SELECT
+          + """
        where request_id = :request_id and status in ('failed', 'unavailable')
        order by position
        fetch first :max_rows rows only
       """;
   private static final String UNFINISHED =
-      """
-      select *
-        from request_item
+      SELECT
+          + """
        where request_id = :request_id and (status is null or status = 'stopped')
        order by position
       """;
@@ -80,7 +83,7 @@ final class ItemRows {
    */
   record Row(
       int position,
-      RequestItem item,
+      @Nested RequestItem item,
       boolean isStarted,
       OptionalLong actionNumber,
       int processed) {}
@@ -107,17 +110,7 @@ final class ItemRows {
   }
 
   Row read(Handle handle, int position) {
-    return query(handle, READ)
-        .bind("position", position)
-        .map(
-            (row, context) ->
-                new Row(
-                    position,
-                    item(row),
-                    row.getBoolean("is_started"),
-                    Columns.optionalLong(row, "action_number"),
-                    row.getInt("processed")))
-        .one();
+    return Rows.of(query(handle, READ).bind("position", position), Row.class).one();
   }
 
   void start(Handle handle, int position, OptionalLong actionNumber) {
@@ -143,47 +136,26 @@ final class ItemRows {
 
   /** Returns the results between two positions, both inclusive. */
   List<ItemResult> results(Handle handle, int first, int last) {
-    return query(handle, RESULTS)
-        .bind("position", first)
-        .bind("last", last)
-        .map((row, context) -> result(row))
-        .list();
+    Query query = query(handle, RESULTS).bind("position", first).bind("last", last);
+    return Rows.of(query, ItemResult.class).list();
   }
 
   List<ItemResult> failures(Handle handle, int limit) {
-    return query(handle, FAILURES)
-        .bind("max_rows", limit)
-        .map((row, context) -> result(row))
-        .list();
+    return Rows.of(query(handle, FAILURES).bind("max_rows", limit), ItemResult.class).list();
   }
 
   List<RequestItem> unfinished(Handle handle) {
-    return query(handle, UNFINISHED).map((row, context) -> item(row)).list();
+    return Rows.of(query(handle, UNFINISHED), RequestItem.class).list();
   }
 
   private Query query(Handle handle, String sql) {
-    return handle.createQuery(sql).bind("request_id", requestId);
+    return handle
+        .createQuery(sql)
+        .bind("consumer_group", consumerGroup)
+        .bind("request_id", requestId);
   }
 
   private Update update(Handle handle, String sql, int position) {
     return handle.createUpdate(sql).bind("request_id", requestId).bind("position", position);
-  }
-
-  private RequestItem item(ResultSet row) throws SQLException {
-    return new RequestItem(
-        new GroupKey(consumerGroup, row.getString("topic"), row.getString("message_group")),
-        row.getString("target"),
-        Optional.ofNullable(row.getString("parked_for")));
-  }
-
-  private ItemResult result(ResultSet row) throws SQLException {
-    return new ItemResult(
-        item(row),
-        new ItemOutcome(
-            Labels.parse(ItemOutcome.Status.class, row.getString("status")),
-            row.getString("detail")),
-        row.getInt("processed"),
-        row.getInt("held_count"),
-        GroupState.ofLabel(row.getString("group_state")));
   }
 }

@@ -9,8 +9,4 @@ final class Labels {
   static String of(Enum<?> constant) {
     return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
-
-  static <E extends Enum<E>> E parse(Class<E> type, String label) {
-    return Enum.valueOf(type, label.toUpperCase(Locale.ROOT).replace('-', '_'));
-  }
 }

@@ -7,9 +7,9 @@ import dev.lanekeeper.api.Reconciliation;
 import dev.lanekeeper.engine.internal.message.Decoder;
 import dev.lanekeeper.engine.internal.message.ErrorText;
 import dev.lanekeeper.engine.internal.operate.EffectOperations;
-import dev.lanekeeper.engine.internal.operate.EffectReport;
 import dev.lanekeeper.engine.internal.operate.Operator;
 import dev.lanekeeper.engine.internal.process.effect.HandlerResults;
+import dev.lanekeeper.engine.internal.store.EffectRow;
 import dev.lanekeeper.engine.internal.store.EffectState;
 import dev.lanekeeper.engine.internal.store.HeldMessage;
 import java.util.OptionalLong;
@@ -38,8 +38,7 @@ final class ReconcileAction implements ItemAction {
   @Override
   public StepResult step(ItemContext context) {
     RequestItem item = context.row().item();
-    EffectReport.Effect effect =
-        new EffectReport(jdbi).find(item.group().consumerGroup(), item.target());
+    EffectRow effect = new EffectOperations(jdbi).find(item.group().consumerGroup(), item.target());
     if (context.isResumed()
         && (effect.state() == EffectState.DONE || effect.state() == EffectState.FAILED)) {
       return new Finished(RECORDED);
@@ -54,7 +53,7 @@ final class ReconcileAction implements ItemAction {
                     "its message is not held here; it is resolved when the message is delivered again")));
   }
 
-  private ItemOutcome reconcile(EffectReport.Effect effect, HeldMessage held, Operator operator) {
+  private ItemOutcome reconcile(EffectRow effect, HeldMessage held, Operator operator) {
     try {
       Message message = decoder.decode(held.raw(), held.keys()).orThrow().message();
       if (!(handler instanceof EffectHandler effects && effects.hasEffect(message))) {

@@ -4,12 +4,13 @@ import dev.lanekeeper.engine.internal.operate.Operator;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
+import org.jdbi.v3.core.mapper.Nested;
 
 /**
  * A request for an operation that needs the handler, such as a redrive. Its items (the groups, dead
  * letters or external calls that it acts on) are stored separately. Immutable.
  */
-public record Request(String id, Kind kind, Operator operator, Limits limits) {
+public record Request(String id, Kind kind, @Nested Operator operator, @Nested Limits limits) {
   /** Creates a request with a new id. */
   public static Request of(Kind kind, Operator operator, Limits limits) {
     return new Request(UUID.randomUUID().toString(), kind, operator, limits);

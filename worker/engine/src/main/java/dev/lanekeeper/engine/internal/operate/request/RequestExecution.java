@@ -4,6 +4,7 @@ import dev.lanekeeper.common.jdbc.SqlDatabase;
 import dev.lanekeeper.engine.internal.operate.request.RequestProgress.State;
 import dev.lanekeeper.engine.internal.store.GroupKey;
 import dev.lanekeeper.engine.internal.store.MessageGroups;
+import dev.lanekeeper.engine.internal.store.blocked.RedriveSchedule;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;

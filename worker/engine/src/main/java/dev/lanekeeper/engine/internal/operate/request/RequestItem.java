@@ -1,10 +1,11 @@
 package dev.lanekeeper.engine.internal.operate.request;
 
 import dev.lanekeeper.engine.internal.operate.DeadLetters;
-import dev.lanekeeper.engine.internal.operate.EffectReport;
-import dev.lanekeeper.engine.internal.operate.blocked.BlockedGroup;
+import dev.lanekeeper.engine.internal.store.EffectRow;
 import dev.lanekeeper.engine.internal.store.GroupKey;
+import dev.lanekeeper.engine.internal.store.blocked.BlockedGroup;
 import java.util.Optional;
+import org.jdbi.v3.core.mapper.Nested;
 
 /**
  * A group, dead letter or effect (call to an external service) that an operator's request acts on.
@@ -14,7 +15,7 @@ import java.util.Optional;
  *     {@link BlockedGroup#version} at the time of selection, which is used to detect later changes
  * @param parkedFor the reason for which the group was parked when it was selected for a redrive
  */
-public record RequestItem(GroupKey group, String target, Optional<String> parkedFor) {
+public record RequestItem(@Nested GroupKey group, String target, Optional<String> parkedFor) {
   public static RequestItem of(BlockedGroup group) {
     return new RequestItem(group.key(), group.version(), group.reason());
   }
@@ -23,7 +24,7 @@ public record RequestItem(GroupKey group, String target, Optional<String> parked
     return new RequestItem(letter.key(), letter.name(), Optional.empty());
   }
 
-  public static RequestItem of(EffectReport.Effect effect) {
+  public static RequestItem of(EffectRow effect) {
     return new RequestItem(effect.group(), effect.idempotencyKey(), Optional.empty());
   }
 }

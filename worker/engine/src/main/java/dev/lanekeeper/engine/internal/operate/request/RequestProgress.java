@@ -2,6 +2,8 @@ package dev.lanekeeper.engine.internal.operate.request;
 
 import java.time.Instant;
 import java.util.Optional;
+import org.jdbi.v3.core.mapper.Nested;
+import org.jdbi.v3.core.mapper.reflect.ColumnName;
 
 /**
  * A snapshot of a stored operator request, such as a redrive. Immutable.
@@ -14,9 +16,9 @@ import java.util.Optional;
  *     last made progress
  */
 public record RequestProgress(
-    Request request,
-    State state,
-    Optional<String> owner,
+    @Nested Request request,
+    @ColumnName("current_state") State state,
+    @ColumnName("current_owner") Optional<String> owner,
     boolean isStopRequested,
     int items,
     int finished,

@@ -1,9 +1,8 @@
 package dev.lanekeeper.engine.internal.operate.request;
 
+import dev.lanekeeper.common.jdbc.Rows;
 import dev.lanekeeper.engine.internal.message.ErrorText;
-import dev.lanekeeper.engine.internal.operate.Operator;
-import java.sql.ResultSet;
-import java.sql.SQLException;
+import dev.lanekeeper.engine.internal.store.PendingWork;
 import java.util.List;
 import java.util.Optional;
 import org.jdbi.v3.core.Handle;
@@ -15,15 +14,6 @@ import org.jdbi.v3.core.statement.Update;
  * executes a request owns it through a lease, which uses the database's clock. Thread-safe.
  */
 final class RequestRows {
-  /**
-   * An SQL condition that matches open requests. A request that the submitting process executes
-   * itself is open only while that process keeps renewing its lease.
-   */
-  static final String IS_OPEN =
-      """
-      request.state in ('new', 'started')
-        and (request.is_local = false or request.leased_until > current_timestamp)
-      """;
 
   private static final String LEASE_END = "current_timestamp + interval '10' second";
   private static final String HAS_NO_OWNER = "(owner is null or leased_until <= current_timestamp)";
@@ -37,7 +27,8 @@ final class RequestRows {
       """;
   private static final String SELECT =
       """
-      select id, kind, author, reason, canaries, rate, stop_requested,
+      select id, kind, author, reason, canaries, rate as messages_per_second,
+             stop_requested as is_stop_requested,
              items, finished, failed, processed, crashes, created_at,
              case when is_local = true and leased_until <= current_timestamp
                   then 'abandoned' else state end as current_state,
@@ -46,7 +37,8 @@ final class RequestRows {
        where consumer_group = :consumer_group
       """;
   private static final String FIND = SELECT + " and id = :id";
-  private static final String OPEN = SELECT + " and " + IS_OPEN + " order by created_at";
+  private static final String OPEN =
+      SELECT + " and " + PendingWork.IS_OPEN_REQUEST + " order by created_at";
   private static final String OPEN_BY_ID = " where id = :id and state in ('new', 'started')";
   private static final String OWNED = OPEN_BY_ID + " and owner = :owner";
   private static final String UNOWNED = OPEN_BY_ID + " and " + HAS_NO_OWNER;
@@ -80,7 +72,7 @@ final class RequestRows {
          and created_at < current_timestamp - interval '7' day
          and not (
       """
-          + IS_OPEN
+          + PendingWork.IS_OPEN_REQUEST
           + ") fetch first 5 rows only";
   private static final String DELETE_ITEMS = "delete from request_item where request_id = :id";
   private static final String DELETE = "delete from operator_request where id = :id";
@@ -106,12 +98,12 @@ final class RequestRows {
   }
 
   Optional<RequestProgress> find(Handle handle, String id) {
-    return query(handle, FIND).bind("id", id).map((row, context) -> progress(row)).findOne();
+    return Rows.of(query(handle, FIND).bind("id", id), RequestProgress.class).findOne();
   }
 
   /** Returns the open requests, oldest first. */
   List<RequestProgress> open(Handle handle) {
-    return query(handle, OPEN).map((row, context) -> progress(row)).list();
+    return Rows.of(query(handle, OPEN), RequestProgress.class).list();
   }
 
   /** Takes the lease of an open request, and returns false if another process has it. */
@@ -175,25 +167,5 @@ final class RequestRows {
 
   private static Update update(Handle handle, String sql, String id) {
     return handle.createUpdate(sql).bind("id", id);
-  }
-
-  private static RequestProgress progress(ResultSet row) throws SQLException {
-    return new RequestProgress(
-        new Request(
-            row.getString("id"),
-            Labels.parse(Request.Kind.class, row.getString("kind")),
-            new Operator(row.getString("author"), row.getString("reason")),
-            new Request.Limits(
-                Optional.ofNullable(row.getObject("canaries", Integer.class)),
-                Optional.ofNullable(row.getObject("rate", Double.class)))),
-        Labels.parse(RequestProgress.State.class, row.getString("current_state")),
-        Optional.ofNullable(row.getString("current_owner")),
-        row.getBoolean("stop_requested"),
-        row.getInt("items"),
-        row.getInt("finished"),
-        row.getInt("failed"),
-        row.getInt("processed"),
-        row.getInt("crashes"),
-        row.getTimestamp("created_at").toInstant());
   }
 }

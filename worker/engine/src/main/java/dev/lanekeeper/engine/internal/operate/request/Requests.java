@@ -2,8 +2,6 @@ package dev.lanekeeper.engine.internal.operate.request;
 
 import dev.lanekeeper.common.jdbc.SqlDatabase;
 import dev.lanekeeper.engine.internal.operate.NotPossibleException;
-import dev.lanekeeper.engine.internal.operate.blocked.BlockedGroup;
-import dev.lanekeeper.engine.internal.store.GroupKey;
 import java.util.List;
 import java.util.Optional;
 
@@ -12,21 +10,6 @@ import java.util.Optional;
  * list of items: groups, dead letters or external calls. Thread-safe.
  */
 public final class Requests {
-  private static final String UNFINISHED_REDRIVES =
-      """
-      select known.name
-        from message_group known
-       where known.consumer_group = :consumer_group and known.topic = :topic
-         and known.state = 'parked' and known.reason = :reason
-         and exists (select 1
-                       from request_item item
-                       join operator_request request on request.id = item.request_id
-                      where request.consumer_group = known.consumer_group
-                        and request.created_at >= known.changed_at
-                        and item.topic = known.topic and item.message_group = known.name
-                        and item.parked_for = :parked_for)
-       order by known.changed_at
-      """;
 
   private final SqlDatabase database;
   private final String consumerGroup;
@@ -68,26 +51,6 @@ public final class Requests {
    */
   public List<RequestItem> unfinished(String id) {
     return database.reading().withHandle(new ItemRows(consumerGroup, id)::unfinished);
-  }
-
-  /**
-   * Returns the groups whose redrive is unfinished, and whose parking reason before that redrive
-   * was {@code parkedFor}.
-   */
-  public List<GroupKey> unfinishedRedrives(String topic, String parkedFor) {
-    return database
-        .reading()
-        .withHandle(
-            handle ->
-                handle
-                    .createQuery(UNFINISHED_REDRIVES)
-                    .bind("consumer_group", consumerGroup)
-                    .bind("topic", topic)
-                    .bind("reason", BlockedGroup.UNFINISHED_REDRIVE)
-                    .bind("parked_for", parkedFor)
-                    .mapTo(String.class)
-                    .map(name -> new GroupKey(consumerGroup, topic, name))
-                    .list());
   }
 
   /**

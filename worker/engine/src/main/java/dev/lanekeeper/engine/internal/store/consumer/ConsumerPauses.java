@@ -1,11 +1,11 @@
 package dev.lanekeeper.engine.internal.store.consumer;
 
-import java.sql.ResultSet;
-import java.sql.SQLException;
+import dev.lanekeeper.common.jdbc.Rows;
 import java.sql.Timestamp;
 import java.time.Instant;
 import java.util.Optional;
 import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.statement.Query;
 
 /**
  * Reads and writes the pauses of consumer groups. The database's clock decides when a pause is
@@ -36,19 +36,8 @@ public final class ConsumerPauses {
 
   /** Returns the pause of a consumer group, if there is one. */
   public Optional<ConsumerPause> current(Handle handle, String consumerGroup) {
-    return handle
-        .createQuery(CURRENT)
-        .bind("consumer_group", consumerGroup)
-        .map((row, context) -> read(row))
-        .findOne();
-  }
-
-  private static ConsumerPause read(ResultSet row) throws SQLException {
-    return new ConsumerPause(
-        row.getString("author"),
-        row.getString("reason"),
-        row.getTimestamp("paused_at").toInstant(),
-        Optional.ofNullable(row.getTimestamp("paused_until")).map(Timestamp::toInstant));
+    Query query = handle.createQuery(CURRENT).bind("consumer_group", consumerGroup);
+    return Rows.of(query, ConsumerPause.class).findOne();
   }
 
   /** Pauses a consumer group. An earlier pause is replaced. */

@@ -1,11 +1,11 @@
 package dev.lanekeeper.engine.internal.store.consumer;
 
-import java.sql.Timestamp;
+import dev.lanekeeper.common.jdbc.Rows;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.statement.Query;
 
 /**
  * Records which brokers have served a consumer group, and which of them are missing. RocketMQ drops
@@ -15,7 +15,7 @@ import org.jdbi.v3.core.Handle;
 public final class KnownBrokers {
   private static final String LIST =
       """
-      select topic, broker, missing_since
+      select topic, broker as name, missing_since
         from known_broker
        where consumer_group = :consumer_group
        order by topic, broker
@@ -57,17 +57,8 @@ public final class KnownBrokers {
 
   /** Returns the brokers of all topics of a consumer group, as the workers last saw them. */
   public List<KnownBroker> list(Handle handle, String consumerGroup) {
-    return handle
-        .createQuery(LIST)
-        .bind("consumer_group", consumerGroup)
-        .map(
-            (row, context) ->
-                new KnownBroker(
-                    row.getString("topic"),
-                    row.getString("broker"),
-                    Optional.ofNullable(row.getTimestamp("missing_since"))
-                        .map(Timestamp::toInstant)))
-        .list();
+    Query query = handle.createQuery(LIST).bind("consumer_group", consumerGroup);
+    return Rows.of(query, KnownBroker.class).list();
   }
 
   /** Returns the brokers of one topic, as the workers last saw them. */
@@ -80,18 +71,6 @@ public final class KnownBrokers {
   /** Returns the brokers that the workers have reported as missing. */
   public List<KnownBroker> missing(Handle handle, String consumerGroup) {
     return list(handle, consumerGroup).stream().filter(KnownBroker::isMissing).toList();
-  }
-
-  /**
-   * Returns the names of the known brokers that are not in the given route. Works even if no worker
-   * is running to report them as missing.
-   */
-  public List<String> absentFrom(
-      Handle handle, String consumerGroup, String topic, Set<String> route) {
-    return list(handle, consumerGroup, topic).stream()
-        .map(KnownBroker::name)
-        .filter(name -> !route.contains(name))
-        .toList();
   }
 
   /** Records the brokers of the current route. Writes nothing unless the route has changed. */

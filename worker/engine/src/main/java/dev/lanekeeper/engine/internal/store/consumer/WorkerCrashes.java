@@ -1,9 +1,11 @@
 package dev.lanekeeper.engine.internal.store.consumer;
 
+import dev.lanekeeper.common.jdbc.Rows;
 import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
 import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.statement.Query;
 
 /**
  * Finds workers that disappeared without a clean stop. A message may have caused such a crash, and
@@ -26,8 +28,7 @@ public final class WorkerCrashes {
 
   private static final String SELECT_OWN_TIMES =
       """
-      select started_at, heartbeat_at
-        from worker
+      select started_at, heartbeat_at as now from worker
        where consumer_group = :consumer_group
          and id = :id
       """;
@@ -87,17 +88,9 @@ public final class WorkerCrashes {
       String id,
       Duration window,
       boolean hadUnregisteredWorkers) {
-    WorkerTimes own =
-        handle
-            .createQuery(SELECT_OWN_TIMES)
-            .bind("consumer_group", consumerGroup)
-            .bind("id", id)
-            .map(
-                (row, context) ->
-                    new WorkerTimes(
-                        row.getTimestamp("started_at").toInstant(),
-                        row.getTimestamp("heartbeat_at").toInstant()))
-            .one();
+    Query times =
+        handle.createQuery(SELECT_OWN_TIMES).bind("consumer_group", consumerGroup).bind("id", id);
+    WorkerTimes own = Rows.of(times, WorkerTimes.class).one();
     boolean startedRecently = own.startedAt().isAfter(own.now().minus(window));
     long suspected = countSuspected(handle, consumerGroup, id, own);
     if (suspected > 0 && !startedRecently) {

@@ -1,5 +1,0 @@
-/** Repairs the sequence numbers of an outbox whose database was restored. */
-@NullMarked
-package dev.lanekeeper.engine.internal.operate.outbox;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,55 @@
+package dev.lanekeeper.worker.operate;
+
+import dev.lanekeeper.common.output.ShellCommand;
+import dev.lanekeeper.engine.internal.operate.CommandHints;
+import dev.lanekeeper.engine.internal.store.EffectRow;
+
+/**
+ * Explains what is known about an effect (a handler's call to an external service), and what the
+ * operator can do. Stateless.
+ */
+public final class EffectAdvice {
+  static final String REDRIVE_ADVICE =
+      "The workers' policy allows another call with the same idempotency key. Fix the cause, then:";
+
+  private EffectAdvice() {}
+
+  /**
+   * Returns the advice for an effect.
+   *
+   * @param mayCallAgain whether workers may repeat the call; see {@link
+   *     EffectReport#mayCallAgain(EffectRow)}
+   */
+  public static Advice of(EffectRow effect, boolean mayCallAgain, CommandHints commands) {
+    return switch (effect.state()) {
+      case DONE -> new Advice("It happened, and is not repeated.");
+      case FAILED ->
+          new Advice("It did not happen. The next attempt of its message makes the call.");
+      case IN_PROGRESS ->
+          effect.isClaimed()
+              ? new Advice(
+                  "Its owner may be calling. No other process calls before the claim ends.")
+              : unknownOutcome(
+                  "Its claim has ended, so it is unknown whether it happened.", effect, commands);
+      case UNKNOWN ->
+          mayCallAgain
+              ? new Advice("It is unknown whether it happened.")
+                  .option(REDRIVE_ADVICE, commands.group("groups redrive", effect.group()))
+              : unknownOutcome("It is unknown whether it happened.", effect, commands);
+    };
+  }
+
+  private static Advice unknownOutcome(String situation, EffectRow effect, CommandHints commands) {
+    ShellCommand resolve =
+        commands
+            .topic("effects resolve", effect.group())
+            .option("--reason", "TEXT")
+            .operand(effect.idempotencyKey());
+    return new Advice(situation)
+        .option(
+            "If its handler can find out:",
+            commands.topic("effects reconcile", effect.group()).operand(effect.idempotencyKey()))
+        .option("If you know, add --happened or --did-not-happen:", resolve)
+        .option("Then:", commands.group("groups redrive", effect.group()));
+  }
+}

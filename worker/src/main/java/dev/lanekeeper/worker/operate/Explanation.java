@@ -1,0 +1,334 @@
+package dev.lanekeeper.worker.operate;
+
+import dev.lanekeeper.common.output.CountText;
+import dev.lanekeeper.common.output.ShellCommand;
+import dev.lanekeeper.engine.internal.message.ErrorText;
+import dev.lanekeeper.engine.internal.message.ProducerHints;
+import dev.lanekeeper.engine.internal.message.QueueGroup;
+import dev.lanekeeper.engine.internal.operate.Action;
+import dev.lanekeeper.engine.internal.operate.CommandHints;
+import dev.lanekeeper.engine.internal.operate.Gaps;
+import dev.lanekeeper.engine.internal.store.GroupKey;
+import dev.lanekeeper.engine.internal.store.Reason;
+import dev.lanekeeper.engine.internal.store.blocked.BlockedGroup;
+import dev.lanekeeper.worker.store.HeldSummary;
+import dev.lanekeeper.worker.store.ReportQueries;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Explains why a group is blocked, and suggests commands that fix it. */
+public final class Explanation {
+  private static final String REDRIVE = "groups redrive";
+  private static final String SKIP_HEAD = "groups skip-head";
+
+  /**
+   * Matches the HTTP handler's error for a refusal that a gateway or a deployment can cause. Only
+   * 400 and 422 blame the content.
+   */
+  private static final Pattern REFUSED_REQUEST =
+      Pattern.compile("https?://\\S+ answered (?!400|422)(4\\d\\d)\\b");
+
+  private final GroupReport.Detail detail;
+  private final ReportQueries.Group group;
+  private final GroupKey key;
+  private final CommandHints commands;
+
+  private Explanation(GroupReport.Detail detail, CommandHints commands) {
+    this.detail = detail;
+    this.group = detail.group();
+    this.key = group.key();
+    this.commands = commands;
+  }
+
+  /** Returns the explanation of a group's state as multi-line text. */
+  public static String of(GroupReport.Detail detail, CommandHints commands) {
+    return advice(detail, commands).toString();
+  }
+
+  /** Returns the explanation with the description and the suggested commands as separate parts. */
+  public static Advice advice(GroupReport.Detail detail, CommandHints commands) {
+    Advice advice = new Explanation(detail, commands).advice();
+    return QueueGroup.matches(detail.group().key().name())
+        ? advice.option(
+            "This group has all messages of one queue that have no group of their own. "
+                + QueueGroup.ADVICE
+                + ".")
+        : advice;
+  }
+
+  private Advice advice() {
+    return switch (group.state()) {
+      case OPEN ->
+          detail.deferred() > 0
+              ? busy()
+              : new Advice(
+                  "It is not blocked: its last settled sequence is "
+                      + group.lastSequence()
+                      + ", and the next message is processed when it arrives. If messages are missing,"
+                      + " look at the producer and at the backlog of the topic.");
+      case WAITING -> new Advice(waiting());
+      case PAUSED ->
+          new Advice(
+                  group.changedBy()
+                      + " paused it at "
+                      + group.changedAt()
+                      + pauseReason()
+                      + ". "
+                      + heldMessages())
+              .option("To continue it:", commands.group("groups resume", key));
+      case ENDED ->
+          new Advice(
+                  "The last message of its sequence, "
+                      + group.lastSequence()
+                      + ", was applied. Later messages are refused and become dead letters.")
+              .option("To accept messages again:", commands.group("groups reopen", key))
+              .option(
+                  "Or, if its numbers have started again, to apply the refused messages:",
+                  restart());
+      case PARKED -> withRevert(parked());
+    };
+  }
+
+  private Advice busy() {
+    return new Advice(
+            "It is not parked: the workers are processing its "
+                + CountText.of(detail.deferred(), "deferred message")
+                + " in order. Messages wait in the database while their group is slow, retries, or receives more than it can process.")
+        .option(
+            "If the number does not fall, 'status' shows whether a handler hangs or no worker runs.")
+        .option("To see their attempts and errors:", commands.group("find", key));
+  }
+
+  private String waiting() {
+    return group.missingSequence().isPresent()
+        ? (detail.gaps().isSingleNumber() ? "It waits for sequence " : "It waits for sequences ")
+            + detail.gaps()
+            + ", and holds "
+            + CountText.of(group.heldCount(), "later message")
+            + ". A missing message is still in the topic, or was never sent. The group"
+            + " is parked when --gap-timeout has passed."
+        : "The workers are processing its held messages, and "
+            + group.heldCount()
+            + " are left. If the number stays the same, no worker runs.";
+  }
+
+  private Advice parked() {
+    Optional<HeldSummary> head = detail.head();
+    String name = head.map(message -> message.dedupKey().toString()).orElse("its head");
+    if (head.filter(HeldSummary::isCorrected).isPresent()) {
+      return new Advice(
+              name + " has a corrected payload, which was not processed yet. " + heldMessages())
+          .option("To process it:", redrive())
+          .option("Or, to correct it again:", replaceHead());
+    }
+    if (group.reason().equals(Optional.of(BlockedGroup.UNFINISHED_REDRIVE))) {
+      return new Advice("Its redrive has not finished; " + name + " is next. " + heldMessages())
+          .option("If 'status' shows no open request, continue with:", redrive());
+    }
+    String error =
+        head.flatMap(HeldSummary::lastError).map(ErrorText::brief).orElse("no error recorded");
+    return switch (Reason.ofLabel(group.reason().orElse(Reason.BEHIND.label()))) {
+      case ATTEMPTS ->
+          withOtherContent(
+              new Advice(
+                      "The handler failed for "
+                          + name
+                          + " in all of its "
+                          + head.map(HeldSummary::attempts).orElse(0)
+                          + " attempts: "
+                          + sentence(error)
+                          + heldMessages())
+                  .option("Fix the cause, then:", redrive()));
+      case REJECTED -> rejected(name, error);
+      case MISROUTED -> misrouted(name, error);
+      case CONFLICT -> conflict(name, error);
+      case GAP -> gap();
+      case REORDERED ->
+          new Advice(name + " is out of order: " + sentence(error) + heldMessages())
+              .option("To apply it and the other late messages anyway:", redrive())
+              .option("Or, to continue without it:", skipHead());
+      case PARTLY_APPLIED ->
+          new Advice(
+                  "The handler did not finish "
+                      + name
+                      + " in one transaction: "
+                      + sentence(error)
+                      + heldMessages())
+              .option("Fix the handler and undo what it has stored, then:", redrive())
+              .option("Or complete the changes yourself, then:", skipHead());
+      case UNKNOWN_EFFECT -> unknownEffect(name, error);
+      case EARLY, BEHIND, ENDED, STALE, REPLACED ->
+          new Advice("It is parked, and no reason is recorded. " + heldMessages())
+              .option("Try:", redrive());
+    };
+  }
+
+  private Advice gap() {
+    if (group.missingSequence().isEmpty()) {
+      return new Advice(
+          "The missing message has arrived, so a worker continues the group. " + heldMessages());
+    }
+    Gaps gaps = detail.gaps();
+    return new Advice(
+            (gaps.isSingleNumber() ? "Sequence " : "Sequences ")
+                + gaps
+                + " did not come within --gap-timeout. "
+                + heldMessages())
+        .option("Send the missing messages. The group then continues by itself.")
+        .option("Or, to continue without " + gaps.first() + ":", skipHead());
+  }
+
+  private Advice unknownEffect(String name, String error) {
+    Advice advice =
+        new Advice(
+            "It is unknown whether the effect of "
+                + name
+                + " outside the database happened: "
+                + sentence(error)
+                + heldMessages());
+    if (detail.mayCallAgain()) {
+      return advice.option(EffectAdvice.REDRIVE_ADVICE, redrive());
+    }
+    return advice
+        .option(
+            "Find out, and record the answer for the KEY in the list. Add --happened or --did-not-happen:",
+            commands.topic("effects list", key),
+            commands.topic("effects resolve", key).option("--reason", "TEXT").operand("KEY"))
+        .option("Or let the handler find out:", commands.topic("effects reconcile", key))
+        .option("Then:", redrive());
+  }
+
+  private Advice rejected(String name, String error) {
+    Matcher request = REFUSED_REQUEST.matcher(error);
+    if (request.find()) {
+      return withOtherContent(refusedRequest(name, error, request.group(1)));
+    }
+    Advice advice =
+        new Advice(name + " can never succeed as it is: " + sentence(error) + heldMessages());
+    if (detail.hint().isPresent()) {
+      return withOtherRules(advice, detail.hint().get())
+          .option("Or, to continue without it:", skipHead());
+    }
+    return withOtherContent(
+        advice
+            .option("To correct it:", replaceHead(), redrive())
+            .option("Or, to continue without it:", skipHead())
+            .option(
+                "If the message is right, fix the handler or its settings, and redrive the group."));
+  }
+
+  private Advice refusedRequest(String name, String error, String status) {
+    return new Advice(
+            "The request for " + name + " was refused: " + sentence(error) + heldMessages())
+        .option("The cause may be a gateway, a deployment or credentials. Fix it, then:", redrive())
+        .option(
+            "To retry this status in future, also with --redrive-after, start the workers with --http-retry-statuses "
+                + status
+                + ".")
+        .option("Or, to continue without it:", skipHead());
+  }
+
+  private Advice withOtherRules(Advice advice, ProducerHints.Hint hint) {
+    String restart =
+        "It looks like " + hint.producer() + ". Restart the workers with " + hint.settings();
+    if (hint.options().containsKey("--group-key") && QueueGroup.matches(key.name())) {
+      return advice.option(restart + ". They then process the held messages.");
+    }
+    return advice.option(restart + ", then:", redrive());
+  }
+
+  private Advice misrouted(String name, String error) {
+    Advice advice =
+        new Advice(
+            name
+                + " was sent under this message group, but belongs to another: "
+                + sentence(error)
+                + heldMessages());
+    return QueueGroup.matches(key.name())
+        ? advice.option(
+            "Restart the workers with a --group-key that gives the group which the handler"
+                + " expects. They then process the held messages.")
+        : advice.option("Send it again under its own group, then:", skipHead());
+  }
+
+  private Advice conflict(String name, String error) {
+    String situation = name + " conflicts with an earlier message: " + sentence(error);
+    if (detail.hasOtherContent()) {
+      return new Advice(situation + "Neither of them was applied. " + heldMessages())
+          .option("To continue with the new content:", acceptHead())
+          .option("Or, to keep the old content:", skipHead());
+    }
+    Advice advice = new Advice(situation + "Nothing was overwritten. " + heldMessages());
+    if (detail
+        .head()
+        .flatMap(HeldSummary::sequence)
+        .filter(number -> number <= group.lastSequence())
+        .isPresent()) {
+      advice.option(
+          "If the group's numbers have started again, to apply the held messages:", restart());
+    }
+    return advice.option(
+        "Find out which one is right. If the old one is wrong, send the correction as a new"
+            + " message. To continue without this one:",
+        skipHead());
+  }
+
+  private Advice withOtherContent(Advice advice) {
+    return detail.hasOtherContent()
+        ? advice.option(
+            "Or, to continue with the message that arrived later in its place:", acceptHead())
+        : advice;
+  }
+
+  private Advice withRevert(Advice advice) {
+    return detail.originalPayload().isPresent()
+        ? advice.option(
+            "Or, to restore its original payload:",
+            commands.group("groups revert-head", key).option("--reason", "TEXT"))
+        : advice;
+  }
+
+  private ShellCommand replaceHead() {
+    return commands
+        .group("groups replace-head", key)
+        .option("--body", "FILE")
+        .option("--reason", "TEXT");
+  }
+
+  private ShellCommand redrive() {
+    return commands.group(REDRIVE, key);
+  }
+
+  private ShellCommand skipHead() {
+    return commands.group(SKIP_HEAD, key).option("--reason", "TEXT");
+  }
+
+  private ShellCommand restart() {
+    return commands.group("groups restart", key).option("--reason", "TEXT");
+  }
+
+  private ShellCommand acceptHead() {
+    return commands.group("groups accept-head", key).option("--reason", "TEXT");
+  }
+
+  private String heldMessages() {
+    String held =
+        group.heldCount() == 1 ? "1 message is held" : group.heldCount() + " messages are held";
+    return detail.deferred() == 0
+        ? held + "."
+        : held + ", followed by " + CountText.of(detail.deferred(), "deferred message") + ".";
+  }
+
+  private String pauseReason() {
+    return detail.actions().stream()
+        .filter(action -> action.action().equals(Action.PAUSE.label()))
+        .findFirst()
+        .map(action -> ", because: " + action.reason())
+        .orElse("");
+  }
+
+  private static String sentence(String error) {
+    return error.endsWith(".") ? error + " " : error + ". ";
+  }
+}

@@ -1,0 +1,151 @@
+package dev.lanekeeper.worker.operate;
+
+import dev.lanekeeper.engine.internal.message.ProducerHints;
+import dev.lanekeeper.engine.internal.operate.Gaps;
+import dev.lanekeeper.engine.internal.operate.OperatorActions;
+import dev.lanekeeper.engine.internal.store.DeferredMessages;
+import dev.lanekeeper.engine.internal.store.Dialect;
+import dev.lanekeeper.engine.internal.store.GroupKey;
+import dev.lanekeeper.engine.internal.store.GroupState;
+import dev.lanekeeper.engine.internal.store.HeldKeys;
+import dev.lanekeeper.engine.internal.store.HeldMessage;
+import dev.lanekeeper.engine.internal.store.HeldRow;
+import dev.lanekeeper.engine.internal.store.MessageQueries;
+import dev.lanekeeper.engine.internal.store.OriginalPayloads;
+import dev.lanekeeper.engine.internal.store.Reason;
+import dev.lanekeeper.engine.internal.store.blocked.GroupHeads;
+import dev.lanekeeper.engine.internal.store.consumer.ConsumerRules;
+import dev.lanekeeper.engine.internal.store.consumer.RecordedRules;
+import dev.lanekeeper.worker.store.HeldSummary;
+import dev.lanekeeper.worker.store.ReportQueries;
+import dev.lanekeeper.worker.store.ReportQueries.Group;
+import dev.lanekeeper.worker.store.ReportQueries.SettledContent;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.Jdbi;
+
+/** Reads message groups for operators. Takes no locks, so results can be outdated. */
+public final class GroupReport {
+
+  private final Jdbi jdbi;
+  private final OperatorActions actions = new OperatorActions();
+  private final GroupHeads heads = new GroupHeads();
+
+  public GroupReport(Jdbi jdbi) {
+    this.jdbi = jdbi;
+  }
+
+  /**
+   * A group with its stored messages and the latest operator actions on it. Immutable.
+   *
+   * @param deferred the number of deferred messages
+   * @param firstMessage the head (the held message that blocks the group), with its payload
+   * @param originalPayload the payload with which the head arrived, if it was corrected
+   * @param hint suggested settings for decoding the head, if it is undecodable
+   * @param contradicted the content in the inbox with which the head conflicts
+   * @param mayCallAgain whether the head made an external call with an unknown outcome, which the
+   *     workers may repeat
+   */
+  public record Detail(
+      Group group,
+      List<HeldSummary> held,
+      int deferred,
+      Optional<HeldMessage> firstMessage,
+      Optional<byte[]> originalPayload,
+      Optional<ProducerHints.Hint> hint,
+      Optional<SettledContent> contradicted,
+      boolean mayCallAgain,
+      List<OperatorActions.Entry> actions) {
+
+    /** Returns the sequence numbers that are missing before and between the held messages. */
+    public Gaps gaps() {
+      return Gaps.between(
+          group.lastSequence(),
+          held.stream()
+              .filter(HeldSummary::isHeld)
+              .flatMap(message -> message.sequence().stream())
+              .sorted()
+              .toList());
+    }
+
+    /** Returns the held message that blocks the group, or else the first held message. */
+    Optional<HeldSummary> head() {
+      List<HeldSummary> waiting = held.stream().filter(HeldSummary::isHeld).toList();
+      return waiting.stream()
+          .filter(message -> group.reason().equals(Optional.of(message.reason())))
+          .findFirst()
+          .or(() -> waiting.stream().findFirst());
+    }
+
+    /** Returns whether another held message has the head's dedup key or sequence. */
+    boolean hasOtherContent() {
+      return head().stream()
+          .anyMatch(head -> held.stream().filter(HeldSummary::isHeld).anyMatch(head::competesWith));
+    }
+  }
+
+  /** Returns the details of a group; empty if the group is unknown. */
+  public Optional<Detail> show(GroupKey key) {
+    return jdbi.inTransaction(
+        handle -> {
+          int deferred = new DeferredMessages().count(handle, key);
+          return ReportQueries.group(handle, key)
+              .or(() -> deferred > 0 ? Optional.of(newGroup(handle, key)) : Optional.empty())
+              .map(group -> detail(handle, group, deferred));
+        });
+  }
+
+  /**
+   * Returns a placeholder for a group that has no committed row yet, because its first message is
+   * still being processed.
+   */
+  private static Group newGroup(Handle handle, GroupKey key) {
+    return new Group(
+        key,
+        GroupState.OPEN,
+        0,
+        0,
+        Optional.empty(),
+        "worker",
+        Dialect.of(handle).now(handle),
+        OptionalLong.empty());
+  }
+
+  private Detail detail(Handle handle, Group group, int deferred) {
+    Optional<HeldMessage> head =
+        group.heldCount() > 0
+            ? heads.head(handle, group.key(), group.reason().orElse("")).map(HeldRow::message)
+            : Optional.empty();
+    Optional<SettledContent> contradicted =
+        head.filter(message -> message.reason() == Reason.CONFLICT)
+            .flatMap(message -> ReportQueries.contradictedBy(handle, group.key(), message));
+
+    return new Detail(
+        group,
+        ReportQueries.held(handle, group.key()),
+        deferred,
+        head,
+        head.flatMap(message -> new OriginalPayloads().find(handle, group.key(), message)),
+        head.flatMap(message -> hint(handle, group.key(), message)),
+        contradicted,
+        head.filter(message -> MessageQueries.mayCallAgain(handle, group.key(), message.dedupKey()))
+            .isPresent(),
+        actions.last(handle, group.key()));
+  }
+
+  private static Optional<ProducerHints.Hint> hint(Handle handle, GroupKey key, HeldMessage head) {
+    // A hint suggests settings that fix a wrong --dedup-key, so give one only if the message's
+    // error names that option.
+    boolean needsOtherRules =
+        !head.hasKeys() && head.lastError().orElse("").contains("--dedup-key");
+    if (!needsOtherRules) {
+      return Optional.empty();
+    }
+    ConsumerRules inUse = new RecordedRules().read(handle, key.consumerGroup());
+    return ProducerHints.suggest(
+            head.raw(), !new HeldKeys().keysRepeat(handle, key.consumerGroup(), key.topic()))
+        .filter(hint -> !inUse.includes(hint.options()));
+  }
+}

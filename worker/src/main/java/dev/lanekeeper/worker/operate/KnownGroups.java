@@ -1,0 +1,109 @@
+package dev.lanekeeper.worker.operate;
+
+import dev.lanekeeper.engine.internal.operate.NotPossibleException;
+import dev.lanekeeper.engine.internal.store.ConsumerGroups;
+import dev.lanekeeper.engine.internal.store.GroupKey;
+import dev.lanekeeper.worker.store.ReportQueries;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jdbi.v3.core.Jdbi;
+
+/**
+ * Suggests other consumer groups and topics if the requested ones have no data. Takes no locks.
+ * Thread-safe.
+ */
+public final class KnownGroups {
+  private static final int MAX_SUGGESTIONS = 20;
+
+  private final Jdbi jdbi;
+
+  public KnownGroups(Jdbi jdbi) {
+    this.jdbi = jdbi;
+  }
+
+  /** Returns a warning if no worker of the consumer group has used this database. */
+  public Optional<String> unknownConsumerGroupWarning(String consumerGroup) {
+    List<String> used = jdbi.withHandle(new ConsumerGroups()::used);
+    if (used.contains(consumerGroup)) {
+      return Optional.empty();
+    }
+    String advice =
+        used.isEmpty()
+            ? "check --db"
+            : "choose one with --group: "
+                + used.stream().limit(MAX_SUGGESTIONS).collect(Collectors.joining(", "));
+    return Optional.of(
+        "warning: the database does not know the consumer group " + consumerGroup + "; " + advice);
+  }
+
+  /** Returns a note that lists other consumer groups, if this one has no message groups. */
+  public Optional<String> noGroupsHint(String consumerGroup) {
+    if (new ReportQueries(jdbi, consumerGroup).hasGroups()) {
+      return Optional.empty();
+    }
+    List<String> others =
+        jdbi.withHandle(new ConsumerGroups()::withMessages).stream()
+            .limit(MAX_SUGGESTIONS)
+            .toList();
+    List<String> parked =
+        others.stream().filter(other -> new ReportQueries(jdbi, other).hasParkedGroups()).toList();
+    String nothing = "no groups for " + consumerGroup;
+    if (!parked.isEmpty()) {
+      return Optional.of(nothing + "; parked groups exist for: " + String.join(", ", parked));
+    }
+    return Optional.of(
+        others.isEmpty()
+            ? nothing + ", nor for any other consumer group"
+            : nothing + "; groups exist for: " + String.join(", ", others));
+  }
+
+  /**
+   * Finds a message group by name.
+   *
+   * @param topic may be empty if only one topic has a group of this name
+   * @throws NotPossibleException if the group is unknown or ambiguous
+   */
+  GroupKey find(String consumerGroup, Optional<String> topic, String name) {
+    List<String> topics = new ReportQueries(jdbi, consumerGroup).topicsOf(name);
+    if (topic.isPresent()) {
+      GroupKey key = new GroupKey(consumerGroup, topic.get(), name);
+      if (!topics.contains(topic.get())) {
+        throw unknown(key);
+      }
+      return key;
+    }
+    NotPossibleException.unless(
+        !topics.isEmpty(), "group " + name + " was never seen by consumer group " + consumerGroup);
+    NotPossibleException.unless(
+        topics.size() == 1,
+        "several topics have a group "
+            + name
+            + "; choose one with --topic "
+            + String.join(" or ", topics));
+    return new GroupKey(consumerGroup, topics.get(0), name);
+  }
+
+  /**
+   * Creates the exception for an unknown group. It lists the topics that have a group of this name.
+   */
+  public NotPossibleException unknown(GroupKey key) {
+    return new NotPossibleException(
+        key + " was never seen by consumer group " + key.consumerGroup() + topicHint(key));
+  }
+
+  /**
+   * Creates the exception for a group that is not parked. If the group exists only in other topics,
+   * the message lists them.
+   */
+  public NotPossibleException notParked(GroupKey key) {
+    return new NotPossibleException(key + " is not parked" + topicHint(key));
+  }
+
+  private String topicHint(GroupKey key) {
+    List<String> topics = new ReportQueries(jdbi, key.consumerGroup()).topicsOf(key.name());
+    return topics.isEmpty() || topics.contains(key.topic())
+        ? ""
+        : "; there is a group of this name with --topic " + String.join(" or ", topics);
+  }
+}

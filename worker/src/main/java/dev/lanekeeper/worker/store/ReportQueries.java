@@ -1,0 +1,243 @@
+package dev.lanekeeper.worker.store;
+
+import dev.lanekeeper.api.DedupKey;
+import dev.lanekeeper.common.jdbc.Rows;
+import dev.lanekeeper.engine.internal.operate.OperatorActions;
+import dev.lanekeeper.engine.internal.store.Columns;
+import dev.lanekeeper.engine.internal.store.GroupKey;
+import dev.lanekeeper.engine.internal.store.GroupState;
+import dev.lanekeeper.engine.internal.store.HeldMessage;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.Jdbi;
+import org.jdbi.v3.core.mapper.Nested;
+import org.jdbi.v3.core.statement.Query;
+
+/** Reads what commands and the console show about a consumer group. Takes no locks. Thread-safe. */
+public record ReportQueries(Jdbi jdbi, String consumerGroup) {
+  /**
+   * The select and from clauses for groups. {@code missing_sequence} is the number that a group
+   * with a gap waits for; it is null if a held message can be processed next.
+   */
+  private static final String COLUMNS =
+      """
+      select known.consumer_group, known.topic, known.name, known.state, known.last_sequence,
+             known.held_count, known.reason, known.changed_by, known.changed_at,
+             case
+               when (known.state = 'waiting' or (known.state = 'parked' and known.reason = 'gap'))
+                and not exists (
+                      select 1
+                        from held_message held
+                       where held.consumer_group = known.consumer_group
+                         and held.topic = known.topic
+                         and held.message_group = known.name
+                         and held.status = 'held'
+                         and (held.sequence is null or held.sequence <= known.last_sequence + 1))
+               then known.last_sequence + 1
+             end as missing_sequence
+        from message_group known
+      """;
+
+  private static final String LIST =
+      COLUMNS
+          + """
+             where known.consumer_group = :consumer_group and known.state in (<states>)
+             order by known.changed_at
+             fetch first 10000 rows only
+            """;
+
+  private static final String ONE =
+      COLUMNS
+          + """
+             where known.consumer_group = :consumer_group
+               and known.topic = :topic
+               and known.name = :message_group
+            """;
+
+  private static final String HELD =
+      """
+      select position, case when why = 'replaced' then 'history' else status end as status,
+             why as reason, false as is_corrected, source, event_id as id, sequence, attempts, last_error, held_at,
+             message_id, fingerprint
+        from held_message
+       where consumer_group = :consumer_group and topic = :topic and message_group = :message_group
+       order by sequence nulls first, position
+       fetch first 1000 rows only
+      """;
+
+  private static final String HAS_ROWS =
+      """
+      select exists (select 1 from message_group where consumer_group = :consumer_group)
+      """;
+
+  private static final String HAS_PARKED =
+      """
+      select exists (
+               select 1
+                 from message_group
+                where consumer_group = :consumer_group and state = 'parked')
+      """;
+
+  private static final String TOPICS =
+      """
+      select topic
+        from message_group
+       where consumer_group = :consumer_group and name = :name
+       order by topic
+       fetch first 20 rows only
+      """;
+
+  private static final String ACTIONS =
+      """
+      select number, consumer_group, topic, message_group as name,
+             action, author, reason, messages, done_at
+        from operator_action
+       where consumer_group = :consumer_group and number < :before
+       order by number desc
+       fetch first :max_rows rows only
+      """;
+
+  private static final String NEWEST_DEAD_LETTERS =
+      """
+      select consumer_group, topic, message_group as name, position, why as reason,
+             source, event_id as id, attempts, last_error, held_at
+        from held_message
+       where consumer_group = :consumer_group and status = 'dead' and why <> 'replaced'
+       order by held_at desc, message_group, position
+       fetch first :max_rows rows only
+      """;
+
+  private static final String CONTENT =
+      """
+      select fingerprint, body
+        from inbox
+       where consumer_group = :consumer_group and source = :source and event_id = :event_id
+      union all
+      select fingerprint, body
+        from inbox
+       where consumer_group = :consumer_group
+         and topic = :topic
+         and message_group = :message_group
+         and sequence = :sequence
+         and not (source = :source and event_id = :event_id)
+      """;
+
+  /**
+   * A snapshot of a group. Immutable.
+   *
+   * @param missingSequence the sequence number that the group waits for, if any
+   */
+  public record Group(
+      @Nested GroupKey key,
+      GroupState state,
+      long lastSequence,
+      int heldCount,
+      Optional<String> reason,
+      String changedBy,
+      Instant changedAt,
+      OptionalLong missingSequence) {}
+
+  /**
+   * A recorded action. Immutable.
+   *
+   * @param group the affected message group; its topic and name are empty for an action on the
+   *     whole consumer group
+   */
+  public record LoggedAction(
+      long number, @Nested GroupKey group, @Nested OperatorActions.Entry entry) {
+    public boolean appliesToConsumerGroup() {
+      return group.name().isEmpty();
+    }
+  }
+
+  /** A dead letter without its payload. Immutable. */
+  public record DeadLetterSummary(
+      @Nested GroupKey group,
+      long position,
+      String reason,
+      @Nested DedupKey dedupKey,
+      int attempts,
+      Optional<String> lastError,
+      Instant heldAt) {
+    /** Returns the name by which commands refer to the dead letter. */
+    public String name() {
+      return group.name() + "/" + position;
+    }
+  }
+
+  /**
+   * The content of a message in the inbox. Immutable.
+   *
+   * @param body empty if only a hash of the content is stored
+   */
+  public record SettledContent(String fingerprint, Optional<byte[]> body) {
+    public Optional<String> text() {
+      return body.map(bytes -> new String(bytes, StandardCharsets.UTF_8));
+    }
+  }
+
+  /** Returns up to 10,000 groups in these states, least recently changed first. */
+  public List<Group> groups(Collection<GroupState> states) {
+    return list(
+        Group.class, LIST, Map.of("states", states.stream().map(GroupState::label).toList()));
+  }
+
+  public static Optional<Group> group(Handle handle, GroupKey key) {
+    return Rows.of(Columns.bindGroup(handle.createQuery(ONE), key), Group.class).findOne();
+  }
+
+  /** Returns the first held messages, dead letters and replaced originals of a group. */
+  public static List<HeldSummary> held(Handle handle, GroupKey key) {
+    Query query = Columns.bindGroup(handle.createQuery(HELD), key);
+    return HeldSummary.withoutOutdatedErrors(Rows.of(query, HeldSummary.class).list());
+  }
+
+  /**
+   * Finds the inbox content with which a held message conflicts, by dedup key or sequence number.
+   */
+  public static Optional<SettledContent> contradictedBy(
+      Handle handle, GroupKey key, HeldMessage message) {
+    Query query =
+        Columns.bindGroup(handle.createQuery(CONTENT), key)
+            .bind("source", message.dedupKey().source())
+            .bind("event_id", message.dedupKey().id())
+            .bind("sequence", message.sequence());
+    return Rows.of(query, SettledContent.class).findFirst();
+  }
+
+  public boolean hasGroups() {
+    return list(Boolean.class, HAS_ROWS, Map.of()).get(0);
+  }
+
+  public boolean hasParkedGroups() {
+    return list(Boolean.class, HAS_PARKED, Map.of()).get(0);
+  }
+
+  /** Returns the topics that have a message group of this name. */
+  public List<String> topicsOf(String name) {
+    return list(String.class, TOPICS, Map.of("name", name));
+  }
+
+  /**
+   * Returns the latest actions of operators, newest first.
+   *
+   * @param before the exclusive upper bound of the actions' serial numbers
+   */
+  public List<LoggedAction> actions(long before, int limit) {
+    return list(LoggedAction.class, ACTIONS, Map.of("before", before, "max_rows", limit));
+  }
+
+  public List<DeadLetterSummary> newestDeadLetters(int limit) {
+    return list(DeadLetterSummary.class, NEWEST_DEAD_LETTERS, Map.of("max_rows", limit));
+  }
+
+  private <T> List<T> list(Class<T> type, String sql, Map<String, ?> parameters) {
+    return Rows.list(jdbi, consumerGroup, type, sql, parameters);
+  }
+}

@@ -1,0 +1,168 @@
+package dev.lanekeeper.worker.store;
+
+import dev.lanekeeper.api.DedupKey;
+import dev.lanekeeper.common.jdbc.Rows;
+import dev.lanekeeper.engine.internal.store.Columns;
+import dev.lanekeeper.engine.internal.store.Fate;
+import dev.lanekeeper.engine.internal.store.GroupEvent;
+import dev.lanekeeper.engine.internal.store.GroupKey;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.Jdbi;
+import org.jdbi.v3.core.mapper.Nested;
+import org.jdbi.v3.core.statement.Query;
+
+/**
+ * Reads the history of message groups from several tables, as events such as a received message or
+ * an operator's action. Takes no locks. Stateless and thread-safe.
+ */
+public final class Timeline {
+
+  /**
+   * Selects the events of one group. A message gets one {@code received} event, even if it is both
+   * held and in the inbox, or if its original payload was kept after a correction. The column
+   * {@code place} orders events with the same timestamp, so that a cause precedes its result.
+   */
+  private static final String OF_GROUP =
+      """
+      select *
+        from (select received_at as first_at, received_at as last_at, 'received' as event,
+                     '' as why, source, event_id, sequence, 0 as attempts, 1 as times,
+                     '' as author, '' as detail, -1 as place
+                from inbox
+               where consumer_group = :consumer_group
+                 and topic = :topic
+                 and message_group = :message_group
+                 and source <> 'lanekeeper:skipped-gap'
+              union all
+              select coalesce(received_at, held_at), coalesce(received_at, held_at), 'received',
+                     '', source, event_id, sequence, 0, 1, '', '', -1
+                from held_message held
+               where consumer_group = :consumer_group
+                 and topic = :topic
+                 and message_group = :message_group
+                 and not exists (select 1
+                                   from inbox known
+                                  where known.consumer_group = held.consumer_group
+                                    and known.source = held.source
+                                    and known.event_id = held.event_id
+                                    and known.message_id = held.message_id)
+                 and (why <> 'replaced'
+                      or not exists (select 1
+                                       from held_message corrected
+                                      where corrected.consumer_group = held.consumer_group
+                                        and corrected.topic = held.topic
+                                        and corrected.message_group = held.message_group
+                                        and corrected.message_id = held.message_id
+                                        and corrected.position < held.position))
+              union all
+              select first_at, last_at, event, why, source, event_id, sequence, attempts, times, '',
+                     error, number
+                from group_history
+               where consumer_group = :consumer_group
+                 and topic = :topic
+                 and message_group = :message_group
+              union all
+              select done_at, done_at, action, '', null, null, null, 0, 1, author, reason, 0
+                from operator_action
+               where consumer_group = :consumer_group
+                 and topic = :topic
+                 and message_group = :message_group
+              union all
+              select settled_at, settled_at, fate, '', source, event_id, sequence, attempts, 1, '',
+                     '', 9223372036854775807
+                from inbox known
+               where consumer_group = :consumer_group
+                 and topic = :topic
+                 and message_group = :message_group
+                 and source <> 'lanekeeper:skipped-gap'
+                 and (fate = 'applied'
+                      or not exists (select 1
+                                       from group_history said
+                                      where said.consumer_group = known.consumer_group
+                                        and said.topic = known.topic
+                                        and said.message_group = known.message_group
+                                        and said.event_id = known.event_id
+                                        and said.first_at = known.settled_at))) happened
+       order by first_at desc, place desc
+       fetch first :max_rows rows only
+      """;
+
+  private static final String REPEATS =
+      """
+      select consumer_group, topic, message_group as name,
+             sum(case when event = 'duplicate' then times else 0 end) as duplicates,
+             sum(case when event = 'conflict' then times else 0 end) as conflicts,
+             sum(case when event = 'failed' then times else 0 end) as retries,
+             max(last_at) as last_at
+        from group_history
+       where consumer_group = :consumer_group
+         and event in ('duplicate', 'conflict', 'failed')
+         and last_at >= current_timestamp - cast(:seconds as double precision) * interval '1' second
+       group by consumer_group, topic, message_group
+       order by sum(times) desc, topic, message_group
+       fetch first :max_rows rows only
+      """;
+
+  /**
+   * An event, or a series of equal events. Immutable.
+   *
+   * @param event a {@link GroupEvent}, a {@link Fate}, an operator's action, or {@code received}
+   * @param why the cause of the event, such as the label of a {@code Reason}; may be empty
+   * @param attempts how often the handler had been started
+   * @param author the operator's name; may be empty
+   * @param detail the error or the operator's reason; may be empty
+   */
+  public record Entry(
+      Instant firstAt,
+      Instant lastAt,
+      String event,
+      String why,
+      OptionalLong sequence,
+      Optional<String> source,
+      Optional<String> eventId,
+      int attempts,
+      int times,
+      String author,
+      String detail) {
+    private static final String RECEIVED = "received";
+
+    /** Returns the dedup key of the last message in the series. */
+    public Optional<DedupKey> id() {
+      return source.flatMap(known -> eventId.map(id -> new DedupKey(known, id)));
+    }
+
+    public boolean isArrival() {
+      return event.equals(RECEIVED);
+    }
+
+    /** Returns a {@code received} event for the same message and time. */
+    public Entry asArrival() {
+      return new Entry(firstAt, firstAt, RECEIVED, "", sequence, source, eventId, 0, 1, "", "");
+    }
+  }
+
+  /** The numbers of duplicates, conflicts and retries of a group. Immutable. */
+  public record Repeats(
+      @Nested GroupKey key, long duplicates, long conflicts, long retries, Instant lastAt) {}
+
+  /** Returns the last events of a group, newest first. */
+  public List<Entry> last(Handle handle, GroupKey key, int limit) {
+    Query query = Columns.bindGroup(handle.createQuery(OF_GROUP), key).bind("max_rows", limit);
+    return Rows.of(query, Entry.class).list();
+  }
+
+  /**
+   * Returns the groups with the most duplicates, conflicts and retries in a recent period, by the
+   * database's clock.
+   */
+  public List<Repeats> repeats(Jdbi jdbi, String consumerGroup, Duration since, int limit) {
+    Map<String, ?> parameters = Map.of("seconds", since.toSeconds(), "max_rows", limit);
+    return Rows.list(jdbi, consumerGroup, Repeats.class, REPEATS, parameters);
+  }
+}

@@ -1,0 +1,188 @@
+package dev.lanekeeper.worker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaMethod;
+import com.tngtech.archunit.core.domain.JavaModifier;
+import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTest;
+import dev.lanekeeper.testing.ProductClasses;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Enforces where SQL, observers and the code of commands belong. */
+@AnalyzeClasses(packages = "dev.lanekeeper", importOptions = ProductClasses.class)
+class LibraryTest {
+  private static final String ENGINE = "dev.lanekeeper.engine";
+  private static final String TELEMETRY = ENGINE + ".internal.telemetry";
+
+  private static final Pattern COMMENT = Pattern.compile("(?ms)^\\s*/\\*.*?\\*/|^\\s*//.*?$");
+  private static final Pattern LITERAL = Pattern.compile("(?s)\"\"\".*?\"\"\"|\"[^\"\\n]*\"");
+  private static final Pattern MESSAGE_TABLE =
+      Pattern.compile(
+          "\\b(from|join|into|update)\\s+(message_group|inbox|held_message|deferred_message|unordered_message|attempt|effect|group_history)\\b");
+  private static final Pattern ENGINE_CLASS =
+      Pattern.compile("dev\\.lanekeeper\\.engine(\\.[a-z]+)*\\.[A-Z]\\w*");
+
+  /** The methods of components with which telemetry reads their state. */
+  private static final Set<String> GETTERS =
+      Set.of(
+          "BacklogWatch.backlog",
+          "BacklogWatch.blockedQueues",
+          "BlockedQueues.backlog",
+          "BlockedQueues.blocked",
+          "BlockedQueues.hasReading",
+          "BlockedQueues.oldest",
+          "BrokerWatch.missing",
+          "Deferrals.backlog",
+          "HandlerWatchdog.hanging",
+          "Processing.deferrals",
+          "Processing.watchdog");
+
+  @ArchTest
+  static void sqlOnMessageTablesIsInAStorePackage(JavaClasses unused) {
+    assertThat(sources("engine", "common", "program", ".", "spring-boot-starter", "test-kit"))
+        .filteredOn(file -> !file.toString().replace('\\', '/').contains("/store/"))
+        .filteredOn(
+            file ->
+                LITERAL
+                    .matcher(code(file))
+                    .results()
+                    .anyMatch(literal -> MESSAGE_TABLE.matcher(literal.group()).find()))
+        .map(file -> file.getFileName().toString())
+        .isSubsetOf("DeadLetters.java");
+  }
+
+  /** Code that only commands use belongs to worker.jar. */
+  @ArchTest
+  static void everyClassOfTheEngineIsReachableFromItsUsers(JavaClasses classes) {
+    Deque<JavaClass> open = new ArrayDeque<>();
+    classes.stream().filter(type -> type.getPackageName().equals(ENGINE)).forEach(open::add);
+    sources("spring-boot-starter", "test-kit").stream()
+        .flatMap(file -> ENGINE_CLASS.matcher(code(file)).results())
+        .map(MatchResult::group)
+        .map(classes::get)
+        .forEach(open::add);
+    Set<JavaClass> reached = new HashSet<>();
+    while (!open.isEmpty()) {
+      JavaClass type = open.remove();
+      if (type.getPackageName().startsWith(ENGINE) && reached.add(type)) {
+        type.getDirectDependenciesFromSelf()
+            .forEach(use -> open.add(use.getTargetClass().getBaseComponentType()));
+        type.getEnclosingClass().ifPresent(open::add);
+      }
+    }
+
+    assertThat(
+            classes.stream()
+                .filter(type -> type.getPackageName().startsWith(ENGINE) && type.isTopLevelClass())
+                .filter(type -> !reached.contains(type))
+                .map(JavaClass::getSimpleName))
+        .isSubsetOf(
+            "package-info",
+            "ConditionalHeadChanges",
+            "ConflictResolution",
+            "HeldConflicts",
+            "Gaps",
+            "SelectedGroups",
+            "ListText");
+  }
+
+  /** Telemetry calls only values, static functions with a result, and known getters. */
+  @ArchTest
+  static void telemetryChangesNothing(JavaClasses classes) {
+    assertThat(
+            classes.stream()
+                .filter(type -> type.getPackageName().equals(TELEMETRY))
+                .flatMap(
+                    type ->
+                        Stream.concat(
+                            type.getMethodCallsFromSelf().stream()
+                                .map(call -> call.getTarget().resolveMember()),
+                            type.getMethodReferencesFromSelf().stream()
+                                .map(reference -> reference.getTarget().resolveMember())))
+                .flatMap(Optional::stream)
+                .filter(
+                    method ->
+                        method.getOwner().getPackageName().startsWith(ENGINE)
+                            && !method.getOwner().getPackageName().equals(TELEMETRY))
+                .filter(method -> !isPure(method))
+                .map(method -> method.getOwner().getSimpleName() + "." + method.getName()))
+        .isSubsetOf(GETTERS);
+  }
+
+  private static boolean isPure(JavaMethod method) {
+    JavaClass owner = method.getOwner();
+    boolean isValue =
+        owner.isRecord() || owner.isEnum() || (owner.isInterface() && owner.reflect().isSealed());
+    boolean usesDatabase =
+        owner.getDirectDependenciesFromSelf().stream()
+            .anyMatch(
+                use ->
+                    use.getTargetClass()
+                        .getName()
+                        .matches("org\\.jdbi\\.v3\\.core\\.(Jdbi|Handle)"));
+    return !method.getRawReturnType().isEquivalentTo(void.class)
+        && !usesDatabase
+        && (isValue || method.getModifiers().contains(JavaModifier.STATIC));
+  }
+
+  /** A listener has no result, and only telemetry implements it, so none can steer the engine. */
+  @ArchTest
+  static void listenersOnlyObserve(JavaClasses classes) {
+    assertThat(
+            classes.stream()
+                .filter(
+                    type ->
+                        type.getPackageName().startsWith(ENGINE)
+                            && type.isInterface()
+                            && type.getSimpleName().endsWith("Listener")))
+        .isNotEmpty()
+        .allSatisfy(
+            listener -> {
+              assertThat(listener.getMethods())
+                  .allMatch(method -> method.getRawReturnType().isEquivalentTo(void.class));
+              assertThat(listener.getAllSubclasses())
+                  // A listener may declare an instance that ignores all events.
+                  .filteredOn(type -> !type.getEnclosingClass().equals(Optional.of(listener)))
+                  .allMatch(
+                      type ->
+                          type.isInterface()
+                              || type.getPackageName().matches(TELEMETRY + "|.*\\.testkit"));
+            });
+  }
+
+  private static List<Path> sources(String... modules) {
+    List<Path> files = new ArrayList<>();
+    for (String module : modules) {
+      try (Stream<Path> tree = Files.walk(Path.of(module, "src/main/java"))) {
+        tree.filter(Files::isRegularFile).forEach(files::add);
+      } catch (IOException unreadable) {
+        throw new UncheckedIOException(unreadable);
+      }
+    }
+    return files;
+  }
+
+  private static String code(Path file) {
+    try {
+      return COMMENT.matcher(Files.readString(file)).replaceAll("");
+    } catch (IOException unreadable) {
+      throw new UncheckedIOException(unreadable);
+    }
+  }
+}
