@@ -23,42 +23,42 @@ final class RelayOptions {
   @Option(
       names = "--in-flight",
       paramLabel = "N",
-      defaultValue = "16",
+      defaultValue = RelaySettings.DEFAULT_IN_FLIGHT,
       description =
           "How many message groups may have an unconfirmed message at the same time. Each group has at most one. Default: ${DEFAULT-VALUE}.")
-  private int inFlight = 16;
+  private int inFlight;
 
   @Option(
       names = "--batch",
       paramLabel = "N",
-      defaultValue = "100",
+      defaultValue = RelaySettings.DEFAULT_BATCH,
       description =
           "How many rows to read, send and mark together. After a crash, up to this number of messages may be sent twice. Default: ${DEFAULT-VALUE}.")
-  private int batch = 100;
+  private int batch;
 
   @Option(
       names = "--poll",
       paramLabel = "DURATION",
-      defaultValue = "500ms",
+      defaultValue = RelaySettings.DEFAULT_POLL,
       description =
           "How long to wait if there is nothing to send, or if another relay is active. Default: ${DEFAULT-VALUE}.")
-  private Duration poll = Duration.ofMillis(500);
+  private Duration poll = Duration.ZERO;
 
   @Option(
       names = "--lease",
       paramLabel = "DURATION",
-      defaultValue = "30s",
+      defaultValue = RelaySettings.DEFAULT_LEASE,
       description =
           "How long the active relay may be silent before another relay takes over, at least 2s. A relay that is stopped in order hands over at once. Default: ${DEFAULT-VALUE}.")
-  private Duration lease = Duration.ofSeconds(30);
+  private Duration lease = Duration.ZERO;
 
   @Option(
       names = "--outbox-retention",
       paramLabel = "DURATION",
-      defaultValue = "7d",
+      defaultValue = RelaySettings.DEFAULT_RETENTION,
       description =
           "How long to keep rows that were sent. With 0s, they are never deleted. Default: ${DEFAULT-VALUE}.")
-  private Duration retention = Duration.ofDays(7);
+  private Duration retention = Duration.ZERO;
 
   @Option(
       names = "--until-idle",

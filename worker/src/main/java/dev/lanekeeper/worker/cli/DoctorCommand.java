@@ -1,5 +1,6 @@
 package dev.lanekeeper.worker.cli;
 
+import dev.lanekeeper.worker.config.EngineOptions;
 import dev.lanekeeper.api.HandlerProvider;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.output.OutputFormat;
@@ -17,11 +18,8 @@ import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.output.Table;
 import dev.lanekeeper.worker.config.HandlerOptions;
 import dev.lanekeeper.worker.config.LifecycleOptions;
-import dev.lanekeeper.worker.config.OptionValues;
-import dev.lanekeeper.worker.config.PoolOptions;
 import dev.lanekeeper.worker.config.ProcessOptions;
 import dev.lanekeeper.worker.config.ReceiveOptions;
-import dev.lanekeeper.worker.config.RetentionOptions;
 import dev.lanekeeper.worker.handler.Handlers;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -49,7 +47,7 @@ import picocli.CommandLine.Spec;
       "  java -jar worker.jar doctor --topic orders --group shop",
       "  java -jar worker.jar doctor --config worker.properties --output json"
     })
-@SuppressWarnings("UnusedVariable") // OptionValues reads the mixins by reflection.
+@SuppressWarnings("UnusedVariable") // Picocli reads the mixins by reflection.
 final class DoctorCommand implements Callable<Integer> {
   private static final int CONNECTIONS = 2;
   private static final String HANDLERS = "handlers";
@@ -63,8 +61,7 @@ final class DoctorCommand implements Callable<Integer> {
   @Mixin private HandlerOptions handling = new HandlerOptions();
   @Mixin private ProcessOptions process = new ProcessOptions();
   @Mixin private DatabaseOptions database = new DatabaseOptions();
-  @Mixin private PoolOptions pool = new PoolOptions();
-  @Mixin private RetentionOptions retention = new RetentionOptions();
+  @Mixin private CommandSpec storage = EngineOptions.storage();
   @Mixin private LifecycleOptions lifecycle = new LifecycleOptions();
   @Mixin private OutputOptions output = new OutputOptions();
 
@@ -74,7 +71,7 @@ final class DoctorCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    ConsumerSettings settings = OptionValues.of(spec);
+    ConsumerSettings settings = EngineOptions.settings(spec);
     settings.checkProcessing();
     settings.lanes(1);
     List<Finding> findings =

@@ -1,5 +1,6 @@
 package dev.lanekeeper.worker.cli;
 
+import dev.lanekeeper.worker.config.EngineOptions;
 import dev.lanekeeper.api.HandlerProvider;
 import dev.lanekeeper.common.settings.Problems;
 import dev.lanekeeper.engine.internal.runtime.EngineBuilder;
@@ -19,11 +20,8 @@ import dev.lanekeeper.worker.config.HandlerOptions;
 import dev.lanekeeper.worker.config.LifecycleOptions;
 import dev.lanekeeper.worker.config.LogFormat;
 import dev.lanekeeper.worker.config.LogOptions;
-import dev.lanekeeper.worker.config.OptionValues;
-import dev.lanekeeper.worker.config.PoolOptions;
 import dev.lanekeeper.worker.config.ProcessOptions;
 import dev.lanekeeper.worker.config.ReceiveOptions;
-import dev.lanekeeper.worker.config.RetentionOptions;
 import dev.lanekeeper.worker.handler.Handlers;
 import dev.lanekeeper.worker.monitor.Logs;
 import java.math.BigDecimal;
@@ -56,7 +54,7 @@ import picocli.CommandLine.Spec;
       "  java -jar worker.jar run --topic orders --group shop",
       "  java -jar worker.jar run --config worker.properties --concurrency 32"
     })
-@SuppressWarnings("UnusedVariable") // OptionValues reads the mixins by reflection.
+@SuppressWarnings("UnusedVariable") // Picocli reads the mixins by reflection.
 final class RunCommand implements Callable<Integer>, ValidatingCommand {
 
   private static final Duration SPAN_EXPORT_TIMEOUT = Duration.ofSeconds(3);
@@ -70,8 +68,7 @@ final class RunCommand implements Callable<Integer>, ValidatingCommand {
   @Mixin private HandlerOptions handling = new HandlerOptions();
   @Mixin private ProcessOptions process = new ProcessOptions();
   @Mixin private DatabaseOptions database = new DatabaseOptions();
-  @Mixin private PoolOptions pool = new PoolOptions();
-  @Mixin private RetentionOptions retention = new RetentionOptions();
+  @Mixin private CommandSpec storage = EngineOptions.storage();
   @Mixin private LifecycleOptions lifecycle = new LifecycleOptions();
   @Mixin private LogOptions logging = new LogOptions();
   @Mixin private OutputOptions output = new OutputOptions();
@@ -100,7 +97,7 @@ final class RunCommand implements Callable<Integer>, ValidatingCommand {
     problems
         .collect(
             () ->
-                OptionValues.of(spec)
+                EngineOptions.settings(spec)
                     .check(receive.topic(), receive.group(), broker.requestTimeout()))
         .collect(handling::check)
         .collect(() -> database.settings(1, environment))
@@ -108,7 +105,7 @@ final class RunCommand implements Callable<Integer>, ValidatingCommand {
   }
 
   private int run(Handlers handlers, Tracing tracing) throws InterruptedException {
-    ConsumerSettings settings = OptionValues.of(spec);
+    ConsumerSettings settings = EngineOptions.settings(spec);
     try (Database open =
         Database.open(database.settings(PoolSizes.of(settings), System.getenv()))) {
       WorkerProcess host = new WorkerProcess(open, database.flags(), lifecycle, settings.mode());

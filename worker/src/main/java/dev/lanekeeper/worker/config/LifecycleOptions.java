@@ -1,6 +1,6 @@
 package dev.lanekeeper.worker.config;
 
-import dev.lanekeeper.engine.internal.settings.Preflight;
+import picocli.CommandLine.Model.CommandSpec;
 import dev.lanekeeper.program.help.InSection;
 import dev.lanekeeper.program.help.Section;
 import java.time.Duration;
@@ -10,19 +10,29 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options for startup and shutdown; a picocli mixin. Not modified after parsing. */
-@SuppressWarnings("UnusedVariable") // OptionValues reads the options by reflection.
+@SuppressWarnings("UnusedVariable") // Picocli reads the mixin by reflection.
 @InSection(Section.PROCESS)
 public final class LifecycleOptions {
-  @Mixin private MonitoringOptions monitoring = new MonitoringOptions();
-  @Mixin private RedriveOptions redrives = new RedriveOptions();
+    @Option(
+      names = "--http-host",
+      paramLabel = "ADDRESS",
+      defaultValue = "127.0.0.1",
+      description =
+          "The address on which the worker serves /metrics, /livez and /readyz. Use 0.0.0.0 to allow access from other machines. Default: ${DEFAULT-VALUE}.")
+  @InSection(Section.MONITORING)
+  private String httpHost = "127.0.0.1";
 
   @Option(
-      names = "--drain-timeout",
-      paramLabel = "DURATION",
-      defaultValue = "30s",
+      names = "--http-port",
+      paramLabel = "PORT",
+      defaultValue = "9464",
       description =
-          "How long stopping may take in total. Up to 5s of it are reserved for disconnecting. The minimum is 7s in simple mode and 28s in push mode, because the last receive can take that long. Use less than the grace period of your supervisor. Default: ${DEFAULT-VALUE}.")
-  private Duration drainTimeout = Duration.ofSeconds(30);
+          "The port for /metrics, /livez and /readyz. Use 0 for any free port. Default: ${DEFAULT-VALUE}.")
+  @InSection(Section.MONITORING)
+  private int httpPort = 9464;
+
+@Mixin private CommandSpec engine = EngineOptions.lifecycle();
+
 
   @Option(
       names = "--until-idle",
@@ -31,32 +41,17 @@ public final class LifecycleOptions {
           "Exit when no message has arrived for this time. After a failed receive, this time starts only when its lease has ended. Default: run until stopped.")
   private @Nullable Duration untilIdle;
 
-  @Option(
-      names = "--preflight",
-      paramLabel = "ACTION",
-      defaultValue = "enforce",
-      description =
-          "What to do if a check of 'doctor' fails before the first receive: enforce, warn or off. With enforce, the worker does not start. With warn, it only logs the problem. With off, it skips the checks. Default: ${DEFAULT-VALUE}.")
-  private Preflight preflight = Preflight.ENFORCE;
 
-  @Option(
-      names = "--migrate",
-      negatable = true,
-      fallbackValue = "true",
-      description =
-          "Update the database schema before receiving. Default: on for the embedded H2, otherwise off.")
-  @InSection(Section.RARE)
-  private @Nullable Boolean migrate;
 
   public Optional<Duration> untilIdle() {
     return Optional.ofNullable(untilIdle);
   }
 
   public String httpHost() {
-    return monitoring.httpHost();
+    return httpHost;
   }
 
   public int httpPort() {
-    return monitoring.httpPort();
+    return httpPort;
   }
 }

@@ -104,7 +104,7 @@ class BoundsTest {
             .setCaseInsensitiveEnumValuesAllowed(true)
             .registerConverter(Duration.class, new DurationConverter());
     line.parseArgs(arguments);
-    return OptionValues.of(line.getCommandSpec());
+    return EngineOptions.settings(line.getCommandSpec());
   }
 
   private static void assertRefused(ThrowingCallable call, String part) {

@@ -70,10 +70,10 @@ class RetentionOptionsTest {
   }
 
   private static ConsumerSettings retention(String... arguments) {
-    return BoundsTest.parse(new RetentionOptions(), arguments);
+    return BoundsTest.parse(EngineOptions.storage(), arguments);
   }
 
   private static int pool(String... arguments) {
-    return PoolSizes.of(BoundsTest.parse(new PoolOptions(), arguments));
+    return PoolSizes.of(BoundsTest.parse(EngineOptions.storage(), arguments));
   }
 }

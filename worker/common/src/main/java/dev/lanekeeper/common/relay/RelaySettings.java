@@ -21,6 +21,13 @@ public record RelaySettings(
     Duration lease,
     Optional<Duration> retention,
     Optional<Duration> untilIdle) {
+
+  public static final String DEFAULT_POLL = "500ms";
+  public static final String DEFAULT_LEASE = "30s";
+  public static final String DEFAULT_BATCH = "100";
+  public static final String DEFAULT_IN_FLIGHT = "16";
+  public static final String DEFAULT_RETENTION = "7d";
+
   private static final int MAX_ROWS = 10_000;
   private static final Duration MIN_LEASE = Duration.ofSeconds(2);
   private static final Duration MAX_DURATION = Duration.ofDays(3650);

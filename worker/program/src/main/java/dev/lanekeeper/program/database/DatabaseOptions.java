@@ -1,5 +1,6 @@
 package dev.lanekeeper.program.database;
 
+import dev.lanekeeper.common.settings.Durations;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.common.jdbc.SessionSettings;
@@ -44,29 +45,29 @@ public final class DatabaseOptions {
   @Option(
       names = "--lock-timeout",
       paramLabel = "DURATION",
-      defaultValue = "5s",
+      defaultValue = SessionSettingsParser.DEFAULT_LOCK_TIMEOUT,
       description =
           "How long to wait for a row that another worker has locked. Increase it for slow handlers. Default: ${DEFAULT-VALUE}.")
   @InSection(Section.RARE)
-  private Duration lockTimeout = Duration.ofSeconds(5);
+  private Duration lockTimeout = Durations.parse(SessionSettingsParser.DEFAULT_LOCK_TIMEOUT);
 
   @Option(
       names = "--statement-timeout",
       paramLabel = "DURATION",
-      defaultValue = "30s",
+      defaultValue = SessionSettingsParser.DEFAULT_STATEMENT_TIMEOUT,
       description =
           "How long one SQL statement may take on a server. MySQL limits only queries. Default: ${DEFAULT-VALUE}.")
   @InSection(Section.RARE)
-  private Duration statementTimeout = Duration.ofSeconds(30);
+  private Duration statementTimeout = Durations.parse(SessionSettingsParser.DEFAULT_STATEMENT_TIMEOUT);
 
   @Option(
       names = "--idle-in-transaction-timeout",
       paramLabel = "DURATION",
-      defaultValue = "60s",
+      defaultValue = SessionSettingsParser.DEFAULT_IDLE_TIMEOUT,
       description =
           "How long a handler may run without an SQL statement on a server. If a worker hangs, its message group stays locked for this time. On the embedded H2, this is how long to wait for the only transaction. Default: ${DEFAULT-VALUE}.")
   @InSection(Section.RARE)
-  private Duration idleInTransactionTimeout = Duration.ofSeconds(60);
+  private Duration idleInTransactionTimeout = Durations.parse(SessionSettingsParser.DEFAULT_IDLE_TIMEOUT);
 
   @Option(
       names = "--session-time-zone",

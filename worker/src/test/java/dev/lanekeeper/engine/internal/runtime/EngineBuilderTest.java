@@ -1,5 +1,6 @@
 package dev.lanekeeper.engine.internal.runtime;
 
+import dev.lanekeeper.worker.config.EngineOptions;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
@@ -19,10 +20,8 @@ import dev.lanekeeper.program.database.DatabaseOptions;
 import dev.lanekeeper.testing.ApplicationPool;
 import dev.lanekeeper.testing.TestDatabases;
 import dev.lanekeeper.worker.config.LifecycleOptions;
-import dev.lanekeeper.worker.config.PoolOptions;
 import dev.lanekeeper.worker.config.ProcessOptions;
 import dev.lanekeeper.worker.config.ReceiveOptions;
-import dev.lanekeeper.worker.config.RetentionOptions;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -125,8 +124,7 @@ class EngineBuilderTest {
     Stream.of(
             new ReceiveOptions(),
             new ProcessOptions(),
-            new RetentionOptions(),
-            new PoolOptions(),
+            EngineOptions.storage(),
             new LifecycleOptions(),
             new DatabaseOptions())
         .forEach(

@@ -52,7 +52,9 @@ import org.apache.rocketmq.client.apis.consumer.FilterExpression;
  * @param values the settings that the user has given; the others have their defaults
  */
 public record ConsumerSettings(Map<EngineSetting, String> values) {
-  private static final int DEFAULT_CONCURRENCY = 16;
+  /** The default in {@code worker.jar}. In an application, it depends on the pool. */
+public static final int DEFAULT_CONCURRENCY = 16;
+
   private static final int MAX_THREADS = 1024;
   private static final int MAX_BATCH = 32;
   private static final int MAX_DEFAULT_LOOPS = 32;

@@ -1,9 +1,14 @@
 package dev.lanekeeper.engine.internal.settings;
 
+import dev.lanekeeper.engine.internal.store.retention.Retention;
+import dev.lanekeeper.engine.internal.store.consumer.Rule;
+import java.util.List;
+import java.time.Duration;
+import dev.lanekeeper.common.relay.RelaySettings;
+import dev.lanekeeper.common.settings.SessionSettingsParser;
 import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.broker.Endpoints;
-import dev.lanekeeper.common.settings.Durations;
 import dev.lanekeeper.engine.internal.process.OnExhausted;
 import dev.lanekeeper.engine.internal.process.OnReordered;
 import dev.lanekeeper.engine.internal.process.effect.OnUnknownEffect;
@@ -14,7 +19,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -23,68 +27,67 @@ import org.jspecify.annotations.Nullable;
  * the settings that control sending from an outbox.
  */
 public enum EngineSetting {
-  CONCURRENCY(SettingValues::integer, null),
-  MODE(SettingValues.oneOf(Mode.class), "simple"),
-  INVISIBLE_TIME(Durations::parse, "30s"),
-  RECEIVE_BATCH(SettingValues::integer, null),
-  RECEIVE_LOOPS(SettingValues::integer, null),
-  WATCHDOG(Durations::parse, "45s"),
-  TAGS(text -> text, null),
-  ADMIN_ENDPOINT(Endpoints::parseHosts, null),
-  ON_LOST_COMMITS(SettingValues.oneOf(OnLostCommits.class), "pause"),
-  DEFER_AFTER(text -> text, "50ms"),
-  MAX_DEFERRED(SettingValues::integer, "1000"),
-  MAX_RATE(SettingValues::decimal, null),
-  HANDLER_TIMEOUT(Durations::parse, "10m"),
-  MESSAGES_PER_TRANSACTION(SettingValues::integer, null),
-  CAUTIOUS_START(Durations::parse, "5m"),
-  INBOX_BODY(SettingValues.oneOf(InboxBody.class), "keep"),
-  DEDUP_KEY(text -> text, "cloudevents"),
-  DEDUP_COMPARE(text -> text, "content"),
-  GROUP_KEY(text -> text, null),
-  SEQUENCE_KEY(text -> text, "cloudevents"),
-  TYPE_KEY(text -> text, "cloudevents"),
-  SEQUENCE_RULE(text -> text, "consecutive"),
-  FIRST_SEQUENCE(text -> text, "1"),
-  IGNORE_TYPES(text -> text, null),
-  MAX_ATTEMPTS(SettingValues::integer, "5"),
-  ON_EXHAUSTED(SettingValues.oneOf(OnExhausted.class), "park"),
-  ON_REORDERED(SettingValues.oneOf(OnReordered.class), "apply"),
-  GAP_TIMEOUT(Durations::parse, "10m"),
-  BACKOFF_INITIAL(Durations::parse, "200ms"),
-  BACKOFF_MAX(Durations::parse, "10s"),
-  TRY_AGAIN_MAX(Durations::parse, "1m"),
-  ON_UNKNOWN_EFFECT(SettingValues.oneOf(OnUnknownEffect.class), "auto"),
-  MAX_HELD(SettingValues::integer, "10000"),
-  REDRIVE_AFTER(SettingValues::durations, null),
-  PURGE(SettingValues::flag, "true"),
-  INBOX_RETENTION(Durations::parse, "7d"),
-  GROUP_RETENTION(Durations::parse, "90d"),
-  REDELIVERY_HORIZON(Durations::parse, "4d"),
-  DRAIN_TIMEOUT(Durations::parse, "30s"),
-  OUTAGE_THRESHOLD(Durations::parse, "10s"),
-  PREFLIGHT(SettingValues.oneOf(Preflight.class), "enforce"),
-  MIGRATE(SettingValues::flag, null),
-  DB_POOL_SIZE(SettingValues::integer, null),
-  SCHEMA(text -> text, null),
-  LOCK_TIMEOUT(Durations::parse, "5s"),
-  STATEMENT_TIMEOUT(Durations::parse, "30s"),
-  IDLE_IN_TRANSACTION_TIMEOUT(Durations::parse, "60s"),
-  SESSION_TIME_ZONE(text -> text, "keep"),
+  CONCURRENCY(Integer.class, null),
+  MODE(Mode.class, "simple"),
+  INVISIBLE_TIME(Duration.class, "30s"),
+  RECEIVE_BATCH(Integer.class, null),
+  RECEIVE_LOOPS(Integer.class, null),
+  WATCHDOG(Duration.class, "45s"),
+  TAGS(String.class, null),
+  ADMIN_ENDPOINT(Endpoints.class, null),
+  ON_LOST_COMMITS(OnLostCommits.class, "pause"),
+  DEFER_AFTER(String.class, "50ms"),
+  MAX_DEFERRED(Integer.class, "1000"),
+  MAX_RATE(Double.class, null),
+  HANDLER_TIMEOUT(Duration.class, "10m"),
+  MESSAGES_PER_TRANSACTION(Integer.class, null),
+  CAUTIOUS_START(Duration.class, "5m"),
+  INBOX_BODY(InboxBody.class, "keep"),
+  DEDUP_KEY(String.class, Rule.DEDUP_KEY.defaultValue()),
+  DEDUP_COMPARE(String.class, Rule.DEDUP_COMPARE.defaultValue()),
+  GROUP_KEY(String.class, null),
+  SEQUENCE_KEY(String.class, Rule.SEQUENCE_KEY.defaultValue()),
+  TYPE_KEY(String.class, Rule.TYPE_KEY.defaultValue()),
+  SEQUENCE_RULE(String.class, Rule.SEQUENCE_RULE.defaultValue()),
+  FIRST_SEQUENCE(String.class, Rule.FIRST_SEQUENCE.defaultValue()),
+  IGNORE_TYPES(String.class, null),
+  MAX_ATTEMPTS(Integer.class, "5"),
+  ON_EXHAUSTED(OnExhausted.class, "park"),
+  ON_REORDERED(OnReordered.class, "apply"),
+  GAP_TIMEOUT(Duration.class, "10m"),
+  BACKOFF_INITIAL(Duration.class, "200ms"),
+  BACKOFF_MAX(Duration.class, "10s"),
+  TRY_AGAIN_MAX(Duration.class, "1m"),
+  ON_UNKNOWN_EFFECT(OnUnknownEffect.class, "auto"),
+  MAX_HELD(Integer.class, "10000"),
+  REDRIVE_AFTER(List.class, null),
+  PURGE(Boolean.class, "true"),
+  INBOX_RETENTION(Duration.class, Retention.DEFAULT_INBOX.toDays() + "d"),
+  GROUP_RETENTION(Duration.class, "90d"),
+  REDELIVERY_HORIZON(Duration.class, "4d"),
+  DRAIN_TIMEOUT(Duration.class, "30s"),
+  OUTAGE_THRESHOLD(Duration.class, "10s"),
+  PREFLIGHT(Preflight.class, "enforce"),
+  MIGRATE(Boolean.class, null),
+  DB_POOL_SIZE(Integer.class, null),
+  SCHEMA(String.class, null),
+  LOCK_TIMEOUT(Duration.class, SessionSettingsParser.DEFAULT_LOCK_TIMEOUT),
+  STATEMENT_TIMEOUT(Duration.class, SessionSettingsParser.DEFAULT_STATEMENT_TIMEOUT),
+  IDLE_IN_TRANSACTION_TIMEOUT(Duration.class, SessionSettingsParser.DEFAULT_IDLE_TIMEOUT),
+  SESSION_TIME_ZONE(String.class, "keep"),
 
-  RELAY_POLL(Durations::parse, "500ms"),
-  RELAY_LEASE(Durations::parse, "30s"),
-  RELAY_BATCH(SettingValues::integer, "100"),
-  RELAY_IN_FLIGHT(SettingValues::integer, "16"),
-  OUTBOX_RETENTION(Durations::parse, "7d");
+  RELAY_POLL(Duration.class, RelaySettings.DEFAULT_POLL),
+  RELAY_LEASE(Duration.class, RelaySettings.DEFAULT_LEASE),
+  RELAY_BATCH(Integer.class, RelaySettings.DEFAULT_BATCH),
+  RELAY_IN_FLIGHT(Integer.class, RelaySettings.DEFAULT_IN_FLIGHT),
+  OUTBOX_RETENTION(Duration.class, RelaySettings.DEFAULT_RETENTION);
 
-  @SuppressWarnings("ImmutableEnumChecker") // Parser functions are stateless.
-  private final Function<String, ?> parser;
+  private final Class<?> type;
 
   private final @Nullable String defaultValue;
 
-  EngineSetting(Function<String, ?> parser, @Nullable String defaultValue) {
-    this.parser = parser;
+  EngineSetting(Class<?> type, @Nullable String defaultValue) {
+    this.type = type;
     this.defaultValue = defaultValue;
   }
 
@@ -107,7 +110,10 @@ public enum EngineSetting {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  public String option() {
+  /** Returns the type of the value. A list contains durations. */
+public Class<?> type() { return type; }
+
+public String option() {
     return "--" + key();
   }
 
@@ -118,7 +124,7 @@ public enum EngineSetting {
   /** Returns the typed value, or throws a {@link ProgramException}. */
   Object parse(String text) {
     try {
-      return parser.apply(text);
+      return SettingValues.parse(type, text);
     } catch (IllegalArgumentException invalid) {
       throw new ProgramException(ExitCode.USAGE, option() + ": " + invalid.getMessage(), invalid);
     }

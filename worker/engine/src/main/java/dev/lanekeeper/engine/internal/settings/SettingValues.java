@@ -1,5 +1,8 @@
 package dev.lanekeeper.engine.internal.settings;
 
+import java.util.Objects;
+import java.util.Map;
+import dev.lanekeeper.common.broker.Endpoints;
 import dev.lanekeeper.common.settings.Durations;
 import java.time.Duration;
 import java.util.Collection;
@@ -13,7 +16,17 @@ import java.util.stream.Stream;
  * Converts the values of settings. The parsers throw {@link IllegalArgumentException}. Stateless.
  */
 public final class SettingValues {
-  private SettingValues() {}
+  private static final Map<Class<?>, Function<String, ?>> PARSERS =
+      Map.of(
+          String.class, text -> text,
+          Integer.class, SettingValues::integer,
+          Double.class, SettingValues::decimal,
+          Boolean.class, text -> choose(text, List.of(true, false)),
+          Duration.class, Durations::parse,
+          List.class, SettingValues::durations,
+          Endpoints.class, Endpoints::parseHosts);
+
+private SettingValues() {}
 
   /** Formats a value in command-line syntax. */
   public static String text(Object value) {
@@ -22,7 +35,11 @@ public final class SettingValues {
         : value.toString();
   }
 
-  static int integer(String text) {
+  static Object parse(Class<?> type, String text) {
+  return type.isEnum() ? choose(text, List.of(type.getEnumConstants())) : Objects.requireNonNull(PARSERS.get(type)).apply(text);
+}
+
+private static int integer(String text) {
     try {
       return Integer.parseInt(text.strip());
     } catch (NumberFormatException invalid) {
@@ -30,7 +47,7 @@ public final class SettingValues {
     }
   }
 
-  static double decimal(String text) {
+  private static double decimal(String text) {
     try {
       return Double.parseDouble(text);
     } catch (NumberFormatException invalid) {
@@ -38,9 +55,7 @@ public final class SettingValues {
     }
   }
 
-  static boolean flag(String text) {
-    return choose(text, List.of(true, false));
-  }
+  
 
   static List<Duration> durations(String text) {
     return text.isBlank()
@@ -48,9 +63,7 @@ public final class SettingValues {
         : Stream.of(text.split(",", -1)).map(String::strip).map(Durations::parse).toList();
   }
 
-  static <E extends Enum<E>> Function<String, E> oneOf(Class<E> type) {
-    return text -> choose(text, List.of(type.getEnumConstants()));
-  }
+  
 
   private static <T> T choose(String text, List<T> choices) {
     List<String> names =
