@@ -6,16 +6,14 @@ import dev.lanekeeper.producer.balance.Balances;
 import dev.lanekeeper.producer.balance.OrderBalance;
 import dev.lanekeeper.producer.check.CheckResult;
 import dev.lanekeeper.program.CommonOptions;
+import dev.lanekeeper.program.ProgramCommand;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.output.Table;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** {@code balances}: prints the balances of the orders in ledger files. */
 @Command(
@@ -29,7 +27,7 @@ import picocli.CommandLine.Spec;
       "  java -jar producer-tool.jar balances ledger.csv",
       "  java -jar producer-tool.jar balances --output json january.csv february.csv"
     })
-final class BalancesCommand implements Callable<Integer> {
+final class BalancesCommand extends ProgramCommand {
   @SuppressWarnings("UnusedVariable") // Picocli accesses this field by reflection.
   @Mixin
   private CommonOptions common = new CommonOptions();
@@ -38,13 +36,11 @@ final class BalancesCommand implements Callable<Integer> {
 
   @Mixin private OutputOptions output = new OutputOptions();
 
-  @Spec private CommandSpec spec = CommandSpec.create();
-
   @Override
   public Integer call() {
-    CheckResult check = ledger.check(spec.commandLine().getErr());
-    LedgerArguments.printNotes(check, spec.commandLine().getErr());
-    print(Balances.of(check.files()), spec.commandLine().getOut(), output.format());
+    CheckResult check = ledger.check(err());
+    LedgerArguments.printNotes(check, err());
+    print(Balances.of(check.files()), out(), output.format());
     return ExitCode.OK.code();
   }
 

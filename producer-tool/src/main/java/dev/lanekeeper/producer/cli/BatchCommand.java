@@ -13,17 +13,15 @@ import dev.lanekeeper.producer.send.SendFailures;
 import dev.lanekeeper.producer.send.SendResult;
 import dev.lanekeeper.producer.send.SendResult.Failure;
 import dev.lanekeeper.program.CommonOptions;
+import dev.lanekeeper.program.ProgramCommand;
 import dev.lanekeeper.program.broker.BrokerOptions;
 import dev.lanekeeper.program.output.OutputOptions;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /**
  * {@code batch}: sends ledger files as messages that each contain many records. The command {@code
@@ -40,7 +38,7 @@ import picocli.CommandLine.Spec;
       "  java -jar producer-tool.jar batch ledger.csv",
       "  java -jar producer-tool.jar batch --ledger january --records 1000 january.csv"
     })
-final class BatchCommand implements Callable<Integer> {
+final class BatchCommand extends ProgramCommand {
   private static final int MAX_GROUP_BYTES = 63;
   private static final int MAX_RECORDS = 10_000;
 
@@ -75,19 +73,18 @@ final class BatchCommand implements Callable<Integer> {
   private int records = 500;
 
   @Mixin private OutputOptions output = new OutputOptions();
-  @Spec private CommandSpec spec = CommandSpec.create();
 
   @Override
   public Integer call() {
     validateOptions();
-    CheckResult check = files.check(spec.commandLine().getErr());
+    CheckResult check = files.check(err());
     ClientStart start = ClientStart.ofProducer(broker, topic);
     SendResult result;
     try (MessageSender sender = TracedSender.start(broker, start)) {
       MessageSender loggingSender = new OutageLoggingSender(sender, start, System::nanoTime);
       result = BatchSender.send(check, loggingSender, ledger, records, sender.maxBodyBytes());
     }
-    BatchSummary.of(check, result.sent()).print(spec.commandLine().getOut(), output.format());
+    BatchSummary.of(check, result.sent()).print(out(), output.format());
     Optional<Failure> failure = result.failure();
     if (failure.isPresent()) {
       throw explain(failure.get(), result, start);

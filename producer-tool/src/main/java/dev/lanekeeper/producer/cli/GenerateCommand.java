@@ -9,6 +9,7 @@ import dev.lanekeeper.producer.generate.LedgerFormat;
 import dev.lanekeeper.producer.generate.LedgerGenerator;
 import dev.lanekeeper.producer.generate.LedgerWriter;
 import dev.lanekeeper.program.CommonOptions;
+import dev.lanekeeper.program.ProgramCommand;
 import dev.lanekeeper.program.output.OutputOptions;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -16,13 +17,10 @@ import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code generate}: writes a synthetic ledger. */
 @Command(
@@ -37,7 +35,7 @@ import picocli.CommandLine.Spec;
       "  java -jar producer-tool.jar generate --orders 10 --operations 100 --seed 1 \\",
       "      --out ledger.csv --balances"
     })
-final class GenerateCommand implements Callable<Integer> {
+final class GenerateCommand extends ProgramCommand {
   private static final int MAX_SKEW = 10;
 
   @SuppressWarnings("UnusedVariable") // Picocli accesses this field by reflection.
@@ -119,12 +117,10 @@ final class GenerateCommand implements Callable<Integer> {
 
   @Mixin private OutputOptions output = new OutputOptions();
 
-  @Spec private CommandSpec spec = CommandSpec.create();
-
   @Override
   public Integer call() {
     check();
-    PrintWriter standardOutput = spec.commandLine().getOut();
+    PrintWriter standardOutput = out();
     Balances result = new Balances();
     try {
       if (out == null) {
@@ -196,7 +192,7 @@ final class GenerateCommand implements Callable<Integer> {
     faultInjector.finish();
     ledger.flush();
     if (!faults.equals(FaultRates.NONE)) {
-      spec.commandLine().getErr().println(faultInjector);
+      err().println(faultInjector);
     }
   }
 }

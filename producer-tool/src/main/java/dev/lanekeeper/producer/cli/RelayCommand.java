@@ -12,6 +12,7 @@ import dev.lanekeeper.common.relay.RelaySettings;
 import dev.lanekeeper.common.send.MessageSender;
 import dev.lanekeeper.common.send.SendPolicy;
 import dev.lanekeeper.program.CommonOptions;
+import dev.lanekeeper.program.ProgramCommand;
 import dev.lanekeeper.program.broker.BrokerOptions;
 import dev.lanekeeper.program.database.DatabaseOptions;
 import dev.lanekeeper.program.output.OutputOptions;
@@ -20,11 +21,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** {@code relay}: sends the rows of the outbox table to a topic. */
 @Command(
@@ -47,7 +45,7 @@ import picocli.CommandLine.Spec;
       "  java -jar producer-tool.jar relay --db jdbc:postgresql://db/a --db-user a",
       "  java -jar producer-tool.jar relay --topic orders --until-idle 1m"
     })
-final class RelayCommand implements Callable<Integer> {
+final class RelayCommand extends ProgramCommand {
   /** The size of the database pool. The relay never uses two connections at once. */
   private static final int CONNECTIONS = 1;
 
@@ -59,7 +57,6 @@ final class RelayCommand implements Callable<Integer> {
   @Mixin private DatabaseOptions database = new DatabaseOptions();
   @Mixin private RelayOptions options = new RelayOptions();
   @Mixin private OutputOptions output = new OutputOptions();
-  @Spec private CommandSpec spec = CommandSpec.create();
 
   @Override
   public Integer call() throws InterruptedException {
@@ -88,7 +85,7 @@ final class RelayCommand implements Callable<Integer> {
     }
     new Table("sent", "takeovers", "standing_groups", "waiting_groups")
         .row(counts.sent(), counts.takeovers(), counts.blockedGroups(), counts.waitingGroups())
-        .print(spec.commandLine().getOut(), output.format());
+        .print(out(), output.format());
     // After a stop signal, a missing sequence number is not an error: the transaction that writes
     // it may be about to commit.
     requireNothingLeft(counts, stop.isRequested() ? 0 : counts.waitingGroups());

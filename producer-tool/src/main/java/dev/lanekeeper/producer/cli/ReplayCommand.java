@@ -16,6 +16,7 @@ import dev.lanekeeper.producer.message.RecordMessages;
 import dev.lanekeeper.producer.send.OutageLoggingSender;
 import dev.lanekeeper.producer.send.Progress;
 import dev.lanekeeper.program.CommonOptions;
+import dev.lanekeeper.program.ProgramCommand;
 import dev.lanekeeper.program.broker.BrokerOptions;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.settings.ValidatingCommand;
@@ -23,13 +24,10 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code replay}: checks the files, then sends the records of each order in file order. */
 @Command(
@@ -53,7 +51,7 @@ import picocli.CommandLine.Spec;
       "  java -jar producer-tool.jar replay --group-field warehouse,article \\",
       "      --id-field move --type-field kind moves.csv"
     })
-final class ReplayCommand implements Callable<Integer>, ValidatingCommand {
+final class ReplayCommand extends ProgramCommand implements ValidatingCommand {
   @SuppressWarnings("UnusedVariable") // Picocli accesses this field by reflection.
   @Mixin
   private CommonOptions common = new CommonOptions();
@@ -79,8 +77,6 @@ final class ReplayCommand implements Callable<Integer>, ValidatingCommand {
 
   @Mixin private OutputOptions output = new OutputOptions();
 
-  @Spec private CommandSpec spec = CommandSpec.create();
-
   private @Nullable CheckResult checkResult;
   private boolean summaryPrinted;
 
@@ -99,9 +95,7 @@ final class ReplayCommand implements Callable<Integer>, ValidatingCommand {
     } catch (ProgramException failure) {
       if (output.format() == OutputFormat.JSON && !summaryPrinted) {
 
-        spec.commandLine()
-            .getOut()
-            .println(new UnsentSummary(dryRun, failure, Optional.ofNullable(checkResult)).json());
+        out().println(new UnsentSummary(dryRun, failure, Optional.ofNullable(checkResult)).json());
       }
       throw failure;
     }
@@ -118,7 +112,7 @@ final class ReplayCommand implements Callable<Integer>, ValidatingCommand {
         ledger.check(
             sendOptions.inOrderOfCheckpoint(ledger.files(checkOptions.genericData())),
             checkOptions,
-            spec.commandLine().getErr(),
+            err(),
             onError,
             result -> checkResult = result);
     sendOptions.requireDistinctFiles(ledger.paths(), ledger.reading().earlierReceipts(), check);
@@ -146,7 +140,7 @@ final class ReplayCommand implements Callable<Integer>, ValidatingCommand {
   }
 
   private void print(ReplaySummary summary) {
-    PrintWriter out = spec.commandLine().getOut();
+    PrintWriter out = out();
     summary.print(out, output.format());
     out.flush();
     summaryPrinted = true;

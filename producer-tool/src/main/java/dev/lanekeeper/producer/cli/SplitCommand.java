@@ -18,19 +18,17 @@ import dev.lanekeeper.producer.split.SplitLoop;
 import dev.lanekeeper.producer.split.SplitOutcome;
 import dev.lanekeeper.producer.split.UnorderedLedgers;
 import dev.lanekeeper.program.CommonOptions;
+import dev.lanekeeper.program.ProgramCommand;
 import dev.lanekeeper.program.broker.BrokerOptions;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.output.Table;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /**
  * {@code split}: receives ledger messages, which each contain a batch of records, and sends one
@@ -56,7 +54,7 @@ import picocli.CommandLine.Spec;
       "  java -jar producer-tool.jar split",
       "  java -jar producer-tool.jar split --topic orders --until-idle 1m"
     })
-final class SplitCommand implements Callable<Integer> {
+final class SplitCommand extends ProgramCommand {
   private static final Logger log = LoggerFactory.getLogger(SplitCommand.class);
 
   @SuppressWarnings("UnusedVariable") // Picocli accesses this field by reflection.
@@ -66,7 +64,6 @@ final class SplitCommand implements Callable<Integer> {
   @Mixin private BrokerOptions broker = new BrokerOptions();
   @Mixin private SplitOptions options = new SplitOptions();
   @Mixin private OutputOptions output = new OutputOptions();
-  @Spec private CommandSpec spec = CommandSpec.create();
 
   @Override
   public Integer call() throws InterruptedException {
@@ -110,8 +107,8 @@ final class SplitCommand implements Callable<Integer> {
           options.topic(),
           broker.endpoints());
       end = loop.run(options.untilIdle());
-      summary(loop.counts()).print(spec.commandLine().getOut(), output.format());
-      spec.commandLine().getOut().flush();
+      summary(loop.counts()).print(out(), output.format());
+      out().flush();
     }
     if (end.isPresent()) {
       throw explain(end.get(), start);
@@ -124,13 +121,13 @@ final class SplitCommand implements Callable<Integer> {
     if (end.saved().isPresent()) {
       ExitCode exitCode = ExitCode.TEMPORARY;
       if (end.outcome() instanceof SplitOutcome.Refused refused) {
-        refused.problems().forEach(spec.commandLine().getErr()::println);
+        refused.problems().forEach(err()::println);
         exitCode = ExitCode.DATA;
       }
       return new ProgramException(exitCode, batch + unorderedAdvice(end.saved().get()));
     }
     if (end.outcome() instanceof SplitOutcome.Refused refused) {
-      refused.problems().forEach(spec.commandLine().getErr()::println);
+      refused.problems().forEach(err()::println);
       return new ProgramException(
           ExitCode.DATA,
           String.format(

@@ -5,13 +5,11 @@ import dev.lanekeeper.common.output.CountText;
 import dev.lanekeeper.producer.check.CheckResult;
 import dev.lanekeeper.producer.check.LedgerCheck;
 import dev.lanekeeper.program.CommonOptions;
+import dev.lanekeeper.program.ProgramCommand;
 import java.io.PrintWriter;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** {@code validate}: lists the problems that would stop {@code replay}. */
 @Command(
@@ -26,7 +24,7 @@ import picocli.CommandLine.Spec;
       "  java -jar producer-tool.jar validate ledger.csv",
       "  java -jar producer-tool.jar validate --whole-orders january.csv february.csv"
     })
-final class ValidateCommand implements Callable<Integer> {
+final class ValidateCommand extends ProgramCommand {
   @SuppressWarnings("UnusedVariable") // Picocli accesses this field by reflection.
   @Mixin
   private CommonOptions common = new CommonOptions();
@@ -34,11 +32,9 @@ final class ValidateCommand implements Callable<Integer> {
   @Mixin private LedgerArguments ledger = new LedgerArguments();
   @Mixin private CheckOptions checkOptions = new CheckOptions();
 
-  @Spec private CommandSpec spec = CommandSpec.create();
-
   @Override
   public Integer call() {
-    PrintWriter out = spec.commandLine().getOut();
+    PrintWriter out = out();
     CheckResult result =
         LedgerCheck.of(
             ledger.files(checkOptions.genericData()), checkOptions.areWholeOrders(), out::println);

@@ -5,10 +5,10 @@ import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.StopSignal;
 import dev.lanekeeper.engine.internal.operate.request.RequestClient;
-import dev.lanekeeper.program.CommonOptions;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.help.InSection;
 import dev.lanekeeper.program.help.Section;
+import dev.lanekeeper.worker.cli.groups.ConsumerGroupCommand;
 import dev.lanekeeper.worker.cli.groups.ConsumerGroupOptions;
 import dev.lanekeeper.worker.cli.groups.LocalHandler;
 import dev.lanekeeper.worker.cli.groups.LocalHandlerOptions;
@@ -19,15 +19,12 @@ import dev.lanekeeper.worker.console.ConsoleSettings;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Serves the web console. */
 @Command(
@@ -41,7 +38,7 @@ import picocli.CommandLine.Spec;
       "  java -jar worker.jar console",
       "  java -jar worker.jar console --db jdbc:postgresql://db/shop --hide-bodies"
     })
-final class ConsoleCommand implements Callable<Integer> {
+final class ConsoleCommand extends ConsumerGroupCommand {
   /**
    * The size of the connection pool, which allows two slow queries, a redrive and two page requests
    * to run concurrently.
@@ -49,10 +46,6 @@ final class ConsoleCommand implements Callable<Integer> {
   private static final int CONNECTIONS = 5;
 
   private final List<HandlerProvider> builtIn;
-
-  @Spec private CommandSpec spec = CommandSpec.create();
-  @Mixin private CommonOptions common = new CommonOptions();
-  @Mixin private ConsumerGroupOptions groupOptions = new ConsumerGroupOptions();
 
   @Option(
       names = "--http-host",
@@ -126,7 +119,7 @@ final class ConsoleCommand implements Callable<Integer> {
    * given on its command line may be wrong for the others.
    */
   private RequestClient newClient(LocalHandler handler, Database database, String consumerGroup) {
-    if (consumerGroup.equals(groupOptions.consumerGroup())) {
+    if (consumerGroup.equals(consumerGroup())) {
       return handler.newClient(database, consumerGroup);
     }
     return new RequestClient(
@@ -151,17 +144,17 @@ final class ConsoleCommand implements Callable<Integer> {
     stop.install();
     ConsoleSettings settings =
         new ConsoleSettings(
-            groupOptions.consumerGroup(),
+            consumerGroup(),
             !groupOptions.hasExplicitConsumerGroup(spec),
             host,
             port,
             Optional.ofNullable(publicUrl),
             hidesBodies,
             authentication);
-    try (Console console = new Console(settings, database, groupOptions.hints(spec), clients)) {
-      spec.commandLine().getOut().println("console: " + console.url());
+    try (Console console = new Console(settings, database, hints(), clients)) {
+      out().println("console: " + console.url());
       console.signInUrl().ifPresent(url -> printSignIn(url, authentication));
-      spec.commandLine().getOut().flush();
+      out().flush();
       while (!stop.await(1, TimeUnit.HOURS)) {
         // Only wait for a stop signal. The web server runs in its own threads.
       }
@@ -183,6 +176,6 @@ final class ConsoleCommand implements Callable<Integer> {
         login.isTokenNew()
             ? authentication.flatMap(Login::token).map(secret -> "#" + secret).orElse("")
             : "";
-    spec.commandLine().getOut().println("sign in to make changes: " + url + token);
+    out().println("sign in to make changes: " + url + token);
   }
 }

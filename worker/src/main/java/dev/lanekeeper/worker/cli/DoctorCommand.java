@@ -1,6 +1,5 @@
 package dev.lanekeeper.worker.cli;
 
-import dev.lanekeeper.worker.config.EngineOptions;
 import dev.lanekeeper.api.HandlerProvider;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.output.OutputFormat;
@@ -10,12 +9,13 @@ import dev.lanekeeper.engine.internal.doctor.Doctor;
 import dev.lanekeeper.engine.internal.doctor.Finding;
 import dev.lanekeeper.engine.internal.doctor.Severity;
 import dev.lanekeeper.engine.internal.settings.ConsumerSettings;
-import dev.lanekeeper.program.CommonOptions;
+import dev.lanekeeper.program.ProgramCommand;
 import dev.lanekeeper.program.broker.BrokerOptions;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.database.DatabaseOptions;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.output.Table;
+import dev.lanekeeper.worker.config.EngineOptions;
 import dev.lanekeeper.worker.config.HandlerOptions;
 import dev.lanekeeper.worker.config.LifecycleOptions;
 import dev.lanekeeper.worker.config.ProcessOptions;
@@ -24,11 +24,9 @@ import dev.lanekeeper.worker.handler.Handlers;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** Checks the broker, the database and the settings, and prints the findings. */
 @Command(
@@ -48,14 +46,12 @@ import picocli.CommandLine.Spec;
       "  java -jar worker.jar doctor --config worker.properties --output json"
     })
 @SuppressWarnings("UnusedVariable") // Picocli reads the mixins by reflection.
-final class DoctorCommand implements Callable<Integer> {
+final class DoctorCommand extends ProgramCommand {
   private static final int CONNECTIONS = 2;
   private static final String HANDLERS = "handlers";
 
   private final List<HandlerProvider> builtIn;
 
-  @Spec private CommandSpec spec = CommandSpec.create();
-  @Mixin private CommonOptions common = new CommonOptions();
   @Mixin private BrokerOptions broker = new BrokerOptions();
   @Mixin private ReceiveOptions receive = new ReceiveOptions();
   @Mixin private HandlerOptions handling = new HandlerOptions();
@@ -86,7 +82,7 @@ final class DoctorCommand implements Callable<Integer> {
                 .findings());
     findings.add(handlers());
     Diagnosis diagnosis = new Diagnosis(findings);
-    PrintWriter out = spec.commandLine().getOut();
+    PrintWriter out = out();
     switch (output.format()) {
       case JSON -> detailedTable(diagnosis).print(out, OutputFormat.JSON);
       case TABLE -> {

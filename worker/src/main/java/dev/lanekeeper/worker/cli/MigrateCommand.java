@@ -2,17 +2,14 @@ package dev.lanekeeper.worker.cli;
 
 import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.engine.internal.schema.Schema;
-import dev.lanekeeper.program.CommonOptions;
+import dev.lanekeeper.program.ProgramCommand;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.database.DatabaseOptions;
 import dev.lanekeeper.program.database.DatabaseSettings;
 import java.io.PrintWriter;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Brings the schema up to date. */
 @Command(
@@ -26,11 +23,9 @@ import picocli.CommandLine.Spec;
       "  java -jar worker.jar migrate --db jdbc:postgresql://db/shop --db-user shop",
       "  java -jar worker.jar migrate --db jdbc:postgresql://db/shop --print"
     })
-final class MigrateCommand implements Callable<Integer> {
+final class MigrateCommand extends ProgramCommand {
   private static final int CONNECTIONS = 2;
 
-  @Spec private CommandSpec spec = CommandSpec.create();
-  @Mixin private CommonOptions common = new CommonOptions();
   @Mixin private DatabaseOptions database = new DatabaseOptions();
 
   @Option(
@@ -43,7 +38,7 @@ final class MigrateCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     DatabaseSettings settings = database.settings(CONNECTIONS, System.getenv());
-    PrintWriter out = spec.commandLine().getOut();
+    PrintWriter out = out();
     // With --print, open only an existing database. Otherwise H2 would create a file without
     // tables, which later commands would reject as damaged.
     try (Database open = print ? Database.openShared(settings) : Database.open(settings)) {

@@ -1,8 +1,7 @@
 package dev.lanekeeper.worker.cli;
 
-import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.engine.internal.schema.Schema;
-import dev.lanekeeper.program.CommonOptions;
+import dev.lanekeeper.program.ProgramCommand;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.database.DatabaseOptions;
 import dev.lanekeeper.program.output.OutputOptions;
@@ -10,12 +9,9 @@ import dev.lanekeeper.program.output.Table;
 import dev.lanekeeper.worker.cli.groups.ReportNotes;
 import dev.lanekeeper.worker.handler.ledger.OrderReport;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Prints the orders and balances that the built-in ledger handler has stored. */
 @Command(
@@ -29,11 +25,9 @@ import picocli.CommandLine.Spec;
       "  java -jar worker.jar orders",
       "  java -jar worker.jar orders --group shop --output json"
     })
-final class OrdersCommand implements Callable<Integer> {
+final class OrdersCommand extends ProgramCommand {
   private static final int CONNECTIONS = 2;
 
-  @Spec private CommandSpec spec = CommandSpec.create();
-  @Mixin private CommonOptions common = new CommonOptions();
   @Mixin private DatabaseOptions database = new DatabaseOptions();
   @Mixin private OutputOptions output = new OutputOptions();
 
@@ -50,8 +44,7 @@ final class OrdersCommand implements Callable<Integer> {
       new Schema(open).requireCurrent();
       ReportNotes.print(spec, database, open, group);
       List<OrderReport> orders = OrderReport.read(open.reading(), group);
-      table(orders).print(spec.commandLine().getOut(), output.format());
-      return ExitCode.OK.code();
+      return succeed(table(orders), output);
     }
   }
 

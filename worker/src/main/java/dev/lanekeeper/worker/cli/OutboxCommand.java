@@ -2,10 +2,8 @@ package dev.lanekeeper.worker.cli;
 
 import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.ProgramException;
-import dev.lanekeeper.program.CommonOptions;
-import java.util.concurrent.Callable;
+import dev.lanekeeper.program.ProgramCommand;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 
 /** The commands for an application's outbox. */
 @Command(
@@ -16,8 +14,7 @@ import picocli.CommandLine.Mixin;
       "  java -jar worker.jar outbox resync --help"
     },
     subcommands = ResyncOutbox.class)
-final class OutboxCommand implements Callable<Integer> {
-  @Mixin private CommonOptions common = new CommonOptions();
+final class OutboxCommand extends ProgramCommand {
 
   @Override
   public Integer call() {

@@ -8,7 +8,7 @@ import dev.lanekeeper.common.broker.Endpoints;
 import dev.lanekeeper.common.output.CountText;
 import dev.lanekeeper.engine.internal.operate.NotPossibleException;
 import dev.lanekeeper.engine.internal.schema.Schema;
-import dev.lanekeeper.program.CommonOptions;
+import dev.lanekeeper.program.ProgramCommand;
 import dev.lanekeeper.program.broker.BrokerOptions;
 import dev.lanekeeper.program.broker.EndpointsConverter;
 import dev.lanekeeper.program.database.Database;
@@ -23,13 +23,10 @@ import dev.lanekeeper.worker.operate.outbox.TopicScanner.BrokerScan;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.ZonedDateTime;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Makes a restored outbox continue after the sequence numbers that are already in its topic. */
 @Command(
@@ -48,11 +45,9 @@ import picocli.CommandLine.Spec;
       "  java -jar worker.jar outbox resync --since 02:30 --admin-endpoint ns:9876",
       "  java -jar worker.jar outbox resync --config shop.properties --since 02:30"
     })
-final class ResyncOutbox implements Callable<Integer> {
+final class ResyncOutbox extends ProgramCommand {
   private static final int CONNECTIONS = 2;
 
-  @Spec private CommandSpec spec = CommandSpec.create();
-  @Mixin private CommonOptions common = new CommonOptions();
   @Mixin private DatabaseOptions database = new DatabaseOptions();
   @Mixin private OutputOptions output = new OutputOptions();
 
@@ -142,9 +137,7 @@ final class ResyncOutbox implements Callable<Integer> {
           "events were already sent with wrong numbers, so nothing was changed; see ops/README.md#a-sender-was-restored, then add --resend");
     }
     resync.run(plan);
-    spec.commandLine()
-        .getErr()
-        .println("changed " + CountText.of(plan.steps().size(), "message group"));
+    err().println("changed " + CountText.of(plan.steps().size(), "message group"));
   }
 
   private void print(Plan plan) {
@@ -154,8 +147,8 @@ final class ResyncOutbox implements Callable<Integer> {
       table.row(
           step.messageGroup(), step.counter(), step.newCounter(), step.renumbered(), step.resent());
     }
-    table.print(spec.commandLine().getOut(), output.format());
-    PrintWriter err = spec.commandLine().getErr();
+    table.print(out(), output.format());
+    PrintWriter err = err();
     for (BrokerScan scan : plan.brokers()) {
       err.println(
           "read "

@@ -1,6 +1,5 @@
 package dev.lanekeeper.worker.cli;
 
-import dev.lanekeeper.worker.config.EngineOptions;
 import dev.lanekeeper.api.HandlerProvider;
 import dev.lanekeeper.common.settings.Problems;
 import dev.lanekeeper.engine.internal.runtime.EngineBuilder;
@@ -8,7 +7,7 @@ import dev.lanekeeper.engine.internal.settings.ConsumerSettings;
 import dev.lanekeeper.engine.internal.settings.PoolSizes;
 import dev.lanekeeper.engine.internal.store.Fate;
 import dev.lanekeeper.engine.internal.telemetry.Summary;
-import dev.lanekeeper.program.CommonOptions;
+import dev.lanekeeper.program.ProgramCommand;
 import dev.lanekeeper.program.broker.BrokerOptions;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.database.DatabaseOptions;
@@ -16,6 +15,7 @@ import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.output.Table;
 import dev.lanekeeper.program.settings.ValidatingCommand;
 import dev.lanekeeper.program.tracing.Tracing;
+import dev.lanekeeper.worker.config.EngineOptions;
 import dev.lanekeeper.worker.config.HandlerOptions;
 import dev.lanekeeper.worker.config.LifecycleOptions;
 import dev.lanekeeper.worker.config.LogFormat;
@@ -30,11 +30,9 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** Runs a worker until it is stopped. */
 @Command(
@@ -55,14 +53,12 @@ import picocli.CommandLine.Spec;
       "  java -jar worker.jar run --config worker.properties --concurrency 32"
     })
 @SuppressWarnings("UnusedVariable") // Picocli reads the mixins by reflection.
-final class RunCommand implements Callable<Integer>, ValidatingCommand {
+final class RunCommand extends ProgramCommand implements ValidatingCommand {
 
   private static final Duration SPAN_EXPORT_TIMEOUT = Duration.ofSeconds(3);
 
   private final List<HandlerProvider> builtIn;
 
-  @Spec private CommandSpec spec = CommandSpec.create();
-  @Mixin private CommonOptions common = new CommonOptions();
   @Mixin private BrokerOptions broker = new BrokerOptions();
   @Mixin private ReceiveOptions receive = new ReceiveOptions();
   @Mixin private HandlerOptions handling = new HandlerOptions();
@@ -121,7 +117,7 @@ final class RunCommand implements Callable<Integer>, ValidatingCommand {
       settings.values().forEach((setting, value) -> builder.set(setting.key(), value));
       WorkerProcess.Result result =
           host.run(builder.build(), receive.group(), handlers.description());
-      summary(result.summary()).print(spec.commandLine().getOut(), output.format());
+      summary(result.summary()).print(out(), output.format());
       return result.exitCode().code();
     }
   }

@@ -2,11 +2,10 @@ package dev.lanekeeper.worker.cli;
 
 import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.ProgramException;
-import dev.lanekeeper.program.CommonOptions;
 import dev.lanekeeper.program.DistinctFiles;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.output.OutputOptions;
-import dev.lanekeeper.worker.cli.groups.ConsumerGroupOptions;
+import dev.lanekeeper.worker.cli.groups.ConsumerGroupCommand;
 import dev.lanekeeper.worker.verify.ReceiptsFile;
 import dev.lanekeeper.worker.verify.Verification;
 import dev.lanekeeper.worker.verify.VerificationTotals;
@@ -14,13 +13,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Checks that all sent messages were applied once and in order, and lists the differences. */
 @Command(
@@ -38,10 +34,7 @@ import picocli.CommandLine.Spec;
       "  java -jar worker.jar verify --receipts sent.jsonl",
       "  java -jar worker.jar verify --ledger may.csv,june.csv --details wrong.jsonl"
     })
-final class VerifyCommand implements Callable<Integer> {
-  @Spec private CommandSpec spec = CommandSpec.create();
-  @Mixin private CommonOptions common = new CommonOptions();
-  @Mixin private ConsumerGroupOptions groupOptions = new ConsumerGroupOptions();
+final class VerifyCommand extends ConsumerGroupCommand {
   @Mixin private OutputOptions output = new OutputOptions();
 
   @Option(
@@ -82,7 +75,7 @@ final class VerifyCommand implements Callable<Integer> {
     if (receipts != null) {
       return verify(receipts, SkippedOrders.NONE);
     }
-    try (LedgerDryRun dryRun = LedgerDryRun.of(ledger, producerTool, spec.commandLine().getErr())) {
+    try (LedgerDryRun dryRun = LedgerDryRun.of(ledger, producerTool, err())) {
       return verify(dryRun.receipts(), dryRun.skippedOrders());
     }
   }
@@ -109,17 +102,14 @@ final class VerifyCommand implements Callable<Integer> {
         VerifyReport report = VerifyReport.open(details)) {
       VerificationTotals totals =
           groupOptions.read(spec, database -> compare(database, file, report));
-      report.print(totals, skipped, spec.commandLine().getOut(), output.format());
+      report.print(totals, skipped, out(), output.format());
       return (totals.isSuccessful() ? ExitCode.OK : ExitCode.DATA).code();
     }
   }
 
   private VerificationTotals compare(Database database, ReceiptsFile file, VerifyReport report) {
     return new Verification(
-            database.reading(),
-            groupOptions.consumerGroup(),
-            groupOptions.topic(),
-            report::onFinding)
+            database.reading(), consumerGroup(), groupOptions.topic(), report::onFinding)
         .compare(file::next);
   }
 }

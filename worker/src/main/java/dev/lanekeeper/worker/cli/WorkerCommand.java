@@ -4,7 +4,7 @@ import dev.lanekeeper.api.HandlerProvider;
 import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.ProgramException;
-import dev.lanekeeper.program.CommonOptions;
+import dev.lanekeeper.program.ProgramCommand;
 import dev.lanekeeper.program.Subcommands;
 import dev.lanekeeper.program.config.ConfigCommand;
 import dev.lanekeeper.program.help.Completion;
@@ -22,18 +22,15 @@ import dev.lanekeeper.worker.cli.groups.HistoryCommand;
 import dev.lanekeeper.worker.cli.top.TopCommand;
 import dev.lanekeeper.worker.handler.ledger.LedgerProvider;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 
 /** The worker's commands. */
 @Command(
     name = "worker.jar",
     description = "Process the messages of each message group once and in order.",
     footer = {"  java -jar worker.jar run", "  java -jar worker.jar run --help"})
-public final class WorkerCommand implements Callable<Integer> {
-  @Mixin private CommonOptions common = new CommonOptions();
+public final class WorkerCommand extends ProgramCommand {
 
   private WorkerCommand() {}
 

@@ -1,19 +1,19 @@
 package dev.lanekeeper.worker.config;
 
-import picocli.CommandLine.Model.CommandSpec;
 import dev.lanekeeper.program.help.InSection;
 import dev.lanekeeper.program.help.Section;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /** The options for startup and shutdown; a picocli mixin. Not modified after parsing. */
 @SuppressWarnings("UnusedVariable") // Picocli reads the mixin by reflection.
 @InSection(Section.PROCESS)
 public final class LifecycleOptions {
-    @Option(
+  @Option(
       names = "--http-host",
       paramLabel = "ADDRESS",
       defaultValue = "127.0.0.1",
@@ -31,8 +31,7 @@ public final class LifecycleOptions {
   @InSection(Section.MONITORING)
   private int httpPort = 9464;
 
-@Mixin private CommandSpec engine = EngineOptions.lifecycle();
-
+  @Mixin private CommandSpec engine = EngineOptions.lifecycle();
 
   @Option(
       names = "--until-idle",
@@ -40,8 +39,6 @@ public final class LifecycleOptions {
       description =
           "Exit when no message has arrived for this time. After a failed receive, this time starts only when its lease has ended. Default: run until stopped.")
   private @Nullable Duration untilIdle;
-
-
 
   public Optional<Duration> untilIdle() {
     return Optional.ofNullable(untilIdle);

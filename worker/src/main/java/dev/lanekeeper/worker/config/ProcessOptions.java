@@ -8,16 +8,10 @@ import picocli.CommandLine.Spec;
 
 /** The options for processing messages; a picocli mixin. Not modified after parsing. */
 @SuppressWarnings("UnusedVariable") // Picocli reads the mixin by reflection.
-
 public final class ProcessOptions {
 
   @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private CommandSpec engine = EngineOptions.processing();
-
-
-  
-
-
 
   /**
    * Returns the validated settings of these options.

@@ -1,9 +1,9 @@
 package dev.lanekeeper.worker.config;
 
-import picocli.CommandLine.Model.CommandSpec;
 import dev.lanekeeper.program.help.InSection;
 import dev.lanekeeper.program.help.Section;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /** A picocli mixin with the receive options. Not modified after parsing. */
@@ -26,16 +26,7 @@ public final class ReceiveOptions {
           "The consumer group. It must be configured for ordered delivery. Default: ${DEFAULT-VALUE}.")
   private String group = "ledger-worker";
 
-
   @Mixin private CommandSpec engine = EngineOptions.receiving();
-
-
-
-
-
-
-
-
 
   public String topic() {
     return topic;

@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
 /** Validates the settings of database sessions. Stateless. */
 public final class SessionSettingsParser {
   public static final String DEFAULT_LOCK_TIMEOUT = "5s";
-public static final String DEFAULT_STATEMENT_TIMEOUT = "30s";
-public static final String DEFAULT_IDLE_TIMEOUT = "60s";
+  public static final String DEFAULT_STATEMENT_TIMEOUT = "30s";
+  public static final String DEFAULT_IDLE_TIMEOUT = "60s";
 
-private SessionSettingsParser() {}
+  private SessionSettingsParser() {}
 
   /**
    * Returns the validated settings.

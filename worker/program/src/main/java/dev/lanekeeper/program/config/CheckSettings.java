@@ -1,16 +1,11 @@
 package dev.lanekeeper.program.config;
 
-import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.settings.Problems;
-import dev.lanekeeper.program.CommonOptions;
+import dev.lanekeeper.program.ProgramCommand;
 import dev.lanekeeper.program.settings.Settings;
 import dev.lanekeeper.program.settings.ValidatingCommand;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** Validates the settings of another command. */
 @Command(
@@ -25,11 +20,8 @@ import picocli.CommandLine.Spec;
       "64:An option on the command line is wrong.",
       "78:A setting in the environment or in the file is wrong."
     })
-final class CheckSettings implements Callable<Integer>, ValidatingCommand {
+final class CheckSettings extends ProgramCommand implements ValidatingCommand {
   private final ValidatingCommand owner;
-
-  @Spec private CommandSpec spec = CommandSpec.create();
-  @Mixin private CommonOptions common = new CommonOptions();
 
   /**
    * Creates the command. The {@code owner} is the command whose settings are validated; picocli
@@ -51,7 +43,6 @@ final class CheckSettings implements Callable<Integer>, ValidatingCommand {
       check(problems, settings.environment());
       problems.throwIfAny();
     }
-    spec.commandLine().getOut().println("the settings are valid");
-    return ExitCode.OK.code();
+    return succeed("the settings are valid");
   }
 }

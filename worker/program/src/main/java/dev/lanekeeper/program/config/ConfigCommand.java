@@ -2,19 +2,17 @@ package dev.lanekeeper.program.config;
 
 import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.ProgramException;
-import dev.lanekeeper.program.CommonOptions;
+import dev.lanekeeper.program.ProgramCommand;
 import dev.lanekeeper.program.settings.ValidatingCommand;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /** Shows and checks settings without using them. */
 @Command(name = "config", description = "Show or check the settings.")
-public final class ConfigCommand implements Callable<Integer> {
-  @Mixin private CommonOptions common = new CommonOptions();
+public final class ConfigCommand extends ProgramCommand {
 
   private ConfigCommand() {}
 

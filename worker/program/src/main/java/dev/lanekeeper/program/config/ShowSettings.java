@@ -1,8 +1,7 @@
 package dev.lanekeeper.program.config;
 
-import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.settings.Passwords;
-import dev.lanekeeper.program.CommonOptions;
+import dev.lanekeeper.program.ProgramCommand;
 import dev.lanekeeper.program.help.OptionText;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.output.Table;
@@ -11,15 +10,12 @@ import dev.lanekeeper.program.settings.Settings;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Prints the settings in effect. */
 @Command(
@@ -29,12 +25,10 @@ import picocli.CommandLine.Spec;
       "",
       "This command takes the same options as the command that uses the settings. It prints *** instead of secrets and passwords in URLs."
     })
-final class ShowSettings implements Callable<Integer> {
+final class ShowSettings extends ProgramCommand {
   private static final Set<String> OWN_OPTIONS =
       Set.of("--config", "--verbose", "--output", "--origin");
 
-  @Spec private CommandSpec spec = CommandSpec.create();
-  @Mixin private CommonOptions common = new CommonOptions();
   @Mixin private OutputOptions output = new OutputOptions();
 
   @Option(
@@ -52,8 +46,7 @@ final class ShowSettings implements Callable<Integer> {
       }
     }
     settings().ifPresent(it -> it.secrets().forEach(secret -> add(table, secret)));
-    table.print(spec.commandLine().getOut(), output.format());
-    return ExitCode.OK.code();
+    return succeed(table, output);
   }
 
   private void add(Table table, Setting setting) {

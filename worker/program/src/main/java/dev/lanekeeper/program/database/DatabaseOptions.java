@@ -1,10 +1,10 @@
 package dev.lanekeeper.program.database;
 
-import dev.lanekeeper.common.settings.Durations;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.common.jdbc.SessionSettings;
 import dev.lanekeeper.common.output.ShellWord;
+import dev.lanekeeper.common.settings.Durations;
 import dev.lanekeeper.common.settings.Passwords;
 import dev.lanekeeper.common.settings.Problems;
 import dev.lanekeeper.common.settings.SessionSettingsParser;
@@ -58,7 +58,8 @@ public final class DatabaseOptions {
       description =
           "How long one SQL statement may take on a server. MySQL limits only queries. Default: ${DEFAULT-VALUE}.")
   @InSection(Section.RARE)
-  private Duration statementTimeout = Durations.parse(SessionSettingsParser.DEFAULT_STATEMENT_TIMEOUT);
+  private Duration statementTimeout =
+      Durations.parse(SessionSettingsParser.DEFAULT_STATEMENT_TIMEOUT);
 
   @Option(
       names = "--idle-in-transaction-timeout",
@@ -67,7 +68,8 @@ public final class DatabaseOptions {
       description =
           "How long a handler may run without an SQL statement on a server. If a worker hangs, its message group stays locked for this time. On the embedded H2, this is how long to wait for the only transaction. Default: ${DEFAULT-VALUE}.")
   @InSection(Section.RARE)
-  private Duration idleInTransactionTimeout = Durations.parse(SessionSettingsParser.DEFAULT_IDLE_TIMEOUT);
+  private Duration idleInTransactionTimeout =
+      Durations.parse(SessionSettingsParser.DEFAULT_IDLE_TIMEOUT);
 
   @Option(
       names = "--session-time-zone",

@@ -36,9 +36,13 @@ public enum Section {
     return title;
   }
 
-  /** Returns the section from the annotation on the option's field, or else on its class. An option without a field has its section as its user object. */
+  /**
+   * Returns the section from the annotation on the option's field, or else on its class. An option
+   * without a field has its section as its user object.
+   */
   public static Section of(OptionSpec option) {
-    if (!(option.userObject() instanceof Field field)) { return option.userObject() instanceof Section section ? section : OPTIONS;
+    if (!(option.userObject() instanceof Field field)) {
+      return option.userObject() instanceof Section section ? section : OPTIONS;
     }
     return Optional.ofNullable(field.getAnnotation(InSection.class))
         .or(() -> Optional.ofNullable(field.getDeclaringClass().getAnnotation(InSection.class)))

@@ -4,7 +4,7 @@ import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.engine.internal.operate.Operator;
 import dev.lanekeeper.engine.internal.store.consumer.KnownBroker;
-import dev.lanekeeper.program.CommonOptions;
+import dev.lanekeeper.program.ProgramCommand;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.output.Table;
 import dev.lanekeeper.worker.cli.groups.ConsumerGroupOptions;
@@ -12,12 +12,9 @@ import dev.lanekeeper.worker.cli.groups.OperatorOptions;
 import dev.lanekeeper.worker.operate.BrokerOperations;
 import java.time.Instant;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /**
  * Lists the RocketMQ brokers that workers have seen, and lets an operator retire a broker that will
@@ -31,8 +28,7 @@ import picocli.CommandLine.Spec;
       "  java -jar worker.jar brokers retire broker-b --reason \"scaled in\""
     },
     subcommands = {BrokersCommand.ListBrokers.class, BrokersCommand.RetireBroker.class})
-public final class BrokersCommand implements Callable<Integer> {
-  @Mixin private CommonOptions common = new CommonOptions();
+public final class BrokersCommand extends ProgramCommand {
 
   @Override
   public Integer call() {
@@ -59,9 +55,7 @@ public final class BrokersCommand implements Callable<Integer> {
         "  java -jar worker.jar brokers list",
         "  java -jar worker.jar brokers list --group shop --output json"
       })
-  static final class ListBrokers implements Callable<Integer> {
-    @Spec private CommandSpec spec = CommandSpec.create();
-    @Mixin private CommonOptions common = new CommonOptions();
+  static final class ListBrokers extends ProgramCommand {
     @Mixin private ConsumerGroupOptions groupOptions = new ConsumerGroupOptions();
     @Mixin private OutputOptions output = new OutputOptions();
 
@@ -72,8 +66,7 @@ public final class BrokersCommand implements Callable<Integer> {
               spec,
               database ->
                   new BrokerOperations(database.reading(), groupOptions.consumerGroup()).list());
-      table(brokers).print(spec.commandLine().getOut(), output.format());
-      return ExitCode.OK.code();
+      return succeed(table(brokers), output);
     }
   }
 
@@ -89,9 +82,7 @@ public final class BrokersCommand implements Callable<Integer> {
         "  java -jar worker.jar brokers retire broker-b --reason \"scaled in\"",
         "  java -jar worker.jar brokers retire broker-b --topic orders --reason fire"
       })
-  static final class RetireBroker implements Callable<Integer> {
-    @Spec private CommandSpec spec = CommandSpec.create();
-    @Mixin private CommonOptions common = new CommonOptions();
+  static final class RetireBroker extends ProgramCommand {
     @Mixin private ConsumerGroupOptions groupOptions = new ConsumerGroupOptions();
     @Mixin private OutputOptions output = new OutputOptions();
     @Mixin private OperatorOptions operator = new OperatorOptions();
@@ -110,8 +101,7 @@ public final class BrokersCommand implements Callable<Integer> {
                 brokers.retire(groupOptions.topic(), broker, author);
                 return brokers.list();
               });
-      table(remaining).print(spec.commandLine().getOut(), output.format());
-      return ExitCode.OK.code();
+      return succeed(table(remaining), output);
     }
   }
 }

@@ -5,7 +5,7 @@ import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.engine.internal.operate.ConsumerOperations;
 import dev.lanekeeper.engine.internal.operate.ConsumerStatus;
 import dev.lanekeeper.engine.internal.operate.Operator;
-import dev.lanekeeper.program.CommonOptions;
+import dev.lanekeeper.program.ProgramCommand;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.settings.DurationConverter;
 import dev.lanekeeper.worker.cli.groups.OperatorOptions;
@@ -15,7 +15,6 @@ import java.time.Instant;
 import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -38,10 +37,9 @@ import picocli.CommandLine.Option;
       "  java -jar worker.jar pause --reason \"PostgreSQL update\"",
       "  java -jar worker.jar pause --group shop --for 10m --reason \"new disk\""
     })
-public final class PauseConsumer implements Callable<Integer> {
+public final class PauseConsumer extends ProgramCommand {
   private static final long POLL_MILLIS = 200;
 
-  @Mixin private CommonOptions common = new CommonOptions();
   @Mixin private ConsumerSelection selection = new ConsumerSelection();
   @Mixin private OperatorOptions operator = new OperatorOptions();
   @Mixin private OutputOptions output = new OutputOptions();

@@ -6,11 +6,10 @@ import dev.lanekeeper.engine.internal.operate.ConsumerOperations;
 import dev.lanekeeper.engine.internal.operate.ConsumerStatus;
 import dev.lanekeeper.engine.internal.operate.LossDecision;
 import dev.lanekeeper.engine.internal.operate.Operator;
-import dev.lanekeeper.program.CommonOptions;
+import dev.lanekeeper.program.ProgramCommand;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.worker.cli.groups.OperatorOptions;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -23,9 +22,8 @@ import picocli.CommandLine.Option;
       "  java -jar worker.jar resume",
       "  java -jar worker.jar resume --group shop --reason \"update is done\""
     })
-public final class ResumeConsumer implements Callable<Integer> {
+public final class ResumeConsumer extends ProgramCommand {
 
-  @Mixin private CommonOptions common = new CommonOptions();
   @Mixin private ConsumerSelection selection = new ConsumerSelection();
   @Mixin private OperatorOptions operator = new OperatorOptions();
   @Mixin private OutputOptions output = new OutputOptions();

@@ -4,26 +4,22 @@ import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.broker.Endpoints;
 import dev.lanekeeper.engine.internal.operate.Rewind;
-import dev.lanekeeper.program.CommonOptions;
 import dev.lanekeeper.program.broker.BrokerOptions;
 import dev.lanekeeper.program.broker.EndpointsConverter;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.output.Table;
-import dev.lanekeeper.worker.cli.groups.ConsumerGroupOptions;
+import dev.lanekeeper.worker.cli.groups.ConsumerGroupCommand;
 import dev.lanekeeper.worker.cli.groups.OperatorOptions;
 import dev.lanekeeper.worker.config.PointInTime;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.ZonedDateTime;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /**
  * Resets a consumer group's offsets, so that the broker redelivers the messages that a restored
@@ -45,7 +41,7 @@ import picocli.CommandLine.Spec;
       "  java -jar worker.jar rewind --to-restore --dry-run --admin-endpoint ns:9876",
       "  java -jar worker.jar rewind --to 14:30 --admin-endpoint ns:9876 --reason fire"
     })
-public final class RewindConsumer implements Callable<Integer> {
+public final class RewindConsumer extends ConsumerGroupCommand {
   private static final String CONSEQUENCES =
       """
       A rewind repeats messages, but it cannot repair everything that a database has lost:
@@ -54,9 +50,6 @@ public final class RewindConsumer implements Callable<Integer> {
       - Calls to other services are repeated for lost messages.
       """;
 
-  @Spec private CommandSpec spec = CommandSpec.create();
-  @Mixin private CommonOptions common = new CommonOptions();
-  @Mixin private ConsumerGroupOptions groupOptions = new ConsumerGroupOptions();
   @Mixin private OperatorOptions operator = new OperatorOptions();
   @Mixin private OutputOptions output = new OutputOptions();
 
@@ -116,7 +109,7 @@ public final class RewindConsumer implements Callable<Integer> {
             database.jdbi(),
             BrokerOptions.nameServers(nameServers, System.getenv()),
             groupOptions.topic(),
-            groupOptions.consumerGroup());
+            consumerGroup());
     try {
       Rewind.Plan plan =
           target.time == null
@@ -143,8 +136,8 @@ public final class RewindConsumer implements Callable<Integer> {
             step ->
                 table.row(
                     step.queue(), step.next(), step.target(), step.redeliveries(), step.deleted()));
-    table.print(spec.commandLine().getOut(), output.format());
-    PrintWriter err = spec.commandLine().getErr();
+    table.print(out(), output.format());
+    PrintWriter err = err();
     if (dryRun) {
       CONSEQUENCES.lines().forEach(err::println);
     }

@@ -2,9 +2,8 @@ package dev.lanekeeper.worker.cli.consumer;
 
 import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.engine.internal.operate.ConsumerOperations;
-import dev.lanekeeper.program.CommonOptions;
+import dev.lanekeeper.program.ProgramCommand;
 import dev.lanekeeper.program.output.OutputOptions;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -20,9 +19,8 @@ import picocli.CommandLine.Mixin;
       "  java -jar worker.jar status --all",
       "  java -jar worker.jar status --group shop --output json"
     })
-public final class StatusCommand implements Callable<Integer> {
+public final class StatusCommand extends ProgramCommand {
 
-  @Mixin private CommonOptions common = new CommonOptions();
   @Mixin private ConsumerSelection selection = new ConsumerSelection();
   @Mixin private OutputOptions output = new OutputOptions();
 

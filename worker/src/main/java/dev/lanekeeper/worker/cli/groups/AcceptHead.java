@@ -3,14 +3,10 @@ package dev.lanekeeper.worker.cli.groups;
 import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.output.CountText;
 import dev.lanekeeper.engine.internal.operate.ConflictResolution;
-import dev.lanekeeper.program.CommonOptions;
 import java.io.PrintWriter;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /**
  * Continues a parked group whose first held message was resent with corrected content. The most
@@ -27,10 +23,7 @@ import picocli.CommandLine.Spec;
       "  java -jar worker.jar groups accept-head order-17 --reason \"corrected ledger\"",
       "  java -jar worker.jar groups accept-head order-17 --all-conflicts --reason bug"
     })
-final class AcceptHead implements Callable<Integer> {
-  @Spec private CommandSpec spec = CommandSpec.create();
-  @Mixin private CommonOptions common = new CommonOptions();
-  @Mixin private Target target = new Target();
+final class AcceptHead extends MessageGroupCommand {
   @Mixin private OperatorOptions operator = new OperatorOptions();
 
   @Option(
@@ -43,22 +36,20 @@ final class AcceptHead implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     ConflictResolution.Result result =
-        target
-            .groupOptions()
-            .run(
-                database ->
-                    new ConflictResolution(database.jdbi(), target.groupOptions().hints(spec))
-                        .accept(target.key(), allConflicts, operator.operatorWithReason()));
-    PrintWriter out = spec.commandLine().getOut();
+        change(
+            jdbi ->
+                new ConflictResolution(jdbi, hints())
+                    .accept(key(), allConflicts, operator.operatorWithReason()));
+    PrintWriter out = out();
     result.accepted().forEach(message -> out.println(message + " has its new content"));
     out.println(
         result.conflicts() == 0
-            ? target.key() + " continues; the workers process its held messages in order"
-            : target.key()
+            ? key() + " continues; the workers process its held messages in order"
+            : key()
                 + " stays parked: "
                 + CountText.of(result.conflicts(), "message")
                 + " in conflict with messages that were settled before; see: "
-                + target.groupOptions().hints(spec).group("groups explain", target.key()));
+                + hints().group("groups explain", key()));
     return ExitCode.OK.code();
   }
 }

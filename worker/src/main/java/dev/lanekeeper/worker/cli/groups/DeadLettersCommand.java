@@ -3,12 +3,10 @@ package dev.lanekeeper.worker.cli.groups;
 import dev.lanekeeper.api.HandlerProvider;
 import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.ProgramException;
-import dev.lanekeeper.program.CommonOptions;
+import dev.lanekeeper.program.ProgramCommand;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 
 /** The parent of the commands for dead letters. */
 @Command(
@@ -24,8 +22,7 @@ import picocli.CommandLine.Mixin;
       ExportDeadLetters.class,
       DiscardDeadLetter.class
     })
-public final class DeadLettersCommand implements Callable<Integer> {
-  @Mixin private CommonOptions common = new CommonOptions();
+public final class DeadLettersCommand extends ProgramCommand {
 
   private DeadLettersCommand() {}
 

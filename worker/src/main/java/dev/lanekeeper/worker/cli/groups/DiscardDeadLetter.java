@@ -4,16 +4,12 @@ import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.output.OutputFormat;
 import dev.lanekeeper.engine.internal.operate.DeadLetters;
 import dev.lanekeeper.engine.internal.operate.Operator;
-import dev.lanekeeper.program.CommonOptions;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.output.Table;
 import java.io.PrintWriter;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Marks a dead letter as one that does not need to be applied. */
 @Command(
@@ -27,10 +23,7 @@ import picocli.CommandLine.Spec;
       "  java -jar worker.jar dead-letters discard order-17/3 --reason test",
       "  java -jar worker.jar dead-letters discard order-17/4 --reason \"a copy\""
     })
-final class DiscardDeadLetter implements Callable<Integer> {
-  @Spec private CommandSpec spec = CommandSpec.create();
-  @Mixin private CommonOptions common = new CommonOptions();
-  @Mixin private ConsumerGroupOptions groupOptions = new ConsumerGroupOptions();
+final class DiscardDeadLetter extends ConsumerGroupCommand {
   @Mixin private OperatorOptions operator = new OperatorOptions();
   @Mixin private OutputOptions output = new OutputOptions();
 
@@ -40,17 +33,17 @@ final class DiscardDeadLetter implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     Operator author = operator.operatorWithReason();
-    groupOptions.run(
-        database -> {
-          DeadLetters letters = new DeadLetters(database.jdbi());
+    change(
+        jdbi -> {
+          DeadLetters letters = new DeadLetters(jdbi);
           letters.discard(
               letters
-                  .find(groupOptions.consumerGroup(), groupOptions.topic(), name)
+                  .find(consumerGroup(), groupOptions.topic(), name)
                   .orElseThrow(() -> ShowDeadLetter.unknown(name, groupOptions, spec)),
               author);
           return true;
         });
-    PrintWriter out = spec.commandLine().getOut();
+    PrintWriter out = out();
     if (output.format() == OutputFormat.JSON) {
       Table table = new Table("name", "result");
       table.row(name, "discarded");

@@ -3,12 +3,10 @@ package dev.lanekeeper.worker.cli.groups;
 import dev.lanekeeper.api.HandlerProvider;
 import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.ProgramException;
-import dev.lanekeeper.program.CommonOptions;
+import dev.lanekeeper.program.ProgramCommand;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 
 /** The parent of the commands for effects, which are handlers' calls to other services. */
 @Command(
@@ -20,8 +18,7 @@ import picocli.CommandLine.Mixin;
     },
     footer = {"  java -jar worker.jar effects list", "  java -jar worker.jar effects reconcile"},
     subcommands = {ListEffects.class, ShowEffect.class, ResolveEffect.class})
-public final class EffectsCommand implements Callable<Integer> {
-  @Mixin private CommonOptions common = new CommonOptions();
+public final class EffectsCommand extends ProgramCommand {
 
   private EffectsCommand() {}
 

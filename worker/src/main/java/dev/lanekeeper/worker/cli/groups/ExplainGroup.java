@@ -1,13 +1,7 @@
 package dev.lanekeeper.worker.cli.groups;
 
-import dev.lanekeeper.common.ExitCode;
-import dev.lanekeeper.program.CommonOptions;
 import dev.lanekeeper.worker.operate.Explanation;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** Explains the state of one message group. */
 @Command(
@@ -17,16 +11,10 @@ import picocli.CommandLine.Spec;
       "  java -jar worker.jar groups explain order-17",
       "  java -jar worker.jar groups explain order-17 --topic orders --group shop"
     })
-final class ExplainGroup implements Callable<Integer> {
-  @Spec private CommandSpec spec = CommandSpec.create();
-  @Mixin private CommonOptions common = new CommonOptions();
-  @Mixin private Target target = new Target();
+final class ExplainGroup extends MessageGroupCommand {
 
   @Override
   public Integer call() throws Exception {
-    spec.commandLine()
-        .getOut()
-        .println(Explanation.of(ShowGroup.read(spec, target), target.groupOptions().hints(spec)));
-    return ExitCode.OK.code();
+    return succeed(Explanation.of(detail(), hints()));
   }
 }

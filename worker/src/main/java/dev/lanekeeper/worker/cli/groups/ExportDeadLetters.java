@@ -2,12 +2,7 @@ package dev.lanekeeper.worker.cli.groups;
 
 import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.engine.internal.operate.DeadLetters;
-import dev.lanekeeper.program.CommonOptions;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** Exports dead letters as JSON Lines. */
 @Command(
@@ -17,18 +12,12 @@ import picocli.CommandLine.Spec;
       "  java -jar worker.jar dead-letters export",
       "  java -jar worker.jar dead-letters export --group shop"
     })
-final class ExportDeadLetters implements Callable<Integer> {
-  @Spec private CommandSpec spec = CommandSpec.create();
-  @Mixin private CommonOptions common = new CommonOptions();
-  @Mixin private ConsumerGroupOptions groupOptions = new ConsumerGroupOptions();
+final class ExportDeadLetters extends ConsumerGroupCommand {
 
   @Override
   public Integer call() throws Exception {
-    groupOptions
-        .read(
-            spec,
-            database -> new DeadLetters(database.reading()).list(groupOptions.consumerGroup()))
-        .forEach(letter -> spec.commandLine().getOut().println(DeadLetterJson.of(letter)));
+    read(jdbi -> new DeadLetters(jdbi).list(consumerGroup()))
+        .forEach(letter -> out().println(DeadLetterJson.of(letter)));
     return ExitCode.OK.code();
   }
 }

@@ -9,7 +9,6 @@ import dev.lanekeeper.engine.internal.operate.BodyText;
 import dev.lanekeeper.engine.internal.operate.ConsumerOperations;
 import dev.lanekeeper.engine.internal.operate.IdText;
 import dev.lanekeeper.engine.internal.store.Dialect;
-import dev.lanekeeper.program.CommonOptions;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.worker.config.PointInTime;
@@ -22,15 +21,12 @@ import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -47,12 +43,9 @@ import tools.jackson.databind.node.ObjectNode;
       "  java -jar worker.jar find order-17",
       "  java -jar worker.jar find payment-4711 --since 7d --output json"
     })
-public final class FindCommand implements Callable<Integer> {
+public final class FindCommand extends ConsumerGroupCommand {
   private static final int MAX_LIMIT = 1000;
 
-  @Spec private CommandSpec spec = CommandSpec.create();
-  @Mixin private CommonOptions common = new CommonOptions();
-  @Mixin private ConsumerGroupOptions groupOptions = new ConsumerGroupOptions();
   @Mixin private OutputOptions output = new OutputOptions();
 
   @Parameters(
@@ -89,7 +82,7 @@ public final class FindCommand implements Callable<Integer> {
           ExitCode.USAGE, "--limit has to be 1 or more, and at most " + MAX_LIMIT);
     }
     return groupOptions.hasExplicitConsumerGroup(spec)
-        ? groupOptions.read(spec, database -> find(database, List.of(groupOptions.consumerGroup())))
+        ? groupOptions.read(spec, database -> find(database, List.of(consumerGroup())))
         : groupOptions.runForAll(
             database -> find(database, new ConsumerOperations(database.reading()).names()));
   }
@@ -110,7 +103,7 @@ public final class FindCommand implements Callable<Integer> {
                 Optional.ofNullable(until).map(time -> time.before(now)),
                 limit));
     print(search, result.messages());
-    PrintWriter err = spec.commandLine().getErr();
+    PrintWriter err = err();
     if (result.messages().isEmpty()) {
       err.println(
           "no message was found; it may still be in the broker, or retention has deleted it");
@@ -124,7 +117,7 @@ public final class FindCommand implements Callable<Integer> {
 
   /** Prints the messages one at a time, because their payloads can be large. */
   private void print(MessageSearch search, List<FoundMessage> messages) {
-    PrintWriter out = spec.commandLine().getOut();
+    PrintWriter out = out();
     boolean isJson = output.format() == OutputFormat.JSON;
     out.print(isJson ? "[" : "");
     String separator = "";

@@ -3,20 +3,16 @@ package dev.lanekeeper.worker.cli.groups;
 import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.output.OutputFormat;
-import dev.lanekeeper.program.CommonOptions;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.output.Table;
 import dev.lanekeeper.worker.operate.HistoryReport;
 import dev.lanekeeper.worker.store.Timeline;
 import java.time.Duration;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Shows what happened to message groups. */
 @Command(
@@ -30,12 +26,9 @@ import picocli.CommandLine.Spec;
       "  java -jar worker.jar history order-17",
       "  java -jar worker.jar history --repeats --since 1d"
     })
-public final class HistoryCommand implements Callable<Integer> {
+public final class HistoryCommand extends ConsumerGroupCommand {
   private static final int MAX_ROWS = 1_000_000;
 
-  @Spec private CommandSpec spec = CommandSpec.create();
-  @Mixin private CommonOptions common = new CommonOptions();
-  @Mixin private ConsumerGroupOptions groupOptions = new ConsumerGroupOptions();
   @Mixin private OutputOptions output = new OutputOptions();
 
   @Parameters(
@@ -76,25 +69,17 @@ public final class HistoryCommand implements Callable<Integer> {
           ExitCode.USAGE, "--limit has to be 1 or more, and at most " + MAX_ROWS);
     }
     Table table = name == null ? repeats() : history(name);
-    table.print(spec.commandLine().getOut(), output.format());
-    return ExitCode.OK.code();
+    return succeed(table, output);
   }
 
   private Table history(String group) throws Exception {
     HistoryReport.History history =
-        groupOptions.read(
-            spec,
-            database ->
-                new HistoryReport(database.reading())
-                    .of(
-                        groupOptions.consumerGroup(),
-                        groupOptions.explicitTopic(spec),
-                        group,
-                        limit));
+        read(
+            jdbi ->
+                new HistoryReport(jdbi)
+                    .of(consumerGroup(), groupOptions.explicitTopic(spec), group, limit));
     if (!history.isComplete()) {
-      spec.commandLine()
-          .getErr()
-          .println("only the newest " + limit + " events are shown; --limit N shows more");
+      err().println("only the newest " + limit + " events are shown; --limit N shows more");
     }
     return output.format() == OutputFormat.JSON
         ? HistoryTable.detailed(history)
@@ -104,11 +89,7 @@ public final class HistoryCommand implements Callable<Integer> {
   private Table repeats() throws Exception {
     Table table = new Table("group", "topic", "duplicates", "conflicts", "retries", "last");
     for (Timeline.Repeats group :
-        groupOptions.read(
-            spec,
-            database ->
-                new HistoryReport(database.reading())
-                    .repeats(groupOptions.consumerGroup(), since, limit))) {
+        read(jdbi -> new HistoryReport(jdbi).repeats(consumerGroup(), since, limit))) {
       table.row(
           group.key().name(),
           group.key().topic(),

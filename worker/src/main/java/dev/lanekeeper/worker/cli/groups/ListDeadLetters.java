@@ -1,18 +1,13 @@
 package dev.lanekeeper.worker.cli.groups;
 
-import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.engine.internal.message.ErrorText;
 import dev.lanekeeper.engine.internal.operate.DeadLetters;
 import dev.lanekeeper.engine.internal.operate.IdText;
-import dev.lanekeeper.program.CommonOptions;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.output.Table;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** Lists dead letters. */
 @Command(
@@ -22,18 +17,13 @@ import picocli.CommandLine.Spec;
       "  java -jar worker.jar dead-letters list",
       "  java -jar worker.jar dead-letters list --group shop --output json"
     })
-final class ListDeadLetters implements Callable<Integer> {
-  @Spec private CommandSpec spec = CommandSpec.create();
-  @Mixin private CommonOptions common = new CommonOptions();
-  @Mixin private ConsumerGroupOptions groupOptions = new ConsumerGroupOptions();
+final class ListDeadLetters extends ConsumerGroupCommand {
   @Mixin private OutputOptions output = new OutputOptions();
 
   @Override
   public Integer call() throws Exception {
     List<DeadLetters.DeadLetter> letters =
-        groupOptions.read(
-            spec,
-            database -> new DeadLetters(database.reading()).list(groupOptions.consumerGroup()));
+        read(jdbi -> new DeadLetters(jdbi).list(consumerGroup()));
     Table table = new Table("name", "topic", "id", "why", "attempts", "error");
     for (DeadLetters.DeadLetter letter : letters) {
       table.row(
@@ -44,7 +34,6 @@ final class ListDeadLetters implements Callable<Integer> {
           letter.message().attempts(),
           letter.message().lastError().map(ErrorText::brief).orElse(""));
     }
-    table.print(spec.commandLine().getOut(), output.format());
-    return ExitCode.OK.code();
+    return succeed(table, output);
   }
 }

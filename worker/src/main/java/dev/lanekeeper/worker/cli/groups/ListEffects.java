@@ -1,23 +1,18 @@
 package dev.lanekeeper.worker.cli.groups;
 
-import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.engine.internal.operate.IdText;
 import dev.lanekeeper.engine.internal.store.EffectRow;
 import dev.lanekeeper.engine.internal.store.EffectState;
 import dev.lanekeeper.engine.internal.store.MessageQueries;
-import dev.lanekeeper.program.CommonOptions;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.output.Table;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /**
  * Lists effects (handlers' calls to other services), by default those that are in progress or have
@@ -34,12 +29,9 @@ import picocli.CommandLine.Spec;
       "  java -jar worker.jar effects list",
       "  java -jar worker.jar effects list --effect-state unknown --output json"
     })
-final class ListEffects implements Callable<Integer> {
+final class ListEffects extends ConsumerGroupCommand {
   static final Set<EffectState> OPEN = EnumSet.of(EffectState.UNKNOWN, EffectState.IN_PROGRESS);
 
-  @Spec private CommandSpec spec = CommandSpec.create();
-  @Mixin private CommonOptions common = new CommonOptions();
-  @Mixin private ConsumerGroupOptions groupOptions = new ConsumerGroupOptions();
   @Mixin private OutputOptions output = new OutputOptions();
 
   @Option(
@@ -54,11 +46,7 @@ final class ListEffects implements Callable<Integer> {
   public Integer call() throws Exception {
     Set<EffectState> wanted = states.isEmpty() ? OPEN : EnumSet.copyOf(states);
     List<EffectRow> effects =
-        groupOptions.read(
-            spec,
-            database ->
-                new MessageQueries(database.reading(), groupOptions.consumerGroup())
-                    .effects(wanted));
+        read(jdbi -> new MessageQueries(jdbi, consumerGroup()).effects(wanted));
     Table table = new Table("key", "state", "topic", "group", "id", "owner", "since");
     for (EffectRow effect : effects) {
       table.row(
@@ -70,7 +58,6 @@ final class ListEffects implements Callable<Integer> {
           effect.owner(),
           effect.changedAt());
     }
-    table.print(spec.commandLine().getOut(), output.format());
-    return ExitCode.OK.code();
+    return succeed(table, output);
   }
 }

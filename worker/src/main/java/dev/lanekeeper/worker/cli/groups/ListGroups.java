@@ -1,9 +1,7 @@
 package dev.lanekeeper.worker.cli.groups;
 
-import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.engine.internal.operate.BlockedGroups;
 import dev.lanekeeper.engine.internal.store.GroupState;
-import dev.lanekeeper.program.CommonOptions;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.output.Table;
 import dev.lanekeeper.worker.store.ReportQueries;
@@ -11,12 +9,9 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Lists groups. */
 @Command(
@@ -30,13 +25,10 @@ import picocli.CommandLine.Spec;
       "  java -jar worker.jar groups list",
       "  java -jar worker.jar groups list --by-error --state parked --output json"
     })
-final class ListGroups implements Callable<Integer> {
+final class ListGroups extends ConsumerGroupCommand {
   private static final Set<GroupState> BLOCKED_STATES =
       EnumSet.of(GroupState.WAITING, GroupState.PARKED, GroupState.PAUSED);
 
-  @Spec private CommandSpec spec = CommandSpec.create();
-  @Mixin private CommonOptions common = new CommonOptions();
-  @Mixin private ConsumerGroupOptions groupOptions = new ConsumerGroupOptions();
   @Mixin private OutputOptions output = new OutputOptions();
 
   @Option(
@@ -58,16 +50,12 @@ final class ListGroups implements Callable<Integer> {
   public Integer call() throws Exception {
     Set<GroupState> wanted = states.isEmpty() ? BLOCKED_STATES : EnumSet.copyOf(states);
     Table table = byError ? byError(wanted) : all(wanted);
-    table.print(spec.commandLine().getOut(), output.format());
-    return ExitCode.OK.code();
+    return succeed(table, output);
   }
 
   private Table byError(Set<GroupState> wanted) throws Exception {
     List<BlockedGroups.Cause> causes =
-        groupOptions.read(
-            spec,
-            database ->
-                new BlockedGroups(database.reading()).causes(groupOptions.consumerGroup(), wanted));
+        read(jdbi -> new BlockedGroups(jdbi).causes(consumerGroup(), wanted));
     Table table = new Table("groups", "state", "reason", "error", "oldest", "example", "topic");
     for (BlockedGroups.Cause cause : causes) {
       table.row(
@@ -84,10 +72,7 @@ final class ListGroups implements Callable<Integer> {
 
   private Table all(Set<GroupState> wanted) throws Exception {
     List<ReportQueries.Group> groups =
-        groupOptions.read(
-            spec,
-            database ->
-                new ReportQueries(database.reading(), groupOptions.consumerGroup()).groups(wanted));
+        read(jdbi -> new ReportQueries(jdbi, consumerGroup()).groups(wanted));
     Table table =
         new Table(
             "group", "topic", "state", "reason", "last_sequence", "held", "since", "by", "missing");

@@ -2,12 +2,9 @@ package dev.lanekeeper.worker.cli.groups;
 
 import dev.lanekeeper.engine.internal.operate.GroupOperations;
 import dev.lanekeeper.engine.internal.operate.Operator;
-import dev.lanekeeper.program.CommonOptions;
-import java.util.concurrent.Callable;
+import dev.lanekeeper.program.ProgramCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** Pauses groups. */
 @Command(
@@ -21,9 +18,7 @@ import picocli.CommandLine.Spec;
       "  java -jar worker.jar groups pause order-17 --reason \"wrong prices\"",
       "  java -jar worker.jar groups pause --error-like \"no currency\" --reason audit"
     })
-final class PauseGroup implements Callable<Integer> {
-  @Spec private CommandSpec spec = CommandSpec.create();
-  @Mixin private CommonOptions common = new CommonOptions();
+final class PauseGroup extends ProgramCommand {
   @Mixin private Selection selection = new Selection();
   @Mixin private OperatorOptions operator = new OperatorOptions();
 

@@ -8,20 +8,16 @@ import dev.lanekeeper.engine.internal.operate.request.Request;
 import dev.lanekeeper.engine.internal.operate.request.RequestItem;
 import dev.lanekeeper.engine.internal.store.EffectRow;
 import dev.lanekeeper.engine.internal.store.MessageQueries;
-import dev.lanekeeper.program.CommonOptions;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.output.Table;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import org.jdbi.v3.core.Jdbi;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /**
  * Asks the handlers whether their calls to other services took effect, where the outcome is
@@ -39,12 +35,9 @@ import picocli.CommandLine.Spec;
       "  java -jar worker.jar effects reconcile",
       "  java -jar worker.jar effects reconcile 7f3a --reason \"service is back\""
     })
-final class ReconcileEffects implements Callable<Integer> {
+final class ReconcileEffects extends ConsumerGroupCommand {
   private final List<HandlerProvider> builtIn;
 
-  @Spec private CommandSpec spec = CommandSpec.create();
-  @Mixin private CommonOptions common = new CommonOptions();
-  @Mixin private ConsumerGroupOptions groupOptions = new ConsumerGroupOptions();
   @Mixin private OperatorOptions operator = new OperatorOptions();
   @Mixin private LocalHandlerOptions local = new LocalHandlerOptions();
   @Mixin private OutputOptions output = new OutputOptions();
@@ -76,17 +69,17 @@ final class ReconcileEffects implements Callable<Integer> {
             table.row(
                 result.item().target(), result.item().group().name(), result.outcome().detail());
     try (ForegroundRequest foreground =
-        new ForegroundRequest(handler.newClient(database, groupOptions.consumerGroup()), request)) {
+        new ForegroundRequest(handler.newClient(database, consumerGroup()), request)) {
       ExitCode exitCode =
           items.isEmpty() ? ExitCode.OK : ForegroundRequest.exitCode(foreground.run(items, addRow));
-      table.print(spec.commandLine().getOut(), output.format());
-      spec.commandLine().getOut().flush();
+      table.print(out(), output.format());
+      out().flush();
       return exitCode.code();
     }
   }
 
   private List<EffectRow> effects(Jdbi jdbi) {
-    String consumerGroup = groupOptions.consumerGroup();
+    String consumerGroup = consumerGroup();
     return keys.isEmpty()
         ? new MessageQueries(jdbi, consumerGroup)
             .effects(ListEffects.OPEN).stream()

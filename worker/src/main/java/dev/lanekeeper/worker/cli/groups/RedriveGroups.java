@@ -11,7 +11,6 @@ import dev.lanekeeper.engine.internal.operate.request.RequestItem;
 import dev.lanekeeper.engine.internal.operate.request.RequestProgress;
 import dev.lanekeeper.engine.internal.store.GroupQueries;
 import dev.lanekeeper.engine.internal.store.blocked.BlockedGroup;
-import dev.lanekeeper.program.CommonOptions;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.output.Table;
@@ -19,14 +18,11 @@ import dev.lanekeeper.worker.operate.KnownGroups;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Processes the held messages of parked groups. */
 @Command(
@@ -45,12 +41,9 @@ import picocli.CommandLine.Spec;
       "  java -jar worker.jar groups redrive order-17",
       "  java -jar worker.jar groups redrive --all-parked --rate 50 --canary 3"
     })
-final class RedriveGroups implements Callable<Integer> {
+final class RedriveGroups extends ConsumerGroupCommand {
   private final List<HandlerProvider> builtIn;
 
-  @Spec private CommandSpec spec = CommandSpec.create();
-  @Mixin private CommonOptions common = new CommonOptions();
-  @Mixin private ConsumerGroupOptions groupOptions = new ConsumerGroupOptions();
   @Mixin private OperatorOptions operator = new OperatorOptions();
   @Mixin private LocalHandlerOptions local = new LocalHandlerOptions();
   @Mixin private OutputOptions output = new OutputOptions();
@@ -137,7 +130,7 @@ final class RedriveGroups implements Callable<Integer> {
             operator.operator(),
             new Request.Limits(Optional.ofNullable(canary), Optional.ofNullable(rate)));
     try (ForegroundRequest foreground =
-        new ForegroundRequest(handler.newClient(database, groupOptions.consumerGroup()), request)) {
+        new ForegroundRequest(handler.newClient(database, consumerGroup()), request)) {
       List<ItemResult> results = new ArrayList<>();
       RequestProgress end =
           foreground.run(groups.stream().map(RequestItem::of).toList(), results::add);
@@ -161,8 +154,8 @@ final class RedriveGroups implements Callable<Integer> {
   }
 
   private Integer print(Table table, ExitCode exitCode) {
-    table.print(spec.commandLine().getOut(), output.format());
-    spec.commandLine().getOut().flush();
+    table.print(out(), output.format());
+    out().flush();
     return exitCode.code();
   }
 
@@ -172,7 +165,7 @@ final class RedriveGroups implements Callable<Integer> {
       List<BlockedGroup> selected =
           new ArrayList<>(
               groups.parked(
-                  groupOptions.consumerGroup(),
+                  consumerGroup(),
                   groupOptions.topic(),
                   Optional.ofNullable(reasonIs),
                   Optional.ofNullable(errorLike)));
@@ -181,7 +174,7 @@ final class RedriveGroups implements Callable<Integer> {
           && !reasonIs.equals(BlockedGroup.UNFINISHED_REDRIVE)) {
         // A group whose redrive was interrupted no longer has its original parking reason, so
         // --reason-is misses it. Add such groups, so that repeating the command finishes them.
-        new GroupQueries(database.reading(), groupOptions.consumerGroup())
+        new GroupQueries(database.reading(), consumerGroup())
             .unfinishedRedrives(groupOptions.topic(), reasonIs)
             .forEach(key -> groups.parked(key).ifPresent(selected::add));
       }

@@ -6,16 +6,12 @@ import dev.lanekeeper.engine.internal.operate.CommandHints;
 import dev.lanekeeper.engine.internal.operate.GroupOperations;
 import dev.lanekeeper.engine.internal.operate.Payload;
 import dev.lanekeeper.engine.internal.store.HeldMessage;
-import dev.lanekeeper.program.CommonOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Replaces the payload of a group's first held message. */
 @Command(
@@ -29,10 +25,7 @@ import picocli.CommandLine.Spec;
       "  java -jar worker.jar groups replace-head order-17 --body new.json --reason bug",
       "  java -jar worker.jar groups redrive order-17"
     })
-final class ReplaceHead implements Callable<Integer> {
-  @Spec private CommandSpec spec = CommandSpec.create();
-  @Mixin private CommonOptions common = new CommonOptions();
-  @Mixin private Target target = new Target();
+final class ReplaceHead extends MessageGroupCommand {
   @Mixin private OperatorOptions operator = new OperatorOptions();
 
   @Option(
@@ -45,33 +38,25 @@ final class ReplaceHead implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     Payload payload = new Payload(read());
-    CommandHints hints = target.groupOptions().hints(spec);
+    CommandHints hints = hints();
     HeldMessage before =
-        target
-            .groupOptions()
-            .run(
-                database ->
-                    new GroupOperations(database.jdbi(), hints)
-                        .replaceHead(target.key(), payload, operator.operatorWithReason()));
+        groupOptions.run(
+            database ->
+                new GroupOperations(database.jdbi(), hints)
+                    .replaceHead(key(), payload, operator.operatorWithReason()));
     payload
         .jsonProblem(before)
         .ifPresent(
             problem ->
-                spec.commandLine()
-                    .getErr()
+                err()
                     .println(
                         "warning: "
                             + file
                             + " "
                             + problem
                             + ". Correct it, and repeat this command"));
-    spec.commandLine()
-        .getOut()
-        .println(
-            target.key()
-                + " has a corrected head; continue with: "
-                + hints.group("groups redrive", target.key()));
-    return ExitCode.OK.code();
+    return succeed(
+        key() + " has a corrected head; continue with: " + hints.group("groups redrive", key()));
   }
 
   private byte[] read() {

@@ -6,7 +6,6 @@ import dev.lanekeeper.common.output.OutputFormat;
 import dev.lanekeeper.engine.internal.operate.BlockedGroups;
 import dev.lanekeeper.engine.internal.operate.Operator;
 import dev.lanekeeper.engine.internal.operate.SelectedGroups;
-import dev.lanekeeper.program.CommonOptions;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.output.Table;
@@ -14,12 +13,9 @@ import dev.lanekeeper.worker.operate.HeadReplacements;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /**
  * Corrects many parked groups at once: replaces the payload of each group's first held message with
@@ -40,10 +36,7 @@ import picocli.CommandLine.Spec;
       "  java -jar worker.jar groups replace-heads --from new.jsonl --reason bug --dry-run",
       "  java -jar worker.jar groups replace-heads --from new.jsonl --reason bug"
     })
-final class ReplaceHeads implements Callable<Integer> {
-  @Spec private CommandSpec spec = CommandSpec.create();
-  @Mixin private CommonOptions common = new CommonOptions();
-  @Mixin private ConsumerGroupOptions groupOptions = new ConsumerGroupOptions();
+final class ReplaceHeads extends ConsumerGroupCommand {
   @Mixin private OperatorOptions operator = new OperatorOptions();
   @Mixin private OutputOptions output = new OutputOptions();
 
@@ -68,15 +61,15 @@ final class ReplaceHeads implements Callable<Integer> {
   }
 
   private Integer replace(Database database, Operator author) {
-    HeadReplacements heads = new HeadReplacements(database.jdbi(), groupOptions.hints(spec));
+    HeadReplacements heads = new HeadReplacements(database.jdbi(), hints());
     List<HeadReplacements.Replacement> replacements;
     try {
-      replacements = heads.check(groupOptions.consumerGroup(), groupOptions.topic(), file);
+      replacements = heads.check(consumerGroup(), groupOptions.topic(), file);
     } catch (IOException failure) {
       throw new ProgramException(ExitCode.IO, "cannot read " + file, failure);
     }
     if (replacements.isEmpty()) {
-      spec.commandLine().getErr().println(file + " changes the first message of no parked group");
+      err().println(file + " changes the first message of no parked group");
     }
     List<SelectedGroups.Result> results =
         dryRun
@@ -101,14 +94,12 @@ final class ReplaceHeads implements Callable<Integer> {
           head.change().after(),
           results.get(i).text());
     }
-    table.print(spec.commandLine().getOut(), output.format());
+    table.print(out(), output.format());
     if (!dryRun && !results.isEmpty() && output.format() == OutputFormat.TABLE) {
-      spec.commandLine()
-          .getOut()
+      out()
           .println(
               "\nTo process them:\n  "
-                  + groupOptions
-                      .hints(spec)
+                  + hints()
                       .topic("groups redrive", groupOptions.key(""))
                       .flags("--all-parked")
                       .option("--error-like", BlockedGroups.CORRECTED));

@@ -6,18 +6,14 @@ import dev.lanekeeper.engine.internal.operate.DeadLetters;
 import dev.lanekeeper.engine.internal.operate.request.ItemResult;
 import dev.lanekeeper.engine.internal.operate.request.Request;
 import dev.lanekeeper.engine.internal.operate.request.RequestItem;
-import dev.lanekeeper.program.CommonOptions;
 import dev.lanekeeper.program.database.Database;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Applies dead letters out of order. */
 @Command(
@@ -35,12 +31,9 @@ import picocli.CommandLine.Spec;
       "  java -jar worker.jar dead-letters replay 0A1B2C --reason \"bug is fixed\"",
       "  java -jar worker.jar dead-letters replay 0A1B2C 0A1B2D --reason fixed"
     })
-final class ReplayDeadLetters implements Callable<Integer> {
+final class ReplayDeadLetters extends ConsumerGroupCommand {
   private final List<HandlerProvider> builtIn;
 
-  @Spec private CommandSpec spec = CommandSpec.create();
-  @Mixin private CommonOptions common = new CommonOptions();
-  @Mixin private ConsumerGroupOptions groupOptions = new ConsumerGroupOptions();
   @Mixin private OperatorOptions operator = new OperatorOptions();
   @Mixin private LocalHandlerOptions local = new LocalHandlerOptions();
 
@@ -71,15 +64,14 @@ final class ReplayDeadLetters implements Callable<Integer> {
     DeadLetters letters = new DeadLetters(database.reading());
     List<RequestItem> items =
         names.stream()
-            .map(name -> letters.find(groupOptions.consumerGroup(), groupOptions.topic(), name))
+            .map(name -> letters.find(consumerGroup(), groupOptions.topic(), name))
             .takeWhile(Optional::isPresent)
             .map(letter -> RequestItem.of(letter.orElseThrow()))
             .toList();
     ExitCode exitCode = ExitCode.OK;
     if (!items.isEmpty()) {
       try (ForegroundRequest foreground =
-          new ForegroundRequest(
-              handler.newClient(database, groupOptions.consumerGroup()), request)) {
+          new ForegroundRequest(handler.newClient(database, consumerGroup()), request)) {
         exitCode = ForegroundRequest.exitCode(foreground.run(items, this::print));
       }
     }
@@ -90,7 +82,7 @@ final class ReplayDeadLetters implements Callable<Integer> {
   }
 
   private void print(ItemResult result) {
-    PrintWriter out = spec.commandLine().getOut();
+    PrintWriter out = out();
     out.println(result.item().target() + ": " + result.outcome().detail());
     out.flush();
   }

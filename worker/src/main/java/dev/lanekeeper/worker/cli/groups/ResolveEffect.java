@@ -6,16 +6,12 @@ import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.engine.internal.operate.EffectOperations;
 import dev.lanekeeper.engine.internal.operate.Operator;
 import dev.lanekeeper.engine.internal.store.EffectRow;
-import dev.lanekeeper.program.CommonOptions;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /**
  * Lets an operator record whether a handler's call to another service took effect, if its outcome
@@ -32,10 +28,7 @@ import picocli.CommandLine.Spec;
       "  java -jar worker.jar effects resolve 7f3a --happened --reason \"see invoice\"",
       "  java -jar worker.jar effects resolve 7f3a --did-not-happen --reason invoice"
     })
-final class ResolveEffect implements Callable<Integer> {
-  @Spec private CommandSpec spec = CommandSpec.create();
-  @Mixin private CommonOptions common = new CommonOptions();
-  @Mixin private ConsumerGroupOptions groupOptions = new ConsumerGroupOptions();
+final class ResolveEffect extends ConsumerGroupCommand {
   @Mixin private OperatorOptions operator = new OperatorOptions();
 
   @Parameters(
@@ -77,17 +70,14 @@ final class ResolveEffect implements Callable<Integer> {
         groupOptions.run(
             database -> {
               EffectRow unresolved =
-                  new EffectOperations(database.reading()).find(groupOptions.consumerGroup(), key);
+                  new EffectOperations(database.reading()).find(consumerGroup(), key);
               new EffectOperations(database.jdbi()).resolve(unresolved, decision, author);
               return unresolved;
             });
-    spec.commandLine()
-        .getOut()
-        .println(
-            effect.idempotencyKey()
-                + (happened ? " happened" : " did not happen")
-                + "; if its group is parked: "
-                + groupOptions.hints(spec).group("groups redrive", effect.group()));
-    return ExitCode.OK.code();
+    return succeed(
+        effect.idempotencyKey()
+            + (happened ? " happened" : " did not happen")
+            + "; if its group is parked: "
+            + hints().group("groups redrive", effect.group()));
   }
 }

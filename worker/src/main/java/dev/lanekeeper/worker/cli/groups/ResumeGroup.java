@@ -1,13 +1,8 @@
 package dev.lanekeeper.worker.cli.groups;
 
-import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.engine.internal.operate.GroupOperations;
-import dev.lanekeeper.program.CommonOptions;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** Resumes one group. */
 @Command(
@@ -17,24 +12,16 @@ import picocli.CommandLine.Spec;
       "  java -jar worker.jar groups resume order-17",
       "  java -jar worker.jar groups resume order-17 --reason \"prices are correct\""
     })
-final class ResumeGroup implements Callable<Integer> {
-  @Spec private CommandSpec spec = CommandSpec.create();
-  @Mixin private CommonOptions common = new CommonOptions();
-  @Mixin private Target target = new Target();
+final class ResumeGroup extends MessageGroupCommand {
   @Mixin private OperatorOptions operator = new OperatorOptions();
 
   @Override
   public Integer call() throws Exception {
-    target
-        .groupOptions()
-        .run(
-            database -> {
-              new GroupOperations(database.jdbi()).resume(target.key(), operator.operator());
-              return true;
-            });
-    spec.commandLine()
-        .getOut()
-        .println(target.key() + " continues; the workers process its held messages in order");
-    return ExitCode.OK.code();
+    change(
+        jdbi -> {
+          new GroupOperations(jdbi).resume(key(), operator.operator());
+          return true;
+        });
+    return succeed(key() + " continues; the workers process its held messages in order");
   }
 }

@@ -6,14 +6,10 @@ import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.engine.internal.operate.BodyText;
 import dev.lanekeeper.engine.internal.operate.DeadLetters;
-import dev.lanekeeper.program.CommonOptions;
 import java.io.PrintWriter;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Shows one dead letter. */
 @Command(
@@ -23,10 +19,7 @@ import picocli.CommandLine.Spec;
       "  java -jar worker.jar dead-letters show 0A1B2C",
       "  java -jar worker.jar dead-letters show 0A1B2C --topic orders --group shop"
     })
-final class ShowDeadLetter implements Callable<Integer> {
-  @Spec private CommandSpec spec = CommandSpec.create();
-  @Mixin private CommonOptions common = new CommonOptions();
-  @Mixin private ConsumerGroupOptions groupOptions = new ConsumerGroupOptions();
+final class ShowDeadLetter extends ConsumerGroupCommand {
 
   @Parameters(paramLabel = "NAME", description = "The name of the dead letter in the list.")
   private String name = "";
@@ -34,14 +27,9 @@ final class ShowDeadLetter implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     DeadLetters.DeadLetter letter =
-        groupOptions
-            .read(
-                spec,
-                database ->
-                    new DeadLetters(database.reading())
-                        .find(groupOptions.consumerGroup(), groupOptions.topic(), name))
+        read(jdbi -> new DeadLetters(jdbi).find(consumerGroup(), groupOptions.topic(), name))
             .orElseThrow(() -> unknown(name, groupOptions, spec));
-    PrintWriter out = spec.commandLine().getOut();
+    PrintWriter out = out();
     out.println(BodyText.escapeControls(DeadLetterJson.of(letter).toPrettyString()));
     out.println(BodyText.escapeControls(new String(letter.message().raw().body(), UTF_8)));
     return ExitCode.OK.code();

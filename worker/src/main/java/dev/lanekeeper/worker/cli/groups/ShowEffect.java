@@ -5,16 +5,11 @@ import dev.lanekeeper.engine.internal.operate.EffectOperations;
 import dev.lanekeeper.engine.internal.operate.IdText;
 import dev.lanekeeper.engine.internal.store.EffectRow;
 import dev.lanekeeper.engine.internal.store.MessageQueries;
-import dev.lanekeeper.program.CommonOptions;
 import dev.lanekeeper.worker.operate.EffectAdvice;
 import java.io.PrintWriter;
-import java.util.concurrent.Callable;
 import org.jdbi.v3.core.Jdbi;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Shows one effect: a handler's call to another service. */
 @Command(
@@ -24,10 +19,7 @@ import picocli.CommandLine.Spec;
       "  java -jar worker.jar effects show 7f3a",
       "  java -jar worker.jar effects show 7f3a --group shop"
     })
-final class ShowEffect implements Callable<Integer> {
-  @Spec private CommandSpec spec = CommandSpec.create();
-  @Mixin private CommonOptions common = new CommonOptions();
-  @Mixin private ConsumerGroupOptions groupOptions = new ConsumerGroupOptions();
+final class ShowEffect extends ConsumerGroupCommand {
 
   @Parameters(
       paramLabel = "KEY",
@@ -36,14 +28,13 @@ final class ShowEffect implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    return groupOptions.read(spec, database -> show(database.reading()));
+    return read(jdbi -> show(jdbi));
   }
 
   private Integer show(Jdbi jdbi) {
-    EffectRow effect = new EffectOperations(jdbi).find(groupOptions.consumerGroup(), key);
-    PrintWriter out = spec.commandLine().getOut();
-    boolean mayCallAgain =
-        new MessageQueries(jdbi, groupOptions.consumerGroup()).mayCallAgain(effect);
+    EffectRow effect = new EffectOperations(jdbi).find(consumerGroup(), key);
+    PrintWriter out = out();
+    boolean mayCallAgain = new MessageQueries(jdbi, consumerGroup()).mayCallAgain(effect);
     out.println("key            " + effect.idempotencyKey());
     out.println("message        " + IdText.readable(effect.key().dedupKey().toString()));
     out.println("group          " + effect.group().name());
@@ -55,7 +46,7 @@ final class ShowEffect implements Callable<Integer> {
     out.println("epoch          " + effect.epoch());
     out.println("result         " + effect.result().orElse(""));
     out.println();
-    out.println(EffectAdvice.of(effect, mayCallAgain, groupOptions.hints(spec)));
+    out.println(EffectAdvice.of(effect, mayCallAgain, hints()));
     return ExitCode.OK.code();
   }
 }

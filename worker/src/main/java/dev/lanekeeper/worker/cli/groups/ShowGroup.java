@@ -8,22 +8,16 @@ import dev.lanekeeper.engine.internal.message.ErrorText;
 import dev.lanekeeper.engine.internal.operate.BodyText;
 import dev.lanekeeper.engine.internal.operate.IdText;
 import dev.lanekeeper.engine.internal.operate.OperatorActions;
-import dev.lanekeeper.engine.internal.store.GroupKey;
-import dev.lanekeeper.program.CommonOptions;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.output.Table;
 import dev.lanekeeper.worker.operate.Explanation;
 import dev.lanekeeper.worker.operate.GroupReport;
-import dev.lanekeeper.worker.operate.KnownGroups;
 import dev.lanekeeper.worker.store.HeldSummary;
 import dev.lanekeeper.worker.store.ReportQueries;
 import java.io.PrintWriter;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** Shows one group. */
 @Command(
@@ -33,17 +27,14 @@ import picocli.CommandLine.Spec;
       "  java -jar worker.jar groups show order-17",
       "  java -jar worker.jar groups show order-17 --output json"
     })
-final class ShowGroup implements Callable<Integer> {
-  @Spec private CommandSpec spec = CommandSpec.create();
-  @Mixin private CommonOptions common = new CommonOptions();
-  @Mixin private Target target = new Target();
+final class ShowGroup extends MessageGroupCommand {
   @Mixin private OutputOptions output = new OutputOptions();
 
   @Override
   public Integer call() throws Exception {
-    GroupReport.Detail detail = read(spec, target);
-    String explanation = Explanation.of(detail, target.groupOptions().hints(spec));
-    PrintWriter out = spec.commandLine().getOut();
+    GroupReport.Detail detail = detail();
+    String explanation = Explanation.of(detail, hints());
+    PrintWriter out = out();
     if (output.format() == OutputFormat.JSON) {
       GroupJson.print(out, detail, explanation);
       return ExitCode.OK.code();
@@ -89,18 +80,6 @@ final class ShowGroup implements Callable<Integer> {
       actions(detail).print(out, OutputFormat.TABLE);
     }
     return ExitCode.OK.code();
-  }
-
-  static GroupReport.Detail read(CommandSpec command, Target target) throws Exception {
-    GroupKey key = target.key();
-    return target
-        .groupOptions()
-        .read(
-            command,
-            database ->
-                new GroupReport(database.reading())
-                    .show(key)
-                    .orElseThrow(() -> new KnownGroups(database.reading()).unknown(key)));
   }
 
   private static Table held(GroupReport.Detail detail) {

@@ -2,13 +2,10 @@ package dev.lanekeeper.worker.cli.groups;
 
 import dev.lanekeeper.engine.internal.operate.GroupOperations;
 import dev.lanekeeper.engine.internal.operate.Operator;
-import dev.lanekeeper.program.CommonOptions;
-import java.util.concurrent.Callable;
+import dev.lanekeeper.program.ProgramCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Continues parked groups by skipping the first held message of each. */
 @Command(
@@ -22,9 +19,7 @@ import picocli.CommandLine.Spec;
       "  java -jar worker.jar groups skip-head order-17 --reason duplicate",
       "  java -jar worker.jar groups skip-head --error-like \"no currency\" --reason test"
     })
-final class SkipHead implements Callable<Integer> {
-  @Spec private CommandSpec spec = CommandSpec.create();
-  @Mixin private CommonOptions common = new CommonOptions();
+final class SkipHead extends ProgramCommand {
   @Mixin private Selection selection = new Selection();
   @Mixin private OperatorOptions operator = new OperatorOptions();
 

@@ -4,20 +4,17 @@ import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.output.OutputFormat;
 import dev.lanekeeper.engine.internal.telemetry.HeadOfLine;
-import dev.lanekeeper.program.CommonOptions;
+import dev.lanekeeper.program.ProgramCommand;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.output.Table;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Shows the message groups whose first unfinished message has waited longest. */
 @Command(
@@ -31,11 +28,9 @@ import picocli.CommandLine.Spec;
       "  java -jar worker.jar top",
       "  java -jar worker.jar top --url http://worker-1:9464,http://worker-2:9464"
     })
-public final class TopCommand implements Callable<Integer> {
+public final class TopCommand extends ProgramCommand {
   private static final String CLEAR = "\u001b[H\u001b[2J";
 
-  @Spec private CommandSpec spec = CommandSpec.create();
-  @Mixin private CommonOptions common = new CommonOptions();
   @Mixin private OutputOptions output = new OutputOptions();
 
   @Option(
@@ -67,7 +62,7 @@ public final class TopCommand implements Callable<Integer> {
       throw new ProgramException(ExitCode.USAGE, "--limit must not be negative");
     }
     WorkerPoller workers = new WorkerPoller(urls);
-    PrintWriter out = spec.commandLine().getOut();
+    PrintWriter out = out();
     boolean refreshes = isTerminal() && output.format() == OutputFormat.TABLE;
     WorkerPoller.PollResult result = workers.poll();
     while (refreshes) {
@@ -81,7 +76,7 @@ public final class TopCommand implements Callable<Integer> {
       TimeUnit.MILLISECONDS.sleep(Math.max(100, every.toMillis()));
       result = workers.poll();
     }
-    result.failures().forEach(spec.commandLine().getErr()::println);
+    result.failures().forEach(err()::println);
     if (result.failures().size() == urls.size()) {
       throw new ProgramException(
           ExitCode.UNAVAILABLE,

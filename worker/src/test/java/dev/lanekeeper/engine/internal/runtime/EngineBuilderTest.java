@@ -1,6 +1,5 @@
 package dev.lanekeeper.engine.internal.runtime;
 
-import dev.lanekeeper.worker.config.EngineOptions;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
@@ -19,6 +18,7 @@ import dev.lanekeeper.engine.internal.settings.ConsumerSettings;
 import dev.lanekeeper.program.database.DatabaseOptions;
 import dev.lanekeeper.testing.ApplicationPool;
 import dev.lanekeeper.testing.TestDatabases;
+import dev.lanekeeper.worker.config.EngineOptions;
 import dev.lanekeeper.worker.config.LifecycleOptions;
 import dev.lanekeeper.worker.config.ProcessOptions;
 import dev.lanekeeper.worker.config.ReceiveOptions;

@@ -53,7 +53,7 @@ import org.apache.rocketmq.client.apis.consumer.FilterExpression;
  */
 public record ConsumerSettings(Map<EngineSetting, String> values) {
   /** The default in {@code worker.jar}. In an application, it depends on the pool. */
-public static final int DEFAULT_CONCURRENCY = 16;
+  public static final int DEFAULT_CONCURRENCY = 16;
 
   private static final int MAX_THREADS = 1024;
   private static final int MAX_BATCH = 32;

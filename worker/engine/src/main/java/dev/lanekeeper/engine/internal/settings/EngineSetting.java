@@ -1,20 +1,20 @@
 package dev.lanekeeper.engine.internal.settings;
 
-import dev.lanekeeper.engine.internal.store.retention.Retention;
-import dev.lanekeeper.engine.internal.store.consumer.Rule;
-import java.util.List;
-import java.time.Duration;
-import dev.lanekeeper.common.relay.RelaySettings;
-import dev.lanekeeper.common.settings.SessionSettingsParser;
 import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.broker.Endpoints;
+import dev.lanekeeper.common.relay.RelaySettings;
+import dev.lanekeeper.common.settings.SessionSettingsParser;
 import dev.lanekeeper.engine.internal.process.OnExhausted;
 import dev.lanekeeper.engine.internal.process.OnReordered;
 import dev.lanekeeper.engine.internal.process.effect.OnUnknownEffect;
 import dev.lanekeeper.engine.internal.restore.OnLostCommits;
 import dev.lanekeeper.engine.internal.store.InboxBody;
+import dev.lanekeeper.engine.internal.store.consumer.Rule;
+import dev.lanekeeper.engine.internal.store.retention.Retention;
+import java.time.Duration;
 import java.util.Collections;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -111,9 +111,11 @@ public enum EngineSetting {
   }
 
   /** Returns the type of the value. A list contains durations. */
-public Class<?> type() { return type; }
+  public Class<?> type() {
+    return type;
+  }
 
-public String option() {
+  public String option() {
     return "--" + key();
   }
 

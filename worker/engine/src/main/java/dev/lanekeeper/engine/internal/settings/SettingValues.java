@@ -1,13 +1,13 @@
 package dev.lanekeeper.engine.internal.settings;
 
-import java.util.Objects;
-import java.util.Map;
 import dev.lanekeeper.common.broker.Endpoints;
 import dev.lanekeeper.common.settings.Durations;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -26,7 +26,7 @@ public final class SettingValues {
           List.class, SettingValues::durations,
           Endpoints.class, Endpoints::parseHosts);
 
-private SettingValues() {}
+  private SettingValues() {}
 
   /** Formats a value in command-line syntax. */
   public static String text(Object value) {
@@ -36,10 +36,12 @@ private SettingValues() {}
   }
 
   static Object parse(Class<?> type, String text) {
-  return type.isEnum() ? choose(text, List.of(type.getEnumConstants())) : Objects.requireNonNull(PARSERS.get(type)).apply(text);
-}
+    return type.isEnum()
+        ? choose(text, List.of(type.getEnumConstants()))
+        : Objects.requireNonNull(PARSERS.get(type)).apply(text);
+  }
 
-private static int integer(String text) {
+  private static int integer(String text) {
     try {
       return Integer.parseInt(text.strip());
     } catch (NumberFormatException invalid) {
@@ -55,15 +57,11 @@ private static int integer(String text) {
     }
   }
 
-  
-
   static List<Duration> durations(String text) {
     return text.isBlank()
         ? List.of()
         : Stream.of(text.split(",", -1)).map(String::strip).map(Durations::parse).toList();
   }
-
-  
 
   private static <T> T choose(String text, List<T> choices) {
     List<String> names =
