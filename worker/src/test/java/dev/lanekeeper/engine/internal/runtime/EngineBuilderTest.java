@@ -15,15 +15,19 @@ import dev.lanekeeper.engine.LanekeeperException.Category;
 import dev.lanekeeper.engine.Operations;
 import dev.lanekeeper.engine.internal.process.failure.FailureClassifier;
 import dev.lanekeeper.engine.internal.settings.ConsumerSettings;
+import dev.lanekeeper.engine.internal.settings.EngineSetting;
 import dev.lanekeeper.program.database.DatabaseOptions;
 import dev.lanekeeper.testing.ApplicationPool;
 import dev.lanekeeper.testing.TestDatabases;
+import dev.lanekeeper.worker.cli.WorkerCommand;
 import dev.lanekeeper.worker.config.EngineOptions;
 import dev.lanekeeper.worker.config.LifecycleOptions;
 import dev.lanekeeper.worker.config.ProcessOptions;
 import dev.lanekeeper.worker.config.ReceiveOptions;
+import java.lang.reflect.Field;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -31,6 +35,7 @@ import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
 class EngineBuilderTest {
@@ -116,6 +121,20 @@ class EngineBuilderTest {
           .isEqualTo(FailureClassifier.Kind.ENVIRONMENT);
       assertThat(new FailureClassifier().isOutage(failure)).isFalse();
     }
+  }
+
+  /** The options of the database belong to both programs, and share constants with the engine. */
+  @Test
+  void noOptionRepeatsTheDefaultOfASetting() {
+    CommandLine worker = WorkerCommand.commandLine((message, handle) -> Optional.empty(), "run");
+    CommandSpec run = Objects.requireNonNull(worker.getSubcommands().get("run")).getCommandSpec();
+
+    assertThat(run.options())
+        .filteredOn(option -> EngineSetting.named(option.longestName()).isPresent())
+        .hasSizeGreaterThan(40)
+        .filteredOn(option -> option.userObject() instanceof Field)
+        .allMatch(
+            option -> ((Field) option.userObject()).getDeclaringClass() == DatabaseOptions.class);
   }
 
   @Test

@@ -192,6 +192,11 @@ public final class LossGuard implements CommitGuard {
         });
   }
 
+  /** Makes the next transaction run an audit first. A pooler can hide a new connection. */
+  void requestAudit() {
+    requestedAudits.incrementAndGet();
+  }
+
   /** Returns the loss that blocks the worker; empty once it is resolved. */
   Optional<CommitLoss> loss() {
     return loss;

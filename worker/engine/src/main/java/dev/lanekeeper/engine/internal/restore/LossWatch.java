@@ -38,8 +38,8 @@ public final class LossWatch implements Runnable {
 
   /**
    * The interval while nothing is processed. No message depends on it, because the {@link
-   * LossGuard} audits each new connection. It must stay well below the 30 seconds for which {@link
-   * Checkpoints} remember gaps.
+   * LossGuard} makes up for a skipped audit before the next message. It must stay well below the 30
+   * seconds for which {@link Checkpoints} remember gaps.
    */
   private static final Duration IDLE_AUDIT_INTERVAL = Duration.ofSeconds(12);
 
@@ -107,9 +107,11 @@ public final class LossWatch implements Runnable {
         guard.expectations().changes() == auditedChanges
             && !guard.isBlocked()
             && !isDrained.getAsBoolean();
-    Duration interval = isIdle ? IDLE_AUDIT_INTERVAL : AUDIT_INTERVAL;
-    if (isUrgent || nanoTime.getAsLong() - lastAudit >= interval.toNanos()) {
+    long elapsed = nanoTime.getAsLong() - lastAudit;
+    if (isUrgent || elapsed >= (isIdle ? IDLE_AUDIT_INTERVAL : AUDIT_INTERVAL).toNanos()) {
       update(false);
+    } else if (elapsed >= AUDIT_INTERVAL.toNanos()) {
+      guard.requestAudit();
     }
   }
 

@@ -100,6 +100,23 @@ class LossDetectionTest {
         .hasMessageContaining("offset 2 is not recorded");
   }
 
+  /** A pooler can hide the new connection to a restored database. */
+  @Test
+  void auditThatAnIdleWorkerHasSkippedRunsBeforeItsNextMessage() {
+    Worker worker = new Worker();
+    worker.drained = false;
+    worker.receive(0, 1);
+    worker.tick();
+    loseFrom(1);
+
+    worker.tick();
+    assertThat(worker.alarm()).isZero();
+
+    worker.guard.delivered(new QueueOffset(QUEUE, 2), SENT);
+    assertThat(worker.process(2)).isInstanceOf(Outcome.TryAgain.class);
+    assertThat(database.effects("A")).containsExactly("0");
+  }
+
   /** A frozen worker can keep this lock for longer than the lock timeout. */
   @Test
   void workerStartsAndDetectsALossWhileAnotherOneLocksTheCheckpoints() {
