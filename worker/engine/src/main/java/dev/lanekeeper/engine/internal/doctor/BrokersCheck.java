@@ -20,17 +20,9 @@ import java.util.stream.Stream;
  * messages. These findings never prevent a worker's start, because the messages of the remaining
  * brokers must still be consumed.
  */
-final class BrokersCheck implements Check {
-  private final ProbeResult<TopicRoute> route;
-  private final CheckContext checkContext;
-  private final Supplier<List<KnownBroker>> known;
-
-  BrokersCheck(
-      ProbeResult<TopicRoute> route, CheckContext checkContext, Supplier<List<KnownBroker>> known) {
-    this.route = route;
-    this.checkContext = checkContext;
-    this.known = known;
-  }
+record BrokersCheck(
+    ProbeResult<TopicRoute> route, CheckContext checkContext, Supplier<List<KnownBroker>> known)
+    implements Check {
 
   /**
    * Returns the brokers that have served the topic according to the database, or none if schema
@@ -68,8 +60,7 @@ final class BrokersCheck implements Check {
   }
 
   private Finding missing(KnownBroker broker) {
-    return Finding.warning(
-        name(),
+    return warning(
         "broker "
             + broker.name()
             + " is missing"
@@ -95,10 +86,9 @@ final class BrokersCheck implements Check {
             .sorted()
             .collect(Collectors.joining(", "));
     if (copies.size() == 1) {
-      return Finding.ok(name(), brokers);
+      return ok(brokers);
     }
-    return Finding.note(
-        name(),
+    return note(
         brokers,
         "while a broker has no master, its groups move to the others. Messages without sequence"
             + " numbers can then be applied out of order",

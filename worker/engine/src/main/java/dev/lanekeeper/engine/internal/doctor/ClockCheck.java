@@ -11,14 +11,8 @@ import org.jdbi.v3.core.Handle;
  * Checks the skew between the local clock and the database's. A skew does not affect stored data,
  * but distorts log timestamps and lag metrics.
  */
-final class ClockCheck implements Check {
+record ClockCheck(SqlDatabase database) implements Check {
   private static final Duration TOLERANCE = Duration.ofSeconds(2);
-
-  private final SqlDatabase database;
-
-  ClockCheck(SqlDatabase database) {
-    this.database = database;
-  }
 
   @Override
   public String name() {

@@ -4,12 +4,7 @@ import dev.lanekeeper.common.ProgramException;
 import java.util.List;
 
 /** Reports why the database could not be opened. */
-final class ClosedDatabaseCheck implements Check {
-  private final ProgramException failure;
-
-  ClosedDatabaseCheck(ProgramException failure) {
-    this.failure = failure;
-  }
+record ClosedDatabaseCheck(ProgramException failure) implements Check {
 
   @Override
   public String name() {

@@ -15,14 +15,7 @@ import java.util.stream.Stream;
  * Checks that the consumer group has the same settings on all brokers, and reports broker settings
  * with known problems.
  */
-final class ClusterCheck implements Check {
-  private final ProbeResult<List<Member>> cluster;
-  private final String group;
-
-  ClusterCheck(ProbeResult<List<Member>> cluster, String group) {
-    this.cluster = cluster;
-    this.group = group;
-  }
+record ClusterCheck(ProbeResult<List<Member>> cluster, String group) implements Check {
 
   @Override
   public String name() {
@@ -33,8 +26,7 @@ final class ClusterCheck implements Check {
   public List<Finding> examine() {
     if (cluster instanceof ProbeResult.Failed<List<Member>> failed) {
       return List.of(
-          Finding.warning(
-              name(),
+          warning(
               "not known: " + failed.reason(),
               "the consumer group may have other settings on some brokers",
               "check the brokers, and --admin-endpoint: a NameServer's HOST:9876"));
@@ -53,8 +45,7 @@ final class ClusterCheck implements Check {
       return Finding.notChecked(name(), "no broker has the consumer group");
     }
     if (brokers.stream().map(Member::group).distinct().count() == 1) {
-      return Finding.ok(
-          name(),
+      return ok(
           "'" + group + "' has the same settings on " + CountText.of(brokers.size(), "broker"));
     }
     return new Finding(
@@ -95,12 +86,11 @@ final class ClusterCheck implements Check {
           EmptyReceiveBackoff.REMEDY);
     }
     if (!config.resetsOffsets()) {
-      return Finding.warning(
-          name(),
+      return warning(
           version + " and useServerSideResetOffset=false",
           "rewind cannot reset its offsets",
           "set useServerSideResetOffset=true at every broker");
     }
-    return Finding.ok(name(), version);
+    return ok(version);
   }
 }

@@ -9,16 +9,8 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /** Checks that the proxy accepts the credentials, for the topic and for the group. */
-final class CredentialsCheck implements Check {
-  private final BrokerResponses responses;
-  private final CheckContext context;
-  private final boolean hasCredentials;
-
-  CredentialsCheck(BrokerResponses responses, CheckContext context, boolean hasCredentials) {
-    this.responses = responses;
-    this.context = context;
-    this.hasCredentials = hasCredentials;
-  }
+record CredentialsCheck(BrokerResponses responses, CheckContext context, boolean hasCredentials)
+    implements Check {
 
   @Override
   public String name() {
@@ -38,23 +30,20 @@ final class CredentialsCheck implements Check {
     if (failures.stream().anyMatch(Failed::isInconclusive)) {
       return List.of(Finding.notChecked(name(), "the proxy does not answer"));
     }
-    Finding accepted =
-        Finding.ok(name(), hasCredentials ? "not refused" : "none are set, and none are required");
+    Finding accepted = ok(hasCredentials ? "not refused" : "none are set, and none are required");
     if (!hasCredentials || context.nameServers().isPresent()) {
       return List.of(accepted);
     }
     return List.of(
         accepted,
-        Finding.note(
-            name(),
+        note(
             "clients cannot read whether the brokers check rights too",
             EmptyReceiveBackoff.KNOWN_CAUSE,
             "check it with --admin-endpoint; if so, " + EmptyReceiveBackoff.REMEDY));
   }
 
   private Finding refused() {
-    return Finding.error(
-        name(),
+    return error(
         "the proxy refuses these credentials",
         "nothing can be received",
         "check LANEKEEPER_ACCESS_KEY and LANEKEEPER_SECRET_KEY; mqadmin updateAcl -n"
@@ -67,8 +56,7 @@ final class CredentialsCheck implements Check {
   }
 
   private Finding missing() {
-    return Finding.error(
-        name(),
+    return error(
         "the proxy requires credentials, and none are set",
         "nothing can be received",
         "set LANEKEEPER_ACCESS_KEY and LANEKEEPER_SECRET_KEY");

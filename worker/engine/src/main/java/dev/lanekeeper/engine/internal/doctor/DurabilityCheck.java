@@ -9,14 +9,8 @@ import java.util.List;
  * they are committed, so the broker does not redeliver the messages of a lost commit (guarantee G3
  * in worker/design.md).
  */
-final class DurabilityCheck implements Check {
+record DurabilityCheck(SqlDatabase database) implements Check {
   private static final String NAME = "durability";
-
-  private final SqlDatabase database;
-
-  DurabilityCheck(SqlDatabase database) {
-    this.database = database;
-  }
 
   @Override
   public String name() {

@@ -7,14 +7,7 @@ import java.util.List;
 import java.util.Locale;
 
 /** Checks that every RocketMQ proxy can be reached and matches the worker's TLS setting. */
-final class EndpointsCheck implements Check {
-  private final BrokerResponses responses;
-  private final boolean tls;
-
-  EndpointsCheck(BrokerResponses responses, boolean tls) {
-    this.responses = responses;
-    this.tls = tls;
-  }
+record EndpointsCheck(BrokerResponses responses, boolean tls) implements Check {
 
   @Override
   public String name() {
@@ -30,8 +23,7 @@ final class EndpointsCheck implements Check {
 
   private Finding examine(BrokerResponses.ProxyResponse response, boolean anyReachable) {
     if (!(response.route() instanceof Failed<TopicRoute> failed) || !failed.isInconclusive()) {
-      return Finding.ok(
-          name(),
+      return ok(
           String.format(
               Locale.ROOT,
               "%s answers, %s",
@@ -40,14 +32,12 @@ final class EndpointsCheck implements Check {
     }
     if (failed.kind() == ClientFailure.TLS_MISMATCH) {
       return tls
-          ? Finding.error(
-              name(),
+          ? error(
               String.format(
                   Locale.ROOT, "TLS is on, but %s does not support it", response.address()),
               "nothing can be received",
               "--no-tls")
-          : Finding.error(
-              name(),
+          : error(
               String.format(
                   Locale.ROOT,
                   "TLS is off, but %s requires TLS or is not a gRPC port",
@@ -60,7 +50,7 @@ final class EndpointsCheck implements Check {
             Locale.ROOT, "no RocketMQ proxy at %s (%s)", response.address(), failed.reason());
     String remedy = "start the proxy, or check --endpoints and --tls";
     return anyReachable
-        ? Finding.warning(name(), what, "the other proxies take its load", remedy)
+        ? warning(what, "the other proxies take its load", remedy)
         : Finding.unreachable(name(), what, "nothing can be received", remedy);
   }
 }

@@ -17,26 +17,14 @@ import java.util.function.BooleanSupplier;
  * Checks that the consumer group exists and has ordered delivery enabled. FIFO delivery is a
  * setting of the consumer group, not of the topic, and a client reads it only at startup
  * (apache/rocketmq#8154).
+ *
+ * @param receivedBefore whether the group has received messages before, in which case a "not found"
+ *     response may mean that its broker is unreachable
  */
-final class GroupCheck implements Check {
+record GroupCheck(BrokerResponses responses, CheckContext context, BooleanSupplier receivedBefore)
+    implements Check {
   /** The settings that a consumer group has if a broker created it automatically. */
   private static final GroupSettings AUTO_CREATED = new GroupSettings(false, 16);
-
-  private final BrokerResponses responses;
-  private final CheckContext context;
-  private final BooleanSupplier receivedBefore;
-
-  /**
-   * Creates the check.
-   *
-   * @param receivedBefore whether the group has received messages before, in which case a "not
-   *     found" response may mean that its broker is unreachable
-   */
-  GroupCheck(BrokerResponses responses, CheckContext context, BooleanSupplier receivedBefore) {
-    this.responses = responses;
-    this.context = context;
-    this.receivedBefore = receivedBefore;
-  }
 
   @Override
   public String name() {
@@ -48,8 +36,7 @@ final class GroupCheck implements Check {
     List<Finding> findings = new ArrayList<>(List.of(state()));
     if (responses.settings().equals(new Success<>(AUTO_CREATED))) {
       findings.add(
-          Finding.note(
-              name(),
+          note(
               "'"
                   + context.consumerGroup()
                   + "' may have been created automatically, even by this check",
@@ -59,8 +46,7 @@ final class GroupCheck implements Check {
     }
     if (Names.requiresServer54(context.topic(), context.consumerGroup())) {
       findings.add(
-          Finding.warning(
-              name(),
+          warning(
               "its name and the topic's name together have more than 119 characters",
               "brokers before 5.4.0 refuse the retry topic whose name has both",
               "upgrade all brokers, or use shorter names: " + Mqadmin.listClusters()));
@@ -73,9 +59,8 @@ final class GroupCheck implements Check {
     ProbeResult<GroupSettings> settings = responses.settings();
     if (settings instanceof Success<GroupSettings> given) {
       return given.value().orderly()
-          ? Finding.ok(name(), String.format(Locale.ROOT, "'%s' is orderly", group))
-          : Finding.error(
-              name(),
+          ? ok(String.format(Locale.ROOT, "'%s' is orderly", group))
+          : error(
               String.format(Locale.ROOT, "consumer group '%s' is not orderly", group),
               "the broker delivers messages out of order, and several from one message group at"
                   + " once",
@@ -98,8 +83,7 @@ final class GroupCheck implements Check {
               + Mqadmin.newGroup(context.consumerGroup(), context.topic()));
     }
     if (missing) {
-      return Finding.error(
-          name(),
+      return error(
           String.format(Locale.ROOT, "consumer group '%s' does not exist", context.consumerGroup()),
           "nothing can be received",
           Mqadmin.newGroup(context.consumerGroup(), context.topic()));

@@ -6,14 +6,7 @@ import dev.lanekeeper.engine.internal.schema.Schema;
 import java.util.List;
 
 /** Reports the size and growth rate of the inbox. */
-final class InboxCheck implements Check {
-  private final SqlDatabase database;
-  private final CheckContext context;
-
-  InboxCheck(SqlDatabase database, CheckContext context) {
-    this.database = database;
-    this.context = context;
-  }
+record InboxCheck(SqlDatabase database, CheckContext context) implements Check {
 
   @Override
   public String name() {
@@ -23,10 +16,10 @@ final class InboxCheck implements Check {
   @Override
   public List<Finding> examine() {
     if (new Schema(database).pending() > 0) {
-      return List.of(Finding.ok(name(), "nothing yet"));
+      return List.of(ok("nothing yet"));
     }
     InboxSize size = InboxSize.read(database.reading(), context.consumerGroup());
-    return List.of(Finding.ok(name(), text(size)));
+    return List.of(ok(text(size)));
   }
 
   static String text(InboxSize size) {

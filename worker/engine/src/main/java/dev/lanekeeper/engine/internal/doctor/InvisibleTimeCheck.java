@@ -8,12 +8,7 @@ import java.util.Locale;
  * Checks that a message's lease, the time for which the broker reserves it for one worker, lasts at
  * least as long as one SQL statement may take.
  */
-final class InvisibleTimeCheck implements Check {
-  private final CheckContext context;
-
-  InvisibleTimeCheck(CheckContext context) {
-    this.context = context;
-  }
+record InvisibleTimeCheck(CheckContext context) implements Check {
 
   @Override
   public String name() {
@@ -23,7 +18,7 @@ final class InvisibleTimeCheck implements Check {
   @Override
   public List<Finding> examine() {
     if (!context.simple()) {
-      return List.of(Finding.ok(name(), "the proxy renews it in push mode"));
+      return List.of(ok("the proxy renews it in push mode"));
     }
     Duration longest =
         context.statementTimeout().compareTo(context.lockTimeout()) > 0
@@ -31,8 +26,7 @@ final class InvisibleTimeCheck implements Check {
             : context.lockTimeout();
     if (context.invisibleTime().compareTo(longest) < 0) {
       return List.of(
-          Finding.warning(
-              name(),
+          warning(
               String.format(
                   Locale.ROOT,
                   "--invisible-time %ds is shorter than a statement may take, %ds",
@@ -43,8 +37,7 @@ final class InvisibleTimeCheck implements Check {
               String.format(Locale.ROOT, "--invisible-time %ds", longest.toSeconds())));
     }
     return List.of(
-        Finding.ok(
-            name(),
+        ok(
             String.format(
                 Locale.ROOT,
                 "%ds, extended while a message is processed; a statement takes %ds at most",

@@ -50,14 +50,12 @@ record LostCommitsCheck(SqlDatabase database, CheckContext context, boolean star
 
   private Finding coverage(boolean hasGaps) {
     if (hasGaps || context.filtersTags()) {
-      return Finding.note(
-          name(),
+      return note(
           "with --tags, an older worker or unordered deliveries, only a running worker notices the loss of its own commits",
           "offsets have gaps, so a restore while the workers are stopped is not detected",
           "run 'worker.jar rewind --to-restore' after a restore, before workers start; or replace --tags with --ignore-types");
     }
-    return Finding.ok(
-        name(),
+    return ok(
         "none recorded; workers check after each reconnect, or within 3 s if a pooler hides it");
   }
 }

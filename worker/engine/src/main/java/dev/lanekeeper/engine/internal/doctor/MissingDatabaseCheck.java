@@ -3,12 +3,7 @@ package dev.lanekeeper.engine.internal.doctor;
 import java.util.List;
 
 /** Reports that the embedded database's file does not exist yet. */
-final class MissingDatabaseCheck implements Check {
-  private final CheckContext context;
-
-  MissingDatabaseCheck(CheckContext context) {
-    this.context = context;
-  }
+record MissingDatabaseCheck(CheckContext context) implements Check {
 
   @Override
   public String name() {
@@ -18,8 +13,7 @@ final class MissingDatabaseCheck implements Check {
   @Override
   public List<Finding> examine() {
     return List.of(
-        Finding.note(
-            name(),
+        note(
             "the database file does not exist yet; 'run' creates it",
             "if it existed before, every message that the broker still has is applied again",
             "restore it from a backup, or check " + context.databaseFlags()));

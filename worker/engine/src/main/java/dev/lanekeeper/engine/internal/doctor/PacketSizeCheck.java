@@ -5,15 +5,9 @@ import dev.lanekeeper.engine.internal.store.Dialect;
 import java.util.List;
 
 /** Checks that the database accepts a statement with the largest message that RocketMQ allows. */
-final class PacketSizeCheck implements Check {
+record PacketSizeCheck(SqlDatabase database) implements Check {
   /** RocketMQ allows bodies of 4 MiB by default, and escaping can double their size. */
   private static final long MIN_PACKET_BYTES = 9 << 20;
-
-  private final SqlDatabase database;
-
-  PacketSizeCheck(SqlDatabase database) {
-    this.database = database;
-  }
 
   @Override
   public String name() {
@@ -30,9 +24,8 @@ final class PacketSizeCheck implements Check {
   private Finding finding(long bytes) {
     String found = "max_allowed_packet is " + bytes;
     return bytes >= MIN_PACKET_BYTES
-        ? Finding.ok(name(), found)
-        : Finding.warning(
-            name(),
+        ? ok(found)
+        : warning(
             found,
             "a larger message cannot be held, and then blocks its queue",
             "set global max_allowed_packet = 16777216, and in the server's configuration");

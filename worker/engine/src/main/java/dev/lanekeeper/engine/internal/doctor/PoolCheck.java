@@ -10,14 +10,7 @@ import java.util.Locale;
  * Checks that both the connection pool and the database server allow enough connections for all
  * handlers.
  */
-final class PoolCheck implements Check {
-  private final SqlDatabase database;
-  private final CheckContext context;
-
-  PoolCheck(SqlDatabase database, CheckContext context) {
-    this.database = database;
-    this.context = context;
-  }
+record PoolCheck(SqlDatabase database, CheckContext context) implements Check {
 
   @Override
   public String name() {
@@ -41,16 +34,14 @@ final class PoolCheck implements Check {
         .forEach(problem -> findings.add(Finding.warning(name(), problem)));
     return findings.isEmpty()
         ? List.of(
-            Finding.ok(
-                name(),
+            ok(
                 String.format(
                     Locale.ROOT, "%d for %d handlers", context.poolSize(), context.concurrency())))
         : findings;
   }
 
   private Finding oneHandler() {
-    return Finding.note(
-        name(),
+    return note(
         String.format(
             Locale.ROOT,
             "the embedded H2 runs one transaction at a time, so one handler runs and not %d",
@@ -60,8 +51,7 @@ final class PoolCheck implements Check {
   }
 
   private Finding smallPool() {
-    return Finding.warning(
-        name(),
+    return warning(
         String.format(
             Locale.ROOT,
             "%d connections for --concurrency %d",

@@ -14,7 +14,7 @@ import java.util.Locale;
  * Checks that inbox rows are kept longer than the brokers keep messages. The brokers' retention is
  * available only through their admin protocol.
  */
-final class RetentionCheck implements Check {
+record RetentionCheck(CheckContext context) implements Check {
   /**
    * Brokers delete expired messages once a day, at the hour of their {@code deleteWhen} setting.
    */
@@ -22,12 +22,6 @@ final class RetentionCheck implements Check {
 
   private static final String WHY =
       "the broker deletes messages after this time, and a message can arrive again until then";
-
-  private final CheckContext context;
-
-  RetentionCheck(CheckContext context) {
-    this.context = context;
-  }
 
   @Override
   public String name() {
@@ -42,8 +36,7 @@ final class RetentionCheck implements Check {
             .map(this::queryBrokers)
             .orElseGet(
                 () ->
-                    Finding.note(
-                        name(),
+                    note(
                         "clients cannot read how long the broker keeps messages"
                             + " (fileReservedTime, hours)",
                         WHY,
@@ -69,12 +62,10 @@ final class RetentionCheck implements Check {
     boolean outlasts =
         context.redeliveryHorizon().filter(horizon -> horizon.compareTo(latest) < 0).isEmpty();
     if (outlasts) {
-      return Finding.ok(
-          name(),
+      return ok(
           String.format(Locale.ROOT, "broker %s keeps messages for %d h", longest.broker(), hours));
     }
-    return Finding.warning(
-        name(),
+    return warning(
         String.format(
                 Locale.ROOT,
                 "broker %s keeps messages for %d h, and removes them once a day: longer than",
@@ -90,7 +81,6 @@ final class RetentionCheck implements Check {
   }
 
   private Finding unknown(String cause) {
-    return Finding.warning(
-        name(), "not known: " + cause, WHY, "check --admin-endpoint: a NameServer's HOST:9876");
+    return warning("not known: " + cause, WHY, "check --admin-endpoint: a NameServer's HOST:9876");
   }
 }

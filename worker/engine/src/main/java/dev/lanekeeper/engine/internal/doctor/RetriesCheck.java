@@ -14,20 +14,12 @@ import java.util.Locale;
  * successor. Crashes and outages also cause redeliveries, so the limit must be far above the
  * worker's own limit on attempts.
  */
-final class RetriesCheck implements Check {
+record RetriesCheck(BrokerResponses responses, CheckContext context) implements Check {
   /**
    * The lowest retry limit that causes no warning. The hosted RocketMQ services ApsaraMQ and TDMQ
    * allow no higher limit.
    */
   private static final int SUFFICIENT_RETRIES = 1000;
-
-  private final BrokerResponses responses;
-  private final CheckContext context;
-
-  RetriesCheck(BrokerResponses responses, CheckContext context) {
-    this.responses = responses;
-    this.context = context;
-  }
 
   @Override
   public String name() {
@@ -51,8 +43,7 @@ final class RetriesCheck implements Check {
     // One mqadmin command both sets the retry limit and enables ordered delivery.
     String remedy = Mqadmin.orderlyGroup(group);
     if (retries < 1) {
-      return Finding.error(
-          name(),
+      return error(
           what,
           "with 0 or less, the broker delivers each message only once. If a worker dies, its"
               + " message goes to the dead-letter queue, and later messages are applied without"
@@ -60,21 +51,19 @@ final class RetriesCheck implements Check {
           remedy);
     }
     if (retries < context.maxAttempts()) {
-      return Finding.error(
-          name(),
+      return error(
           what + String.format(Locale.ROOT, ", less than --max-attempts %d", context.maxAttempts()),
           "the proxy moves a message to the dead-letter queue, without notice and out of order,"
               + " before the worker has made its attempts",
           remedy);
     }
     if (retries < SUFFICIENT_RETRIES) {
-      return Finding.warning(
-          name(),
+      return warning(
           what,
           "each crash, and each return during an outage, uses one. After the last one, the proxy"
               + " moves the message to the dead-letter queue, without notice and out of order",
           remedy);
     }
-    return Finding.ok(name(), String.format(Locale.ROOT, "%d", retries));
+    return ok(String.format(Locale.ROOT, "%d", retries));
   }
 }

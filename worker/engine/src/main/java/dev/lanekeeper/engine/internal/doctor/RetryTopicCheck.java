@@ -14,15 +14,9 @@ import java.util.stream.Collectors;
  * Reports messages in the consumer group's retry topic, which ordered receive calls never read.
  * This is only a warning, because workers must run to recover them.
  */
-final class RetryTopicCheck implements Check {
+record RetryTopicCheck(CheckContext checkContext) implements Check {
   private static final int MAX_INSPECTED_MESSAGES = 1000;
   private static final String CONSEQUENCE = "ordered receives never read the retry topic";
-
-  private final CheckContext checkContext;
-
-  RetryTopicCheck(CheckContext checkContext) {
-    this.checkContext = checkContext;
-  }
 
   @Override
   public String name() {
@@ -40,15 +34,13 @@ final class RetryTopicCheck implements Check {
           new RetryTopicReader(nameServers, checkContext.topic(), checkContext.consumerGroup())
               .read(MAX_INSPECTED_MESSAGES);
       return queues.isEmpty()
-          ? Finding.ok(name(), "no message waits in it")
-          : Finding.warning(
-              name(),
+          ? ok("no message waits in it")
+          : warning(
               describe(queues),
               CONSEQUENCE,
               "rewind the consumer group; see ops/README.md#messages-are-in-the-retry-topic");
     } catch (IOException failure) {
-      return Finding.warning(
-          name(),
+      return warning(
           "not known: " + failure.getMessage(),
           CONSEQUENCE,
           "check --admin-endpoint: a NameServer's HOST:9876");

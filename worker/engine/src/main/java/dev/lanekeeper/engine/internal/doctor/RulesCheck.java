@@ -29,14 +29,11 @@ record RulesCheck(SqlDatabase database, CheckContext context) implements Check {
             .flatMap(worker -> worker.health().flatMap(WorkerHealth::differentRules).stream())
             .map(
                 condition ->
-                    Finding.warning(
-                        name(),
+                    warning(
                         "workers have different rules",
                         condition.detail(),
                         "see ops/README.md#workers-have-different-rules"))
             .toList();
-    return waiting.isEmpty()
-        ? List.of(Finding.ok(name(), "no worker waits for one with other rules"))
-        : waiting;
+    return waiting.isEmpty() ? List.of(ok("no worker waits for one with other rules")) : waiting;
   }
 }

@@ -9,14 +9,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /** Checks that the schema is current and complete. */
-final class SchemaCheck implements Check {
-  private final SqlDatabase database;
-  private final CheckContext context;
-
-  SchemaCheck(SqlDatabase database, CheckContext context) {
-    this.database = database;
-    this.context = context;
-  }
+record SchemaCheck(SqlDatabase database, CheckContext context) implements Check {
 
   @Override
   public String name() {
@@ -34,8 +27,7 @@ final class SchemaCheck implements Check {
       schema.requireCurrent();
     } catch (ProgramException other) {
       return List.of(
-          Finding.error(
-              name(),
+          error(
               other.getMessage(),
               "statements of another version may damage the data",
               "use the worker.jar that belongs to the schema"));
@@ -43,8 +35,7 @@ final class SchemaCheck implements Check {
     List<SchemaPart> missing = schema.missing();
     return List.of(
         missing.isEmpty()
-            ? Finding.ok(
-                name(),
+            ? ok(
                 (schema.isNewer() ? "newer and compatible, " : "current, ")
                     + schema.describeLocation())
             : incomplete(schema, missing));
@@ -55,16 +46,14 @@ final class SchemaCheck implements Check {
     String why = "the worker's statements need them";
     List<String> others = schema.otherSchemas();
     if (!others.isEmpty()) {
-      return Finding.error(
-          name(),
+      return error(
           what + "; schema " + String.join(", ", others) + " has tables of Lanekeeper",
           why,
           "add --schema " + others.get(0));
     }
     return context.migrates()
-        ? Finding.note(name(), what, why, "'run' applies them automatically here")
-        : Finding.error(
-            name(), what, why, "java -jar worker.jar migrate " + context.databaseFlags());
+        ? note(what, why, "'run' applies them automatically here")
+        : error(what, why, "java -jar worker.jar migrate " + context.databaseFlags());
   }
 
   private Finding incomplete(Schema schema, List<SchemaPart> missing) {
@@ -75,7 +64,7 @@ final class SchemaCheck implements Check {
             + missing.stream().map(SchemaPart::toString).collect(Collectors.joining(", "));
     String remedy = "restore the database, or create them as the migrations in sql/ do";
     return missing.stream().allMatch(part -> part.kind() == SchemaPart.Kind.INDEX)
-        ? Finding.warning(name(), what, "statements get slower with each message", remedy)
-        : Finding.error(name(), what, "no message can be processed safely", remedy);
+        ? warning(what, "statements get slower with each message", remedy)
+        : error(what, "no message can be processed safely", remedy);
   }
 }

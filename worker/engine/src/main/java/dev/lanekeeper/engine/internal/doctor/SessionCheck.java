@@ -40,8 +40,7 @@ final class SessionCheck implements Check {
     if (!database.sharesSessions()
         && dialect.sessionQuery().filter(query -> !keepsItsSession(query)).isPresent()) {
       return List.of(
-          Finding.error(
-              name(),
+          error(
               "a pooler gives each transaction another session",
               "timeouts, time zone and schema of a session are lost, or come from another client",
               "add --db-sessions shared"));
@@ -93,8 +92,7 @@ final class SessionCheck implements Check {
     List<Finding> findings = new ArrayList<>();
     if (handle.getTransactionIsolationLevel() != TransactionIsolationLevel.READ_COMMITTED) {
       findings.add(
-          Finding.error(
-              name(),
+          error(
               "transactions are not read committed",
               "a worker that waited for a group's row would not see what the previous worker"
                   + " wrote",
@@ -110,7 +108,7 @@ final class SessionCheck implements Check {
     }
     String sharing = database.sharesSessions() ? "; shared with other clients" : "";
     return findings.isEmpty()
-        ? List.of(Finding.ok(name(), "read committed, writable, bounded in time" + sharing))
+        ? List.of(ok("read committed, writable, bounded in time" + sharing))
         : findings;
   }
 }

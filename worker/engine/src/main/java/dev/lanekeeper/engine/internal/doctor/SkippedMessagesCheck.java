@@ -12,14 +12,7 @@ import java.util.Locale;
  * Asks the brokers whether the consumer group would skip messages, because it would start near the
  * end of queues that are new to it. See {@link StartOffsetCheck}.
  */
-final class SkippedMessagesCheck implements Check {
-  private final NameServers nameServers;
-  private final CheckContext context;
-
-  SkippedMessagesCheck(NameServers nameServers, CheckContext context) {
-    this.nameServers = nameServers;
-    this.context = context;
-  }
+record SkippedMessagesCheck(NameServers nameServers, CheckContext context) implements Check {
 
   @Override
   public String name() {
@@ -33,8 +26,7 @@ final class SkippedMessagesCheck implements Check {
       return List.of(evaluate(reader.skipped()));
     } catch (IOException failure) {
       return List.of(
-          Finding.warning(
-              name(),
+          warning(
               "not known: " + failure.getMessage(),
               "a new group may start near the end of the topic, and skip what was sent before",
               "check --admin-endpoint: a NameServer's HOST:9876"));
@@ -44,9 +36,8 @@ final class SkippedMessagesCheck implements Check {
   Finding evaluate(long skipped) {
     String group = context.consumerGroup();
     return skipped == 0
-        ? Finding.ok(name(), String.format(Locale.ROOT, "'%s' skips no message", group))
-        : Finding.note(
-            name(),
+        ? ok(String.format(Locale.ROOT, "'%s' skips no message", group))
+        : note(
             String.format(
                 Locale.ROOT,
                 "consumer group '%s' is new, and would skip %s of topic '%s'",

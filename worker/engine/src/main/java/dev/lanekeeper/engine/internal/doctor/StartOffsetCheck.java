@@ -11,14 +11,7 @@ import java.util.function.BooleanSupplier;
  * implements no gRPC call for offsets, so this check uses the database to decide whether the group
  * is new.
  */
-final class StartOffsetCheck implements Check {
-  private final BooleanSupplier receivedBefore;
-  private final CheckContext context;
-
-  StartOffsetCheck(BooleanSupplier receivedBefore, CheckContext context) {
-    this.receivedBefore = receivedBefore;
-    this.context = context;
-  }
+record StartOffsetCheck(BooleanSupplier receivedBefore, CheckContext context) implements Check {
 
   @Override
   public String name() {
@@ -29,13 +22,10 @@ final class StartOffsetCheck implements Check {
   public List<Finding> examine() {
     if (receivedBefore.getAsBoolean()) {
       return List.of(
-          Finding.ok(
-              name(),
-              String.format(Locale.ROOT, "'%s' has received before", context.consumerGroup())));
+          ok(String.format(Locale.ROOT, "'%s' has received before", context.consumerGroup())));
     }
     return List.of(
-        Finding.note(
-            name(),
+        note(
             String.format(
                 Locale.ROOT,
                 "nothing of topic '%s' is recorded for consumer group '%s'",

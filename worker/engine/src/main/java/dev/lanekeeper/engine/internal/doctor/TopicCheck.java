@@ -14,17 +14,9 @@ import java.util.Locale;
  * Checks that the topic exists and has a type whose queues keep their order. {@link GroupCheck}
  * checks the other requirement, an ordered consumer group.
  */
-final class TopicCheck implements Check {
+record TopicCheck(BrokerResponses responses, CheckContext context) implements Check {
   private static final String FIFO = "FIFO";
   private static final String NORMAL = "NORMAL";
-
-  private final BrokerResponses responses;
-  private final CheckContext context;
-
-  TopicCheck(BrokerResponses responses, CheckContext context) {
-    this.responses = responses;
-    this.context = context;
-  }
 
   @Override
   public String name() {
@@ -43,8 +35,7 @@ final class TopicCheck implements Check {
   private Finding examine(TopicRoute route) {
     String type = route.types().contains(FIFO) ? FIFO : NORMAL;
     if (!route.types().contains(type)) {
-      return Finding.error(
-          name(),
+      return error(
           String.format(
               Locale.ROOT,
               "topic '%s' takes %s messages, not FIFO or NORMAL",
@@ -60,8 +51,7 @@ final class TopicCheck implements Check {
           "nothing can be received, as during a failover",
           "if this lasts, open the topic: " + Mqadmin.makeReadWrite(context.topic()));
     }
-    return Finding.ok(
-        name(),
+    return ok(
         String.format(
             Locale.ROOT,
             "'%s' is %s, %s",

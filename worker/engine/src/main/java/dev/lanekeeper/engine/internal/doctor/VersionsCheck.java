@@ -19,8 +19,7 @@ final class VersionsCheck implements Check {
   public List<Finding> examine() {
     return List.of(
         client(MetadataUtils.getVersion()),
-        Finding.note(
-            name(),
+        note(
             "clients cannot read the server's version",
             "before 5.4.0 orderly receiving can deliver the same messages again and again"
                 + " (rocketmq#9369, #9695), before 5.5.0 a reset offset is ignored (#10229)",
