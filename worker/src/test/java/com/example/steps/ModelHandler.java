@@ -2,6 +2,7 @@ package com.example.steps;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.lanekeeper.api.BatchHandler;
 import dev.lanekeeper.api.EffectHandler;
 import dev.lanekeeper.api.EnvironmentException;
 import dev.lanekeeper.api.HandlerProvider;
@@ -24,7 +25,7 @@ import org.jdbi.v3.core.Handle;
  * one instruction: {@code apply}, {@code sleep MILLIS}, {@code fail ATTEMPTS}, {@code
  * fail-until-fixed}, {@code reject} or {@code call URL}.
  */
-public final class ModelHandler implements HandlerProvider, EffectHandler {
+public final class ModelHandler implements HandlerProvider, EffectHandler, BatchHandler {
 
   public static final List<String> TABLES =
       List.of(
@@ -79,6 +80,13 @@ public final class ModelHandler implements HandlerProvider, EffectHandler {
       default -> throw new RejectedMessageException("as instructed");
     }
     return Optional.empty();
+  }
+
+  @Override
+  public void handleBatch(List<Message> messages, Handle handle) throws InterruptedException {
+    for (Message message : messages) {
+      handle(message, handle);
+    }
   }
 
   @Override

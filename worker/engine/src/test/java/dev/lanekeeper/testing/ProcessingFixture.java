@@ -1,5 +1,6 @@
 package dev.lanekeeper.testing;
 
+import dev.lanekeeper.api.BatchHandler;
 import dev.lanekeeper.api.EffectHandler;
 import dev.lanekeeper.api.Message;
 import dev.lanekeeper.api.MessageHandler;
@@ -68,7 +69,7 @@ public final class ProcessingFixture implements AutoCloseable {
   private volatile SequencePolicy sequences;
   private volatile KeyRules keyRules = KeyRules.DEFAULT;
   private final List<EffectOutcome> effectOutcomes = new CopyOnWriteArrayList<>();
-  private volatile Optional<EffectHandler> effectHandler = Optional.empty();
+  private volatile Optional<MessageHandler> ownHandler = Optional.empty();
   private volatile OnUnknownEffect onUnknownEffect = OnUnknownEffect.AUTO;
   private volatile MessageTraces traces = MessageTraces.OFF;
   private volatile int messagesPerTransaction = 1;
@@ -163,7 +164,7 @@ public final class ProcessingFixture implements AutoCloseable {
         handlerJdbi,
         Dialect.of(product),
         new Decoder(CONSUMER_GROUP, keyRules),
-        effectHandler.<MessageHandler>map(handler -> handler).orElseGet(Handler::new),
+        ownHandler.orElseGet(Handler::new),
         new Processing.Rules(
             CONSUMER_GROUP,
             sequences,
@@ -213,14 +214,19 @@ public final class ProcessingFixture implements AutoCloseable {
 
   /** Switches to a handler with effects outside the database. */
   public void useEffectHandler(EffectHandler handler, OnUnknownEffect policy) {
-    effectHandler = Optional.of(handler);
+    ownHandler = Optional.of(handler);
     onUnknownEffect = policy;
     processing = wire();
   }
 
   /** Switches back to the transactional handler. */
   public void useTransactionalHandler() {
-    effectHandler = Optional.empty();
+    ownHandler = Optional.empty();
+    processing = wire();
+  }
+
+  public void useBatchHandler(BatchHandler handler) {
+    ownHandler = Optional.of(handler);
     processing = wire();
   }
 

@@ -1,5 +1,6 @@
 package dev.lanekeeper.spring;
 
+import dev.lanekeeper.api.BatchHandler;
 import dev.lanekeeper.api.Message;
 import dev.lanekeeper.api.MessageHandler;
 import java.lang.annotation.Documented;
@@ -26,4 +27,11 @@ public @interface LaneHandler {
    * handles.
    */
   String[] value() default {};
+
+  /**
+   * Whether the method takes many messages at once, as described at {@link BatchHandler}. Its
+   * parameters are then a {@code List} of payloads, a {@code List<Message>}, or both. Without this
+   * attribute, a {@code List} parameter is the payload of one message.
+   */
+  boolean batch() default false;
 }

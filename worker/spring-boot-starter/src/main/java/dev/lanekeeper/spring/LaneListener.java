@@ -49,6 +49,13 @@ public @interface LaneListener {
   String tags() default "";
 
   /**
+   * The most messages that share a transaction, such as {@code 32}. This is much faster under load,
+   * if the handlers are quick and use only the database. The messages also share a JPA persistence
+   * context. The default is 1, or 256 for a listener with a batch method.
+   */
+  String messagesPerTransaction() default "";
+
+  /**
    * The database that has this listener's inbox, and to which its handlers write: the name of a
    * {@code DataSource} bean, or of a data source of dynamic-datasource as in {@code @DS}. The
    * default is the data source of the {@link #transactionManager}.

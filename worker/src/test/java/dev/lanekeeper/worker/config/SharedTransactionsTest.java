@@ -2,6 +2,7 @@ package dev.lanekeeper.worker.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lanekeeper.api.BatchHandler;
 import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.engine.internal.store.SequencePolicy;
 import dev.lanekeeper.worker.handler.ledger.LedgerHandler;
@@ -13,7 +14,8 @@ class SharedTransactionsTest {
 
   @Test
   void handlerDecidesWhetherMessagesShareTransactions() {
-    assertThat(messagesPerTransaction(new LedgerHandler())).isEqualTo(8);
+    assertThat(messagesPerTransaction(new LedgerHandler())).isEqualTo(32);
+    assertThat(messagesPerTransaction((BatchHandler) (messages, handle) -> {})).isEqualTo(256);
     assertThat(messagesPerTransaction(DEFAULT_HANDLER)).isEqualTo(1);
   }
 

@@ -34,7 +34,7 @@ record Scenario(long seed, List<Round> rounds, int messagesPerTransaction, int m
     return draw(seed, faults);
   }
 
-  /** Draws the events for the given faults. Even seeds let messages share transactions. */
+  /** Draws the events for the given faults. With even seeds, the handler gets batches. */
   static Scenario draw(long seed, List<Fault> faults) {
     Generator events = new Generator(new Random(seed));
     List<Round> rounds =
@@ -44,7 +44,7 @@ record Scenario(long seed, List<Round> rounds, int messagesPerTransaction, int m
                     new Round(
                         events.batch(true), fault, events.random.nextInt(100), events.batch(false)))
             .toList();
-    return new Scenario(seed, rounds, seed % 2 == 0 ? 4 : 1, seed % 5 == 0 ? 10 : 1000);
+    return new Scenario(seed, rounds, seed % 2 == 0 ? 32 : 1, seed % 5 == 0 ? 10 : 1000);
   }
 
   /** Returns each event once, in the order of its group. */

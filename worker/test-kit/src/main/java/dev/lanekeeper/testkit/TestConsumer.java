@@ -2,6 +2,7 @@ package dev.lanekeeper.testkit;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.lanekeeper.api.BatchHandler;
 import dev.lanekeeper.api.EffectHandler;
 import dev.lanekeeper.api.EnvironmentException;
 import dev.lanekeeper.api.MessageHandler;
@@ -18,8 +19,10 @@ import dev.lanekeeper.engine.internal.process.Processing;
 import dev.lanekeeper.engine.internal.process.failure.FailureClassifier;
 import dev.lanekeeper.engine.internal.runtime.EngineConsumer;
 import dev.lanekeeper.engine.internal.store.GroupKey;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -101,9 +104,37 @@ public final class TestConsumer {
    * @throws IllegalStateException if a worker would keep waiting for the database or a service
    */
   public DeliveryResult deliver(TestMessage message) {
-    Outcome outcome = process(takeEnvelope(message));
-    drain();
-    return resultOf(outcome);
+    return deliverAll(List.of(message)).get(0);
+  }
+
+  /**
+   * Processes messages that arrive together, like {@link #deliver}. A {@link BatchHandler} gets
+   * them in batches, and a batch that fails is narrowed down as in a worker.
+   *
+   * @return the result of each message, in the given order
+   */
+  public List<DeliveryResult> deliverAll(List<TestMessage> messages) {
+    List<Envelope> waiting = new ArrayList<>(messages.stream().map(this::takeEnvelope).toList());
+    List<DeliveryResult> results = new ArrayList<>();
+    while (!waiting.isEmpty()) {
+      int maxBatch = waiting.get(0).maxBatch();
+      List<Envelope> batch =
+          waiting.stream()
+              .takeWhile(message -> message.maxBatch() == maxBatch)
+              .limit(Math.min(maxBatch, processing.maxBatch()))
+              .toList();
+      Outcome outcome = retry(next -> attempt(next.map(List::of).orElse(batch)));
+      if (outcome instanceof Outcome.Split split) {
+        split
+            .next()
+            .forEach(next -> waiting.replaceAll(it -> it.lease().equals(next.lease()) ? next : it));
+      } else {
+        waiting.subList(0, batch.size()).clear();
+        results.addAll(Collections.nCopies(batch.size(), resultOf(outcome)));
+        drain();
+      }
+    }
+    return results;
   }
 
   /**
@@ -116,7 +147,7 @@ public final class TestConsumer {
   public void failBeforeCommit(TestMessage message) {
     failsBeforeCommit = true;
     try {
-      Outcome outcome = attempt(takeEnvelope(message));
+      Outcome outcome = attempt(List.of(takeEnvelope(message)));
       if (failsBeforeCommit || !(outcome instanceof Outcome.TryAgain again)) {
         throw new IllegalStateException("the handler did not reach the commit: " + outcome);
       }
@@ -203,12 +234,12 @@ public final class TestConsumer {
         rolledBack.remove(message), Envelope.of(key, raw, MessageLease.unlimited(), false));
   }
 
-  private Outcome attempt(Envelope message) {
-    return processing.processor().process(List.of(message), HandlerSlot.NONE);
+  private Outcome attempt(List<Envelope> batch) {
+    return processing.processor().process(batch, HandlerSlot.NONE);
   }
 
   private Outcome process(Envelope message) {
-    return retry(next -> attempt(next.orElse(message)));
+    return retry(next -> attempt(List.of(next.orElse(message))));
   }
 
   /** Repeats an attempt, which gets the envelope that the one before it has returned. */
@@ -250,15 +281,20 @@ public final class TestConsumer {
    * the engine's wrapper around the application's, and is always an {@link EffectHandler}.
    */
   private MessageHandler withInjectedFailure(MessageHandler handler) {
-    return Proxies.proxy(
-        EffectHandler.class,
-        (proxy, method, arguments) -> {
-          Object result = Proxies.call(handler, method, arguments);
-          if (failsBeforeCommit && TRANSACTIONAL_METHODS.contains(method.getName())) {
-            failsBeforeCommit = false;
-            throw new EnvironmentException("the test fails the transaction", Duration.ZERO, null);
-          }
-          return result;
-        });
+    return (MessageHandler)
+        Proxy.newProxyInstance(
+            MessageHandler.class.getClassLoader(),
+            handler instanceof BatchHandler
+                ? new Class<?>[] {EffectHandler.class, BatchHandler.class}
+                : new Class<?>[] {EffectHandler.class},
+            (proxy, method, arguments) -> {
+              Object result = Proxies.call(handler, method, arguments);
+              if (failsBeforeCommit && TRANSACTIONAL_METHODS.contains(method.getName())) {
+                failsBeforeCommit = false;
+                throw new EnvironmentException(
+                    "the test fails the transaction", Duration.ZERO, null);
+              }
+              return result;
+            });
   }
 }

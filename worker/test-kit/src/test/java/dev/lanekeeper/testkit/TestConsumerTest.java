@@ -7,8 +7,10 @@ import static dev.lanekeeper.testkit.DeliveryResult.PARKED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.lanekeeper.api.BatchHandler;
 import dev.lanekeeper.api.EnvironmentException;
 import dev.lanekeeper.api.Message;
+import dev.lanekeeper.api.RejectedMessageException;
 import dev.lanekeeper.engine.Lanekeeper;
 import dev.lanekeeper.engine.MessageInterceptor;
 import java.io.IOException;
@@ -84,6 +86,48 @@ class TestConsumerTest {
     failure = Optional.empty();
     assertThat(consumer.redrive("a")).isTrue();
     assertThat(consumer.sent("out")).map(SentMessage::text).containsExactly("1", "2");
+  }
+
+  @Test
+  void batchHandlerGetsListsThatAreNarrowedDownToTheMessageAtFault() {
+    List<List<Long>> batches = new ArrayList<>();
+    BatchHandler handler =
+        (messages, handle) -> {
+          batches.add(messages.stream().map(message -> message.sequence().getAsLong()).toList());
+          if (batches.get(batches.size() - 1).contains(4L)) {
+            throw new RejectedMessageException("no");
+          }
+        };
+    TestConsumer consumer = TestConsumer.of(dataSource, handler);
+
+    assertThat(consumer.deliverAll(List.of(step(1), step(2), step(3), step(4))))
+        .containsExactly(APPLIED, APPLIED, APPLIED, PARKED);
+
+    assertThat(batches)
+        .containsExactly(
+            List.of(1L, 2L, 3L, 4L), List.of(1L, 2L), List.of(3L, 4L), List.of(3L), List.of(4L));
+    assertThat(consumer.failures()).hasSize(1);
+  }
+
+  @Test
+  void interceptorOfSingleMessagesSeesEachMessageOfABatchHandler() {
+    List<Integer> sizes = new ArrayList<>();
+    BatchHandler handler = (messages, handle) -> sizes.add(messages.size());
+    MessageInterceptor interceptor =
+        (message, invocation) -> {
+          calls.add(message.messageGroup());
+          invocation.proceed();
+        };
+
+    TestConsumer.of(
+            Lanekeeper.builder(dataSource)
+                .consumer("test", "test", it -> it.handler(handler).interceptor(interceptor))
+                .build(),
+            "test")
+        .deliverAll(List.of(step(1), step(2)));
+
+    assertThat(sizes).containsExactly(1, 1);
+    assertThat(calls).hasSize(2);
   }
 
   @Test

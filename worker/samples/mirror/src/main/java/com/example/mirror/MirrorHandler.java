@@ -1,9 +1,18 @@
 package com.example.mirror;
 
+import static java.util.Collections.nCopies;
+
+import dev.lanekeeper.api.BatchHandler;
 import dev.lanekeeper.api.Message;
-import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.api.RejectedMessageException;
-import java.util.Optional;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jdbi.v3.core.Handle;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -13,30 +22,59 @@ import tools.jackson.databind.json.JsonMapper;
  * Keeps a copy of the table {@code stock} from Canal or Debezium messages. It always writes whole
  * rows, so the copy converges if changes are repeated or stale ones are left out. Thread-safe.
  */
-public final class MirrorHandler implements MessageHandler {
+public final class MirrorHandler implements BatchHandler {
   private static final String SOURCE_TABLE = "stock";
 
+  /** The last state of each row that a batch changes. Sorted ids lock rows in a fixed order. */
+  private static final class Changes {
+    final Map<Long, Integer> saved = new TreeMap<>();
+    final Set<Long> deleted = new TreeSet<>();
+  }
+
+  /** Writes any number of changes with one delete and one upsert. */
   @Override
-  public Optional<String> handle(Message message, Handle handle) {
+  public void handleBatch(List<Message> messages, Handle handle) throws SQLException {
+    Changes changes = new Changes();
+    messages.forEach(message -> collect(message, changes));
+    if (!changes.deleted.isEmpty()) {
+      handle
+          .createUpdate("delete from stock_copy where id in (<ids>)")
+          .bindList("ids", changes.deleted)
+          .execute();
+    }
+    if (!changes.saved.isEmpty()) {
+      List<Object> values = new ArrayList<>();
+      changes.saved.forEach((id, quantity) -> Collections.addAll(values, id, quantity));
+      handle.execute(upsert(handle, changes.saved.size()), values.toArray());
+    }
+  }
+
+  private static String upsert(Handle handle, int count) throws SQLException {
+    String rows = "stock_copy (id, qty) values " + String.join(", ", nCopies(count, "(?, ?)"));
+    return switch (handle.getConnection().getMetaData().getDatabaseProductName()) {
+      case "H2" -> "merge into " + rows;
+      case "PostgreSQL" ->
+          "insert into " + rows + " on conflict (id) do update set qty = excluded.qty";
+      default -> "insert into " + rows + " on duplicate key update qty = values(qty)";
+    };
+  }
+
+  private static void collect(Message message, Changes changes) {
     try {
       JsonNode json = JsonMapper.shared().readTree(message.body());
-      if (json.isNull()) {
-        return Optional.empty(); // Canal sends this body to queues for which it has no change.
-      }
       if (json.has("isDdl")) {
-        applyCanal(json, handle);
-      } else {
-        applyDebezium(json.has("payload") ? json.get("payload") : json, handle);
+        applyCanal(json, changes);
+      } else if (!json.isNull()) { // Canal sends null to queues for which it has no change.
+        applyDebezium(json.has("payload") ? json.get("payload") : json, changes);
       }
     } catch (JacksonException invalid) {
       throw new RejectedMessageException(
           "not a valid change: " + invalid.getOriginalMessage(), invalid);
     }
-    return Optional.empty();
   }
 
   /** Applies all rows of a message. They commit together. */
-  private static void applyCanal(JsonNode change, Handle handle) {
+  private static void applyCanal(JsonNode change, Changes changes) {
     if (!change.required("table").asString().equals(SOURCE_TABLE)) {
       return;
     }
@@ -47,38 +85,38 @@ public final class MirrorHandler implements MessageHandler {
         for (int i = 0; i < rows.size(); i++) {
           JsonNode oldValues = change.path("old").path(i);
           if (oldValues.has("id")) {
-            delete(oldValues, handle); // The update changed the row's primary key.
+            delete(oldValues, changes); // The update changed the row's primary key.
           }
-          save(rows.get(i), handle);
+          save(rows.get(i), changes);
         }
       }
-      case "DELETE" -> rows.forEach(row -> delete(row, handle));
+      case "DELETE" -> rows.forEach(row -> delete(row, changes));
       default -> throw unsupported(type);
     }
   }
 
-  private static void applyDebezium(JsonNode change, Handle handle) {
+  private static void applyDebezium(JsonNode change, Changes changes) {
     if (!change.requiredAt("/source/table").asString().equals(SOURCE_TABLE)) {
       return;
     }
     String operation = change.required("op").asString();
     switch (operation) {
-      case "r", "c", "u" -> save(change.required("after"), handle);
-      case "d" -> delete(change.required("before"), handle);
+      case "r", "c", "u" -> save(change.required("after"), changes);
+      case "d" -> delete(change.required("before"), changes);
       default -> throw unsupported(operation);
     }
   }
 
-  private static void save(JsonNode row, Handle handle) {
+  private static void save(JsonNode row, Changes changes) {
     long id = row.required("id").asLong();
-    Integer quantity = row.required("qty").isNull() ? null : row.get("qty").asInt();
-    if (handle.execute("update stock_copy set qty = ? where id = ?", quantity, id) == 0) {
-      handle.execute("insert into stock_copy (id, qty) values (?, ?)", id, quantity);
-    }
+    changes.deleted.remove(id);
+    changes.saved.put(id, row.required("qty").isNull() ? null : row.get("qty").asInt());
   }
 
-  private static void delete(JsonNode row, Handle handle) {
-    handle.execute("delete from stock_copy where id = ?", row.required("id").asLong());
+  private static void delete(JsonNode row, Changes changes) {
+    long id = row.required("id").asLong();
+    changes.saved.remove(id);
+    changes.deleted.add(id);
   }
 
   /**

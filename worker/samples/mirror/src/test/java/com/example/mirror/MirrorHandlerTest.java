@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.h2.jdbcx.JdbcDataSource;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
@@ -63,6 +64,24 @@ class MirrorHandlerTest {
 
     apply("{'payload':{'source':{'table':'stock'},'op':'d','before':{'id':1}}}");
     assertThat(rows()).isEmpty();
+  }
+
+  @Test
+  void batchKeepsTheLastStateOfEachRow() {
+    String insert = "{'source':{'table':'stock'},'op':'c','after':{'id':%d,'qty':%d}}";
+    String delete = "{'source':{'table':'stock'},'op':'d','before':{'id':%d}}";
+
+    consumer.deliverAll(
+        Stream.of(
+                insert.formatted(1, 5),
+                insert.formatted(2, 6),
+                delete.formatted(1),
+                delete.formatted(2),
+                insert.formatted(2, 7))
+            .map(json -> TestMessage.plain("", "", json.replace('\'', '"')))
+            .toList());
+
+    assertThat(rows()).containsExactly("2=7");
   }
 
   @Test

@@ -10,9 +10,11 @@ import dev.lanekeeper.spring.PayloadConverter;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.support.AopUtils;
@@ -39,20 +41,26 @@ final class HandlerMethod {
 
   private final Object bean;
   private final Method method;
+  private final boolean takesBatches;
+
+  /** The types of the parameters, or of their elements if the method takes batches. */
   private final List<Type> parameters;
+
   private final PayloadConverter converter;
 
   /**
    * Throws a {@link SetupException} if the method has an unsupported signature or would run outside
    * the message's transaction.
    */
-  HandlerMethod(Object bean, Method declared, PayloadConverter converter) {
+  HandlerMethod(Object bean, Method declared, boolean takesBatches, PayloadConverter converter) {
     Class<?> beanClass = AopProxyUtils.ultimateTargetClass(bean);
     this.bean = bean;
     this.method = AopUtils.selectInvocableMethod(declared, bean.getClass());
+    this.takesBatches = takesBatches;
     this.parameters =
         Stream.of(declared.getGenericParameterTypes())
             .map(type -> GenericTypeResolver.resolveType(type, beanClass))
+            .map(this::elementType)
             .toList();
     this.converter = converter;
     if (declared.getReturnType() != void.class
@@ -74,6 +82,25 @@ final class HandlerMethod {
     ReflectionUtils.makeAccessible(method);
   }
 
+  private Type elementType(Type parameter) {
+    Type element =
+        parameter instanceof ParameterizedType list && list.getRawType().equals(List.class)
+            ? list.getActualTypeArguments()[0]
+            : null;
+    if (takesBatches ? element == null : Message.class.equals(element)) {
+      throw new SetupException(
+          "The parameter " + parameter.getTypeName() + " of " + this + " is not supported.",
+          takesBatches
+              ? "With batch = true, take a List of payloads, a List<Message>, or both."
+              : "Add batch = true to its @LaneHandler.");
+    }
+    return takesBatches ? requireNonNull(element) : parameter;
+  }
+
+  boolean takesBatches() {
+    return takesBatches;
+  }
+
   private static boolean leavesTransaction(Method method, Class<?> beanClass) {
     TransactionAttribute attribute =
         new AnnotationTransactionAttributeSource(false).getTransactionAttribute(method, beanClass);
@@ -82,8 +109,19 @@ final class HandlerMethod {
         || AnnotatedElementUtils.hasAnnotation(beanClass, Async.class);
   }
 
-  void invoke(Message message) throws Exception {
-    Object[] arguments = parameters.stream().map(type -> argument(type, message)).toArray();
+  /** Calls a batch method once, and any other method for each message. */
+  void invoke(List<Message> messages) throws Exception {
+    if (takesBatches) {
+      call(type -> messages.stream().map(message -> argument(type, message)).toList());
+    } else {
+      for (Message message : messages) {
+        call(type -> argument(type, message));
+      }
+    }
+  }
+
+  private void call(Function<Type, Object> argumentOf) throws Exception {
+    Object[] arguments = parameters.stream().map(argumentOf).toArray();
     try {
       method.invoke(bean, arguments);
     } catch (InvocationTargetException thrown) {

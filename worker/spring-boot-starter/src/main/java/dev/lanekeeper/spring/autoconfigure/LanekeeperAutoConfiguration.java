@@ -124,7 +124,7 @@ public final class LanekeeperAutoConfiguration {
                             .dataSource(own.pool())
                             .transactions(SpringTransaction.provider(own)));
             properties.configure(consumer, listener.consumerGroup());
-            consumer.interceptor(SpringTransaction::flushAfter);
+            consumer.interceptor(new SpringTransaction.Flush());
           });
     }
     // Properties of a consumer group without a listener cause only a warning, because a profile

@@ -56,6 +56,7 @@ record ListenerBean(String name, Object bean, LaneListener annotation, Environme
     set(consumer, "sequenceKey", annotation.sequenceKey());
     set(consumer, "typeKey", annotation.typeKey());
     set(consumer, "tags", annotation.tags());
+    set(consumer, "messagesPerTransaction", annotation.messagesPerTransaction());
   }
 
   private void set(Lanekeeper.ConsumerBuilder consumer, String attribute, String text) {

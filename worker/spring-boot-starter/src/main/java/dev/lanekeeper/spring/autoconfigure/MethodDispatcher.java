@@ -1,5 +1,6 @@
 package dev.lanekeeper.spring.autoconfigure;
 
+import dev.lanekeeper.api.BatchHandler;
 import dev.lanekeeper.api.Message;
 import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.api.RejectedMessageException;
@@ -16,7 +17,7 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.env.Environment;
 
 /** Passes each message to the {@link LaneHandler} method for its type. Thread-safe. */
-final class MethodDispatcher implements MessageHandler {
+sealed class MethodDispatcher implements MessageHandler {
   /** Begins the error for an unknown type. Other instances search for it, so it must not change. */
   static final String UNKNOWN_TYPE = "no @LaneHandler method handles the type";
 
@@ -40,7 +41,8 @@ final class MethodDispatcher implements MessageHandler {
     MethodIntrospector.selectMethods(beanClass, lookup)
         .forEach(
             (method, annotation) -> {
-              HandlerMethod handler = new HandlerMethod(bean, method, converter);
+              HandlerMethod handler =
+                  new HandlerMethod(bean, method, annotation.batch(), converter);
               for (String type :
                   annotation.value().length == 0
                       ? List.of(OTHER_TYPES)
@@ -61,7 +63,12 @@ final class MethodDispatcher implements MessageHandler {
               + (methods.isEmpty() ? " has no handler." : " has two kinds of handler."),
           "Either annotate methods with @LaneHandler, or implement MessageHandler.");
     }
-    return bean instanceof MessageHandler handler ? handler : new MethodDispatcher(methods);
+    if (bean instanceof MessageHandler handler) {
+      return handler;
+    }
+    return methods.values().stream().anyMatch(HandlerMethod::takesBatches)
+        ? new OfBatches(methods)
+        : new MethodDispatcher(methods);
   }
 
   boolean knows(String type) {
@@ -70,6 +77,11 @@ final class MethodDispatcher implements MessageHandler {
 
   @Override
   public Optional<String> handle(Message message, Handle handle) throws Exception {
+    methodFor(message).invoke(List.of(message));
+    return Optional.empty();
+  }
+
+  final HandlerMethod methodFor(Message message) {
     HandlerMethod method = methods.getOrDefault(message.type(), methods.get(OTHER_TYPES));
     if (method == null) {
       throw new RejectedMessageException(
@@ -80,7 +92,26 @@ final class MethodDispatcher implements MessageHandler {
               + methods.keySet()
               + "; an instance with such a method redrives the group by itself. To skip the type, list it in lanekeeper.ignore-types");
     }
-    method.invoke(message);
-    return Optional.empty();
+    return method;
+  }
+
+  /** The dispatcher of a listener that has a batch method. */
+  private static final class OfBatches extends MethodDispatcher implements BatchHandler {
+
+    OfBatches(Map<String, HandlerMethod> methods) {
+      super(methods);
+    }
+
+    /** Passes each run of messages with the same method in one call, which keeps the order. */
+    @Override
+    public void handleBatch(List<Message> messages, Handle handle) throws Exception {
+      for (int start = 0, end = 0; start < messages.size(); start = end) {
+        HandlerMethod method = methodFor(messages.get(start));
+        while (end < messages.size() && methodFor(messages.get(end)).equals(method)) {
+          end++;
+        }
+        method.invoke(messages.subList(start, end));
+      }
+    }
   }
 }

@@ -3,6 +3,7 @@ package dev.lanekeeper.spring.autoconfigure;
 import jakarta.validation.ConstraintViolation;
 import jakarta.validation.ConstraintViolationException;
 import java.lang.reflect.Method;
+import java.util.List;
 import java.util.stream.Stream;
 import org.springframework.util.ClassUtils;
 import org.springframework.validation.method.MethodValidationException;
@@ -36,7 +37,11 @@ final class PayloadValidation {
           && invalid.getConstraintViolations() != null
           && invalid.getConstraintViolations().stream()
               .flatMap(Jakarta::validatedObjects)
-              .anyMatch(validated -> validated == payload);
+              .anyMatch(validated -> validated == payload || isIn(payload, validated));
+    }
+
+    private static boolean isIn(Object payloads, Object validated) {
+      return payloads instanceof List<?> list && list.stream().anyMatch(it -> it == validated);
     }
 
     private static Stream<Object> validatedObjects(ConstraintViolation<?> violation) {

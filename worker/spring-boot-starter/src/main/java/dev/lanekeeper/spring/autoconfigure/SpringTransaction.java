@@ -3,6 +3,7 @@ package dev.lanekeeper.spring.autoconfigure;
 import static java.util.Objects.requireNonNull;
 
 import dev.lanekeeper.api.Message;
+import dev.lanekeeper.engine.BatchInterceptor;
 import dev.lanekeeper.engine.MessageInterceptor;
 import dev.lanekeeper.engine.TransactionProvider;
 import java.lang.reflect.InvocationHandler;
@@ -87,7 +88,19 @@ final class SpringTransaction
    * Runs a handler and flushes its JPA changes, so that the flush happens within any context that
    * the enclosing message interceptors have set up.
    */
-  static void flushAfter(Message message, MessageInterceptor.Invocation handler) throws Exception {
+  static final class Flush implements BatchInterceptor {
+    @Override
+    public void intercept(Message message, Invocation handler) throws Exception {
+      flushAfter(handler);
+    }
+
+    @Override
+    public void interceptBatch(List<Message> messages, Invocation handler) throws Exception {
+      flushAfter(handler);
+    }
+  }
+
+  private static void flushAfter(MessageInterceptor.Invocation handler) throws Exception {
     handler.proceed();
     if (TransactionSynchronizationManager.isSynchronizationActive()) {
       for (TransactionSynchronization synchronization :

@@ -1,5 +1,6 @@
 package dev.lanekeeper.engine.internal.process;
 
+import dev.lanekeeper.api.BatchHandler;
 import dev.lanekeeper.api.Message;
 import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.api.internal.EventIds;
@@ -51,13 +52,10 @@ record HandlerCall(
         check,
         batch.get(0).message(),
         handle -> {
-          for (Attempt attempt : batch) {
-            try {
-              run(handle, attempt, call);
-            } catch (Exception failure) {
-              attempt.markAtFault();
-              throw failure;
-            }
+          if (batch.size() > 1 && handler instanceof BatchHandler batches) {
+            runBatch(batches, handle, batch, call);
+          } else {
+            forEach(batch, attempt -> run(handle, attempt, call));
           }
           if (batch.size() > 1) {
             EventIds.clear(); // Later sends could belong to any of the messages.
@@ -66,6 +64,47 @@ record HandlerCall(
           Turns.removeDeferred(handle, batch);
         },
         onUnverified);
+  }
+
+  private interface Action {
+    void run(Attempt attempt) throws Exception;
+  }
+
+  /** Runs an action for each message, and marks the message for which it fails. */
+  private static void forEach(List<Attempt> batch, Action action) throws Exception {
+    for (Attempt attempt : batch) {
+      try {
+        action.run(attempt);
+      } catch (Exception failure) {
+        attempt.markAtFault();
+        throw failure;
+      }
+    }
+  }
+
+  private void runBatch(
+      BatchHandler batches, Handle handle, List<Attempt> batch, HandlerWatchdog.Call call)
+      throws Exception {
+    faults.passed(Step.INBOX_WRITTEN);
+    List<Message> messages = batch.stream().map(Attempt::forHandler).toList();
+    watchdog.watch(
+        batch.get(0),
+        call,
+        () -> {
+          forEach(
+              batch,
+              attempt -> {
+                attempt.requireLease();
+                MisroutedMessageException.requireOwnGroup(handler, attempt.forHandler());
+              });
+          return HandlerCode.timed(
+              listeners,
+              () -> {
+                batches.handleBatch(messages, handle);
+                return true;
+              });
+        });
+    faults.passed(Step.HANDLER_RAN);
   }
 
   private void run(Handle handle, Attempt attempt, HandlerWatchdog.Call call) throws Exception {

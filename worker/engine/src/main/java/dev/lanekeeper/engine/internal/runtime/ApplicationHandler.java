@@ -2,6 +2,7 @@ package dev.lanekeeper.engine.internal.runtime;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.lanekeeper.api.BatchHandler;
 import dev.lanekeeper.api.EffectHandler;
 import dev.lanekeeper.api.HandlerProvider;
 import dev.lanekeeper.api.IdempotencyKey;
@@ -9,12 +10,15 @@ import dev.lanekeeper.api.Message;
 import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.api.Reconciliation;
 import dev.lanekeeper.common.jdbc.ApplicationSql;
+import dev.lanekeeper.engine.BatchInterceptor;
 import dev.lanekeeper.engine.MessageInterceptor;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jdbi.v3.core.Handle;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Wraps an application's handler. Runs the interceptors, exempts the handler's SQL from the dialect
@@ -23,24 +27,41 @@ import org.jdbi.v3.core.Handle;
  */
 // close() propagates any exception from closing the wrapped handler, even InterruptedException.
 @SuppressWarnings("try")
-public final class ApplicationHandler implements EffectHandler, AutoCloseable {
+public sealed class ApplicationHandler implements EffectHandler, AutoCloseable {
+
+  private static final Logger log = LoggerFactory.getLogger(ApplicationHandler.class);
   private final MessageHandler handler;
   private final ClassLoader classLoader;
   private final List<MessageInterceptor> interceptors;
 
-  ApplicationHandler(
+  private ApplicationHandler(
       MessageHandler handler, ClassLoader classLoader, List<MessageInterceptor> interceptors) {
     this.interceptors = interceptors;
     this.handler = handler;
     this.classLoader = classLoader;
   }
 
+  /** Wraps a handler. The result takes batches if the handler and all interceptors do. */
+  static ApplicationHandler of(
+      MessageHandler handler, ClassLoader classLoader, List<MessageInterceptor> interceptors) {
+    if (handler instanceof BatchHandler) {
+      Optional<MessageInterceptor> single =
+          interceptors.stream().filter(it -> !(it instanceof BatchInterceptor)).findFirst();
+      if (single.isEmpty()) {
+        return new OfBatches(handler, classLoader, interceptors);
+      }
+      log.warn(
+          "a batch handler gets one message at a time, because the interceptor {} is not a BatchInterceptor",
+          single.get().getClass().getName());
+    }
+    return new ApplicationHandler(handler, classLoader, interceptors);
+  }
+
   /** Creates and wraps the handler of a provider that was loaded from a handler jar. */
   public static ApplicationHandler create(HandlerProvider provider, ClassLoader classLoader)
       throws Exception {
     MessageHandler handler = withClassLoader(classLoader, provider::create);
-    return new ApplicationHandler(
-        requireNonNull(handler, "create() returned null"), classLoader, List.of());
+    return of(requireNonNull(handler, "create() returned null"), classLoader, List.of());
   }
 
   @Override
@@ -124,7 +145,30 @@ public final class ApplicationHandler implements EffectHandler, AutoCloseable {
   }
 
   private <T> T intercepted(Message message, Callable<T> code) throws Exception {
-    return withClassLoader(classLoader, () -> Interception.call(interceptors, message, code));
+    return intercepted((interceptor, next) -> interceptor.intercept(message, next), code);
+  }
+
+  private <T> T intercepted(Interception.Entry entry, Callable<T> code) throws Exception {
+    return withClassLoader(classLoader, () -> Interception.call(interceptors, entry, code));
+  }
+
+  private static final class OfBatches extends ApplicationHandler implements BatchHandler {
+
+    OfBatches(MessageHandler handler, ClassLoader loader, List<MessageInterceptor> interceptors) {
+      super(handler, loader, interceptors);
+    }
+
+    @Override
+    public void handleBatch(List<Message> messages, Handle handle) throws Exception {
+      ApplicationSql.Work<Boolean, Exception> call =
+          () -> {
+            ((BatchHandler) super.handler).handleBatch(messages, handle);
+            return true;
+          };
+      super.intercepted(
+          (interceptor, next) -> ((BatchInterceptor) interceptor).interceptBatch(messages, next),
+          () -> ApplicationSql.run(handle, call));
+    }
   }
 
   private interface Call<T, X extends Exception> {

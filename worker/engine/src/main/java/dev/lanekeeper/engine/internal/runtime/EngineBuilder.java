@@ -14,6 +14,7 @@ import dev.lanekeeper.engine.TransactionProvider;
 import dev.lanekeeper.engine.internal.operate.request.KnownTypes;
 import dev.lanekeeper.engine.internal.settings.ConsumerSettings;
 import dev.lanekeeper.engine.internal.settings.EngineSetting;
+import dev.lanekeeper.engine.internal.store.UnorderedMessages.Entry;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.opentelemetry.api.OpenTelemetry;
@@ -223,7 +224,7 @@ public final class EngineBuilder extends ConfigurationScope<Lanekeeper.Builder>
     MessageHandler handler = requireNonNull(consumer.handler);
     if (!host.isDedicated()) {
       handler =
-          new ApplicationHandler(
+          ApplicationHandler.of(
               handler,
               Thread.currentThread().getContextClassLoader(),
               concat(interceptors, consumer.interceptors));

@@ -1,5 +1,6 @@
 package dev.lanekeeper.engine.internal.runtime;
 
+import dev.lanekeeper.api.BatchHandler;
 import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.Listeners;
@@ -132,7 +133,7 @@ public final class EngineConsumer implements LaneConsumer {
   private ConsumerSettings settingsFor(SqlDatabase database) {
     ConsumerSettings settings =
         definition.settings().withDefault(EngineSetting.DB_POOL_SIZE, database.poolSize());
-    if (context.transactions().isPresent()) {
+    if (context.transactions().isPresent() && !(definition.handler() instanceof BatchHandler)) {
       // If a framework such as Spring provides the transactions, default to one message per
       // transaction. Messages that share a transaction would also share its JPA persistence
       // context.

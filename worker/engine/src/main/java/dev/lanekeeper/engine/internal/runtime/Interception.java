@@ -1,6 +1,5 @@
 package dev.lanekeeper.engine.internal.runtime;
 
-import dev.lanekeeper.api.Message;
 import dev.lanekeeper.engine.MessageInterceptor;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -22,15 +21,20 @@ final class Interception<T> implements MessageInterceptor.Invocation {
     this.next = next;
   }
 
+  /** How an interceptor is called: with one message, or with a batch. */
+  interface Entry {
+    void enter(MessageInterceptor interceptor, MessageInterceptor.Invocation next) throws Exception;
+  }
+
   /** Runs a handler method inside the interceptors. The first interceptor is the outermost. */
-  static <T> T call(List<MessageInterceptor> interceptors, Message message, Callable<T> code)
+  static <T> T call(List<MessageInterceptor> interceptors, Entry entry, Callable<T> code)
       throws Exception {
     if (interceptors.isEmpty()) {
       return code.call();
     }
     Interception<T> invocation =
-        new Interception<>(() -> call(interceptors.subList(1, interceptors.size()), message, code));
-    interceptors.get(0).intercept(message, invocation);
+        new Interception<>(() -> call(interceptors.subList(1, interceptors.size()), entry, code));
+    entry.enter(interceptors.get(0), invocation);
     return invocation.outcome.call();
   }
 

@@ -1,5 +1,6 @@
 package dev.lanekeeper.engine.internal.settings;
 
+import dev.lanekeeper.api.BatchHandler;
 import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.ProgramException;
@@ -58,8 +59,9 @@ public record ConsumerSettings(Map<EngineSetting, String> values) {
   private static final int MAX_THREADS = 1024;
   private static final int MAX_BATCH = 32;
   private static final int MAX_DEFAULT_LOOPS = 32;
-  private static final int DEFAULT_SHARED_MESSAGES = 8;
-  private static final int MAX_SHARED_MESSAGES = 64;
+  private static final int DEFAULT_SHARED_MESSAGES = 32;
+  private static final int DEFAULT_BATCH_MESSAGES = 256;
+  private static final int MAX_SHARED_MESSAGES = 1000;
   private static final Duration MIN_INVISIBLE_TIME = Duration.ofSeconds(10);
   private static final Duration MAX_INVISIBLE_TIME = Duration.ofHours(12);
 
@@ -223,6 +225,7 @@ public record ConsumerSettings(Map<EngineSetting, String> values) {
 
   public Processing.Rules processing(
       String consumerGroup, MessageHandler handler, SequencePolicy sequences) {
+    int shared = handler instanceof BatchHandler ? DEFAULT_BATCH_MESSAGES : DEFAULT_SHARED_MESSAGES;
     return new Processing.Rules(
         consumerGroup,
         sequences,
@@ -232,7 +235,7 @@ public record ConsumerSettings(Map<EngineSetting, String> values) {
         retries(),
         get(EngineSetting.MAX_HELD, Integer.class),
         find(EngineSetting.MESSAGES_PER_TRANSACTION, Integer.class)
-            .orElse(handler.canShareTransactions() ? DEFAULT_SHARED_MESSAGES : 1),
+            .orElse(handler.canShareTransactions() ? shared : 1),
         duration(EngineSetting.GAP_TIMEOUT),
         get(EngineSetting.INBOX_BODY, InboxBody.class));
   }

@@ -51,6 +51,7 @@ public final class Columns {
               INBOX.stream(),
               Stream.<Column<IncomingMessage>>of(
                   text("state", it -> it.stateAfter().label()),
+                  number("last_sequence", it -> it.message().sequence().orElse(0)),
                   number("sent_millis", IncomingMessage::sentMillis),
                   text("origin_queue", it -> it.origin().map(Origin::queue).orElse(null)),
                   number("origin_millis", it -> it.origin().map(Origin::millis).orElse(null)),

@@ -43,7 +43,7 @@ final class PlainFastPath implements FastPath {
       insert into message_group
         (consumer_group, topic, name, state, last_sequence, held_count, changed_by, changed_at,
          first_sequence, sent_millis, origin_queue, origin_millis)
-      select :consumer_group, :topic, :message_group, :state, coalesce(:sequence, 0), 0, 'worker',
+      select :consumer_group, :topic, :message_group, :state, :last_sequence, 0, 'worker',
              current_timestamp, :sequence, :sent_millis, :origin_queue, :origin_millis
        where
       """

@@ -13,13 +13,18 @@ import dev.lanekeeper.common.jdbc.SqlDatabase;
 import dev.lanekeeper.engine.ConsumerHealth;
 import dev.lanekeeper.engine.Lanekeeper;
 import dev.lanekeeper.engine.LanekeeperException;
+import dev.lanekeeper.engine.internal.process.OnExhausted;
 import dev.lanekeeper.engine.internal.runtime.EngineConsumer;
+import dev.lanekeeper.engine.internal.store.FirstSequence;
 import dev.lanekeeper.testing.ApplicationPool;
 import dev.lanekeeper.testing.ClosedPort;
+import dev.lanekeeper.testing.Messages;
+import dev.lanekeeper.testing.ProcessingFixture;
 import dev.lanekeeper.testing.ProductClasses;
 import dev.lanekeeper.testing.TestDatabases;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -73,6 +78,22 @@ class WallFilterTest {
                   assertThat(failure.category())
                       .isEqualTo(LanekeeperException.Category.CONFIGURATION))
           .hasMessageContaining("sql injection violation");
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"POSTGRESQL", "MARIADB"})
+  void statementsOfBatchesPassTheFilter(DatabaseProduct product) {
+    try (ProcessingFixture fixture =
+        new ProcessingFixture(product, OnExhausted.PARK, FirstSequence.ONE)) {
+      fixture.borrowFrom(ApplicationPool.Kind.DRUID_WITH_WALL, true);
+
+      assertThat(
+              fixture.applyTogether(
+                  List.of(Messages.sequenced("A", 1), Messages.sequenced("B", 1))))
+          .isTrue();
+      assertThat(fixture.applyTogether(List.of(Messages.sequenced("A", 2), Messages.last("B", 2))))
+          .isTrue();
     }
   }
 
