@@ -9,16 +9,8 @@ import java.util.Optional;
  * Shows the groups that are selected for a redrive and, once it has started, its progress.
  * Thread-safe.
  */
-final class RedrivePage {
+record RedrivePage(Pages pages, RedrivePlans plans) {
   private static final int MAX_FAILURES = 1000;
-
-  private final Pages pages;
-  private final RedrivePlans plans;
-
-  RedrivePage(Pages pages, RedrivePlans plans) {
-    this.pages = pages;
-    this.plans = plans;
-  }
 
   static String url(RedrivePlan plan) {
     return "redrive?id=" + plan.id();

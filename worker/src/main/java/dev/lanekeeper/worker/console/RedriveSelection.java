@@ -14,21 +14,9 @@ import java.util.Optional;
  * Creates redrive plans from the selections in forms. A plan is the list of parked groups that an
  * operator has selected for a redrive. Thread-safe.
  */
-final class RedriveSelection {
+record RedriveSelection(
+    String consumerGroup, BlockedGroups blocked, RedrivePlans plans, Requests requests) {
   static final int MAX_GROUPS = 200_000;
-
-  private final String consumerGroup;
-  private final BlockedGroups blocked;
-  private final RedrivePlans plans;
-  private final Requests requests;
-
-  RedriveSelection(
-      String consumerGroup, BlockedGroups blocked, RedrivePlans plans, Requests requests) {
-    this.consumerGroup = consumerGroup;
-    this.blocked = blocked;
-    this.plans = plans;
-    this.requests = requests;
-  }
 
   /**
    * Stores the selected groups as a plan, so that exactly these are redriven.

@@ -13,14 +13,8 @@ import org.jdbi.v3.core.Jdbi;
  * Suggests other consumer groups and topics if the requested ones have no data. Takes no locks.
  * Thread-safe.
  */
-public final class KnownGroups {
+public record KnownGroups(Jdbi jdbi) {
   private static final int MAX_SUGGESTIONS = 20;
-
-  private final Jdbi jdbi;
-
-  public KnownGroups(Jdbi jdbi) {
-    this.jdbi = jdbi;
-  }
 
   /** Returns a warning if no worker of the consumer group has used this database. */
   public Optional<String> unknownConsumerGroupWarning(String consumerGroup) {

@@ -30,7 +30,7 @@ import org.jdbi.v3.core.Jdbi;
  * inbox's indexes where they exist, and also scans the newest rows. The result states the time
  * range that the scan covered. Thread-safe.
  */
-public final class MessageSearch {
+public record MessageSearch(Jdbi jdbi) {
   /** The number of rows per table that a search scans if the caller sets no period. */
   static final int DEFAULT_SCANNED_ROWS = 20_000;
 
@@ -38,12 +38,6 @@ public final class MessageSearch {
 
   private static final Comparator<FoundMessage> NEWEST_FIRST =
       Comparator.comparing(FoundMessage::storedAt).thenComparing(FoundMessage::position).reversed();
-
-  private final Jdbi jdbi;
-
-  public MessageSearch(Jdbi jdbi) {
-    this.jdbi = jdbi;
-  }
 
   /**
    * What to search for. Immutable.

@@ -18,7 +18,7 @@ import org.jdbi.v3.core.statement.Query;
  * The queries of a message search in one consumer group. Each reads the inbox through an index, so
  * its cost does not grow with the table. Takes no locks. Not thread-safe.
  */
-public final class MessageLookups {
+public record MessageLookups(Handle handle, String consumerGroup, int maxRows) {
   private static final String INBOX =
       """
       select 'inbox' as stored_in, consumer_group, topic, message_group, message_group as name,
@@ -143,17 +143,6 @@ public final class MessageLookups {
    */
   private static final List<Fate> INBOX_ONLY_FATES =
       List.of(Fate.APPLIED, Fate.IGNORED, Fate.STALE);
-
-  private final Handle handle;
-  private final String consumerGroup;
-  private final int maxRows;
-
-  /** Creates queries that each return at most {@code maxRows} messages. */
-  public MessageLookups(Handle handle, String consumerGroup, int maxRows) {
-    this.handle = handle;
-    this.consumerGroup = consumerGroup;
-    this.maxRows = maxRows;
-  }
 
   /** A period that excludes its start and includes its end. Immutable. */
   public record TimeRange(Instant after, Instant until) {

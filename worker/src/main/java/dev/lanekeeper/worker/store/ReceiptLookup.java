@@ -14,7 +14,7 @@ import org.jdbi.v3.core.statement.Query;
  * single statement, so that a message that moves between tables is seen in exactly one. Takes no
  * locks. Thread-safe.
  */
-public final class ReceiptLookup {
+public record ReceiptLookup(Jdbi jdbi, String consumerGroup, String topic) {
   /**
    * The first row of the derived table that passes the receipts to the query. H2 needs the casts in
    * this row to infer the column types.
@@ -91,16 +91,6 @@ public final class ReceiptLookup {
                  and its_group.name = sent.message_group) found
        order by number, held_status desc, position
       """;
-
-  private final Jdbi jdbi;
-  private final String consumerGroup;
-  private final String topic;
-
-  public ReceiptLookup(Jdbi jdbi, String consumerGroup, String topic) {
-    this.jdbi = jdbi;
-    this.consumerGroup = consumerGroup;
-    this.topic = topic;
-  }
 
   /**
    * Returns the lookup results in the order of the receipts. A receipt has one result, or several

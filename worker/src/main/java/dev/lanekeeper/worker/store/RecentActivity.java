@@ -1,13 +1,11 @@
 package dev.lanekeeper.worker.store;
 
+import dev.lanekeeper.common.jdbc.Rows;
 import dev.lanekeeper.engine.internal.store.Dialect;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
-import java.util.TreeMap;
-import org.jdbi.v3.core.Handle;
+import java.util.stream.Collectors;
 import org.jdbi.v3.core.Jdbi;
 
 /**
@@ -48,26 +46,16 @@ public record RecentActivity(Instant until, Map<Instant, Long> applied, Map<Inst
   }
 
   public static RecentActivity read(Jdbi jdbi, String consumerGroup) {
-    return jdbi.withHandle(
-        handle ->
-            new RecentActivity(
-                minute(Dialect.of(handle).now(handle)),
-                count(handle, APPLIED, consumerGroup),
-                count(handle, FAILED, consumerGroup)));
+    Instant now = jdbi.withHandle(handle -> Dialect.of(handle).now(handle));
+    return new RecentActivity(
+        minute(now), count(jdbi, APPLIED, consumerGroup), count(jdbi, FAILED, consumerGroup));
   }
 
-  private static Map<Instant, Long> count(Handle handle, String query, String consumerGroup) {
-    Map<Instant, Long> counts = new TreeMap<>();
-    handle
-        .createQuery(query)
-        .bind("consumer_group", consumerGroup)
-        .map((row, context) -> entry(row))
-        .forEach(entry -> counts.merge(entry.getKey(), entry.getValue(), Long::sum));
-    return counts;
-  }
+  private record Count(Instant since, long number) {}
 
-  private static Map.Entry<Instant, Long> entry(ResultSet row) throws SQLException {
-    return Map.entry(minute(row.getTimestamp("since").toInstant()), row.getLong("number"));
+  private static Map<Instant, Long> count(Jdbi jdbi, String query, String consumerGroup) {
+    return Rows.list(jdbi, consumerGroup, Count.class, query, Map.of()).stream()
+        .collect(Collectors.toMap(row -> minute(row.since), Count::number, Long::sum));
   }
 
   private static Instant minute(Instant time) {

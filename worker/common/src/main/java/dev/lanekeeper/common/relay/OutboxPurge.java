@@ -13,7 +13,7 @@ import org.jdbi.v3.core.statement.PreparedBatch;
  * clock. Each group's last sent sequence number is kept. A separate query selects the rows, because
  * H2 2.5 deleted one row too many when the row limit was in a subquery of the delete. Thread-safe.
  */
-final class OutboxPurge {
+record OutboxPurge(String topic, Duration retention) {
 
   /** The maximum number of rows per batch. The value has not been tuned by measurement. */
   static final int BATCH_SIZE = 500;
@@ -41,14 +41,6 @@ final class OutboxPurge {
          and sequence = :sequence
          and sent_at < :before
       """;
-
-  private final String topic;
-  private final Duration retention;
-
-  OutboxPurge(String topic, Duration retention) {
-    this.topic = topic;
-    this.retention = retention;
-  }
 
   private record Key(String messageGroup, long sequence) {}
 

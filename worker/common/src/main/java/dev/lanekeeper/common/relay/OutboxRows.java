@@ -14,7 +14,7 @@ import org.jdbi.v3.core.result.ResultIterator;
 import org.jdbi.v3.core.statement.Query;
 
 /** Reads unsent rows from the outbox. Thread-safe. */
-final class OutboxRows {
+record OutboxRows(String topic) {
   private static final String UNSENT =
       """
       select unsent.number, unsent.message_group, unsent.sequence, unsent.source, unsent.event_id,
@@ -61,12 +61,6 @@ final class OutboxRows {
    * empty name.
    */
   private static final String NO_GROUP = "";
-
-  private final String topic;
-
-  OutboxRows(String topic) {
-    this.topic = topic;
-  }
 
   /**
    * Returns the next page of unsent rows in insertion order. The page is shorter if the bodies are

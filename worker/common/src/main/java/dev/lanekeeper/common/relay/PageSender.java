@@ -14,25 +14,12 @@ import java.util.function.BooleanSupplier;
 /**
  * Sends a page of outbox rows, each after the previous row of its group is confirmed. Holds no
  * database connection. Not thread-safe.
+ *
+ * @param maxBodyBytes the broker's maximum body size
+ * @param stopRequested checked before each message
  */
-public final class PageSender {
-
-  private final MessageSender sender;
-  private final SendPolicy policy;
-  private final int maxBodyBytes;
-  private final BooleanSupplier stopRequested;
-
-  /**
-   * @param maxBodyBytes the broker's maximum body size
-   * @param stopRequested checked before each message
-   */
-  public PageSender(
-      MessageSender sender, SendPolicy policy, int maxBodyBytes, BooleanSupplier stopRequested) {
-    this.sender = sender;
-    this.policy = policy;
-    this.maxBodyBytes = maxBodyBytes;
-    this.stopRequested = stopRequested;
-  }
+public record PageSender(
+    MessageSender sender, SendPolicy policy, int maxBodyBytes, BooleanSupplier stopRequested) {
 
   /**
    * The result of sending a page.

@@ -15,8 +15,11 @@ import org.jdbi.v3.core.statement.Query;
  *
  * <p>No relay waits for the row lock. A standby relay reads without locking, so it never blocks a
  * renewal. Not thread-safe.
+ *
+ * @param holder the unique id of this process
+ * @param duration the time after which the lease expires without renewal
  */
-final class RelayLease {
+record RelayLease(String topic, String holder, Duration duration) {
   private static final String INSERT_IF_ABSENT =
       """
       insert into outbox_relay
@@ -59,20 +62,6 @@ final class RelayLease {
          and holder = :holder
          and epoch = :epoch
       """;
-
-  private final String topic;
-  private final String holder;
-  private final Duration duration;
-
-  /**
-   * @param holder the unique id of this process
-   * @param duration the time after which the lease expires without renewal
-   */
-  RelayLease(String topic, String holder, Duration duration) {
-    this.topic = topic;
-    this.holder = holder;
-    this.duration = duration;
-  }
 
   /** The result of an attempt to acquire the lease. */
   sealed interface Result {}

@@ -13,7 +13,7 @@ import org.jdbi.v3.core.statement.PreparedBatch;
  * relays could resend the same rows forever. A group's last sent sequence number never decreases
  * (ops/adr/0006). Thread-safe.
  */
-final class SentRowMarker {
+record SentRowMarker(String topic) {
   private static final String MARK =
       """
       update outbox
@@ -45,12 +45,6 @@ final class SentRowMarker {
   /** A fixed lock order prevents deadlocks between relays that mark the same rows. */
   private static final Comparator<OutboxRow> LOCK_ORDER =
       Comparator.comparing(OutboxRow::messageGroup).thenComparingLong(OutboxRow::sequence);
-
-  private final String topic;
-
-  SentRowMarker(String topic) {
-    this.topic = topic;
-  }
 
   /**
    * Marks rows in one transaction. Rows that are already marked stay unchanged.

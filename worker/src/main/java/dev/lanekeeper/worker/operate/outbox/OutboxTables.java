@@ -14,7 +14,7 @@ import org.jdbi.v3.core.statement.Update;
 /**
  * The statements with which {@link OutboxResync} reads and changes one topic's outbox. Immutable.
  */
-public final class OutboxTables {
+public record OutboxTables(String topic) {
   private static final String ACTIVE_RELAY =
       """
       select holder
@@ -103,12 +103,6 @@ public final class OutboxTables {
 
   /** The JDBC fetch size is small because bodies may be large. */
   private static final int FETCH_SIZE = 16;
-
-  private final String topic;
-
-  public OutboxTables(String topic) {
-    this.topic = topic;
-  }
 
   /** Returns the process that holds the relay's lease. */
   public Optional<String> activeRelay(Handle handle) {

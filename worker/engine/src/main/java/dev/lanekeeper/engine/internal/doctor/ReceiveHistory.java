@@ -8,14 +8,8 @@ import java.util.function.BooleanSupplier;
 /**
  * Determines whether the database has any message that the consumer group received from the topic.
  */
-public final class ReceiveHistory implements BooleanSupplier {
-  private final SqlDatabase database;
-  private final CheckContext context;
-
-  public ReceiveHistory(SqlDatabase database, CheckContext context) {
-    this.database = database;
-    this.context = context;
-  }
+public record ReceiveHistory(SqlDatabase database, CheckContext context)
+    implements BooleanSupplier {
 
   @Override
   public boolean getAsBoolean() {

@@ -1,9 +1,11 @@
 package dev.lanekeeper.engine.internal.operate;
 
+import dev.lanekeeper.common.jdbc.Rows;
 import dev.lanekeeper.engine.internal.process.effect.OnUnknownEffect;
 import dev.lanekeeper.engine.internal.store.consumer.WorkerRows;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -15,7 +17,7 @@ import org.jdbi.v3.core.Jdbi;
  * that operator commands can read them. The policy decides whether an external call with an unknown
  * outcome is repeated. Thread-safe.
  */
-public final class WorkerSettings {
+public record WorkerSettings(Jdbi jdbi, String consumerGroup) {
 
   private static final int MAX_NAME_LENGTH = 255;
   private static final String INSERT_POLICY =
@@ -53,14 +55,6 @@ public final class WorkerSettings {
       union all
       select handlers from worker where consumer_group = :consumer_group and handlers is not null
       """;
-
-  private final Jdbi jdbi;
-  private final String consumerGroup;
-
-  public WorkerSettings(Jdbi jdbi, String consumerGroup) {
-    this.jdbi = jdbi;
-    this.consumerGroup = consumerGroup;
-  }
 
   /** Records the settings of a starting worker. */
   public void record(List<String> handlers, OnUnknownEffect policy) {
@@ -111,12 +105,6 @@ public final class WorkerSettings {
   }
 
   private List<String> query(String sql) {
-    return jdbi.withHandle(
-        handle ->
-            handle
-                .createQuery(sql)
-                .bind("consumer_group", consumerGroup)
-                .mapTo(String.class)
-                .list());
+    return Rows.list(jdbi, consumerGroup, String.class, sql, Map.of());
   }
 }

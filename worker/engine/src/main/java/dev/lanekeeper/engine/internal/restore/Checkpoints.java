@@ -1,11 +1,10 @@
 package dev.lanekeeper.engine.internal.restore;
 
+import dev.lanekeeper.common.jdbc.Rows;
 import dev.lanekeeper.engine.internal.message.QueueOffset;
 import dev.lanekeeper.engine.internal.store.SettledOffsets;
 import dev.lanekeeper.engine.internal.store.consumer.CommitLosses;
 import dev.lanekeeper.engine.internal.store.retention.Retention;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
@@ -14,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.mapper.Nested;
 import org.jdbi.v3.core.statement.PreparedBatch;
 import org.jdbi.v3.core.statement.SqlStatement;
 
@@ -156,6 +156,8 @@ public record Checkpoints(String consumerGroup, String topic) {
    */
   record Checkpoint(long nextOffset, boolean exact, Instant sentAt, Instant advancedAt) {}
 
+  private record QueueRow(String queueName, @Nested Checkpoint checkpoint) {}
+
   /**
    * The state that is common to all checkpoints of a topic.
    *
@@ -180,22 +182,25 @@ public record Checkpoints(String consumerGroup, String topic) {
    * database.
    */
   public Optional<TopicState> state(Handle handle) {
-    return bind(handle.createQuery(SELECT_TOPIC))
-        .map(
-            (row, context) ->
-                new TopicState(
-                    row.getTimestamp("scanned_at").toInstant(),
-                    timeOrEpoch(row, "resolved_at"),
-                    timeOrEpoch(row, "recreated_at"),
-                    row.getBoolean("has_gaps"),
-                    Optional.ofNullable(row.getObject("retention_seconds", Long.class))
-                        .map(Duration::ofSeconds)))
-        .findOne();
+    return Rows.of(bind(handle.createQuery(SELECT_TOPIC)), TopicRow.class)
+        .findOne()
+        .map(TopicRow::state);
   }
 
-  private static Instant timeOrEpoch(ResultSet row, String column) throws SQLException {
-    Timestamp time = row.getTimestamp(column);
-    return time == null ? Instant.EPOCH : time.toInstant();
+  private record TopicRow(
+      Instant scannedAt,
+      Optional<Instant> resolvedAt,
+      Optional<Instant> recreatedAt,
+      boolean hasGaps,
+      Optional<Long> retentionSeconds) {
+    TopicState state() {
+      return new TopicState(
+          scannedAt,
+          resolvedAt.orElse(Instant.EPOCH),
+          recreatedAt.orElse(Instant.EPOCH),
+          hasGaps,
+          retentionSeconds.map(Duration::ofSeconds));
+    }
   }
 
   /**
@@ -276,17 +281,8 @@ public record Checkpoints(String consumerGroup, String topic) {
   }
 
   Map<String, Checkpoint> read(Handle handle) {
-    return bind(handle.createQuery(SELECT_QUEUES))
-        .map(
-            (row, context) ->
-                Map.entry(
-                    row.getString("queue_name"),
-                    new Checkpoint(
-                        row.getLong("next_offset"),
-                        row.getBoolean("exact"),
-                        row.getTimestamp("sent_at").toInstant(),
-                        row.getTimestamp("advanced_at").toInstant())))
-        .collectToMap(Map.Entry::getKey, Map.Entry::getValue);
+    return Rows.of(bind(handle.createQuery(SELECT_QUEUES)), QueueRow.class)
+        .collectToMap(QueueRow::queueName, QueueRow::checkpoint);
   }
 
   /** Writes the checkpoints that differ from the stored ones. The caller holds the lock. */

@@ -16,16 +16,8 @@ import org.slf4j.LoggerFactory;
  * Decides whether a worker may start, based on the broker and database checks of the {@code doctor}
  * command. Immutable.
  */
-final class PreflightCheck {
+record PreflightCheck(Preflight mode, UnaryOperator<String> spelling) {
   private static final Logger log = LoggerFactory.getLogger(PreflightCheck.class);
-
-  private final Preflight mode;
-  private final UnaryOperator<String> spelling;
-
-  PreflightCheck(Preflight mode, UnaryOperator<String> spelling) {
-    this.spelling = spelling;
-    this.mode = mode;
-  }
 
   /**
    * Runs the checks and logs their warnings. Errors are thrown or logged, depending on the {@link

@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
  * Executes a {@link MigrationScript}. Each migration has its own transaction, under a lock that
  * excludes other processes. The connection's settings are restored afterwards. Not thread-safe.
  */
-final class MigrationRunner {
+record MigrationRunner(Connection connection, MigrationScript script) {
   private static final Logger log = LoggerFactory.getLogger(MigrationRunner.class);
 
   /**
@@ -27,14 +27,6 @@ final class MigrationRunner {
   private static final Set<Integer> ALREADY_DONE = Set.of(1050, 1051, 1060, 1061, 1091);
 
   private static final Duration MAX_LOCK_WAIT = Duration.ofDays(1);
-
-  private final Connection connection;
-  private final MigrationScript script;
-
-  MigrationRunner(Connection connection, MigrationScript script) {
-    this.connection = connection;
-    this.script = script;
-  }
 
   /** Applies the migrations that are still pending, and returns their number. */
   int run(SchemaHistory history, List<Migration> migrations) throws SQLException {

@@ -1,23 +1,19 @@
 package dev.lanekeeper.engine.internal.store;
 
-import java.util.Arrays;
+import java.util.Locale;
 
 /** The state of an effect: a call to another service that is made for one message. */
 public enum EffectState {
   /** A process has reserved the right to make the call, and may have made it. */
-  IN_PROGRESS("in_progress"),
+  IN_PROGRESS,
   /** The effect happened, and its result is stored. */
-  DONE("done"),
+  DONE,
   /** The effect is known not to have happened. */
-  FAILED("failed"),
+  FAILED,
   /** The caller died or got no response, so the effect may have happened. */
-  UNKNOWN("unknown");
+  UNKNOWN;
 
-  private final String label;
-
-  EffectState(String label) {
-    this.label = label;
-  }
+  private final String label = name().toLowerCase(Locale.ROOT);
 
   /** Returns the label that represents this state in the database and in command output. */
   public String label() {
@@ -25,9 +21,6 @@ public enum EffectState {
   }
 
   public static EffectState ofLabel(String label) {
-    return Arrays.stream(values())
-        .filter(state -> state.label.equals(label))
-        .findFirst()
-        .orElseThrow(() -> new IllegalStateException("unknown effect state: " + label));
+    return valueOf(label.toUpperCase(Locale.ROOT));
   }
 }

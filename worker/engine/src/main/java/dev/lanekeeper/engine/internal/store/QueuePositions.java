@@ -1,8 +1,11 @@
 package dev.lanekeeper.engine.internal.store;
 
+import dev.lanekeeper.common.jdbc.Rows;
 import java.util.List;
 import java.util.OptionalLong;
 import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.mapper.Nested;
+import org.jdbi.v3.core.statement.Query;
 import org.jdbi.v3.core.statement.Update;
 
 /**
@@ -18,7 +21,7 @@ public record QueuePositions(String consumerGroup, String topic) {
    */
   private static final String READ =
       """
-      select p.broker, p.queue, p.next_offset,
+      select p.broker, p.queue as id, p.next_offset,
              p.unordered_at > current_timestamp - interval '30' second as recently_unordered,
              count(m.queue_offset) as stored_count,
              min(m.queue_offset) as first_stored
@@ -58,7 +61,7 @@ public record QueuePositions(String consumerGroup, String topic) {
    * @param firstStored the lowest of their offsets
    */
   public record Position(
-      QueueKey queue,
+      @Nested QueueKey queue,
       long nextOffset,
       boolean recentlyUnordered,
       int storedCount,
@@ -66,19 +69,8 @@ public record QueuePositions(String consumerGroup, String topic) {
 
   /** Returns all queues that have a row. */
   public List<Position> read(Handle handle) {
-    return handle
-        .createQuery(READ)
-        .bind("consumer_group", consumerGroup)
-        .bind("topic", topic)
-        .map(
-            (row, context) ->
-                new Position(
-                    new QueueKey(row.getString("broker"), row.getInt("queue")),
-                    row.getLong("next_offset"),
-                    row.getBoolean("recently_unordered"),
-                    row.getInt("stored_count"),
-                    Columns.optionalLong(row, "first_stored")))
-        .list();
+    Query query = handle.createQuery(READ).bind("consumer_group", consumerGroup);
+    return Rows.of(query.bind("topic", topic), Position.class).list();
   }
 
   /** Records that all lower offsets are processed. A position never decreases. */

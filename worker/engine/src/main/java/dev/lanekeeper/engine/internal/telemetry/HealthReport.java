@@ -18,26 +18,13 @@ import java.util.function.Supplier;
  * Collects the state that a worker writes with its heartbeat. Uses only in-memory state.
  * Thread-safe.
  */
-public final class HealthReport implements Supplier<WorkerHealth> {
-  private final OutageLog outages;
-  private final BooleanSupplier isPaused;
-
-  private final BrokerWatch brokers;
-  private final Optional<BacklogWatch> backlog;
-  private final HandlerWatchdog handlers;
-
-  public HealthReport(
-      OutageLog outages,
-      BooleanSupplier isPaused,
-      BrokerWatch brokers,
-      Optional<BacklogWatch> backlog,
-      HandlerWatchdog handlers) {
-    this.brokers = brokers;
-    this.backlog = backlog;
-    this.handlers = handlers;
-    this.outages = outages;
-    this.isPaused = isPaused;
-  }
+public record HealthReport(
+    OutageLog outages,
+    BooleanSupplier isPaused,
+    BrokerWatch brokers,
+    Optional<BacklogWatch> backlog,
+    HandlerWatchdog handlers)
+    implements Supplier<WorkerHealth> {
 
   @Override
   public WorkerHealth get() {

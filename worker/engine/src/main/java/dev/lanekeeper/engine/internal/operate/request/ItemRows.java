@@ -17,7 +17,7 @@ import org.jdbi.v3.core.statement.Update;
  * Reads and writes the items of one operator request: the groups, dead letters or external calls
  * that it acts on. Items are numbered by position, starting at 0. Thread-safe.
  */
-final class ItemRows {
+record ItemRows(String consumerGroup, String requestId) {
   private static final int BATCH_SIZE = 1000;
   private static final String INSERT =
       """
@@ -66,14 +66,6 @@ final class ItemRows {
        where request_id = :request_id and (status is null or status = 'stopped')
        order by position
       """;
-
-  private final String consumerGroup;
-  private final String requestId;
-
-  ItemRows(String consumerGroup, String requestId) {
-    this.consumerGroup = consumerGroup;
-    this.requestId = requestId;
-  }
 
   /**
    * An item with the progress recorded so far. Immutable.

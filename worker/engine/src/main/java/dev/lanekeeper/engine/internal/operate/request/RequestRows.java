@@ -13,7 +13,7 @@ import org.jdbi.v3.core.statement.Update;
  * Reads and writes the operator requests of a consumer group, such as redrives. The process that
  * executes a request owns it through a lease, which uses the database's clock. Thread-safe.
  */
-final class RequestRows {
+record RequestRows(String consumerGroup) {
 
   private static final String LEASE_END = "current_timestamp + interval '10' second";
   private static final String HAS_NO_OWNER = "(owner is null or leased_until <= current_timestamp)";
@@ -76,12 +76,6 @@ final class RequestRows {
           + ") fetch first 5 rows only";
   private static final String DELETE_ITEMS = "delete from request_item where request_id = :id";
   private static final String DELETE = "delete from operator_request where id = :id";
-
-  private final String consumerGroup;
-
-  RequestRows(String consumerGroup) {
-    this.consumerGroup = consumerGroup;
-  }
 
   /** Stores a request with the items that it acts on. The caller provides the transaction. */
   void insert(Handle handle, Request request, List<RequestItem> items) {

@@ -128,12 +128,7 @@ public final class RedriveSchedule {
    */
   public Optional<BlockedGroup> claim(Handle handle, GroupKey key, int redrives, Duration delay) {
     groups.lock(handle, key);
-    return query(handle, IS_DUE, key.consumerGroup(), redrives, delay)
-        .bind("topic", key.topic())
-        .bind("message_group", key.name())
-        .mapTo(String.class)
-        .findOne()
-        .flatMap(due -> updateHead(handle, key, 0));
+    return restartWait(handle, key, query(handle, IS_DUE, key.consumerGroup(), redrives, delay));
   }
 
   /** Returns the types of the messages that block a group after the given rejection. */
@@ -154,13 +149,13 @@ public final class RedriveSchedule {
   public Optional<BlockedGroup> claimRejected(
       Handle handle, GroupKey key, String rejection, String type) {
     groups.lock(handle, key);
-    return rejectedQuery(handle, IS_REJECTED, key.consumerGroup(), rejection)
-        .bind("type", type)
-        .bind("topic", key.topic())
-        .bind("message_group", key.name())
-        .mapTo(String.class)
-        .findOne()
-        .flatMap(due -> updateHead(handle, key, 0));
+    Query query = rejectedQuery(handle, IS_REJECTED, key.consumerGroup(), rejection);
+    return restartWait(handle, key, query.bind("type", type));
+  }
+
+  private Optional<BlockedGroup> restartWait(Handle handle, GroupKey key, Query isDue) {
+    Optional<String> due = Columns.bindGroup(isDue, key).mapTo(String.class).findOne();
+    return due.isPresent() ? updateHead(handle, key, 0) : Optional.empty();
   }
 
   private static Query rejectedQuery(

@@ -1,12 +1,12 @@
 package dev.lanekeeper.engine.internal.store.consumer;
 
-import java.sql.ResultSet;
-import java.sql.SQLException;
+import dev.lanekeeper.common.jdbc.Rows;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.statement.Query;
 
 /**
  * Records the periods in which at least one worker of a consumer group was receiving. A missing
@@ -37,7 +37,7 @@ public final class ReceivingPeriods {
 
   private static final String READ =
       """
-      select began_at, ended_at, current_timestamp as now_at
+      select began_at, ended_at, current_timestamp as now
         from receiving_period
        where consumer_group = :consumer_group
        order by began_at desc
@@ -51,14 +51,7 @@ public final class ReceivingPeriods {
       """;
 
   /** A period of receiving. Periods can overlap if workers start at the same time. */
-  record Period(Instant beganAt, Instant endedAt, Instant now) {
-    static Period read(ResultSet row) throws SQLException {
-      return new Period(
-          row.getTimestamp("began_at").toInstant(),
-          row.getTimestamp("ended_at").toInstant(),
-          row.getTimestamp("now_at").toInstant());
-    }
-  }
+  record Period(Instant beganAt, Instant endedAt, Instant now) {}
 
   /**
    * Records that a worker is receiving now, unless one of the {@link KnownBrokers} of its consumer
@@ -80,13 +73,8 @@ public final class ReceivingPeriods {
    */
   public Optional<Duration> elapsedTimeCovering(
       Handle handle, String consumerGroup, Duration received) {
-    return elapsedTimeCovering(
-        received,
-        handle
-            .createQuery(READ)
-            .bind("consumer_group", consumerGroup)
-            .map((row, context) -> Period.read(row))
-            .list());
+    Query query = handle.createQuery(READ).bind("consumer_group", consumerGroup);
+    return elapsedTimeCovering(received, Rows.of(query, Period.class).list());
   }
 
   static Optional<Duration> elapsedTimeCovering(Duration received, List<Period> latestFirst) {

@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.statement.Update;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,8 +21,7 @@ public final class WorkerRows {
       insert into worker
         (consumer_group, id, topic, host, process_id, version, mode, state, running, started_at,
          heartbeats, heartbeat_at, handlers, records_offsets)
-      values
-        (:consumer_group, :id, :topic, :host, :process_id, :version, :mode, :state, 0,
+      values (:consumerGroup, :id, :topic, :host, :processId, :version, :mode, :state, 0,
          current_timestamp, 0, current_timestamp, :handlers, true)
       """;
 
@@ -108,16 +108,11 @@ public final class WorkerRows {
    */
   public void insert(Handle handle, String id, WorkerRow.Identity worker, WorkerState state) {
     handle.createUpdate(DELETE_EXPIRED).bind("consumer_group", worker.consumerGroup()).execute();
-    delete(handle, worker.consumerGroup(), id);
+    update(handle, DELETE, worker.consumerGroup(), id).execute();
     handle
         .createUpdate(INSERT)
-        .bind("consumer_group", worker.consumerGroup())
+        .bindMethods(worker)
         .bind("id", id)
-        .bind("topic", worker.topic())
-        .bind("host", worker.host())
-        .bind("process_id", worker.processId())
-        .bind("version", worker.version())
-        .bind("mode", worker.mode())
         .bind("handlers", column(worker.handlers()))
         .bind("state", state.label())
         .execute();
@@ -135,10 +130,7 @@ public final class WorkerRows {
       WorkerState state,
       int running,
       WorkerHealth health) {
-    return handle
-            .createUpdate(HEARTBEAT)
-            .bind("consumer_group", consumerGroup)
-            .bind("id", id)
+    return update(handle, HEARTBEAT, consumerGroup, id)
             .bind("state", state.label())
             .bind("running", running)
             .bind("health", health.toJson())
@@ -148,17 +140,12 @@ public final class WorkerRows {
 
   /** Stores a worker's health. Call this in the transaction of its heartbeat. */
   public void reportHealth(Handle handle, String consumerGroup, String id, WorkerHealth health) {
-    handle
-        .createUpdate(REPORT_HEALTH)
-        .bind("consumer_group", consumerGroup)
-        .bind("id", id)
-        .bind("health", health.toJson())
-        .execute();
+    update(handle, REPORT_HEALTH, consumerGroup, id).bind("health", health.toJson()).execute();
   }
 
   /** Records a clean stop. The row is kept, so that the next worker does not suspect a crash. */
   public void stop(Handle handle, String consumerGroup, String id) {
-    handle.createUpdate(STOP).bind("consumer_group", consumerGroup).bind("id", id).execute();
+    update(handle, STOP, consumerGroup, id).execute();
   }
 
   /**
@@ -198,8 +185,8 @@ public final class WorkerRows {
     return column == null ? List.of() : List.of(column.split(","));
   }
 
-  private static void delete(Handle handle, String consumerGroup, String id) {
-    handle.createUpdate(DELETE).bind("consumer_group", consumerGroup).bind("id", id).execute();
+  private static Update update(Handle handle, String sql, String consumerGroup, String id) {
+    return handle.createUpdate(sql).bind("consumer_group", consumerGroup).bind("id", id);
   }
 
   /** Returns the workers that have not stopped cleanly, latest heartbeat first. */
