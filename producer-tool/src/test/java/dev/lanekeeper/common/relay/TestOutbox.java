@@ -3,8 +3,10 @@ package dev.lanekeeper.common.relay;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.common.jdbc.SessionTimeZone;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.database.DatabaseSettings;
+import dev.lanekeeper.program.database.SessionSharing;
 import dev.lanekeeper.testing.PostgresProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -104,10 +106,13 @@ final class TestOutbox implements AutoCloseable {
         url,
         Optional.empty(),
         Optional.empty(),
+        Optional::empty,
         connections,
         Duration.ofSeconds(20),
         Duration.ofSeconds(30),
-        Duration.ofSeconds(60));
+        Duration.ofSeconds(60),
+        SessionTimeZone.DEFAULT,
+        SessionSharing.AUTO);
   }
 
   /** Writes a row in a transaction of its own. */

@@ -1,8 +1,6 @@
 package dev.lanekeeper.worker.cli;
 
-import dev.lanekeeper.common.ExitCode;
-import dev.lanekeeper.common.ProgramException;
-import dev.lanekeeper.program.ProgramCommand;
+import dev.lanekeeper.program.ParentCommand;
 import picocli.CommandLine.Command;
 
 /** The commands for an application's outbox. */
@@ -14,11 +12,9 @@ import picocli.CommandLine.Command;
       "  java -jar worker.jar outbox resync --help"
     },
     subcommands = ResyncOutbox.class)
-final class OutboxCommand extends ProgramCommand {
+final class OutboxCommand extends ParentCommand {
 
-  @Override
-  public Integer call() {
-    throw new ProgramException(
-        ExitCode.USAGE, "no command given; begin with: worker.jar outbox resync --help");
+  OutboxCommand() {
+    super("begin with: worker.jar outbox resync --help");
   }
 }

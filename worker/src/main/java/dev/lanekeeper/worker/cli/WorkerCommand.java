@@ -2,9 +2,7 @@ package dev.lanekeeper.worker.cli;
 
 import dev.lanekeeper.api.HandlerProvider;
 import dev.lanekeeper.api.MessageHandler;
-import dev.lanekeeper.common.ExitCode;
-import dev.lanekeeper.common.ProgramException;
-import dev.lanekeeper.program.ProgramCommand;
+import dev.lanekeeper.program.ParentCommand;
 import dev.lanekeeper.program.Subcommands;
 import dev.lanekeeper.program.config.ConfigCommand;
 import dev.lanekeeper.program.help.Completion;
@@ -30,9 +28,11 @@ import picocli.CommandLine.Command;
     name = "worker.jar",
     description = "Process the messages of each message group once and in order.",
     footer = {"  java -jar worker.jar run", "  java -jar worker.jar run --help"})
-public final class WorkerCommand extends ProgramCommand {
+public final class WorkerCommand extends ParentCommand {
 
-  private WorkerCommand() {}
+  private WorkerCommand() {
+    super("begin with: worker.jar run --help");
+  }
 
   /**
    * Builds the worker's picocli command line. If the first argument names a subcommand, only that
@@ -65,11 +65,5 @@ public final class WorkerCommand extends ProgramCommand {
         .add("config", () -> ConfigCommand.commandLine("worker.jar", new RunCommand(builtIn)))
         .of(new WorkerCommand(), arguments)
         .addSubcommand(Completion.commandLine("worker.jar"));
-  }
-
-  @Override
-  public Integer call() {
-    throw new ProgramException(
-        ExitCode.USAGE, "no command given; begin with: worker.jar run --help");
   }
 }

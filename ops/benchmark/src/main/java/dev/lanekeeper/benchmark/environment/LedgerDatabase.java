@@ -1,8 +1,10 @@
 package dev.lanekeeper.benchmark.environment;
 
+import dev.lanekeeper.common.jdbc.SessionTimeZone;
 import dev.lanekeeper.engine.internal.schema.Schema;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.database.DatabaseSettings;
+import dev.lanekeeper.program.database.SessionSharing;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -26,10 +28,13 @@ public final class LedgerDatabase {
             url,
             Optional.empty(),
             Optional.empty(),
+            Optional::empty,
             concurrency + SPARE_CONNECTIONS,
             Duration.ofSeconds(5),
             Duration.ofSeconds(30),
-            Duration.ofSeconds(60)));
+            Duration.ofSeconds(60),
+            SessionTimeZone.DEFAULT,
+            SessionSharing.AUTO));
   }
 
   static void createTables(String url) {

@@ -1,8 +1,6 @@
 package dev.lanekeeper.program.config;
 
-import dev.lanekeeper.common.ExitCode;
-import dev.lanekeeper.common.ProgramException;
-import dev.lanekeeper.program.ProgramCommand;
+import dev.lanekeeper.program.ParentCommand;
 import dev.lanekeeper.program.settings.ValidatingCommand;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
@@ -12,9 +10,11 @@ import picocli.CommandLine.Model.OptionSpec;
 
 /** Shows and checks settings without using them. */
 @Command(name = "config", description = "Show or check the settings.")
-public final class ConfigCommand extends ProgramCommand {
+public final class ConfigCommand extends ParentCommand {
 
-  private ConfigCommand() {}
+  private ConfigCommand() {
+    super("use show or check");
+  }
 
   /**
    * Builds the {@code config} command, which accepts the options of another command.
@@ -53,10 +53,5 @@ public final class ConfigCommand extends ProgramCommand {
       }
     }
     return new CommandLine(spec);
-  }
-
-  @Override
-  public Integer call() {
-    throw new ProgramException(ExitCode.USAGE, "no command given; use show or check");
   }
 }

@@ -35,52 +35,6 @@ public record DatabaseSettings(
     SessionTimeZone timeZone,
     SessionSharing sharing) {
 
-  /**
-   * Creates settings with the default time zone, and with automatic detection of poolers such as
-   * PgBouncer.
-   */
-  public DatabaseSettings(
-      String url,
-      Optional<SchemaName> schema,
-      Optional<String> user,
-      Supplier<Optional<String>> password,
-      int poolSize,
-      Duration lockTimeout,
-      Duration statementTimeout,
-      Duration idleInTransactionTimeout) {
-    this(
-        url,
-        schema,
-        user,
-        password,
-        poolSize,
-        lockTimeout,
-        statementTimeout,
-        idleInTransactionTimeout,
-        SessionTimeZone.DEFAULT,
-        SessionSharing.AUTO);
-  }
-
-  /** Creates settings without a schema, and with a password that stays the same. */
-  public DatabaseSettings(
-      String url,
-      Optional<String> user,
-      Optional<String> password,
-      int poolSize,
-      Duration lockTimeout,
-      Duration statementTimeout,
-      Duration idleInTransactionTimeout) {
-    this(
-        url,
-        Optional.empty(),
-        user,
-        () -> password,
-        poolSize,
-        lockTimeout,
-        statementTimeout,
-        idleInTransactionTimeout);
-  }
-
   /** Returns the session settings: schema, time zone and timeouts. */
   public SessionSettings session() {
     return new SessionSettings(

@@ -1,13 +1,11 @@
 package dev.lanekeeper.worker.cli.consumer;
 
-import dev.lanekeeper.common.ExitCode;
-import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.engine.internal.operate.Operator;
 import dev.lanekeeper.engine.internal.store.consumer.KnownBroker;
-import dev.lanekeeper.program.ProgramCommand;
+import dev.lanekeeper.program.ParentCommand;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.output.Table;
-import dev.lanekeeper.worker.cli.groups.ConsumerGroupOptions;
+import dev.lanekeeper.worker.cli.groups.ConsumerGroupCommand;
 import dev.lanekeeper.worker.cli.groups.OperatorOptions;
 import dev.lanekeeper.worker.operate.BrokerOperations;
 import java.time.Instant;
@@ -28,12 +26,10 @@ import picocli.CommandLine.Parameters;
       "  java -jar worker.jar brokers retire broker-b --reason \"scaled in\""
     },
     subcommands = {BrokersCommand.ListBrokers.class, BrokersCommand.RetireBroker.class})
-public final class BrokersCommand extends ProgramCommand {
+public final class BrokersCommand extends ParentCommand {
 
-  @Override
-  public Integer call() {
-    throw new ProgramException(
-        ExitCode.USAGE, "no command given; begin with: worker.jar brokers list");
+  public BrokersCommand() {
+    super("begin with: worker.jar brokers list");
   }
 
   private static Table table(List<KnownBroker> brokers) {
@@ -55,17 +51,12 @@ public final class BrokersCommand extends ProgramCommand {
         "  java -jar worker.jar brokers list",
         "  java -jar worker.jar brokers list --group shop --output json"
       })
-  static final class ListBrokers extends ProgramCommand {
-    @Mixin private ConsumerGroupOptions groupOptions = new ConsumerGroupOptions();
+  static final class ListBrokers extends ConsumerGroupCommand {
     @Mixin private OutputOptions output = new OutputOptions();
 
     @Override
     public Integer call() throws Exception {
-      List<KnownBroker> brokers =
-          groupOptions.read(
-              spec,
-              database ->
-                  new BrokerOperations(database.reading(), groupOptions.consumerGroup()).list());
+      List<KnownBroker> brokers = read(jdbi -> new BrokerOperations(jdbi, consumerGroup()).list());
       return succeed(table(brokers), output);
     }
   }
@@ -82,8 +73,7 @@ public final class BrokersCommand extends ProgramCommand {
         "  java -jar worker.jar brokers retire broker-b --reason \"scaled in\"",
         "  java -jar worker.jar brokers retire broker-b --topic orders --reason fire"
       })
-  static final class RetireBroker extends ProgramCommand {
-    @Mixin private ConsumerGroupOptions groupOptions = new ConsumerGroupOptions();
+  static final class RetireBroker extends ConsumerGroupCommand {
     @Mixin private OutputOptions output = new OutputOptions();
     @Mixin private OperatorOptions operator = new OperatorOptions();
 
@@ -93,15 +83,12 @@ public final class BrokersCommand extends ProgramCommand {
     @Override
     public Integer call() throws Exception {
       Operator author = operator.operatorWithReason();
-      List<KnownBroker> remaining =
-          groupOptions.run(
-              database -> {
-                BrokerOperations brokers =
-                    new BrokerOperations(database.jdbi(), groupOptions.consumerGroup());
-                brokers.retire(groupOptions.topic(), broker, author);
-                return brokers.list();
-              });
-      return succeed(table(remaining), output);
+      return change(
+          jdbi -> {
+            BrokerOperations brokers = new BrokerOperations(jdbi, consumerGroup());
+            brokers.retire(groupOptions.topic(), broker, author);
+            return succeed(table(brokers.list()), output);
+          });
     }
   }
 }

@@ -2,6 +2,7 @@ package dev.lanekeeper.worker.cli.groups;
 
 import dev.lanekeeper.engine.internal.operate.CommandHints;
 import dev.lanekeeper.program.ProgramCommand;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jdbi.v3.core.Jdbi;
 import picocli.CommandLine.Mixin;
@@ -27,5 +28,14 @@ public abstract class ConsumerGroupCommand extends ProgramCommand {
   /** Changes the database, and returns the result of the change. */
   protected final <T> T change(Function<Jdbi, T> change) throws Exception {
     return groupOptions.run(database -> change.apply(database.jdbi()));
+  }
+
+  /** Changes the database, and prints the given result. */
+  protected final int change(Consumer<Jdbi> change, String result) throws Exception {
+    return change(
+        jdbi -> {
+          change.accept(jdbi);
+          return succeed(result);
+        });
   }
 }

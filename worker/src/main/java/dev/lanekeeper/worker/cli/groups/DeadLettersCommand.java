@@ -1,9 +1,7 @@
 package dev.lanekeeper.worker.cli.groups;
 
 import dev.lanekeeper.api.HandlerProvider;
-import dev.lanekeeper.common.ExitCode;
-import dev.lanekeeper.common.ProgramException;
-import dev.lanekeeper.program.ProgramCommand;
+import dev.lanekeeper.program.ParentCommand;
 import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -22,20 +20,16 @@ import picocli.CommandLine.Command;
       ExportDeadLetters.class,
       DiscardDeadLetter.class
     })
-public final class DeadLettersCommand extends ProgramCommand {
+public final class DeadLettersCommand extends ParentCommand {
 
-  private DeadLettersCommand() {}
+  private DeadLettersCommand() {
+    super("begin with: worker.jar dead-letters list");
+  }
 
   /**
    * Creates the command with its subcommands, which can use the given built-in message handlers.
    */
   public static CommandLine commandLine(List<HandlerProvider> builtIn) {
     return new CommandLine(new DeadLettersCommand()).addSubcommand(new ReplayDeadLetters(builtIn));
-  }
-
-  @Override
-  public Integer call() {
-    throw new ProgramException(
-        ExitCode.USAGE, "no command given; begin with: worker.jar dead-letters list");
   }
 }

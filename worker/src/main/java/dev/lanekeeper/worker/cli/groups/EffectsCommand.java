@@ -1,9 +1,7 @@
 package dev.lanekeeper.worker.cli.groups;
 
 import dev.lanekeeper.api.HandlerProvider;
-import dev.lanekeeper.common.ExitCode;
-import dev.lanekeeper.common.ProgramException;
-import dev.lanekeeper.program.ProgramCommand;
+import dev.lanekeeper.program.ParentCommand;
 import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -18,20 +16,16 @@ import picocli.CommandLine.Command;
     },
     footer = {"  java -jar worker.jar effects list", "  java -jar worker.jar effects reconcile"},
     subcommands = {ListEffects.class, ShowEffect.class, ResolveEffect.class})
-public final class EffectsCommand extends ProgramCommand {
+public final class EffectsCommand extends ParentCommand {
 
-  private EffectsCommand() {}
+  private EffectsCommand() {
+    super("begin with: worker.jar effects list");
+  }
 
   /**
    * Creates the command with its subcommands, which can use the given built-in message handlers.
    */
   public static CommandLine commandLine(List<HandlerProvider> builtIn) {
     return new CommandLine(new EffectsCommand()).addSubcommand(new ReconcileEffects(builtIn));
-  }
-
-  @Override
-  public Integer call() {
-    throw new ProgramException(
-        ExitCode.USAGE, "no command given; begin with: worker.jar effects list");
   }
 }

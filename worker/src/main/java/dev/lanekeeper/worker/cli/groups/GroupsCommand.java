@@ -1,9 +1,7 @@
 package dev.lanekeeper.worker.cli.groups;
 
 import dev.lanekeeper.api.HandlerProvider;
-import dev.lanekeeper.common.ExitCode;
-import dev.lanekeeper.common.ProgramException;
-import dev.lanekeeper.program.ProgramCommand;
+import dev.lanekeeper.program.ParentCommand;
 import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -34,20 +32,16 @@ import picocli.CommandLine.Command;
       ReopenGroup.class,
       RestartGroup.class
     })
-public final class GroupsCommand extends ProgramCommand {
+public final class GroupsCommand extends ParentCommand {
 
-  private GroupsCommand() {}
+  private GroupsCommand() {
+    super("begin with: worker.jar groups list");
+  }
 
   /**
    * Creates the command with its subcommands, which can use the given built-in message handlers.
    */
   public static CommandLine commandLine(List<HandlerProvider> builtIn) {
     return new CommandLine(new GroupsCommand()).addSubcommand(new RedriveGroups(builtIn));
-  }
-
-  @Override
-  public Integer call() {
-    throw new ProgramException(
-        ExitCode.USAGE, "no command given; begin with: worker.jar groups list");
   }
 }

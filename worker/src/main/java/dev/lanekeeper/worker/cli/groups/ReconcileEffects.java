@@ -35,11 +35,8 @@ import picocli.CommandLine.Parameters;
       "  java -jar worker.jar effects reconcile",
       "  java -jar worker.jar effects reconcile 7f3a --reason \"service is back\""
     })
-final class ReconcileEffects extends ConsumerGroupCommand {
-  private final List<HandlerProvider> builtIn;
+final class ReconcileEffects extends RequestCommand {
 
-  @Mixin private OperatorOptions operator = new OperatorOptions();
-  @Mixin private LocalHandlerOptions local = new LocalHandlerOptions();
   @Mixin private OutputOptions output = new OutputOptions();
 
   @Parameters(
@@ -50,17 +47,11 @@ final class ReconcileEffects extends ConsumerGroupCommand {
   private List<String> keys = new ArrayList<>();
 
   ReconcileEffects(List<HandlerProvider> builtIn) {
-    this.builtIn = builtIn;
+    super(builtIn);
   }
 
   @Override
-  public Integer call() throws Exception {
-    try (LocalHandler handler = new LocalHandler(spec, local, builtIn)) {
-      return groupOptions.run(database -> reconcile(database, handler));
-    }
-  }
-
-  private Integer reconcile(Database database, LocalHandler handler) throws InterruptedException {
+  Integer run(Database database, LocalHandler handler) throws InterruptedException {
     List<RequestItem> items = effects(database.reading()).stream().map(RequestItem::of).toList();
     Request request = Request.of(Request.Kind.RECONCILE, operator.operator(), Request.Limits.NONE);
     Table table = new Table("key", "group", "found");

@@ -41,11 +41,8 @@ import picocli.CommandLine.Parameters;
       "  java -jar worker.jar groups redrive order-17",
       "  java -jar worker.jar groups redrive --all-parked --rate 50 --canary 3"
     })
-final class RedriveGroups extends ConsumerGroupCommand {
-  private final List<HandlerProvider> builtIn;
+final class RedriveGroups extends RequestCommand {
 
-  @Mixin private OperatorOptions operator = new OperatorOptions();
-  @Mixin private LocalHandlerOptions local = new LocalHandlerOptions();
   @Mixin private OutputOptions output = new OutputOptions();
 
   @Parameters(paramLabel = "GROUP", arity = "0..*", description = "The message groups.")
@@ -90,7 +87,7 @@ final class RedriveGroups extends ConsumerGroupCommand {
   private @Nullable Double rate;
 
   RedriveGroups(List<HandlerProvider> builtIn) {
-    this.builtIn = builtIn;
+    super(builtIn);
   }
 
   @Override
@@ -105,12 +102,11 @@ final class RedriveGroups extends ConsumerGroupCommand {
     if (rate != null && !(rate > 0)) {
       throw new ProgramException(ExitCode.USAGE, "--rate has to be above 0");
     }
-    try (LocalHandler handler = new LocalHandler(spec, local, builtIn)) {
-      return groupOptions.run(database -> redrive(database, handler));
-    }
+    return super.call();
   }
 
-  private Integer redrive(Database database, LocalHandler handler) throws InterruptedException {
+  @Override
+  Integer run(Database database, LocalHandler handler) throws InterruptedException {
     List<BlockedGroup> groups = selected(database);
     Table table = new Table("group", "processed", "left", "state", "error");
     if (dryRun || groups.isEmpty()) {

@@ -17,11 +17,8 @@ final class ReopenGroup extends MessageGroupCommand {
 
   @Override
   public Integer call() throws Exception {
-    change(
-        jdbi -> {
-          new GroupOperations(jdbi).reopen(key(), operator.operator());
-          return true;
-        });
-    return succeed(key() + " is open again");
+    return change(
+        jdbi -> new GroupOperations(jdbi).reopen(key(), operator.operator()),
+        key() + " is open again");
   }
 }

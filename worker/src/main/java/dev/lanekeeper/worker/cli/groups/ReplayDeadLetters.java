@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** Applies dead letters out of order. */
@@ -31,11 +30,7 @@ import picocli.CommandLine.Parameters;
       "  java -jar worker.jar dead-letters replay 0A1B2C --reason \"bug is fixed\"",
       "  java -jar worker.jar dead-letters replay 0A1B2C 0A1B2D --reason fixed"
     })
-final class ReplayDeadLetters extends ConsumerGroupCommand {
-  private final List<HandlerProvider> builtIn;
-
-  @Mixin private OperatorOptions operator = new OperatorOptions();
-  @Mixin private LocalHandlerOptions local = new LocalHandlerOptions();
+final class ReplayDeadLetters extends RequestCommand {
 
   @Parameters(
       paramLabel = "NAME",
@@ -44,21 +39,15 @@ final class ReplayDeadLetters extends ConsumerGroupCommand {
   private List<String> names = new ArrayList<>();
 
   ReplayDeadLetters(List<HandlerProvider> builtIn) {
-    this.builtIn = builtIn;
-  }
-
-  @Override
-  public Integer call() throws Exception {
-    try (LocalHandler handler = new LocalHandler(spec, local, builtIn)) {
-      return groupOptions.run(database -> replay(database, handler));
-    }
+    super(builtIn);
   }
 
   /**
    * Replays the dead letters named on the command line. Stops at the first name that matches no
    * dead letter, and reports it.
    */
-  private Integer replay(Database database, LocalHandler handler) throws InterruptedException {
+  @Override
+  Integer run(Database database, LocalHandler handler) throws InterruptedException {
     Request request =
         Request.of(Request.Kind.REPLAY, operator.operatorWithReason(), Request.Limits.NONE);
     DeadLetters letters = new DeadLetters(database.reading());

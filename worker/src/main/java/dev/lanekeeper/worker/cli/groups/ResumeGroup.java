@@ -17,11 +17,8 @@ final class ResumeGroup extends MessageGroupCommand {
 
   @Override
   public Integer call() throws Exception {
-    change(
-        jdbi -> {
-          new GroupOperations(jdbi).resume(key(), operator.operator());
-          return true;
-        });
-    return succeed(key() + " continues; the workers process its held messages in order");
+    return change(
+        jdbi -> new GroupOperations(jdbi).resume(key(), operator.operator()),
+        key() + " continues; the workers process its held messages in order");
   }
 }

@@ -1,6 +1,5 @@
 package dev.lanekeeper.worker.cli.groups;
 
-import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.engine.internal.operate.GroupOperations;
 import dev.lanekeeper.engine.internal.operate.Operator;
 import picocli.CommandLine.Command;
@@ -25,10 +24,7 @@ final class RevertHead extends MessageGroupCommand {
   public Integer call() throws Exception {
     Operator author = operator.operatorWithReason();
     return change(
-        jdbi -> {
-          new GroupOperations(jdbi, hints()).revertHead(key(), author);
-          out().println("the head of " + key() + " has its original payload again");
-          return ExitCode.OK.code();
-        });
+        jdbi -> new GroupOperations(jdbi, hints()).revertHead(key(), author),
+        "the head of " + key() + " has its original payload again");
   }
 }

@@ -50,27 +50,15 @@ final class ShowGroup extends MessageGroupCommand {
     out.printf(Locale.ROOT, "deferred       %d%n", detail.deferred());
     detail
         .firstMessage()
-        .ifPresent(
-            first ->
-                out.printf(Locale.ROOT, "head           %s%n", BodyText.line(first.raw().body())));
+        .ifPresent(first -> out.println("head           " + BodyText.line(first.raw().body())));
     detail
         .originalPayload()
-        .ifPresent(
-            original -> out.printf(Locale.ROOT, "original       %s%n", BodyText.line(original)));
+        .ifPresent(body -> out.println("original       " + BodyText.line(body)));
     out.printf(Locale.ROOT, "%n%s%n", explanation);
     detail
         .contradicted()
-        .ifPresent(
-            content ->
-                out.printf(
-                    Locale.ROOT,
-                    "%ncontent of the earlier message: %s%n",
-                    content
-                        .text()
-                        .map(text -> BodyText.line(text.getBytes(UTF_8)))
-                        .orElse(
-                            "not stored (--inbox-body hash); its hash is "
-                                + content.fingerprint())));
+        .map(ShowGroup::describe)
+        .ifPresent(text -> out.printf(Locale.ROOT, "%n%s%n", text));
     if (!detail.held().isEmpty()) {
       out.println();
       held(detail).print(out, OutputFormat.TABLE);
@@ -80,6 +68,12 @@ final class ShowGroup extends MessageGroupCommand {
       actions(detail).print(out, OutputFormat.TABLE);
     }
     return ExitCode.OK.code();
+  }
+
+  private static String describe(ReportQueries.SettledContent content) {
+    String missing = "not stored (--inbox-body hash); its hash is " + content.fingerprint();
+    return "content of the earlier message: "
+        + content.text().map(text -> BodyText.line(text.getBytes(UTF_8))).orElse(missing);
   }
 
   private static Table held(GroupReport.Detail detail) {

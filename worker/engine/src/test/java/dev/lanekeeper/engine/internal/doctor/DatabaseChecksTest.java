@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.common.jdbc.SessionTimeZone;
 import dev.lanekeeper.engine.internal.schema.Schema;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.database.DatabaseSettings;
+import dev.lanekeeper.program.database.SessionSharing;
 import dev.lanekeeper.testing.EachDatabase;
 import dev.lanekeeper.testing.TestDatabases;
 import java.time.Duration;
@@ -248,9 +250,12 @@ class DatabaseChecksTest {
             url,
             Optional.empty(),
             Optional.empty(),
+            Optional::empty,
             1,
             Duration.ofSeconds(5),
             Duration.ofSeconds(10),
-            Duration.ofSeconds(20)));
+            Duration.ofSeconds(20),
+            SessionTimeZone.DEFAULT,
+            SessionSharing.AUTO));
   }
 }

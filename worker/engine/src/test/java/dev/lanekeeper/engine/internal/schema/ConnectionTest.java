@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.common.jdbc.SessionTimeZone;
 import dev.lanekeeper.common.jdbc.SqlFailures;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.database.DatabaseSettings;
+import dev.lanekeeper.program.database.SessionSharing;
 import dev.lanekeeper.testing.EachDatabase;
 import dev.lanekeeper.testing.TestDatabase;
 import dev.lanekeeper.testing.TestDatabases;
@@ -104,7 +106,9 @@ class ConnectionTest {
             2,
             defaults.lockTimeout(),
             defaults.statementTimeout(),
-            defaults.idleInTransactionTimeout());
+            defaults.idleInTransactionTimeout(),
+            SessionTimeZone.DEFAULT,
+            SessionSharing.AUTO);
     try (Database database = Database.open(settings);
         Connection one = database.dataSource().getConnection();
         Connection two = database.dataSource().getConnection()) {

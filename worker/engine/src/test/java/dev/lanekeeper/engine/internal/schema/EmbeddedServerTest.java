@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.common.jdbc.SessionTimeZone;
 import dev.lanekeeper.engine.internal.process.Outcome;
 import dev.lanekeeper.engine.internal.process.failure.FailureClassifier;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.database.DatabaseSettings;
 import dev.lanekeeper.program.database.EmbeddedServer;
+import dev.lanekeeper.program.database.SessionSharing;
 import dev.lanekeeper.testing.H2Visitor;
 import dev.lanekeeper.testing.JavaProcess;
 import dev.lanekeeper.testing.ProcessingFixture;
@@ -68,7 +70,9 @@ class EmbeddedServerTest {
             all.poolSize(),
             all.lockTimeout(),
             all.statementTimeout(),
-            Duration.ofSeconds(1));
+            Duration.ofSeconds(1),
+            SessionTimeZone.DEFAULT,
+            SessionSharing.AUTO);
     owner = Database.open(settings);
     server = owner.startServer().orElseThrow();
   }

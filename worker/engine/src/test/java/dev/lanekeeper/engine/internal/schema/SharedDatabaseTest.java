@@ -8,9 +8,11 @@ import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.jdbc.ApplicationSql;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.common.jdbc.SchemaName;
+import dev.lanekeeper.common.jdbc.SessionTimeZone;
 import dev.lanekeeper.engine.internal.doctor.InboxSize;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.database.DatabaseSettings;
+import dev.lanekeeper.program.database.SessionSharing;
 import dev.lanekeeper.testing.EachDatabase;
 import dev.lanekeeper.testing.TestDatabases;
 import java.util.List;
@@ -247,7 +249,9 @@ class SharedDatabaseTest {
             2,
             usual.lockTimeout(),
             usual.statementTimeout(),
-            usual.idleInTransactionTimeout()));
+            usual.idleInTransactionTimeout(),
+            SessionTimeZone.DEFAULT,
+            SessionSharing.AUTO));
   }
 
   private static void execute(Database database, String sql) {

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.common.jdbc.SessionTimeZone;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.database.DatabaseSettings;
+import dev.lanekeeper.program.database.SessionSharing;
 import dev.lanekeeper.testing.TestDatabases;
 import java.io.IOException;
 import java.sql.Connection;
@@ -114,10 +116,13 @@ class TimeoutsTest {
         "jdbc:h2:mem:x",
         Optional.empty(),
         Optional.empty(),
+        Optional::empty,
         1,
         Duration.ofSeconds(1),
         statementTimeout,
-        Duration.ofSeconds(1));
+        Duration.ofSeconds(1),
+        SessionTimeZone.DEFAULT,
+        SessionSharing.AUTO);
   }
 
   private static DatabaseSettings settings(DatabaseProduct product) {
@@ -125,10 +130,13 @@ class TimeoutsTest {
         TestDatabases.newUrl(product),
         Optional.empty(),
         Optional.empty(),
+        Optional::empty,
         CONNECTIONS,
         Duration.ofMillis(1500),
         Duration.ofSeconds(2),
-        Duration.ofSeconds(3));
+        Duration.ofSeconds(3),
+        SessionTimeZone.DEFAULT,
+        SessionSharing.AUTO);
   }
 
   private static String queryOne(Connection connection, String sql) throws SQLException {

@@ -9,11 +9,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lanekeeper.api.EffectHandler;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.common.jdbc.SchemaName;
+import dev.lanekeeper.common.jdbc.SessionTimeZone;
 import dev.lanekeeper.engine.internal.message.RawMessage;
 import dev.lanekeeper.engine.internal.process.effect.OnUnknownEffect;
 import dev.lanekeeper.engine.internal.schema.Schema;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.database.DatabaseSettings;
+import dev.lanekeeper.program.database.SessionSharing;
 import dev.lanekeeper.testing.ApplicationPool;
 import dev.lanekeeper.testing.Messages;
 import dev.lanekeeper.testing.ProcessingFixture;
@@ -147,11 +149,29 @@ class MisbehavingHandlersTest {
         Optional.of(new SchemaName("misbehaving")).filter(name -> ownSchema);
     DatabaseSettings settings =
         new DatabaseSettings(
-            url, schema, Optional.empty(), Optional::empty, 1, timeout, timeout, timeout);
+            url,
+            schema,
+            Optional.empty(),
+            Optional::empty,
+            1,
+            timeout,
+            timeout,
+            timeout,
+            SessionTimeZone.DEFAULT,
+            SessionSharing.AUTO);
     try (Database database =
         Database.open(
             new DatabaseSettings(
-                url, schema, Optional.empty(), Optional::empty, 3, timeout, timeout, timeout))) {
+                url,
+                schema,
+                Optional.empty(),
+                Optional::empty,
+                3,
+                timeout,
+                timeout,
+                timeout,
+                SessionTimeZone.DEFAULT,
+                SessionSharing.AUTO))) {
       new Schema(database).migrate();
     }
     ProcessingFixture worker = new ProcessingFixture(product, settings);
