@@ -44,9 +44,6 @@ class ClocksTest {
               "dev.lanekeeper.engine.internal.runtime.OutboxRuntime",
               "it passes the clock to the relay"),
           Map.entry(
-              "dev.lanekeeper.engine.internal.runtime.BacklogParts",
-              "the time for a manual offset reset is advice, and workers check the result"),
-          Map.entry(
               "dev.lanekeeper.worker.cli.consumer.PauseConsumer",
               "a person's time of day is that of this machine"),
           Map.entry(

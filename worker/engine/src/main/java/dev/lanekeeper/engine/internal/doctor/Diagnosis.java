@@ -1,7 +1,6 @@
 package dev.lanekeeper.engine.internal.doctor;
 
 import dev.lanekeeper.common.ExitCode;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -14,12 +13,7 @@ public record Diagnosis(List<Finding> findings) {
   /** Returns the first finding of the highest severity, if it prevents a start. */
   public Optional<Finding> worstBlockingFinding() {
     return blockingFindings().stream()
-        .max(Comparator.comparing(Finding::severity))
-        .flatMap(
-            worst ->
-                findings.stream()
-                    .filter(found -> found.severity() == worst.severity())
-                    .findFirst());
+        .reduce((worst, next) -> next.severity().compareTo(worst.severity()) > 0 ? next : worst);
   }
 
   /** Returns the findings that prevent a start. */

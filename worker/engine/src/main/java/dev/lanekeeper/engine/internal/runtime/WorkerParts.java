@@ -6,11 +6,14 @@ import dev.lanekeeper.common.broker.BrokerProbe;
 import dev.lanekeeper.common.broker.ClientStart;
 import dev.lanekeeper.common.broker.NameServers;
 import dev.lanekeeper.common.jdbc.SqlDatabase;
+import dev.lanekeeper.engine.internal.backlog.BacklogReader;
 import dev.lanekeeper.engine.internal.backlog.BacklogWatch;
+import dev.lanekeeper.engine.internal.backlog.BlockedQueues;
 import dev.lanekeeper.engine.internal.backlog.OffsetReset;
 import dev.lanekeeper.engine.internal.fault.FaultPoints;
 import dev.lanekeeper.engine.internal.lane.LaneScheduler;
 import dev.lanekeeper.engine.internal.message.BodyLimits;
+import dev.lanekeeper.engine.internal.message.QueueOffset;
 import dev.lanekeeper.engine.internal.operate.AutomaticRewind;
 import dev.lanekeeper.engine.internal.operate.WorkerSettings;
 import dev.lanekeeper.engine.internal.operate.request.RequestActions;
@@ -56,12 +59,15 @@ import dev.lanekeeper.engine.internal.telemetry.OutageLog;
 import dev.lanekeeper.engine.internal.telemetry.ProcessEvents;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
+import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.apache.rocketmq.client.apis.ClientConfiguration;
 import org.slf4j.Logger;
@@ -296,7 +302,7 @@ final class WorkerParts {
     this.backlog =
         nameServers.map(
             endpoint ->
-                BacklogParts.create(
+                backlogWatch(
                     endpoint,
                     receiveSettings,
                     lossGuard,
@@ -316,6 +322,46 @@ final class WorkerParts {
             this::isPaused,
             processingBreaker,
             onFatal);
+  }
+
+  /**
+   * Creates the task that periodically reads the backlog from the brokers. It also reports each
+   * queue's acknowledged offset to the {@link LossGuard}, which compares it with the database to
+   * detect lost commits.
+   *
+   * @param isOutage whether receiving or processing has an outage, or the consumer group is paused.
+   *     While this is true, a queue that does not advance is not reported as blocked, and no
+   *     offsets are passed to the guard
+   */
+  private static BacklogWatch backlogWatch(
+      NameServers nameServers,
+      ReceiveSettings settings,
+      LossGuard guard,
+      BrokerEvents events,
+      BrokerWatch brokers,
+      BooleanSupplier isOutage) {
+    String topic = settings.topic();
+    String group = settings.consumerGroup();
+    BlockedQueues queues = new BlockedQueues(settings.invisibleTime(), System::nanoTime, events);
+
+    BacklogWatch watch =
+        new BacklogWatch(
+            new BacklogReader(nameServers, topic, group),
+            queues,
+            isOutage,
+            states -> {
+              if (!isOutage.getAsBoolean()) {
+                Instant now = Clock.systemUTC().instant();
+                states.forEach(
+                    state ->
+                        guard.acknowledgedBelow(
+                            new QueueOffset(state.name(), state.consumerOffset()),
+                            state.oldest().orElse(now)));
+              }
+            });
+    events.registerBacklogGauges(
+        queues, watch::retryBacklog, () -> !brokers.missing().isEmpty(), group);
+    return watch;
   }
 
   private static Map<String, Long> firstOffsets(NameServers servers, LossSettings settings) {

@@ -1,9 +1,11 @@
 package dev.lanekeeper.engine.internal.store.retention;
 
+import dev.lanekeeper.common.jdbc.Rows;
 import dev.lanekeeper.engine.internal.store.Columns;
 import dev.lanekeeper.engine.internal.store.GroupKey;
 import java.sql.Timestamp;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -144,7 +146,7 @@ final class ExpiredRows {
 
   static final String FIND_GROUPS =
       """
-      select topic, name
+      select consumer_group, topic, name
         from message_group
        where consumer_group = :consumer_group
       """
@@ -178,9 +180,51 @@ final class ExpiredRows {
          and source = 'lanekeeper:skipped-gap'
       """;
 
+  private static final String FIND_DISCARDED =
+      """
+      select held.topic, held.message_group, held.position, held.source, held.event_id
+        from held_message held
+        join operator_action action
+          on action.number = held.discarded_by
+       where held.consumer_group = :consumer_group
+         and held.status = 'discarded'
+         and action.done_at < :before
+       fetch first :batch rows only
+      """;
+
+  private static final String DELETE_DISCARDED =
+      """
+      delete from held_message
+       where consumer_group = :consumer_group
+         and topic = :topic
+         and message_group = :message_group
+         and position = :position
+         and status = 'discarded'
+      """;
+
+  /** Deletes a dead letter's inbox row, which only records that the message was not applied. */
+  private static final String DELETE_INBOX_ROW =
+      """
+      delete from inbox
+       where consumer_group = :consumer_group
+         and source = :source
+         and event_id = :event_id
+         and fate <> 'applied'
+         and not exists (select 1
+                           from held_message held
+                          where held.consumer_group = inbox.consumer_group
+                            and held.source = inbox.source
+                            and held.event_id = inbox.event_id)
+      """;
+
+  /** Deletes discarded dead letters, and their inbox rows. */
+  int purgeDeadLetters(Handle handle, String consumerGroup, Instant before) {
+    return purge(handle, consumerGroup, before, FIND_DISCARDED, DELETE_DISCARDED, DELETE_INBOX_ROW);
+  }
+
   /** Removes the rows of {@code group_history} whose last event was before the cutoff. */
   int purgeHistory(Handle handle, String consumerGroup, Instant before) {
-    return purge(handle, FIND_HISTORY, DELETE_HISTORY, consumerGroup, before);
+    return purge(handle, consumerGroup, before, FIND_HISTORY, DELETE_HISTORY);
   }
 
   /** Removes inbox rows of messages that were applied, stale or ignored before the cutoff. */
@@ -188,7 +232,7 @@ final class ExpiredRows {
     int removed = 0;
     for (String find : List.of(FIND_MESSAGES, FIND_STALE, FIND_IGNORED)) {
       if (removed < BATCH_SIZE) {
-        removed += purge(handle, find, DELETE_MESSAGE, consumerGroup, before);
+        removed += purge(handle, consumerGroup, before, find, DELETE_MESSAGE);
       }
     }
     return removed;
@@ -196,19 +240,24 @@ final class ExpiredRows {
 
   /** Deletes the records of external effects that were completed before the cutoff. */
   int purgeEffects(Handle handle, String consumerGroup, Instant before) {
-    return purge(handle, FIND_EFFECTS, DELETE_EFFECT, consumerGroup, before);
+    return purge(handle, consumerGroup, before, FIND_EFFECTS, DELETE_EFFECT);
   }
 
+  /** Runs the deletions for each row that is found, and returns the first one's number of rows. */
   private static int purge(
-      Handle handle, String find, String delete, String consumerGroup, Instant before) {
+      Handle handle, String consumerGroup, Instant before, String find, String... deletions) {
     List<Map<String, Object>> keys =
         find(handle, find, consumerGroup, before, BATCH_SIZE).mapToMap().list();
     if (keys.isEmpty()) {
       return 0;
     }
-    PreparedBatch batch = handle.prepareBatch(delete);
-    keys.forEach(key -> batch.bindMap(key).bind("consumer_group", consumerGroup).add());
-    return Arrays.stream(batch.execute()).sum();
+    List<Integer> counts = new ArrayList<>();
+    for (String delete : deletions) {
+      PreparedBatch batch = handle.prepareBatch(delete);
+      keys.forEach(key -> batch.bindMap(key).bind("consumer_group", consumerGroup).add());
+      counts.add(Arrays.stream(batch.execute()).sum());
+    }
+    return counts.get(0);
   }
 
   /**
@@ -216,12 +265,8 @@ final class ExpiredRows {
    * locked groups.
    */
   int purgeGroups(Handle handle, String consumerGroup, Instant before) {
-    return find(handle, FIND_GROUPS, consumerGroup, before, GROUP_BATCH_SIZE)
-        .map(
-            (row, context) ->
-                new GroupKey(consumerGroup, row.getString("topic"), row.getString("name")))
-        .list()
-        .stream()
+    Query ended = find(handle, FIND_GROUPS, consumerGroup, before, GROUP_BATCH_SIZE);
+    return Rows.of(ended, GroupKey.class).list().stream()
         .mapToInt(key -> purgeGroup(handle, key, before))
         .sum();
   }

@@ -26,7 +26,7 @@ public final class Purge {
   private final Retention retention;
   private final Leases leases;
   private final ExpiredRows expired = new ExpiredRows();
-  private final ExpiredDeadLetters deadLetters = new ExpiredDeadLetters();
+
   private volatile Duration interval = BATCH_INTERVAL;
 
   /** Creates a purge for the process that {@code holder} uniquely identifies. */
@@ -75,7 +75,7 @@ public final class Purge {
     if (done > 0) {
       return new PurgeResult(0, 0, done, true);
     }
-    int discarded = batch(inboxLimit, deadLetters::purge);
+    int discarded = batch(inboxLimit, expired::purgeDeadLetters);
     return discarded > 0 || history > 0 ? new PurgeResult(0, 0, true) : PurgeResult.EMPTY;
   }
 
