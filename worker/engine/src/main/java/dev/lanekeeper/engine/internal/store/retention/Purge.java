@@ -1,6 +1,6 @@
 package dev.lanekeeper.engine.internal.store.retention;
 
-import dev.lanekeeper.engine.internal.store.Dialect;
+import dev.lanekeeper.common.jdbc.Rows;
 import dev.lanekeeper.engine.internal.store.Leases;
 import java.time.Duration;
 import java.time.Instant;
@@ -56,7 +56,7 @@ public final class Purge {
   /** Returns the database's time, or empty if another worker has the lease. */
   private Optional<Instant> takeLease(Handle handle) {
     return leases.tryTake(handle, Leases.Kind.PURGE, List.of())
-        ? Optional.of(Dialect.of(handle).now(handle))
+        ? Rows.of(handle.createQuery("select current_timestamp"), Instant.class).findOne()
         : Optional.empty();
   }
 
