@@ -5,7 +5,6 @@ import dev.lanekeeper.common.output.OutputFormat;
 import dev.lanekeeper.producer.balance.Balances;
 import dev.lanekeeper.producer.balance.OrderBalance;
 import dev.lanekeeper.producer.check.CheckResult;
-import dev.lanekeeper.program.CommonOptions;
 import dev.lanekeeper.program.ProgramCommand;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.output.Table;
@@ -28,9 +27,6 @@ import picocli.CommandLine.Mixin;
       "  java -jar producer-tool.jar balances --output json january.csv february.csv"
     })
 final class BalancesCommand extends ProgramCommand {
-  @SuppressWarnings("UnusedVariable") // Picocli accesses this field by reflection.
-  @Mixin
-  private CommonOptions common = new CommonOptions();
 
   @Mixin private LedgerArguments ledger = new LedgerArguments();
 

@@ -12,7 +12,6 @@ import dev.lanekeeper.producer.send.OutageLoggingSender;
 import dev.lanekeeper.producer.send.SendFailures;
 import dev.lanekeeper.producer.send.SendResult;
 import dev.lanekeeper.producer.send.SendResult.Failure;
-import dev.lanekeeper.program.CommonOptions;
 import dev.lanekeeper.program.ProgramCommand;
 import dev.lanekeeper.program.broker.BrokerOptions;
 import dev.lanekeeper.program.output.OutputOptions;
@@ -41,10 +40,6 @@ import picocli.CommandLine.Option;
 final class BatchCommand extends ProgramCommand {
   private static final int MAX_GROUP_BYTES = 63;
   private static final int MAX_RECORDS = 10_000;
-
-  @SuppressWarnings("UnusedVariable") // Picocli accesses this field by reflection.
-  @Mixin
-  private CommonOptions common = new CommonOptions();
 
   @Mixin private BrokerOptions broker = new BrokerOptions();
   @Mixin private LedgerArguments files = new LedgerArguments();

@@ -8,7 +8,6 @@ import dev.lanekeeper.producer.generate.FaultRates;
 import dev.lanekeeper.producer.generate.LedgerFormat;
 import dev.lanekeeper.producer.generate.LedgerGenerator;
 import dev.lanekeeper.producer.generate.LedgerWriter;
-import dev.lanekeeper.program.CommonOptions;
 import dev.lanekeeper.program.ProgramCommand;
 import dev.lanekeeper.program.output.OutputOptions;
 import java.io.IOException;
@@ -37,10 +36,6 @@ import picocli.CommandLine.Option;
     })
 final class GenerateCommand extends ProgramCommand {
   private static final int MAX_SKEW = 10;
-
-  @SuppressWarnings("UnusedVariable") // Picocli accesses this field by reflection.
-  @Mixin
-  private CommonOptions common = new CommonOptions();
 
   @Option(
       names = "--orders",

@@ -11,7 +11,6 @@ import dev.lanekeeper.common.relay.RelayCounts;
 import dev.lanekeeper.common.relay.RelaySettings;
 import dev.lanekeeper.common.send.MessageSender;
 import dev.lanekeeper.common.send.SendPolicy;
-import dev.lanekeeper.program.CommonOptions;
 import dev.lanekeeper.program.ProgramCommand;
 import dev.lanekeeper.program.broker.BrokerOptions;
 import dev.lanekeeper.program.database.DatabaseOptions;
@@ -48,10 +47,6 @@ import picocli.CommandLine.Mixin;
 final class RelayCommand extends ProgramCommand {
   /** The size of the database pool. The relay never uses two connections at once. */
   private static final int CONNECTIONS = 1;
-
-  @SuppressWarnings("UnusedVariable") // Picocli accesses this field by reflection.
-  @Mixin
-  private CommonOptions common = new CommonOptions();
 
   @Mixin private BrokerOptions broker = new BrokerOptions();
   @Mixin private DatabaseOptions database = new DatabaseOptions();

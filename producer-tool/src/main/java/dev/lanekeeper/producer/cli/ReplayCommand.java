@@ -15,7 +15,6 @@ import dev.lanekeeper.producer.journal.SendSettings;
 import dev.lanekeeper.producer.message.RecordMessages;
 import dev.lanekeeper.producer.send.OutageLoggingSender;
 import dev.lanekeeper.producer.send.Progress;
-import dev.lanekeeper.program.CommonOptions;
 import dev.lanekeeper.program.ProgramCommand;
 import dev.lanekeeper.program.broker.BrokerOptions;
 import dev.lanekeeper.program.output.OutputOptions;
@@ -52,9 +51,6 @@ import picocli.CommandLine.Option;
       "      --id-field move --type-field kind moves.csv"
     })
 final class ReplayCommand extends ProgramCommand implements ValidatingCommand {
-  @SuppressWarnings("UnusedVariable") // Picocli accesses this field by reflection.
-  @Mixin
-  private CommonOptions common = new CommonOptions();
 
   @Mixin private BrokerOptions broker = new BrokerOptions();
   @Mixin private LedgerArguments ledger = new LedgerArguments();

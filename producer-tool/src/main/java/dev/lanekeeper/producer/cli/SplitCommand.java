@@ -17,7 +17,6 @@ import dev.lanekeeper.producer.split.SplitCounts;
 import dev.lanekeeper.producer.split.SplitLoop;
 import dev.lanekeeper.producer.split.SplitOutcome;
 import dev.lanekeeper.producer.split.UnorderedLedgers;
-import dev.lanekeeper.program.CommonOptions;
 import dev.lanekeeper.program.ProgramCommand;
 import dev.lanekeeper.program.broker.BrokerOptions;
 import dev.lanekeeper.program.output.OutputOptions;
@@ -56,10 +55,6 @@ import picocli.CommandLine.Mixin;
     })
 final class SplitCommand extends ProgramCommand {
   private static final Logger log = LoggerFactory.getLogger(SplitCommand.class);
-
-  @SuppressWarnings("UnusedVariable") // Picocli accesses this field by reflection.
-  @Mixin
-  private CommonOptions common = new CommonOptions();
 
   @Mixin private BrokerOptions broker = new BrokerOptions();
   @Mixin private SplitOptions options = new SplitOptions();

@@ -4,7 +4,6 @@ import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.output.CountText;
 import dev.lanekeeper.producer.check.CheckResult;
 import dev.lanekeeper.producer.check.LedgerCheck;
-import dev.lanekeeper.program.CommonOptions;
 import dev.lanekeeper.program.ProgramCommand;
 import java.io.PrintWriter;
 import java.util.Locale;
@@ -25,9 +24,6 @@ import picocli.CommandLine.Mixin;
       "  java -jar producer-tool.jar validate --whole-orders january.csv february.csv"
     })
 final class ValidateCommand extends ProgramCommand {
-  @SuppressWarnings("UnusedVariable") // Picocli accesses this field by reflection.
-  @Mixin
-  private CommonOptions common = new CommonOptions();
 
   @Mixin private LedgerArguments ledger = new LedgerArguments();
   @Mixin private CheckOptions checkOptions = new CheckOptions();
