@@ -6,7 +6,7 @@ import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.database.DatabaseOptions;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.output.Table;
-import dev.lanekeeper.worker.cli.groups.ReportNotes;
+import dev.lanekeeper.worker.cli.groups.ConsumerGroupOptions;
 import dev.lanekeeper.worker.handler.ledger.OrderReport;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -42,7 +42,7 @@ final class OrdersCommand extends ProgramCommand {
   public Integer call() {
     try (Database open = Database.openShared(database.settings(CONNECTIONS, System.getenv()))) {
       new Schema(open).requireCurrent();
-      ReportNotes.print(spec, database, open, group);
+      ConsumerGroupOptions.printNotes(spec, database, open, group);
       List<OrderReport> orders = OrderReport.read(open.reading(), group);
       return succeed(table(orders), output);
     }

@@ -3,6 +3,7 @@ package dev.lanekeeper.worker.operate;
 import dev.lanekeeper.common.output.ShellCommand;
 import dev.lanekeeper.engine.internal.operate.CommandHints;
 import dev.lanekeeper.engine.internal.store.EffectRow;
+import dev.lanekeeper.engine.internal.store.MessageQueries;
 
 /**
  * Explains what is known about an effect (a handler's call to an external service), and what the
@@ -18,7 +19,7 @@ public final class EffectAdvice {
    * Returns the advice for an effect.
    *
    * @param mayCallAgain whether workers may repeat the call; see {@link
-   *     EffectReport#mayCallAgain(EffectRow)}
+   *     MessageQueries#mayCallAgain(EffectRow)}
    */
   public static Advice of(EffectRow effect, boolean mayCallAgain, CommandHints commands) {
     return switch (effect.state()) {

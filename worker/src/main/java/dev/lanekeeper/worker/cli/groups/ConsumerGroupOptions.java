@@ -99,7 +99,7 @@ public final class ConsumerGroupOptions {
   public <T> T read(CommandSpec command, DatabaseCallback<T> callback) throws Exception {
     return runForAll(
         open -> {
-          ReportNotes.print(command, database, open, consumerGroup);
+          printNotes(command, database, open, consumerGroup);
           return callback.apply(open);
         });
   }
@@ -148,5 +148,16 @@ public final class ConsumerGroupOptions {
               + "). Finished steps are kept, and the rest was rolled back. Run the command again",
           failure);
     }
+  }
+
+  /**
+   * Prints the database's name. If the consumer group has no data, also lists the consumer groups
+   * that do.
+   */
+  public static void printNotes(
+      CommandSpec command, DatabaseOptions options, Database open, String consumerGroup) {
+    PrintWriter err = command.commandLine().getErr();
+    err.println("reading " + Database.nameOf(options.url()));
+    new KnownGroups(open.reading()).noGroupsHint(consumerGroup).ifPresent(err::println);
   }
 }

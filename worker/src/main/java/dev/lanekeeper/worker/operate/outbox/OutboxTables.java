@@ -2,12 +2,12 @@ package dev.lanekeeper.worker.operate.outbox;
 
 import dev.lanekeeper.api.DedupKey;
 import dev.lanekeeper.api.Fingerprint;
+import dev.lanekeeper.common.jdbc.Rows;
 import java.sql.Timestamp;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
-import java.util.stream.Collectors;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.Update;
 
@@ -104,6 +104,8 @@ public record OutboxTables(String topic) {
   /** The JDBC fetch size is small because bodies may be large. */
   private static final int FETCH_SIZE = 16;
 
+  private record Counter(String messageGroup, long lastSequence) {}
+
   /** Returns the process that holds the relay's lease. */
   public Optional<String> activeRelay(Handle handle) {
     return handle.createQuery(ACTIVE_RELAY).bind("topic", topic).mapTo(String.class).findOne();
@@ -116,13 +118,8 @@ public record OutboxTables(String topic) {
 
   /** Returns the last number that each group has given out. */
   public Map<String, Long> counters(Handle handle) {
-    return handle
-        .createQuery(COUNTERS)
-        .bind("topic", topic)
-        .map(
-            (row, context) ->
-                Map.entry(row.getString("message_group"), row.getLong("last_sequence")))
-        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    return Rows.of(handle.createQuery(COUNTERS).bind("topic", topic), Counter.class)
+        .collectToMap(Counter::messageGroup, Counter::lastSequence);
   }
 
   /** Passes on each row that is unsent or was sent since a time, and whether it was sent. */

@@ -31,7 +31,7 @@ public final class Doctor {
    */
   public static Diagnosis examine(
       BrokerConnection broker, SqlDatabase database, CheckContext context) {
-    return examine(ask(broker, context), broker, database, context, false);
+    return examine(BrokerResponses.askCurrent(broker, context), broker, database, context, false);
   }
 
   /**
@@ -74,22 +74,42 @@ public final class Doctor {
   /** Reports that the database could not be opened, and runs the checks that need no database. */
   public static Diagnosis examine(
       BrokerConnection broker, ProgramException databaseFailure, CheckContext context) {
-    List<Check> checks = brokerChecks(ask(broker, context), broker, context, () -> false, List::of);
-    checks.add(new ClosedDatabaseCheck(databaseFailure));
-    checks.addAll(settingChecks(context));
-    return new Doctor(checks).examine();
+    return examine(broker, context, failed("database", databaseFailure));
   }
 
   /** Runs the checks that apply if the embedded database's file does not exist yet. */
   public static Diagnosis examineWithoutDatabase(BrokerConnection broker, CheckContext context) {
-    List<Check> checks = brokerChecks(ask(broker, context), broker, context, () -> false, List::of);
-    checks.add(new MissingDatabaseCheck(context));
-    checks.addAll(settingChecks(context));
-    return new Doctor(checks).examine();
+    return examine(
+        broker,
+        context,
+        Finding.note(
+            "database",
+            "the database file does not exist yet; 'run' creates it",
+            "if it existed before, every message that the broker still has is applied again",
+            "restore it from a backup, or check " + context.databaseFlags()));
   }
 
-  private static BrokerResponses ask(BrokerConnection broker, CheckContext context) {
-    return BrokerResponses.askCurrent(broker, context);
+  /** A check whose result is already known. */
+  private record Known(Finding finding) implements Check {
+    @Override
+    public String name() {
+      return finding.check();
+    }
+
+    @Override
+    public List<Finding> examine() {
+      return List.of(finding);
+    }
+  }
+
+  private static Diagnosis examine(
+      BrokerConnection broker, CheckContext context, Finding database) {
+    List<Check> checks =
+        brokerChecks(
+            BrokerResponses.askCurrent(broker, context), broker, context, () -> false, List::of);
+    checks.add(new Known(database));
+    checks.addAll(settingChecks(context));
+    return new Doctor(checks).examine();
   }
 
   private static List<Check> brokerChecks(
@@ -152,7 +172,7 @@ public final class Doctor {
       try {
         findings.addAll(check.examine());
       } catch (ProgramException failure) {
-        findings.add(failed(check, failure));
+        findings.add(failed(check.name(), failure));
       } catch (RuntimeException failure) { // One failed check must not hide the others.
         findings.add(Finding.unknown(check.name(), CHECK_FAILED + failure, "it may be wrong"));
       }
@@ -160,9 +180,9 @@ public final class Doctor {
     return new Diagnosis(findings);
   }
 
-  private static Finding failed(Check check, ProgramException failure) {
+  private static Finding failed(String check, ProgramException failure) {
     return new Finding(
-        check.name(),
+        check,
         failure.exitCode() == ExitCode.UNAVAILABLE ? Severity.UNREACHABLE : Severity.ERROR,
         failure.getMessage(),
         "a worker fails in the same way",

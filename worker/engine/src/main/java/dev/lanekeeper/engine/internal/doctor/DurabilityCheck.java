@@ -10,11 +10,10 @@ import java.util.List;
  * in worker/design.md).
  */
 record DurabilityCheck(SqlDatabase database) implements Check {
-  private static final String NAME = "durability";
 
   @Override
   public String name() {
-    return NAME;
+    return "durability";
   }
 
   @Override
@@ -22,8 +21,8 @@ record DurabilityCheck(SqlDatabase database) implements Check {
     Dialect dialect = Dialect.of(database.product());
     List<Finding> findings =
         database.reading().withHandle(dialect::durabilityProblems).stream()
-            .map(problem -> Finding.warning(NAME, problem))
+            .map(problem -> Finding.warning(name(), problem))
             .toList();
-    return findings.isEmpty() ? List.of(Finding.ok(NAME, dialect.durability())) : findings;
+    return findings.isEmpty() ? List.of(ok(dialect.durability())) : findings;
   }
 }

@@ -29,7 +29,9 @@ import dev.lanekeeper.engine.internal.schema.Schema;
 import dev.lanekeeper.engine.internal.settings.ConsumerSettings;
 import dev.lanekeeper.engine.internal.settings.EngineSetting;
 import dev.lanekeeper.engine.internal.settings.PoolSizes;
+import dev.lanekeeper.engine.internal.store.GroupQueries;
 import dev.lanekeeper.engine.internal.store.consumer.KnownBrokers;
+import dev.lanekeeper.engine.internal.telemetry.LogEvent;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -122,7 +124,7 @@ public final class EngineConsumer implements LaneConsumer {
     checkContext
         .nameServers()
         .ifPresent(nameServers -> storeStartOffsets(nameServers, database, checkContext));
-    SecondTopicWarning.log(database, consumerGroup(), topic());
+    warnOfSecondTopic(database, consumerGroup(), topic());
     if (!context.host().isDedicated()) {
       context.pool().logConcurrency(definition, settings, database);
     }
@@ -143,6 +145,30 @@ public final class EngineConsumer implements LaneConsumer {
         ? settings
         : settings.withDefault(
             EngineSetting.CONCURRENCY, SharedPool.defaultConcurrency(PoolSizes.of(settings)));
+  }
+
+  /**
+   * Logs a warning if a consumer group starts on a topic after it has processed another one. This
+   * is expected if the events have moved to a new topic. Two topics that are consumed at the same
+   * time need different CloudEvents sources, because the inbox identifies a message by source and
+   * id, regardless of its topic.
+   */
+  static void warnOfSecondTopic(SqlDatabase database, String consumerGroup, String topic) {
+    new GroupQueries(database.reading(), consumerGroup)
+        .otherTopic(topic)
+        .ifPresent(
+            other ->
+                LogEvent.SECOND_TOPIC
+                    .line()
+                    .addKeyValue("consumer_group", consumerGroup)
+                    .addKeyValue("topic", topic)
+                    .log(
+                        "consumer group {} has processed topic {} before, and receives from {} now."
+                            + " Events with the same source and id count as duplicates across both."
+                            + " Use a consumer group for each topic unless the events moved",
+                        consumerGroup,
+                        other,
+                        topic));
   }
 
   private void storeStartOffsets(

@@ -27,12 +27,15 @@ class SecondTopicWarningTest {
       fixture.process(sequenced("A", 1));
       logger.addAppender(written);
 
-      SecondTopicWarning.log(fixture.database(), ProcessingFixture.CONSUMER_GROUP, "test");
-      SecondTopicWarning.log(fixture.database(), "another-group", "orders");
+      EngineConsumer.warnOfSecondTopic(
+          fixture.database(), ProcessingFixture.CONSUMER_GROUP, "test");
+      EngineConsumer.warnOfSecondTopic(fixture.database(), "another-group", "orders");
       assertThat(written.list).isEmpty();
 
-      SecondTopicWarning.log(fixture.database(), ProcessingFixture.CONSUMER_GROUP, "orders");
-      SecondTopicWarning.log(fixture.database(), ProcessingFixture.CONSUMER_GROUP, "zebra");
+      EngineConsumer.warnOfSecondTopic(
+          fixture.database(), ProcessingFixture.CONSUMER_GROUP, "orders");
+      EngineConsumer.warnOfSecondTopic(
+          fixture.database(), ProcessingFixture.CONSUMER_GROUP, "zebra");
       assertThat(written.list)
           .extracting(ILoggingEvent::getFormattedMessage)
           .hasSize(2)

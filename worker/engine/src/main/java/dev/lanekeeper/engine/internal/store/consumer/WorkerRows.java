@@ -138,7 +138,7 @@ public final class WorkerRows {
         == 1;
   }
 
-  /** Stores a worker's health. Call this in the transaction of its heartbeat. */
+  /** Stores a worker's health. Call this in the transaction that registers it. */
   public void reportHealth(Handle handle, String consumerGroup, String id, WorkerHealth health) {
     update(handle, REPORT_HEALTH, consumerGroup, id).bind("health", health.toJson()).execute();
   }
