@@ -162,7 +162,7 @@ public final class ProcessingFixture implements AutoCloseable {
     return Processing.of(
         jdbi,
         handlerJdbi,
-        Dialect.of(product),
+        pools.isEmpty() ? Dialect.of(database) : Dialect.of(product),
         new Decoder(CONSUMER_GROUP, keyRules),
         ownHandler.orElseGet(Handler::new),
         new Processing.Rules(

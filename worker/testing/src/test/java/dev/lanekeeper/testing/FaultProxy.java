@@ -50,6 +50,8 @@ public final class FaultProxy implements AutoCloseable {
   private final Set<Closeable> open = ConcurrentHashMap.newKeySet();
   private final Set<Closeable> mute = ConcurrentHashMap.newKeySet();
   private final AtomicInteger commits = new AtomicInteger();
+  private final AtomicInteger roundTrips = new AtomicInteger();
+  private volatile boolean answered;
   private final AtomicInteger commitRepliesToLose = new AtomicInteger();
   private Fault fault = Fault.NONE;
   private ServerSocket listening;
@@ -120,6 +122,11 @@ public final class FaultProxy implements AutoCloseable {
     return !mute.isEmpty();
   }
 
+  /** Returns how often a request has followed a response. Exact while one connection is in use. */
+  public int roundTrips() {
+    return roundTrips.get();
+  }
+
   /** Returns whether a client is connected. */
   public boolean isInUse() {
     return !open.isEmpty();
@@ -175,6 +182,7 @@ public final class FaultProxy implements AutoCloseable {
     byte[] buffer = new byte[8192];
     boolean isMute = false;
     try {
+      to.setTcpNoDelay(true);
       InputStream in = from.getInputStream();
       OutputStream out = to.getOutputStream();
       int length;
@@ -187,6 +195,10 @@ public final class FaultProxy implements AutoCloseable {
           commitRepliesToLose.decrementAndGet();
           break;
         }
+        if (!isResponse && answered) {
+          roundTrips.incrementAndGet();
+        }
+        answered = isResponse;
         isMute |= awaitFlow().loses(isResponse);
         if (isMute) {
           mute.add(to);

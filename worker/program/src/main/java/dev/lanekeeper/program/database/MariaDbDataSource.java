@@ -22,6 +22,11 @@ final class MariaDbDataSource extends SettingsDataSource {
 
   @Override
   Connection connect() throws SQLException {
+    // A pooler must see each transaction end with auto-commit, to reuse the session.
+    return sharesSessions() ? connectWithDriver() : LazyAutoCommit.wrap(connectWithDriver());
+  }
+
+  private Connection connectWithDriver() throws SQLException {
     String url = settings.url();
     if (url.startsWith(MYSQL)) {
       for (Driver driver : DriverManager.drivers().toList()) {

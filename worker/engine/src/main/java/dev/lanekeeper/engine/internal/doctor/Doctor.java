@@ -66,6 +66,7 @@ public final class Doctor {
     checks.add(new LostCommitsCheck(database, context, starting));
     if (!starting) {
       checks.add(new RulesCheck(database, context));
+      checks.add(new SpeedCheck(database, context.consumerGroup()));
     }
     checks.addAll(settingChecks(context));
     return new Doctor(checks).examine();

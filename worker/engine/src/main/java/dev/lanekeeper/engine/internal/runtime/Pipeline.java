@@ -65,7 +65,7 @@ public record Pipeline(
         Processing.of(
             jdbi,
             handlerJdbi,
-            Dialect.of(database.product()),
+            Dialect.of(database),
             decoder,
             handler,
             rules,

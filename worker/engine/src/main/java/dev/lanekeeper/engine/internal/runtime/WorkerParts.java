@@ -57,6 +57,7 @@ import dev.lanekeeper.engine.internal.telemetry.HealthReport;
 import dev.lanekeeper.engine.internal.telemetry.Metric;
 import dev.lanekeeper.engine.internal.telemetry.OutageLog;
 import dev.lanekeeper.engine.internal.telemetry.ProcessEvents;
+import dev.lanekeeper.engine.internal.telemetry.SharingAdvice;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.time.Clock;
@@ -130,6 +131,7 @@ final class WorkerParts {
     FaultPoints faults = FaultPoints.ofThisProcess();
     this.database = database;
     this.timer = threads.scheduler("timer", 1);
+    SharingAdvice advice = new SharingAdvice(consumer.spelling(), System::nanoTime);
     this.processEvents = new ProcessEvents(registry, consumer.spelling(), activity);
     this.consumerEvents = new ConsumerEvents(registry, topic, settings.onLostCommits());
     BrokerEvents brokerEvents = new BrokerEvents(registry, topic, activity, System::nanoTime);
@@ -164,7 +166,7 @@ final class WorkerParts {
             consumer.handler(),
             settings,
             database,
-            Listeners.of(processEvents),
+            Listeners.of(processEvents, advice),
             processingBreaker,
             faults,
             workerId);
@@ -311,7 +313,8 @@ final class WorkerParts {
                     () -> isOutage() || isPaused()));
 
     this.healthReport =
-        new HealthReport(outageLog, pause::isPaused, brokers, backlog, processing.watchdog());
+        new HealthReport(
+            outageLog, pause::isPaused, brokers, backlog, processing.watchdog(), advice);
     this.description =
         mode + " mode, topic " + topic + ", consumer group " + group + ", " + broker.endpoints();
     this.tasks = new WorkerTasks(this, consumer, settings);

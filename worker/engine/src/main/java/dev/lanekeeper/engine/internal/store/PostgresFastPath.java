@@ -1,5 +1,6 @@
 package dev.lanekeeper.engine.internal.store;
 
+import dev.lanekeeper.common.jdbc.PostgresStatus;
 import java.util.Locale;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.Update;
@@ -15,6 +16,8 @@ import org.jdbi.v3.core.statement.Update;
  * (https://www.postgresql.org/docs/current/transaction-iso.html#XACT-READ-COMMITTED).
  */
 final class PostgresFastPath implements FastPath {
+
+  private static final String RETURNING = "returning consumer_group, topic, name";
 
   private static final String INSERT_INBOX =
       """
@@ -99,21 +102,23 @@ final class PostgresFastPath implements FastPath {
   private final SequencePolicy sequences;
   private final String enterFirst;
   private final String enterNext;
-  private final String enterUnsequenced =
-      String.format(
-          Locale.ROOT,
-          ENTER_UNSEQUENCED,
-          DeferredMessages.NONE_AHEAD,
-          Origin.notOvertakenSql("known."));
+  private final String enterUnsequenced;
 
-  PostgresFastPath(SequencePolicy sequences) {
+  /**
+   * @param marks whether the statement also sets the {@link PostgresStatus#MARK}
+   */
+  PostgresFastPath(SequencePolicy sequences, boolean marks) {
     this.sequences = sequences;
-    this.enterFirst =
-        String.format(
-            Locale.ROOT, ENTER_FIRST, sequences.isNextSql("known."), DeferredMessages.NONE_AHEAD);
-    this.enterNext =
-        String.format(
-            Locale.ROOT, ENTER_NEXT, sequences.isNextSql(""), DeferredMessages.NONE_AHEAD);
+    String noneAhead = DeferredMessages.NONE_AHEAD;
+    this.enterFirst = sql(ENTER_FIRST, marks, sequences.isNextSql("known."), noneAhead);
+    this.enterNext = sql(ENTER_NEXT, marks, sequences.isNextSql(""), noneAhead);
+    this.enterUnsequenced =
+        sql(ENTER_UNSEQUENCED, marks, noneAhead, Origin.notOvertakenSql("known."));
+  }
+
+  private static String sql(String template, boolean marks, String first, String second) {
+    String sql = String.format(Locale.ROOT, template, first, second);
+    return marks ? sql.replace(RETURNING, RETURNING + ", " + PostgresStatus.MARK) : sql;
   }
 
   @Override

@@ -1,6 +1,7 @@
 package dev.lanekeeper.engine.internal.store;
 
 import dev.lanekeeper.common.jdbc.PlainStatements;
+import dev.lanekeeper.common.jdbc.PostgresStatus;
 import dev.lanekeeper.common.jdbc.Wrappers;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
@@ -18,7 +19,8 @@ public enum TransactionCheck {
    * The check for PostgreSQL: compares the timestamp of the message's inbox row with {@code
    * current_timestamp}, which is constant within a transaction. After a rollback the row is
    * missing, and after a commit its timestamp is earlier. Using a savepoint instead would cost
-   * another round trip and a subtransaction.
+   * another round trip and a subtransaction. If the fast path has marked the transaction, and the
+   * server still reports that mark, no query is needed.
    */
   INBOX_ROW {
     private static final String WRITTEN_BY_THIS_TRANSACTION =
@@ -30,11 +32,13 @@ public enum TransactionCheck {
 
     @Override
     public Mark mark(Handle handle, IncomingMessage message) {
+      boolean isMarked = PostgresStatus.isInMarkedTransaction(handle.getConnection());
       return () ->
-          Columns.bindAttempt(handle.createQuery(WRITTEN_BY_THIS_TRANSACTION), message)
-              .map((row, context) -> row.getBoolean(1))
-              .findOne()
-              .orElse(false);
+          (isMarked && PostgresStatus.isInMarkedTransaction(handle.getConnection()))
+              || Columns.bindAttempt(handle.createQuery(WRITTEN_BY_THIS_TRANSACTION), message)
+                  .map((row, context) -> row.getBoolean(1))
+                  .findOne()
+                  .orElse(false);
     }
   },
 

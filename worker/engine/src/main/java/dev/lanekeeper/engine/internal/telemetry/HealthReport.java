@@ -23,7 +23,8 @@ public record HealthReport(
     BooleanSupplier isPaused,
     BrokerWatch brokers,
     Optional<BacklogWatch> backlog,
-    HandlerWatchdog handlers)
+    HandlerWatchdog handlers,
+    SharingAdvice advice)
     implements Supplier<WorkerHealth> {
 
   @Override
@@ -53,7 +54,9 @@ public record HealthReport(
     // counted, so report the backlog as unknown.
     return new WorkerHealth(
         conditions,
-        backlog.isPresent() && missing.isEmpty() ? backlog.get().backlog() : OptionalLong.empty());
+        backlog.isPresent() && missing.isEmpty() ? backlog.get().backlog() : OptionalLong.empty(),
+        Optional.empty(),
+        advice.current());
   }
 
   private static Condition missingBrokers(List<String> names) {

@@ -71,7 +71,10 @@ class StatementsPerMessageTest {
     int checkStatements =
         switch (Dialect.of(product).transactionCheck()) {
           case SAVEPOINT -> 0;
-          case INBOX_ROW -> 1;
+          case INBOX_ROW ->
+              System.getProperty("application.pool") == null && !fixture.database().sharesSessions()
+                  ? 0
+                  : 1;
           case TABLE_LOCK -> 2;
         };
     return statements.get() - HANDLER_STATEMENTS - checkStatements;

@@ -66,7 +66,8 @@ public final class Admission {
     return new WorkerHealth(
         Stream.concat(health.conditions().stream(), disagreement.stream()).toList(),
         health.backlog(),
-        Optional.of(own.rules));
+        Optional.of(own.rules),
+        health.advice());
   }
 
   /**

@@ -15,9 +15,13 @@ import tools.jackson.databind.node.ObjectNode;
  * @param conditions the current problems, such as outages
  * @param backlog the number of unacknowledged messages in the broker; empty if it is unknown
  * @param rules the worker's rules; empty if its version does not report them
+ * @param advice how to go faster, if the worker is falling behind
  */
 public record WorkerHealth(
-    List<Condition> conditions, OptionalLong backlog, Optional<ConsumerRules> rules) {
+    List<Condition> conditions,
+    OptionalLong backlog,
+    Optional<ConsumerRules> rules,
+    Optional<String> advice) {
 
   /** The state of a worker that has no problems and whose backlog is unknown. */
   public static final WorkerHealth GOOD = new WorkerHealth(List.of(), OptionalLong.empty());
@@ -27,7 +31,7 @@ public record WorkerHealth(
   }
 
   public WorkerHealth(List<Condition> conditions, OptionalLong backlog) {
-    this(conditions, backlog, Optional.empty());
+    this(conditions, backlog, Optional.empty(), Optional.empty());
   }
 
   /**
@@ -44,6 +48,7 @@ public record WorkerHealth(
     json.putArray("conditions").addAll(conditions.stream().map(Condition::toJson).toList());
     backlog.ifPresent(messages -> json.put("backlog", messages));
     rules.ifPresent(known -> json.set("rules", JsonTrees.object(known.byLabel())));
+    advice.ifPresent(text -> json.put("advice", text));
     return JsonTrees.STANDARD.text(json);
   }
 
@@ -52,6 +57,7 @@ public record WorkerHealth(
     return new WorkerHealth(
         json.path("conditions").valueStream().map(Condition::fromJson).toList(),
         json.path("backlog").longValueOpt(),
-        json.optional("rules").map(JsonTrees::strings).map(ConsumerRules::ofLabels));
+        json.optional("rules").map(JsonTrees::strings).map(ConsumerRules::ofLabels),
+        json.path("advice").stringValueOpt());
   }
 }

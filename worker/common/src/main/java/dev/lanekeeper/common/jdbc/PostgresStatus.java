@@ -1,0 +1,55 @@
+package dev.lanekeeper.common.jdbc;
+
+import java.lang.reflect.Method;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Reads what a PostgreSQL server has reported with its last response, without a round trip. Uses
+ * reflection, because the application chooses the driver. Stateless.
+ */
+public final class PostgresStatus {
+
+  /**
+   * Marks the current transaction. Since version 14, the server reports each change of this
+   * setting, and undoes it when the transaction ends. It affects only transactions that begin
+   * meanwhile.
+   */
+  public static final String MARK = "set_config('default_transaction_read_only', 'on', true)";
+
+  private static final List<Class<?>> DRIVER =
+      Wrappers.loadable("org.postgresql.core.BaseConnection");
+  private static final Optional<Method> PARAMETER = method("getParameterStatus", String.class);
+  private static final Optional<Method> STATE = method("getTransactionState");
+
+  private PostgresStatus() {}
+
+  /**
+   * Returns true only if the connection's transaction has the {@link #MARK}, and has not failed.
+   */
+  public static boolean isInMarkedTransaction(Connection connection) {
+    try {
+      Object driver = Wrappers.unwrap(connection, DRIVER).orElse(null);
+      return driver != null
+          && PARAMETER.isPresent()
+          && STATE.isPresent()
+          && "on".equals(PARAMETER.get().invoke(driver, "default_transaction_read_only"))
+          && "OPEN".equals(String.valueOf(STATE.get().invoke(driver)))
+          && !((Connection) driver).isClosed();
+    } catch (SQLException | ReflectiveOperationException unknown) {
+      return false;
+    }
+  }
+
+  private static Optional<Method> method(String name, Class<?>... parameters) {
+    try {
+      return DRIVER.isEmpty()
+          ? Optional.empty()
+          : Optional.of(DRIVER.get(0).getMethod(name, parameters));
+    } catch (NoSuchMethodException oldDriver) {
+      return Optional.empty();
+    }
+  }
+}
