@@ -16,6 +16,7 @@
     <module>worker/ledger</module>
     <module>worker/testing</module>
     <module>worker/engine</module>
+    <module>worker/pull</module>
     <module>worker/test-kit</module>
     <module>ops/local-broker</module>
     <module>producer-tool</module>
@@ -23,6 +24,7 @@
     <module>worker/samples/mirror</module>
     <module>worker/samples/embedded</module>
     <module>worker/spring-boot-starter</module>
+    <module>worker/pull/spring-boot-starter</module>
     <module>worker/samples/spring-shop</module>
     <module>worker/spring-boot-starter/test-service/boot3</module>
     <module>worker/spring-boot-starter/test-service/boot4</module>
@@ -45,6 +47,9 @@
     <test.long>false</test.long>
 
     <rocketmq.client.version>5.2.2</rocketmq.client.version>
+    <!-- The version that rocketmq-spring 2.3 brings, so that an application keeps its own. -->
+    <rocketmq.classic-client.version>5.3.2</rocketmq.classic-client.version>
+    <netty.version>4.1.135.Final</netty.version>
     <rocketmq.server.version>5.5.0</rocketmq.server.version>
     <jackson.version>3.3.0</jackson.version>
     <!-- The libraries' version. With later ones, the starter cannot use Jackson 3 for payloads on Spring Boot 3.5. -->
@@ -111,6 +116,11 @@
       <dependency>
         <groupId>dev.lanekeeper</groupId>
         <artifactId>lanekeeper-engine</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.lanekeeper</groupId>
+        <artifactId>lanekeeper-pull</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

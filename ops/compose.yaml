@@ -29,7 +29,7 @@ x-worker: &worker
     LANEKEEPER_DB: jdbc:postgresql://postgres/orders
     LANEKEEPER_DB_USER: lanekeeper
     LANEKEEPER_DB_PASSWORD_FILE: /run/secrets/db-password
-    LANEKEEPER_ADMIN_ENDPOINT: namesrv:9876
+    LANEKEEPER_NAME_SERVER: namesrv:9876
   depends_on:
     migrate: {condition: service_completed_successfully}
     proxy: {condition: service_healthy}

@@ -23,6 +23,22 @@
     </dependency>
     <dependency>
       <groupId>dev.lanekeeper</groupId>
+      <artifactId>lanekeeper-pull</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>io.netty</groupId>
+          <artifactId>netty-all</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <!-- Replaces the classic client's old netty-all with the parts that it uses. -->
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-handler-proxy</artifactId>
+      <version>${netty.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.lanekeeper</groupId>
       <artifactId>lanekeeper-program</artifactId>
     </dependency>
     <dependency>

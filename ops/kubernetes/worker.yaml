@@ -10,7 +10,7 @@ metadata:
 data:
   worker.properties: |
     endpoints = rocketmq-proxy.rocketmq:8081
-    admin-endpoint = rocketmq-nameserver.rocketmq:9876
+    name-server = rocketmq-nameserver.rocketmq:9876
     topic = ledger
     group = ledger-worker
     db = jdbc:postgresql://postgres.databases/orders
@@ -138,7 +138,7 @@ spec:
             matchLabels: {kubernetes.io/metadata.name: rocketmq}
       ports:
         - {protocol: TCP, port: 8081}
-        # The NameServers and the brokers, for admin-endpoint.
+        # The NameServers and the brokers, for name-server.
         - {protocol: TCP, port: 9876}
         - {protocol: TCP, port: 10911}
     - to:

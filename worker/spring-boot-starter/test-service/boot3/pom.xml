@@ -19,7 +19,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.lanekeeper</groupId>
-      <artifactId>lanekeeper-spring-boot-starter</artifactId>
+      <artifactId>lanekeeper-pull-spring-boot-starter</artifactId>
       <version>0.1.0-SNAPSHOT</version>
     </dependency>
     <dependency>

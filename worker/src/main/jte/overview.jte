@@ -69,7 +69,7 @@
   </div>
   <section>
     <h2>Workers</h2>
-    <p id="backlog">Backlog in the broker: ${status.backlog().isPresent() ? Text.number(status.backlog().getAsLong()) : "unknown. Workers read it with --admin-endpoint."}</p>
+    <p id="backlog">Backlog in the broker: ${status.backlog().isPresent() ? Text.number(status.backlog().getAsLong()) : "unknown. Workers read it with --name-server."}</p>
     @if(status.workers().isEmpty())
       <p class="empty">No worker has reported in the last week.</p>
     @else

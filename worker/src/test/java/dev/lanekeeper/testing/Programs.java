@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Runs the programs against one broker. Background programs run from their packaged jars as
@@ -21,16 +22,36 @@ public final class Programs {
 
   private final Path folder;
   private final String endpoints;
+  private final Supplier<String> nameServer;
   private final String topic;
   private final String group;
   private final Map<String, String> environment;
 
   public Programs(Path folder, TestBroker broker, String topic, String group) {
-    this(folder, broker.endpoints(), topic, group, Map.of());
+    this(folder, broker.endpoints(), broker::nameServer, topic, group, Map.of());
   }
 
   public Programs(
       Path folder, String endpoints, String topic, String group, Map<String, String> environment) {
+    this(
+        folder,
+        endpoints,
+        () -> {
+          throw new IllegalStateException("pass --name-server");
+        },
+        topic,
+        group,
+        environment);
+  }
+
+  private Programs(
+      Path folder,
+      String endpoints,
+      Supplier<String> nameServer,
+      String topic,
+      String group,
+      Map<String, String> environment) {
+    this.nameServer = nameServer;
     this.environment = environment;
     this.folder = folder;
     this.endpoints = endpoints;
@@ -40,12 +61,12 @@ public final class Programs {
 
   /** Returns a copy whose programs reach the broker through a proxy. */
   public Programs through(FaultProxy proxy) {
-    return new Programs(folder, proxy.endpoints(), topic, group, environment);
+    return new Programs(folder, proxy.endpoints(), nameServer, topic, group, environment);
   }
 
   /** Returns a copy that sets environment variables for a replay and for {@link #worker}. */
   public Programs with(Map<String, String> variables) {
-    return new Programs(folder, endpoints, topic, group, variables);
+    return new Programs(folder, endpoints, nameServer, topic, group, variables);
   }
 
   /** Runs the same replay as {@link #startReplay} to completion. */
@@ -235,7 +256,14 @@ public final class Programs {
   private List<String> runArguments(LedgerDatabase database, String... arguments) {
     List<String> all = new ArrayList<>();
     all.add("run");
-    all.addAll(List.of("--endpoints", endpoints, "--topic", topic, "--group", group));
+    String given = String.join("=", arguments);
+    boolean pulls = given.contains("--mode=pull");
+    if (!pulls) {
+      all.addAll(List.of("--endpoints", endpoints));
+    } else if (!given.contains("--name-server")) {
+      all.addAll(List.of("--name-server", nameServer.get()));
+    }
+    all.addAll(List.of("--topic", topic, "--group", group));
     all.addAll(List.of("--db", database.url(), "--migrate", "--http-port", "0"));
     all.addAll(List.of("--output", "json"));
     all.addAll(List.of(arguments));

@@ -5,7 +5,8 @@ import java.util.regex.Pattern;
 
 /** Validates names of topics and consumer groups. The character % is reserved for RocketMQ. */
 final class Names {
-  private static final Pattern NAME = Pattern.compile("[a-zA-Z0-9_-]{1,120}");
+  private static final Pattern NAME =
+      Pattern.compile("(?=.{1,120}$)([a-zA-Z0-9_-]+%)?[a-zA-Z0-9_-]+");
 
   private Names() {}
 

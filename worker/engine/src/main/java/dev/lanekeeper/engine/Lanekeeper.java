@@ -103,8 +103,18 @@ public interface Lanekeeper extends AutoCloseable {
   interface Builder extends Configurable<Builder> {
     /**
      * Sets the address and credentials of the RocketMQ proxy, which {@link Lanekeeper#start} needs.
+     * Pull mode ignores the address, and needs this method only for credentials, TLS or a
+     * namespace.
      */
     Builder broker(ClientConfiguration configuration);
+
+    /**
+     * Gives the relay other connection settings than those of {@link #broker}, such as its own
+     * credentials.
+     */
+    default Builder relayBroker(ClientConfiguration configuration) {
+      throw new UnsupportedOperationException();
+    }
 
     /** Adds a consumer. Each one needs a handler and a consumer group of its own. */
     Builder consumer(String topic, String consumerGroup, Consumer<ConsumerBuilder> configuration);

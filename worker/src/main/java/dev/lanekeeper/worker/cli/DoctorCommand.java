@@ -34,7 +34,7 @@ import picocli.CommandLine.Model.CommandSpec;
     description = {
       "Check the broker, the database and the settings, and explain how to fix problems.",
       "",
-      "Use the same options as for 'run'. This command receives no messages and changes nothing. Without --admin-endpoint, a broker with automatic creation may create a missing consumer group."
+      "Use the same options as for 'run'. This command receives no messages and changes nothing. Without --name-server, a broker with automatic creation may create a missing consumer group."
     },
     exitCodeList = {
       "0:A worker can start.",

@@ -4,17 +4,16 @@ import static java.util.Objects.requireNonNull;
 
 import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.ProgramException;
-import dev.lanekeeper.common.broker.Endpoints;
+import dev.lanekeeper.common.broker.NameServers;
 import dev.lanekeeper.common.output.CountText;
 import dev.lanekeeper.engine.internal.operate.NotPossibleException;
 import dev.lanekeeper.engine.internal.schema.Schema;
 import dev.lanekeeper.program.ProgramCommand;
-import dev.lanekeeper.program.broker.BrokerOptions;
-import dev.lanekeeper.program.broker.EndpointsConverter;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.database.DatabaseOptions;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.output.Table;
+import dev.lanekeeper.worker.config.NameServerOptions;
 import dev.lanekeeper.worker.config.PointInTime;
 import dev.lanekeeper.worker.operate.outbox.OutboxResync;
 import dev.lanekeeper.worker.operate.outbox.OutboxResync.Plan;
@@ -42,7 +41,7 @@ import picocli.CommandLine.Option;
       "69:A broker or the database is unavailable."
     },
     footer = {
-      "  java -jar worker.jar outbox resync --since 02:30 --admin-endpoint ns:9876",
+      "  java -jar worker.jar outbox resync --since 02:30 --name-server ns:9876",
       "  java -jar worker.jar outbox resync --config shop.properties --since 02:30"
     })
 final class ResyncOutbox extends ProgramCommand {
@@ -67,13 +66,7 @@ final class ResyncOutbox extends ProgramCommand {
           "A time before the backup began, such as 02:30 or 2026-05-02T02:30Z. The topic is read from then on. An earlier time only takes longer.")
   private @Nullable PointInTime since;
 
-  @Option(
-      names = "--admin-endpoint",
-      paramLabel = "HOST:PORT",
-      required = true,
-      converter = EndpointsConverter.Hosts.class,
-      description = "The address of a RocketMQ NameServer.")
-  private @Nullable Endpoints nameServers;
+  @Mixin private NameServerOptions nameServerOptions = new NameServerOptions();
 
   @Option(
       names = "--dry-run",
@@ -97,13 +90,10 @@ final class ResyncOutbox extends ProgramCommand {
 
   @Override
   public Integer call() {
+    NameServers nameServers = nameServerOptions.nameServers();
     try (Database open = Database.openShared(database.settings(CONNECTIONS, System.getenv()))) {
       new Schema(open).requireCurrent();
-      resync(
-          new OutboxResync(
-              open.jdbi(),
-              BrokerOptions.nameServers(requireNonNull(nameServers), System.getenv()),
-              topic));
+      resync(new OutboxResync(open.jdbi(), nameServers, topic));
       return ExitCode.OK.code();
     } catch (NotPossibleException refusal) {
       throw new ProgramException(ExitCode.DATA, refusal.getMessage(), refusal);

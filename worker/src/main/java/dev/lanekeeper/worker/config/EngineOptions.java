@@ -40,20 +40,23 @@ public final class EngineOptions {
                 "How many deferred messages one message group may have. Further messages stay in the broker and block their queue. All groups together may have 20 times as many, and 1 GB. Default: ${DEFAULT-VALUE}."),
         option(EngineSetting.MODE, "MODE", Section.CONSUMER_GROUP)
             .description(
-                "How to receive messages: simple or push. In push mode, the proxy extends the reservation of messages. After a crash, other workers then wait longer for them. Default: ${DEFAULT-VALUE}."),
+                "How to receive messages: simple, push or pull. Simple and push need a RocketMQ proxy. Pull needs only --name-server. After a crash, other workers wait longest in push mode. Default: ${DEFAULT-VALUE}."),
         option(EngineSetting.INVISIBLE_TIME, "DURATION", Section.CONSUMER_GROUP)
             .description(
                 "How long the broker reserves a message for this worker, from 10s to 12h. The worker extends the time while it processes the message. After a crash, other workers wait until the time is over. Default: ${DEFAULT-VALUE}."),
         option(EngineSetting.RECEIVE_BATCH, "N", Section.CONSUMER_GROUP)
             .description(
-                "How many messages to receive at once in simple mode, from 1 to 32. Use 1 for messages of several megabytes, because the worker keeps a batch of each queue in memory. Default: 1 to 32, as many as the worker can soon process."),
-        option(EngineSetting.ADMIN_ENDPOINT, "HOST:PORT", Section.CONSUMER_GROUP)
+                "How many messages to receive at once in simple mode, from 1 to 32. Use 1 for messages of several megabytes, because the worker keeps a batch of each queue in memory. Default: 1 to 32, as many as the worker can soon process. In pull mode, how many messages of a queue are processed at once, from 1 to 1024; 256 by default."),
+        option(EngineSetting.NAME_SERVER, "HOST:PORT", Section.CONSUMER_GROUP)
             .converters(new EndpointsConverter.Hosts())
             .description(
-                "The address of a RocketMQ NameServer, or several as HOST:PORT;HOST:PORT. With it, the worker reports the backlog, and queues without an acknowledgement for longer than --invisible-time and 3 minutes. A new consumer group then starts at the first message, not near the end of the topic. Requests are signed with the credentials for the proxy, and use no TLS."),
+                "The address of a RocketMQ NameServer, or several as HOST:PORT;HOST:PORT. Pull mode needs it. With it, the worker reports the backlog, and queues without an acknowledgement for longer than --invisible-time and 3 minutes. A new consumer group then starts at the first message, not near the end of the topic. These requests are signed with the worker's credentials, and use no TLS."),
+        option(EngineSetting.ADMIN_ENDPOINT, "HOST:PORT", Section.RARE)
+            .converters(new EndpointsConverter.Hosts())
+            .description("The earlier name of --name-server."),
         option(EngineSetting.ON_LOST_COMMITS, "RECOVERY", Section.CONSUMER_GROUP)
             .description(
-                "What to do if the database has lost commits in a restore or a failover: pause or rewind. With pause, the consumer group waits for an operator. With rewind, the workers receive the lost messages again and continue; this needs --admin-endpoint. Default: ${DEFAULT-VALUE}."),
+                "What to do if the database has lost commits in a restore or a failover: pause or rewind. With pause, the consumer group waits for an operator. With rewind, the workers receive the lost messages again and continue; this needs --name-server. Default: ${DEFAULT-VALUE}."),
         option(EngineSetting.TAGS, "TAGS", Section.RARE)
             .description(
                 "The tags that the broker delivers, separated by commas. Other messages leave gaps in consecutive sequences, so use --ignore-types for those. Default: all tags."),

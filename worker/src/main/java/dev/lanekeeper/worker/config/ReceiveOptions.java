@@ -23,7 +23,7 @@ public final class ReceiveOptions {
       paramLabel = "NAME",
       defaultValue = "ledger-worker",
       description =
-          "The consumer group. It must be configured for ordered delivery. Default: ${DEFAULT-VALUE}.")
+          "The consumer group. Except in pull mode, it must be configured for ordered delivery. Default: ${DEFAULT-VALUE}.")
   private String group = "ledger-worker";
 
   @Mixin private CommandSpec engine = EngineOptions.receiving();

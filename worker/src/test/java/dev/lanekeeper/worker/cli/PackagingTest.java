@@ -181,8 +181,7 @@ class PackagingTest {
         .hasSize(3)
         .extracting(selector -> selector.path("app.kubernetes.io/instance").asString(""))
         .containsOnly("ledger-worker");
-    assertThat(manifest("ConfigMap").toString())
-        .contains("group = ledger-worker", "admin-endpoint =");
+    assertThat(manifest("ConfigMap").toString()).contains("group = ledger-worker", "name-server =");
     assertThat(manifest("NetworkPolicy").findValuesAsString("port")).contains("9876", "10911");
   }
 

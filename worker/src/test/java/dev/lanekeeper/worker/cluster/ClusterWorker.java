@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A packaged worker with its own consumer group and database, and a handler from a jar. */
 final class ClusterWorker implements AutoCloseable {
-  static final String ADMIN = "--admin-endpoint=localhost:9876";
+  static final String ADMIN = "--name-server=localhost:9876";
 
   final String mode;
   final Programs programs;

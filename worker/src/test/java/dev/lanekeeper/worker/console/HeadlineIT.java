@@ -88,7 +88,7 @@ class HeadlineIT {
                 "--http-url=http://" + endpointProxy.endpoints(),
                 "--outage-threshold=1s",
                 "--invisible-time=10s",
-                "--admin-endpoint=" + nameServer);
+                "--name-server=" + nameServer);
         JavaProcess billingWorker =
             billing.worker(
                 database,

@@ -71,7 +71,7 @@ class AccessControlIT {
     JavaProcess.Result sent = replay(valid).await(TIMEOUT);
     assertThat(sent.exitCode()).as(sent.stderr()).isZero();
     JavaProcess.Result applied =
-        worker(valid, "--until-idle=5s", "--admin-endpoint=" + nameServers()).await(TIMEOUT);
+        worker(valid, "--until-idle=5s", "--name-server=" + nameServers()).await(TIMEOUT);
     assertThat(applied.exitCode()).as(applied.stderr()).isZero();
 
     assertThat(new LedgerDatabase(DatabaseProduct.H2, folder).balances())
@@ -92,7 +92,7 @@ class AccessControlIT {
             .run(
                 new LedgerDatabase(DatabaseProduct.H2, folder),
                 "--preflight=off",
-                "--admin-endpoint=" + nameServers());
+                "--name-server=" + nameServers());
 
     assertThat(result.exitCode()).as(result.stderr()).isEqualTo(69);
     assertThat(result.stderr()).contains("start offset", "access denied", "LANEKEEPER_ACCESS_KEY");

@@ -48,7 +48,7 @@ class DashboardIT {
     TestLedger ledger = TestLedger.interleaved(40, 20, 1).withNote("pause:40"); // Half a minute.
     programs.replay(ledger);
     try (JavaProcess worker =
-            programs.faultyWorker(database, "--admin-endpoint", broker.nameServer());
+            programs.faultyWorker(database, "--name-server", broker.nameServer());
         HealthWatch health = HealthWatch.of(worker);
         Prometheus prometheus = Prometheus.start(program, folder, health.url())) {
       await()

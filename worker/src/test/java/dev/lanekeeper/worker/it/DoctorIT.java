@@ -107,7 +107,7 @@ class DoctorIT {
                 "--group=doctor",
                 "--db=jdbc:h2:file:" + folder.resolve("worker")));
     if (asksNameServer) {
-      arguments.add("--admin-endpoint=" + local.nameServer());
+      arguments.add("--name-server=" + local.nameServer());
     } else {
       // Any request would reload the route, so the test cannot observe when it has become old.
       await().pollDelay(LocalTestBroker.SETTINGS_CACHE_TIME).until(() -> true);
@@ -246,7 +246,7 @@ class DoctorIT {
             broker,
             TOPIC,
             "doctor",
-            "--admin-endpoint",
+            "--name-server",
             broker.nameServer(),
             "--redelivery-horizon",
             "8784h",
@@ -258,13 +258,12 @@ class DoctorIT {
     report.assertFinding("ok", "retention", "keeps messages for 8760 h");
     report.assertFinding("ok", "start offset", "'doctor' skips no message");
 
-    DoctorReport tooShort =
-        doctor(broker, TOPIC, "doctor", "--admin-endpoint", broker.nameServer());
+    DoctorReport tooShort = doctor(broker, TOPIC, "doctor", "--name-server", broker.nameServer());
     tooShort.assertFinding("warning", "retention", "8760 h", "--redelivery-horizon 8784h");
 
     try (ClosedPort closed = new ClosedPort()) {
       String closedAddress = closed.address();
-      DoctorReport wrong = doctor(broker, TOPIC, "doctor", "--admin-endpoint", closedAddress);
+      DoctorReport wrong = doctor(broker, TOPIC, "doctor", "--name-server", closedAddress);
       assertThat(wrong.exitCode()).as(wrong.text()).isZero();
       wrong.assertFinding("warning", "retention", "not known: NameServer " + closedAddress);
       wrong.assertFinding("warning", "start offset", "not known: NameServer " + closedAddress);

@@ -76,7 +76,7 @@ class FailoverIT {
       "--handler=steps",
       "--dedup-key=key",
       "--mode=" + mode,
-      "--admin-endpoint=" + broker.nameServer(),
+      "--name-server=" + broker.nameServer(),
       "--on-lost-commits=rewind"
     };
     Random random = new Random(seed);

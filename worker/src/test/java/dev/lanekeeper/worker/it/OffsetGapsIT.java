@@ -69,7 +69,7 @@ class OffsetGapsIT {
   @Test
   void expiredMessagesAreCountedAndLeftToTheOperator() throws Exception {
     LedgerDatabase database = new LedgerDatabase(DatabaseProduct.POSTGRESQL, folder);
-    String admin = "--admin-endpoint=" + broker.nameServer();
+    String admin = "--name-server=" + broker.nameServer();
     try (PlainStream stream = new PlainStream(folder, broker, "expired", 1, database)) {
       try (JavaProcess first = stream.worker(Jars.worker())) {
         sendAndAwaitCheckpoint(stream, database, 5, 5);

@@ -60,7 +60,20 @@ final class SpringService implements AutoCloseable {
     return topic;
   }
 
+  /** Creates the topic and the consumer group in a namespace, without ordered delivery. */
+  void createInNamespace(String namespace, int queues) {
+    broker.createNormalTopic(namespace + "%" + topic);
+    broker.changeQueues(namespace + "%" + topic, queues);
+    broker.createGroup(namespace + "%" + topic, false);
+  }
+
   JavaProcess start(List<String> jvmOptions, List<String> properties) {
+    List<String> all = new ArrayList<>(properties);
+    all.add("lanekeeper.endpoints=" + broker.endpoints());
+    return startWithoutProxy(jvmOptions, all);
+  }
+
+  JavaProcess startWithoutProxy(List<String> jvmOptions, List<String> properties) {
     List<String> arguments = new ArrayList<>(jvmOptions);
     arguments.addAll(
         List.of(
@@ -69,8 +82,7 @@ final class SpringService implements AutoCloseable {
             jar.toString(),
             "--topic=" + topic,
             "--spring.datasource.url=" + url,
-            "--rocketmq.name-server=" + broker.nameServer(),
-            "--lanekeeper.endpoints=" + broker.endpoints()));
+            "--rocketmq.name-server=" + broker.nameServer()));
     properties.forEach(property -> arguments.add("--" + property));
     JavaProcess instance = JavaProcess.start(folder, Map.of(), arguments);
     instances.add(instance);

@@ -133,7 +133,7 @@ class UnusualDeliveriesIT {
   void messageInTheRetryTopicIsReportedAndRecovered() throws Exception {
     assumeThat(broker).isInstanceOf(LocalTestBroker.class); // Its NameServer is reachable.
     String nameServer = ((LocalTestBroker) broker).nameServer();
-    String admin = "--admin-endpoint=" + nameServer;
+    String admin = "--name-server=" + nameServer;
     String retryTopic = "%RETRY%" + name + "_" + name;
     RetryTopicReader reader = new RetryTopicReader(NameServers.parse(nameServer), name, name);
     Instant before = Instant.now().minusSeconds(60);

@@ -112,7 +112,7 @@ final class History implements AutoCloseable {
       "--handlers-path=" + handler,
       "--handler=model",
       "--dedup-key=key",
-      "--admin-endpoint=" + broker.nameServer(),
+      "--name-server=" + broker.nameServer(),
       "--on-lost-commits=rewind",
       "--invisible-time=10s",
       "--until-idle=1h", // Shortens the long polls of push mode.

@@ -217,7 +217,7 @@ public final class LocalTestBroker implements TestBroker {
     return data;
   }
 
-  /** Returns the address of the NameServer. */
+  @Override
   public String nameServer() {
     return readyField("namesrv");
   }

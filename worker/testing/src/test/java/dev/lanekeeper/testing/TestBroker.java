@@ -1,10 +1,17 @@
 package dev.lanekeeper.testing;
 
+import org.junit.jupiter.api.Assumptions;
+
 /** The RocketMQ that integration tests run against. Each test makes its own topic and groups. */
 public interface TestBroker extends AutoCloseable {
 
   /** Returns the address of the proxy. */
   String endpoints();
+
+  /** Returns the address of the NameServer, or aborts the test if it cannot be reached. */
+  default String nameServer() {
+    return Assumptions.abort("this broker's NameServer cannot be reached");
+  }
 
   /** Creates a FIFO topic. */
   void createTopic(String name, int queues);

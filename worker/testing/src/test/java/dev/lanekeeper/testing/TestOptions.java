@@ -27,10 +27,16 @@ public final class TestOptions {
     return minutes == null ? unlessSet : Duration.ofMinutes(minutes);
   }
 
-  /** Returns the receive mode of {@code -Dtest.mode}, or else all modes. */
+  /**
+   * Returns the receive mode of {@code -Dtest.mode}, or else all modes; pull mode only with {@code
+   * -Plong}.
+   */
   public static List<String> modes() {
     String mode = System.getProperty("test.mode");
-    return mode == null ? List.of("simple", "push") : List.of(mode);
+    if (mode != null) {
+      return List.of(mode);
+    }
+    return isLong() ? List.of("simple", "push", "pull") : List.of("simple", "push");
   }
 
   /** Returns {@code -Dtest.database}: h2, postgresql, mariadb or mysql. */

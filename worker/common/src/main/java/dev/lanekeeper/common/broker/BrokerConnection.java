@@ -4,7 +4,10 @@ import java.time.Duration;
 import org.apache.rocketmq.client.apis.ClientConfiguration;
 import org.apache.rocketmq.client.java.misc.MetadataUtils;
 
-/** The settings for connecting to RocketMQ's proxy. Implementations are thread-safe. */
+/**
+ * The settings for connecting to RocketMQ's proxy, or in pull mode to its NameServers and brokers.
+ * Implementations are thread-safe.
+ */
 public interface BrokerConnection {
   Endpoints endpoints();
 
@@ -16,6 +19,11 @@ public interface BrokerConnection {
   boolean hasCredentials();
 
   ClientConfiguration clientConfiguration();
+
+  /** Returns a connection with the same settings, to other servers. */
+  default BrokerConnection to(Endpoints servers) {
+    return new ConfiguredBroker(servers, clientConfiguration());
+  }
 
   /**
    * Returns the connection settings from an application's RocketMQ client configuration.

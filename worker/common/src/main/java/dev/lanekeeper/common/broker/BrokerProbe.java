@@ -17,7 +17,6 @@ import dev.lanekeeper.common.Causes;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.rocketmq.client.apis.ClientConfiguration;
@@ -58,19 +57,6 @@ public final class BrokerProbe {
 
   public ProbeResult<TopicRoute> route(String address, String topic) {
     return execute(address, client -> route(client, endpoints(address).toProtobuf(), topic));
-  }
-
-  /** Returns the names of the brokers that serve a topic; empty if the proxy does not answer. */
-  public Optional<Set<String>> brokers(String topic) {
-    ProbeResult<TopicRoute> route = route(configuration.getEndpoints(), topic);
-    if (route instanceof ProbeResult.Success<TopicRoute> given) {
-      return Optional.of(given.value().brokers().keySet());
-    }
-    // A NameServer drops a topic's route when the topic's last broker is unregistered. "Topic not
-    // found" is therefore a valid response, which means that no broker serves the topic.
-    return ((ProbeResult.Failed<TopicRoute>) route).kind() == ClientFailure.TOPIC_NOT_FOUND
-        ? Optional.of(Set.of())
-        : Optional.empty();
   }
 
   public ProbeResult<GroupSettings> settings(String address, String topic, String group) {

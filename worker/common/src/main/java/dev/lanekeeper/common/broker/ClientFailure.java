@@ -85,7 +85,12 @@ public enum ClientFailure {
 
   /** Classifies a failure by response code, then by message text, then by transport error. */
   public static ClientFailure of(Throwable failure) {
-    List<Throwable> parts = parts(failure);
+    return ClassifiedException.in(failure)
+        .map(ClassifiedException::kind)
+        .orElseGet(() -> of(parts(failure)));
+  }
+
+  private static ClientFailure of(List<Throwable> parts) {
     for (Throwable part : parts) {
       ClientFailure found = byResponseCode(part);
       if (found != null) {

@@ -4,6 +4,7 @@ import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.ProgramException;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -17,6 +18,15 @@ record FailureExplanation(ClientStart start) {
       Pattern.compile("(?:connect to|request to|channel|addr\\w*)\\W+([\\w.-]+:\\d+)");
 
   ProgramException of(Throwable failure) {
+    Optional<ClassifiedException> classified =
+        ClassifiedException.in(failure)
+            .filter(known -> known.kind() != ClientFailure.TOPIC_NOT_FOUND);
+    if (classified.isPresent()) {
+      return new ProgramException(
+          classified.get().kind().isTransient() ? ExitCode.UNAVAILABLE : ExitCode.CONFIGURATION,
+          String.valueOf(classified.get().getMessage()),
+          failure);
+    }
     return switch (ClientFailure.of(failure)) {
       case TOPIC_NOT_FOUND ->
           new ProgramException(

@@ -1,6 +1,15 @@
 package dev.lanekeeper.common.broker;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.security.GeneralSecurityException;
+import java.util.Base64;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+import org.apache.rocketmq.client.apis.SessionCredentials;
 import org.apache.rocketmq.client.apis.SessionCredentialsProvider;
 
 /**
@@ -9,11 +18,50 @@ import org.apache.rocketmq.client.apis.SessionCredentialsProvider;
  *
  * @param endpoints the NameServers, which are tried in this order
  * @param credentials signs the requests to the brokers; empty for a cluster without access control
+ * @param namespace the namespace of RocketMQ's classic client, or an empty string
  */
-public record NameServers(Endpoints endpoints, Optional<SessionCredentialsProvider> credentials) {
+public record NameServers(
+    Endpoints endpoints, Optional<SessionCredentialsProvider> credentials, String namespace) {
+
+  private static final String SIGNATURE_ALGORITHM = "HmacSHA1";
 
   /** Parses the addresses of a cluster without access control; see {@link Endpoints#parseHosts}. */
   public static NameServers parse(String addresses) {
-    return new NameServers(Endpoints.parseHosts(addresses), Optional.empty());
+    return new NameServers(Endpoints.parseHosts(addresses), Optional.empty(), "");
+  }
+
+  public NameServers withNamespace(String name) {
+    return new NameServers(endpoints, credentials, name);
+  }
+
+  /**
+   * Returns the name that a topic or consumer group has at the brokers, such as {@code
+   * prod%orders}.
+   */
+  public String qualify(String name) {
+    return namespace.isEmpty() ? name : namespace + "%" + name;
+  }
+
+  /**
+   * Returns a request's fields with the access key and a signature, if there are credentials. As in
+   * RocketMQ's {@code AclClientRPCHook}, the signature covers all values, sorted by field name, and
+   * the body.
+   */
+  public Map<String, String> sign(Map<String, String> fields, byte[] body) {
+    if (credentials.isEmpty()) {
+      return fields;
+    }
+    SessionCredentials user = credentials.get().getSessionCredentials();
+    Map<String, String> signed = new TreeMap<>(fields);
+    signed.put("AccessKey", user.getAccessKey());
+    try {
+      Mac mac = Mac.getInstance(SIGNATURE_ALGORITHM);
+      mac.init(new SecretKeySpec(user.getAccessSecret().getBytes(UTF_8), SIGNATURE_ALGORITHM));
+      signed.values().forEach(value -> mac.update(value.getBytes(UTF_8)));
+      signed.put("Signature", Base64.getEncoder().encodeToString(mac.doFinal(body)));
+      return signed;
+    } catch (GeneralSecurityException unsupported) {
+      throw new IllegalStateException("every JDK has " + SIGNATURE_ALGORITHM, unsupported);
+    }
   }
 }

@@ -6,6 +6,7 @@ import apache.rocketmq.v2.Permission;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -17,7 +18,7 @@ import java.util.stream.Collectors;
  * @param queues the number of readable queues on all master brokers
  * @param brokers the number of instances (master and replicas) of each broker that has a readable
  *     master, by name
- * @param types the message types that the topic accepts
+ * @param types the message types that the topic accepts; empty if a NameServer gave the route
  * @param endpoints the proxy address that the route advertises to clients
  */
 public record TopicRoute(
@@ -53,6 +54,18 @@ public record TopicRoute(
     apache.rocketmq.v2.Endpoints target =
         readable.isEmpty() ? queriedProxy : readable.get(0).getBroker().getEndpoints();
     return new TopicRoute(readable.size(), instanceCounts, types, text(target));
+  }
+
+  /** Returns the names of the brokers that serve a topic; empty if the request got no answer. */
+  public static Optional<Set<String>> brokersOf(ProbeResult<TopicRoute> route) {
+    if (route instanceof ProbeResult.Success<TopicRoute> given) {
+      return Optional.of(given.value().brokers().keySet());
+    }
+    // A NameServer drops a topic's route when the topic's last broker is unregistered. "Topic not
+    // found" is therefore a valid response, which means that no broker serves the topic.
+    return ((ProbeResult.Failed<TopicRoute>) route).kind() == ClientFailure.TOPIC_NOT_FOUND
+        ? Optional.of(Set.of())
+        : Optional.empty();
   }
 
   /**

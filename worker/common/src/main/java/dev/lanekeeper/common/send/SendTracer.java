@@ -9,11 +9,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /** Records a span for each attempt to send a message. Thread-safe. */
-final class SendTracer {
+public final class SendTracer {
   private final MessageSpans spans;
   private final String topic;
 
-  SendTracer(MessageSpans spans, String topic) {
+  public SendTracer(MessageSpans spans, String topic) {
     this.spans = spans;
     this.topic = topic;
   }
@@ -24,7 +24,7 @@ final class SendTracer {
    * @param send sends the message. The span's trace context is added to the message first, unless
    *     the message already has one
    */
-  CompletableFuture<Receipt.Stored> trace(
+  public CompletableFuture<Receipt.Stored> trace(
       EventMessage message, Function<EventMessage, CompletableFuture<Receipt.Stored>> send) {
     if (!spans.isEnabled()) {
       return send.apply(message);

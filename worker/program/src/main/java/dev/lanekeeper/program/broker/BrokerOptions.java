@@ -36,7 +36,7 @@ public final class BrokerOptions implements BrokerConnection {
       names = "--namespace",
       paramLabel = "NAME",
       description =
-          "The namespace of the topic and the consumer group at a hosted service, such as the id of a serverless ApsaraMQ instance. Default: none.")
+          "The namespace of the topic and the consumer group at a hosted service, such as the id of a serverless ApsaraMQ instance. In pull mode, the namespace of the classic client: with prod, the topic orders is prod%%orders at the brokers. Default: none.")
   @InSection(Section.RARE)
   private @Nullable String namespace;
 
@@ -160,6 +160,7 @@ public final class BrokerOptions implements BrokerConnection {
     return new NameServers(
         endpoints,
         CurrentCredentials.of(environment, System::nanoTime)
-            .map(SessionCredentialsProvider.class::cast));
+            .map(SessionCredentialsProvider.class::cast),
+        "");
   }
 }

@@ -16,6 +16,7 @@ import org.slf4j.LoggerFactory;
  */
 final class ClientLog {
   private static final String CONFIGURATION = "rocketmq.logback.configurationFile";
+  private static final String CLASSIC_CONFIGURATION = "rmq.logback.configurationFile";
   private static final String ROOT = "rocketmq.log.root";
   private static final String LEVEL = "rocketmq.log.level";
   private static final String FRAMES = "rocketmq.log.frames";
@@ -59,6 +60,11 @@ final class ClientLog {
     }
     System.setProperty(
         CONFIGURATION, RESOURCES + (file ? "client-log-file.xml" : "client-log-off.xml"));
+    System.setProperty(
+        CLASSIC_CONFIGURATION,
+        System.getProperty(
+            CLASSIC_CONFIGURATION,
+            RESOURCES + (file ? "classic-client-log-file.xml" : "classic-client-log-off.xml")));
   }
 
   /** Returns a folder named after the user, because all users share the temporary directory. */

@@ -73,18 +73,20 @@ public final class LanekeeperAutoConfiguration {
       ObjectProvider<MeterRegistry> registry,
       ObjectProvider<MessageInterceptor> interceptors,
       ObjectProvider<LanekeeperCustomizer> customizers) {
-    SetupChecks.checkClassPath();
+    if (!properties.inheritsConnection()) { // Pull mode uses no class of gRPC.
+      SetupChecks.checkClassPath();
+    }
     ListenerDatabase primary = databases.primary();
     DataSource dataSource = primary.dataSource();
     databases.watchTransactions(dataSource);
 
     Lanekeeper.Builder builder =
         Lanekeeper.builder(dataSource)
-            .broker(properties.broker())
             .connectInBackground(
                 properties.find("connect-in-background", Boolean.class).orElse(true))
             .transactions(SpringTransaction.provider(primary))
             .settingNames(name -> LanekeeperProperties.PREFIX + name);
+    properties.connect(builder);
     properties.configure(builder);
     if (properties.find("relay-enabled", Boolean.class).orElse(true)) {
       builder.relay(properties.list("relay-topics").toArray(String[]::new));

@@ -25,6 +25,7 @@ import org.springframework.boot.context.properties.source.UnboundElementsSourceF
 import org.springframework.boot.origin.PropertySourceOrigin;
 import org.springframework.boot.origin.SystemEnvironmentOrigin;
 import org.springframework.core.env.Environment;
+import org.springframework.util.ClassUtils;
 
 /**
  * Reads {@code lanekeeper.*}. The engine's settings are passed on as text, so that their defaults
@@ -34,6 +35,8 @@ final class LanekeeperProperties {
   private static final Logger log = LoggerFactory.getLogger(LanekeeperProperties.class);
 
   static final String PREFIX = "lanekeeper.";
+  private static final String ROCKETMQ_NAME_SERVER = "rocketmq.name-server";
+  private static final String PULL_MODULE = "dev.lanekeeper.pull.ClassicClient";
 
   /** The properties that the starter reads itself. */
   static final Set<String> STARTER_NAMES =
@@ -76,12 +79,58 @@ final class LanekeeperProperties {
     return find(name, String[].class).map(List::of).orElse(List.of());
   }
 
-  ClientConfiguration broker() {
+  /** Sets the addresses and credentials, and the mode that follows from them. */
+  void connect(Lanekeeper.Builder builder) {
+    if (inheritsConnection()) {
+      builder
+          .set("mode", "pull", ROCKETMQ_NAME_SERVER)
+          .set("name-server", rocketMq("name-server").orElseThrow(), ROCKETMQ_NAME_SERVER)
+          .broker(broker(List.of("consumer", "producer")))
+          .relayBroker(broker(List.of("producer", "consumer")));
+    } else {
+      builder.broker(broker(List.of()));
+    }
+  }
+
+  /** Returns whether the service connects in pull mode, with the properties of rocketmq-spring. */
+  boolean inheritsConnection() {
+    boolean pulls =
+        find("mode", String.class)
+            .map("pull"::equalsIgnoreCase)
+            .orElseGet(
+                () ->
+                    find("endpoints", String.class).isEmpty()
+                        && ClassUtils.isPresent(PULL_MODULE, getClass().getClassLoader()));
+    Optional<String> inherited = rocketMq("name-server");
+    // The credentials of rocketmq-spring must not go to another cluster.
+    return pulls
+        && inherited.isPresent()
+        && find("name-server", String.class).or(() -> inherited).equals(inherited);
+  }
+
+  private Optional<String> rocketMq(String name) {
+    return Optional.ofNullable(binder.bind("rocketmq." + name, String.class).orElse(null))
+        .filter(value -> !value.isBlank());
+  }
+
+  /**
+   * Returns the settings of a connection.
+   *
+   * @param roles the sections of {@code rocketmq.*} that provide defaults. The second one provides
+   *     only credentials, if the first has none
+   */
+  ClientConfiguration broker(List<String> roles) {
     String endpoints = find("endpoints", String.class).orElse("127.0.0.1:8081");
-    boolean tls = find("tls", Boolean.class).orElse(false);
+    Optional<String> role = roles.stream().findFirst();
+    boolean tls =
+        find("tls", Boolean.class)
+            .or(() -> role.flatMap(name -> rocketMq(name + ".tls-enable")).map(Boolean::valueOf))
+            .orElse(false);
     ClientConfigurationBuilder client =
         ClientConfiguration.newBuilder().setEndpoints(endpoints).enableSsl(tls);
-    find("namespace", String.class).ifPresent(client::setNamespace);
+    find("namespace", String.class)
+        .or(() -> role.flatMap(name -> rocketMq(name + ".namespace")))
+        .ifPresent(client::setNamespace);
     find("request-timeout", Duration.class).ifPresent(client::setRequestTimeout);
     String accessKey = find("access-key", String.class).orElse("");
     String secretKey = find("secret-key", String.class).orElse("");
@@ -90,7 +139,12 @@ final class LanekeeperProperties {
           "The broker's credentials are incomplete.",
           "Set both lanekeeper.access-key and lanekeeper.secret-key.");
     }
-    if (!accessKey.isEmpty()) {
+    if (accessKey.isEmpty()) {
+      roles.stream()
+          .flatMap(name -> inheritedCredentials(name).stream())
+          .findFirst()
+          .ifPresent(client::setCredentialProvider);
+    } else {
       client.setCredentialProvider(new StaticSessionCredentialsProvider(accessKey, secretKey));
       if (!tls && isRemote(endpoints)) {
         log.warn(
@@ -99,6 +153,14 @@ final class LanekeeperProperties {
       }
     }
     return client.build();
+  }
+
+  private Optional<StaticSessionCredentialsProvider> inheritedCredentials(String role) {
+    return rocketMq(role + ".access-key")
+        .flatMap(
+            user ->
+                rocketMq(role + ".secret-key")
+                    .map(secret -> new StaticSessionCredentialsProvider(user, secret)));
   }
 
   private static boolean isRemote(String endpoints) {

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import javax.sql.DataSource;
+import org.apache.rocketmq.client.apis.ClientConfiguration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -174,7 +175,8 @@ class SetupTest {
     ConfigurationPropertySources.attach(environment);
 
     try (RecordedLog log = new RecordedLog()) {
-      assertThat(new LanekeeperProperties(environment).broker().isSslEnabled()).isEqualTo(tls);
+      assertThat(new LanekeeperProperties(environment).broker(List.of()).isSslEnabled())
+          .isEqualTo(tls);
       assertThat(log.linesWith("lanekeeper.tls=true")).hasSize(warnings);
     }
   }
@@ -185,6 +187,45 @@ class SetupTest {
         withoutJpa(WrongKey.class).run("--lanekeeper.enabled=false")) {
       assertThat(context.getBeanNamesForType(Lanekeeper.class)).isEmpty();
     }
+  }
+
+  @Test
+  void serviceWithoutThePullModuleKeepsItsMode() {
+    assertThat(propertiesOf(Map.of("rocketmq.name-server", "ns:9876")).inheritsConnection())
+        .isFalse();
+  }
+
+  @Test
+  void pullModeInheritsThePropertiesOfRocketMqSpringOnlyForTheSameCluster() {
+    Map<String, Object> values =
+        new TreeMap<>(
+            Map.of(
+                "lanekeeper.mode",
+                "pull",
+                "rocketmq.name-server",
+                "ns:9876",
+                "rocketmq.consumer.namespace",
+                "prod",
+                "rocketmq.producer.access-key",
+                "sender",
+                "rocketmq.producer.secret-key",
+                "secret"));
+    LanekeeperProperties properties = propertiesOf(values);
+
+    assertThat(properties.inheritsConnection()).isTrue();
+    assertThat(properties.broker(List.of("consumer", "producer")).getNamespace()).isEqualTo("prod");
+    ClientConfiguration relay = properties.broker(List.of("producer", "consumer"));
+    assertThat(relay.getNamespace()).isEmpty();
+    assertThat(relay.getCredentialsProvider().orElseThrow().getSessionCredentials().getAccessKey())
+        .isEqualTo("sender");
+    values.put("lanekeeper.name-server", "other:9876");
+    assertThat(propertiesOf(values).inheritsConnection()).isFalse();
+  }
+
+  private static LanekeeperProperties propertiesOf(Map<String, Object> values) {
+    StandardEnvironment environment = new StandardEnvironment();
+    environment.getPropertySources().addFirst(new MapPropertySource("test", values));
+    return new LanekeeperProperties(environment);
   }
 
   @Test

@@ -2,15 +2,14 @@ package dev.lanekeeper.worker.cli.consumer;
 
 import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.ProgramException;
-import dev.lanekeeper.common.broker.Endpoints;
+import dev.lanekeeper.common.broker.NameServers;
 import dev.lanekeeper.engine.internal.operate.Rewind;
-import dev.lanekeeper.program.broker.BrokerOptions;
-import dev.lanekeeper.program.broker.EndpointsConverter;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.output.Table;
 import dev.lanekeeper.worker.cli.groups.ConsumerGroupCommand;
 import dev.lanekeeper.worker.cli.groups.OperatorOptions;
+import dev.lanekeeper.worker.config.NameServerOptions;
 import dev.lanekeeper.worker.config.PointInTime;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -38,8 +37,8 @@ import picocli.CommandLine.Option;
       "69:A broker is missing or unavailable."
     },
     footer = {
-      "  java -jar worker.jar rewind --to-restore --dry-run --admin-endpoint ns:9876",
-      "  java -jar worker.jar rewind --to 14:30 --admin-endpoint ns:9876 --reason fire"
+      "  java -jar worker.jar rewind --to-restore --dry-run --name-server ns:9876",
+      "  java -jar worker.jar rewind --to 14:30 --name-server ns:9876 --reason fire"
     })
 public final class RewindConsumer extends ConsumerGroupCommand {
   private static final String CONSEQUENCES =
@@ -56,13 +55,7 @@ public final class RewindConsumer extends ConsumerGroupCommand {
   @ArgGroup(multiplicity = "1")
   private Target target = new Target();
 
-  @Option(
-      names = "--admin-endpoint",
-      paramLabel = "HOST:PORT",
-      required = true,
-      converter = EndpointsConverter.Hosts.class,
-      description = "The address of a RocketMQ NameServer.")
-  private @Nullable Endpoints nameServers;
+  @Mixin private NameServerOptions nameServerOptions = new NameServerOptions();
 
   @Option(
       names = "--dry-run",
@@ -97,19 +90,12 @@ public final class RewindConsumer extends ConsumerGroupCommand {
 
   @Override
   public Integer call() throws Exception {
-    return groupOptions.run(this::rewind).code();
+    NameServers nameServers = nameServerOptions.nameServers();
+    return groupOptions.run(database -> rewind(database, nameServers)).code();
   }
 
-  private ExitCode rewind(Database database) {
-    if (nameServers == null) {
-      throw new IllegalStateException("picocli requires --admin-endpoint");
-    }
-    Rewind rewind =
-        new Rewind(
-            database.jdbi(),
-            BrokerOptions.nameServers(nameServers, System.getenv()),
-            groupOptions.topic(),
-            consumerGroup());
+  private ExitCode rewind(Database database, NameServers nameServers) {
+    Rewind rewind = new Rewind(database.jdbi(), nameServers, groupOptions.topic(), consumerGroup());
     try {
       Rewind.Plan plan =
           target.time == null

@@ -24,8 +24,8 @@ public final class TopicScanner {
 
   public TopicScanner(NameServers nameServers, String topic) {
     this.brokers = new Brokers(nameServers, topic);
-    this.offsets = new Offsets(topic, "");
-    this.topic = topic;
+    this.topic = nameServers.qualify(topic);
+    this.offsets = new Offsets(this.topic, "");
   }
 
   /**

@@ -82,7 +82,7 @@ class DeadBrokerIT {
             "doctor",
             "--endpoints",
             broker.endpoints(),
-            "--admin-endpoint",
+            "--name-server",
             broker.nameServer(),
             "--topic",
             "dead-broker",

@@ -19,7 +19,7 @@ public final class BacklogReader {
 
   public BacklogReader(NameServers nameServers, String topic, String consumerGroup) {
     this.brokers = new Brokers(nameServers, topic);
-    this.offsets = new Offsets(topic, consumerGroup);
+    this.offsets = Offsets.of(nameServers, topic, consumerGroup);
     this.retryTopics = new RetryTopicReader(nameServers, topic, consumerGroup);
   }
 

@@ -15,9 +15,14 @@ import java.util.Properties;
  * @param retention how long the broker keeps messages
  * @param authorizes whether the broker checks the rights of users itself
  * @param resetsOffsets whether the broker resets offsets itself, instead of asking its clients to
+ * @param createsGroups whether the broker creates a missing consumer group when it is first used
  */
 public record BrokerConfig(
-    String version, Duration retention, boolean authorizes, boolean resetsOffsets) {
+    String version,
+    Duration retention,
+    boolean authorizes,
+    boolean resetsOffsets,
+    boolean createsGroups) {
   private static final int GET_BROKER_CONFIG = 26;
   private static final int ORDINAL_OF_5_0_0 = 413;
 
@@ -30,7 +35,8 @@ public record BrokerConfig(
         versionName(response.version()),
         retention(settings),
         Boolean.parseBoolean(settings.getProperty("authorizationEnabled")),
-        Boolean.parseBoolean(settings.getProperty("useServerSideResetOffset")));
+        Boolean.parseBoolean(settings.getProperty("useServerSideResetOffset")),
+        Boolean.parseBoolean(settings.getProperty("autoCreateSubscriptionGroup")));
   }
 
   /** Throws if the broker cannot reset the offsets of gRPC clients. */
@@ -45,11 +51,13 @@ public record BrokerConfig(
 
   /**
    * Converts an ordinal of RocketMQ's {@code MQVersion} enum to a version such as 5.3.3. The enum
-   * has two constants, a snapshot and a release, for each version from 5.0.0 to 5.9.9.
+   * has two constants, a snapshot and a release, for each version from 4.0.0 to 5.9.9.
    */
   private static String versionName(int ordinal) {
-    int release = Math.floorDiv(ordinal - ORDINAL_OF_5_0_0 + 1, 2);
-    return release < 0 || release > 99 ? "unknown" : "5." + release / 10 + "." + release % 10;
+    int release = 500 + Math.floorDiv(ordinal - ORDINAL_OF_5_0_0 + 1, 2);
+    return release < 400 || release > 599
+        ? "unknown"
+        : release / 100 + "." + release / 10 % 10 + "." + release % 10;
   }
 
   private static Duration retention(Properties settings) throws IOException {

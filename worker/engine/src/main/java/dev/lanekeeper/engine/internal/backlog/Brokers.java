@@ -1,7 +1,10 @@
 package dev.lanekeeper.engine.internal.backlog;
 
+import dev.lanekeeper.common.broker.ClientFailure;
 import dev.lanekeeper.common.broker.Endpoints;
 import dev.lanekeeper.common.broker.NameServers;
+import dev.lanekeeper.common.broker.ProbeResult;
+import dev.lanekeeper.common.broker.TopicRoute;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -9,7 +12,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
 import tools.jackson.databind.JsonNode;
 
 /** Looks up the brokers of a topic at a NameServer, and queries them. Thread-safe. */
@@ -18,6 +22,7 @@ public final class Brokers {
   private static final int GET_CLUSTER_INFO = 106;
   private static final int NO_PERMISSION = 16;
   private static final int TOPIC_NOT_EXIST = 17;
+  private static final int READ_PERMISSION = 4;
   private static final String MASTER = "0";
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(3);
 
@@ -26,7 +31,7 @@ public final class Brokers {
 
   public Brokers(NameServers nameServers, String topic) {
     this.nameServers = nameServers;
-    this.topic = topic;
+    this.topic = nameServers.qualify(topic);
   }
 
   /** The requests to send to each broker. */
@@ -100,6 +105,37 @@ public final class Brokers {
     return queues;
   }
 
+  /** Returns the topic's readable queues and their brokers, or why there is no route. */
+  ProbeResult<TopicRoute> probeRoute() {
+    JsonNode route;
+    try {
+      route = route();
+    } catch (IOException failure) {
+      return new ProbeResult.Failed<>(
+          failure.getCause() instanceof UnknownTopicException
+              ? ClientFailure.TOPIC_NOT_FOUND
+              : ClientFailure.UNREACHABLE,
+          String.valueOf(failure.getMessage()));
+    }
+    Map<String, Integer> readable = new HashMap<>();
+    for (JsonNode queues : route.path("queueDatas")) {
+      if ((queues.path("perm").asInt(0) & READ_PERMISSION) != 0) {
+        readable.put(queues.path("brokerName").asString(""), queues.path("readQueueNums").asInt(0));
+      }
+    }
+    Map<String, Integer> instances = new HashMap<>();
+    for (JsonNode broker : route.path("brokerDatas")) {
+      String name = broker.path("brokerName").asString("");
+      if (readable.containsKey(name) && broker.path("brokerAddrs").has(MASTER)) {
+        instances.put(name, broker.path("brokerAddrs").size());
+      }
+    }
+    readable.keySet().retainAll(instances.keySet());
+    int queues = readable.values().stream().mapToInt(Integer::intValue).sum();
+    return new ProbeResult.Success<>(
+        new TopicRoute(queues, instances, Set.of(), nameServers.endpoints().toString()));
+  }
+
   private <T> List<T> request(Iterable<JsonNode> brokers, JsonNode route, BrokerQuery<T> query)
       throws IOException {
     List<T> results = new ArrayList<>();
@@ -117,7 +153,8 @@ public final class Brokers {
       String broker, Endpoints.Address address, int queues, BrokerQuery<T> query)
       throws IOException {
     try (RemotingConnection connection =
-        new RemotingConnection(address, REQUEST_TIMEOUT, nameServers.credentials())) {
+        new RemotingConnection(
+            address, REQUEST_TIMEOUT, fields -> nameServers.sign(fields, new byte[0]))) {
       return query.request(broker, queues, connection);
     } catch (IOException cause) {
       throw new IOException(
@@ -134,7 +171,7 @@ public final class Brokers {
     IOException failure = new IOException("no NameServer is configured");
     for (Endpoints.Address nameServer : nameServers.endpoints().addresses()) {
       try (RemotingConnection connection =
-          new RemotingConnection(nameServer, REQUEST_TIMEOUT, Optional.empty())) {
+          new RemotingConnection(nameServer, REQUEST_TIMEOUT, UnaryOperator.identity())) {
         return requireSuccess(connection.request(code, fields)).json();
       } catch (IOException cause) {
         failure = new IOException("NameServer " + nameServer + ": " + cause.getMessage(), cause);
@@ -158,8 +195,9 @@ public final class Brokers {
 
   public static RemotingConnection.Response requireSuccess(RemotingConnection.Response response)
       throws IOException {
-    if (response.code() == NO_PERMISSION) {
-      throw new IOException(
+    // Brokers before 5.3 report a refusal of their access control as an internal error.
+    if (response.code() == NO_PERMISSION || response.remark().contains("AclException")) {
+      throw new AccessDeniedException(
           "access denied ("
               + response.remark()
               + "); check LANEKEEPER_ACCESS_KEY, LANEKEEPER_SECRET_KEY and the rights in"
@@ -174,6 +212,14 @@ public final class Brokers {
           : new IOException(refusal);
     }
     return response;
+  }
+
+  static final class AccessDeniedException extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    AccessDeniedException(String message) {
+      super(message);
+    }
   }
 
   private static final class UnknownTopicException extends IOException {

@@ -1,12 +1,17 @@
 package dev.lanekeeper.engine.internal.backlog;
 
+import dev.lanekeeper.common.broker.ClientFailure;
 import dev.lanekeeper.common.broker.GroupSettings;
 import dev.lanekeeper.common.broker.NameServers;
+import dev.lanekeeper.common.broker.ProbeResult;
+import dev.lanekeeper.common.broker.TopicRoute;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -21,12 +26,16 @@ public final class ClusterReader {
    */
   private static final int GET_ALL_GROUPS = 201;
 
+  private static final int GET_CONSUMERS = 38;
+
   private final Brokers brokers;
+  private final Offsets offsets;
   private final String consumerGroup;
 
   public ClusterReader(NameServers nameServers, String topic, String consumerGroup) {
     this.brokers = new Brokers(nameServers, topic);
-    this.consumerGroup = consumerGroup;
+    this.offsets = Offsets.of(nameServers, topic, consumerGroup);
+    this.consumerGroup = offsets.consumerGroup();
   }
 
   /**
@@ -56,6 +65,37 @@ public final class ClusterReader {
    */
   public Map<String, Integer> registeredQueues() throws IOException {
     return brokers.queuesByMaster();
+  }
+
+  /** Returns the topic's route. Asks only the NameServer. */
+  public ProbeResult<TopicRoute> route() {
+    return brokers.probeRoute();
+  }
+
+  /**
+   * Returns the client ids of the group's connected consumers. Needs only the rights of a consumer.
+   */
+  public ProbeResult<Set<String>> consumers() {
+    try {
+      return new ProbeResult.Success<>(new TreeSet<>(brokers.request(this::consumers)));
+    } catch (IOException failure) {
+      return new ProbeResult.Failed<>(
+          failure.getCause() instanceof Brokers.AccessDeniedException
+              ? ClientFailure.UNAUTHORIZED
+              : ClientFailure.UNREACHABLE,
+          String.valueOf(failure.getMessage()));
+    }
+  }
+
+  private List<String> consumers(String broker, int queues, RemotingConnection connection)
+      throws IOException {
+    offsets.stored(connection, 0); // Throws if the user has no right to the topic or the group.
+    RemotingConnection.Response response =
+        connection.request(GET_CONSUMERS, Map.of("consumerGroup", consumerGroup));
+    // A broker responds with an error if the group has no consumer.
+    return response.code() != 0
+        ? List.of()
+        : response.json().path("consumerIdList").valueStream().map(id -> id.asString("")).toList();
   }
 
   private List<Member> read(String broker, int queues, RemotingConnection connection)

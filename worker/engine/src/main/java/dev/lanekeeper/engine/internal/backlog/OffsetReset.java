@@ -21,7 +21,7 @@ public final class OffsetReset {
 
   public OffsetReset(NameServers nameServers, String topic, String consumerGroup) {
     this.brokers = new Brokers(nameServers, topic);
-    this.offsets = new Offsets(topic, consumerGroup);
+    this.offsets = Offsets.of(nameServers, topic, consumerGroup);
   }
 
   /**
@@ -87,17 +87,18 @@ public final class OffsetReset {
    * Sets the offsets at which the group continues.
    *
    * @param next the offset for each queue, by {@link Position#name}
+   * @param pulls whether the group's workers run in pull mode
    * @throws IOException if a broker is unreachable or refuses the request; some queues may already
    *     be reset
    */
-  public void reset(Map<String, Long> next) throws IOException {
+  public void reset(Map<String, Long> next, boolean pulls) throws IOException {
     Set<String> remaining = new TreeSet<>(next.keySet());
     brokers.request(
         (broker, queues, connection) -> {
           for (int queue = 0; queue < queues; queue++) {
             Long offset = next.get(broker + "/" + queue);
             if (offset != null) {
-              offsets.reset(connection, queue, offset);
+              offsets.reset(connection, queue, offset, pulls);
               remaining.remove(broker + "/" + queue);
             }
           }

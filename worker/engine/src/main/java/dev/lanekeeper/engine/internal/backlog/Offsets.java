@@ -1,5 +1,6 @@
 package dev.lanekeeper.engine.internal.backlog;
 
+import dev.lanekeeper.common.broker.NameServers;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Instant;
@@ -28,6 +29,10 @@ public record Offsets(String topic, String consumerGroup) {
    * MessageDecoder} in RocketMQ 5.5.0.
    */
   private static final int BORN_TIMESTAMP_POSITION = 40;
+
+  static Offsets of(NameServers nameServers, String topic, String consumerGroup) {
+    return new Offsets(nameServers.qualify(topic), nameServers.qualify(consumerGroup));
+  }
 
   /**
    * Returns the offset at which the group continues. A new group starts at the first message if the
@@ -60,9 +65,17 @@ public record Offsets(String topic, String consumerGroup) {
   /**
    * Resets the group's offset. Unlike {@link #store}, this also clears the broker's state of
    * messages in flight.
+   *
+   * @param pulls whether the group's consumers pull. The broker then has no such state
    */
-  void reset(RemotingConnection connection, int queue, long offset) throws IOException {
-    BrokerConfig.read(connection).requireOffsetReset();
+  void reset(RemotingConnection connection, int queue, long offset, boolean pulls)
+      throws IOException {
+    BrokerConfig config = BrokerConfig.read(connection);
+    if (pulls && !config.resetsOffsets()) {
+      store(connection, queue, offset);
+      return;
+    }
+    config.requireOffsetReset();
     Map<String, String> fields = new HashMap<>(queue(queue));
     fields.put("group", consumerGroup);
     fields.put("offset", Long.toString(offset));

@@ -11,16 +11,9 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.security.GeneralSecurityException;
 import java.time.Duration;
-import java.util.Base64;
 import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
-import org.apache.rocketmq.client.apis.SessionCredentials;
-import org.apache.rocketmq.client.apis.SessionCredentialsProvider;
+import java.util.function.UnaryOperator;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.json.JsonFactory;
 import tools.jackson.core.json.JsonReadFeature;
@@ -37,27 +30,25 @@ public final class RemotingConnection implements AutoCloseable {
   /** The maximum frame length in bytes, as in RocketMQ's {@code NettySystemConfig}. */
   private static final int MAX_FRAME = 16 << 20;
 
-  private static final String SIGNATURE_ALGORITHM = "HmacSHA1";
-
   /** Accepts unquoted JSON keys, because NameServers write numeric map keys without quotes. */
   private static final JsonTrees JSON =
       new JsonTrees(
           JsonFactory.builder().enable(JsonReadFeature.ALLOW_UNQUOTED_PROPERTY_NAMES).build());
 
   private final Socket socket = new Socket();
-  private final Optional<SessionCredentialsProvider> credentials;
+  private final UnaryOperator<Map<String, String>> signer;
   private int requestId;
 
   /**
    * Opens the connection.
    *
    * @param timeout the timeout for connecting and for each response
-   * @param credentials signs each request, if present
+   * @param signer signs the fields of each request
    */
   RemotingConnection(
-      Endpoints.Address address, Duration timeout, Optional<SessionCredentialsProvider> credentials)
+      Endpoints.Address address, Duration timeout, UnaryOperator<Map<String, String>> signer)
       throws IOException {
-    this.credentials = credentials;
+    this.signer = signer;
     int millis = (int) timeout.toMillis();
     try {
       String host = address.host().replaceAll("[\\[\\]]", "");
@@ -88,8 +79,7 @@ public final class RemotingConnection implements AutoCloseable {
   /** Sends a request and waits for its response. */
   public Response request(int code, Map<String, String> fields) throws IOException {
     requestId++;
-    Map<String, String> signed =
-        credentials.map(provider -> sign(fields, provider.getSessionCredentials())).orElse(fields);
+
     byte[] header =
         JSON.bytes(
             JsonNodeFactory.instance
@@ -99,31 +89,13 @@ public final class RemotingConnection implements AutoCloseable {
                 .put("version", 0)
                 .put("opaque", requestId)
                 .put("flag", 0)
-                .set("extFields", JsonTrees.object(signed)));
+                .set("extFields", JsonTrees.object(signer.apply(fields))));
     DataOutputStream out = new DataOutputStream(new BufferedOutputStream(socket.getOutputStream()));
     out.writeInt(4 + header.length);
     out.writeInt(header.length);
     out.write(header);
     out.flush();
     return read(new DataInputStream(socket.getInputStream()));
-  }
-
-  /**
-   * Adds the access key and a signature to a request's fields. As in RocketMQ's {@code
-   * AclClientRPCHook}, the signature covers all values, sorted by field name.
-   */
-  private static Map<String, String> sign(Map<String, String> fields, SessionCredentials user) {
-    Map<String, String> signed = new TreeMap<>(fields);
-    signed.put("AccessKey", user.getAccessKey());
-    try {
-      Mac mac = Mac.getInstance(SIGNATURE_ALGORITHM);
-      mac.init(new SecretKeySpec(user.getAccessSecret().getBytes(UTF_8), SIGNATURE_ALGORITHM));
-      signed.values().forEach(value -> mac.update(value.getBytes(UTF_8)));
-      signed.put("Signature", Base64.getEncoder().encodeToString(mac.doFinal()));
-      return signed;
-    } catch (GeneralSecurityException unsupported) {
-      throw new IllegalStateException("every JDK has " + SIGNATURE_ALGORITHM, unsupported);
-    }
   }
 
   private static Response read(DataInputStream in) throws IOException {

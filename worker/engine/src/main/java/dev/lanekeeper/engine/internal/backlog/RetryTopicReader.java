@@ -20,12 +20,13 @@ public final class RetryTopicReader {
 
   public RetryTopicReader(NameServers nameServers, String topic, String consumerGroup) {
     this.brokers = new Brokers(nameServers, topic);
-    // Brokers with enableRetryTopicV2 join group and topic with "+" instead of "_".
+    String group = nameServers.qualify(consumerGroup);
+    String qualifiedTopic = nameServers.qualify(topic);
+    // Brokers with enableRetryTopicV2 join group and topic with "+" instead of "_". The classic
+    // client's retry topic has only the name of the group.
     this.retryTopics =
-        Stream.of("_", "+")
-            .map(
-                separator ->
-                    new Offsets("%RETRY%" + consumerGroup + separator + topic, consumerGroup))
+        Stream.of("_" + qualifiedTopic, "+" + qualifiedTopic, "")
+            .map(suffix -> new Offsets("%RETRY%" + group + suffix, group))
             .toList();
   }
 

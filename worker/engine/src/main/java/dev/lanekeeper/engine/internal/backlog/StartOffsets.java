@@ -22,7 +22,7 @@ public final class StartOffsets {
 
   public StartOffsets(NameServers nameServers, String topic, String consumerGroup) {
     this.brokers = new Brokers(nameServers, topic);
-    this.offsets = new Offsets(topic, consumerGroup);
+    this.offsets = Offsets.of(nameServers, topic, consumerGroup);
   }
 
   /**

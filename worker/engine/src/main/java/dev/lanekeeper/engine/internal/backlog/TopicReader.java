@@ -17,7 +17,7 @@ public final class TopicReader {
 
   public TopicReader(NameServers nameServers, String topic, String consumerGroup) {
     this.brokers = new Brokers(nameServers, topic);
-    this.offsets = new Offsets(topic, consumerGroup);
+    this.offsets = Offsets.of(nameServers, topic, consumerGroup);
   }
 
   /**

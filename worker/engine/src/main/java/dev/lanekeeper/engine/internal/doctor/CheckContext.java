@@ -1,6 +1,7 @@
 package dev.lanekeeper.engine.internal.doctor;
 
 import dev.lanekeeper.common.broker.NameServers;
+import dev.lanekeeper.engine.internal.receive.Mode;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -10,8 +11,7 @@ import java.util.Optional;
  * @param topic the topic to receive from
  * @param consumerGroup the consumer group
  * @param filtersTags whether the worker receives only some tags
- * @param simple whether the worker uses RocketMQ's simple consumer, and so extends its own leases
- *     (the broker's reservations of delivered messages)
+ * @param mode how the worker receives messages
  * @param concurrency the maximum number of concurrent handlers
  * @param poolSize the maximum number of database connections
  * @param maxAttempts the maximum number of attempts per message
@@ -28,7 +28,7 @@ public record CheckContext(
     String topic,
     String consumerGroup,
     boolean filtersTags,
-    boolean simple,
+    Mode mode,
     int concurrency,
     int poolSize,
     int maxAttempts,

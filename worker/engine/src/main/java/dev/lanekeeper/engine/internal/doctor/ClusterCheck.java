@@ -29,7 +29,7 @@ record ClusterCheck(ProbeResult<List<Member>> cluster, String group) implements 
           warning(
               "not known: " + failed.reason(),
               "the consumer group may have other settings on some brokers",
-              "check the brokers, and --admin-endpoint: a NameServer's HOST:9876"));
+              "check the brokers, and --name-server: a NameServer's HOST:9876"));
     }
     List<Member> brokers = ((ProbeResult.Success<List<Member>>) cluster).value();
     return Stream.concat(

@@ -39,7 +39,7 @@ record CredentialsCheck(BrokerResponses responses, CheckContext context, boolean
         note(
             "clients cannot read whether the brokers check rights too",
             EmptyReceiveBackoff.KNOWN_CAUSE,
-            "check it with --admin-endpoint; if so, " + EmptyReceiveBackoff.REMEDY));
+            "check it with --name-server; if so, " + EmptyReceiveBackoff.REMEDY));
   }
 
   private Finding refused() {

@@ -3,7 +3,12 @@ package dev.lanekeeper.engine.internal.doctor;
 import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.broker.BrokerConnection;
+import dev.lanekeeper.common.broker.NameServers;
+import dev.lanekeeper.common.broker.ProbeResult;
+import dev.lanekeeper.common.broker.TopicRoute;
 import dev.lanekeeper.common.jdbc.SqlDatabase;
+import dev.lanekeeper.engine.internal.backlog.ClusterReader;
+import dev.lanekeeper.engine.internal.receive.Mode;
 import dev.lanekeeper.engine.internal.store.consumer.KnownBroker;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +36,7 @@ public final class Doctor {
    */
   public static Diagnosis examine(
       BrokerConnection broker, SqlDatabase database, CheckContext context) {
-    return examine(BrokerResponses.askCurrent(broker, context), broker, database, context, false);
+    return examine(broker, database, context, false);
   }
 
   /**
@@ -40,26 +45,17 @@ public final class Doctor {
    */
   public static Diagnosis examineForStart(
       BrokerConnection broker, SqlDatabase database, CheckContext context) {
-    return examine(
-        GroupWait.await(() -> BrokerResponses.ask(broker, context), context),
-        broker,
-        database,
-        context,
-        true);
+    return examine(broker, database, context, true);
   }
 
   private static Diagnosis examine(
-      BrokerResponses responses,
-      BrokerConnection broker,
-      SqlDatabase database,
-      CheckContext context,
-      boolean starting) {
+      BrokerConnection broker, SqlDatabase database, CheckContext context, boolean starting) {
     BooleanSupplier receivedBefore = new ReceiveHistory(database, context);
     List<Check> checks =
         brokerChecks(
-            responses,
             broker,
             context,
+            starting,
             receivedBefore,
             () -> BrokersCheck.recordedIn(database, context));
     checks.addAll(databaseChecks(database, context, receivedBefore));
@@ -105,26 +101,50 @@ public final class Doctor {
 
   private static Diagnosis examine(
       BrokerConnection broker, CheckContext context, Finding database) {
-    List<Check> checks =
-        brokerChecks(
-            BrokerResponses.askCurrent(broker, context), broker, context, () -> false, List::of);
+    List<Check> checks = brokerChecks(broker, context, false, () -> false, List::of);
     checks.add(new Known(database));
     checks.addAll(settingChecks(context));
     return new Doctor(checks).examine();
   }
 
+  private static List<Check> pullChecks(
+      BrokerConnection broker, CheckContext context, Supplier<List<KnownBroker>> knownBrokers) {
+    NameServers nameServers = context.nameServers().orElseThrow();
+    ClusterReader cluster =
+        new ClusterReader(nameServers, context.topic(), context.consumerGroup());
+    ProbeResult<TopicRoute> route = cluster.route();
+    List<Check> checks =
+        new ArrayList<>(
+            List.of(
+                new NameServersCheck(nameServers, context),
+                new TopicCheck(route, context),
+                new BrokersCheck(route, context, knownBrokers)));
+    if (route instanceof ProbeResult.Success<TopicRoute>) {
+      checks.add(new PullConsumersCheck(cluster, broker.hasCredentials()));
+      checks.add(new PullGroupCheck(cluster, nameServers.qualify(context.consumerGroup())));
+    }
+    return checks;
+  }
+
   private static List<Check> brokerChecks(
-      BrokerResponses responses,
       BrokerConnection broker,
       CheckContext context,
+      boolean starting,
       BooleanSupplier receivedBefore,
       Supplier<List<KnownBroker>> knownBrokers) {
+    if (context.mode() == Mode.PULL) {
+      return pullChecks(broker, context, knownBrokers);
+    }
+    BrokerResponses responses =
+        starting
+            ? GroupWait.await(() -> BrokerResponses.ask(broker, context), context)
+            : BrokerResponses.askCurrent(broker, context);
     List<Check> checks =
         new ArrayList<>(
             List.of(
                 new EndpointsCheck(responses, broker.tls()),
                 new CredentialsCheck(responses, context, broker.hasCredentials()),
-                new TopicCheck(responses, context),
+                new TopicCheck(responses.route(), context),
                 new GroupCheck(responses, context, receivedBefore),
                 new RetriesCheck(responses, context),
                 new BrokersCheck(responses.route(), context, knownBrokers)));
@@ -156,6 +176,9 @@ public final class Doctor {
   }
 
   private static List<Check> settingChecks(CheckContext context) {
+    if (context.mode() == Mode.PULL) {
+      return List.of(new RetentionCheck(context), new RetryTopicCheck(context));
+    }
     List<Check> checks =
         new ArrayList<>(
             List.of(

@@ -41,7 +41,7 @@ record GroupCheck(BrokerResponses responses, CheckContext context, BooleanSuppli
                   + context.consumerGroup()
                   + "' may have been created automatically, even by this check",
               "with autoCreateSubscriptionGroup=true, a broker creates every group that a proxy asks for."
-                  + " With --admin-endpoint, doctor avoids that",
+                  + " With --name-server, doctor avoids that",
               "if the name is wrong: " + Mqadmin.deleteGroup(context.consumerGroup())));
     }
     if (Names.requiresServer54(context.topic(), context.consumerGroup())) {

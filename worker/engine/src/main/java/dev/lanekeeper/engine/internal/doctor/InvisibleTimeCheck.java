@@ -1,5 +1,6 @@
 package dev.lanekeeper.engine.internal.doctor;
 
+import dev.lanekeeper.engine.internal.receive.Mode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -17,7 +18,7 @@ record InvisibleTimeCheck(CheckContext context) implements Check {
 
   @Override
   public List<Finding> examine() {
-    if (!context.simple()) {
+    if (context.mode() == Mode.PUSH) {
       return List.of(ok("the proxy renews it in push mode"));
     }
     Duration longest =

@@ -41,7 +41,7 @@ record RetentionCheck(CheckContext context) implements Check {
                             + " (fileReservedTime, hours)",
                         WHY,
                         Mqadmin.brokerSettings()
-                            + " | grep fileReservedTime; or --admin-endpoint NAMESERVER:9876")));
+                            + " | grep fileReservedTime; or --name-server NAMESERVER:9876")));
   }
 
   private Finding queryBrokers(NameServers nameServers) {
@@ -81,6 +81,6 @@ record RetentionCheck(CheckContext context) implements Check {
   }
 
   private Finding unknown(String cause) {
-    return warning("not known: " + cause, WHY, "check --admin-endpoint: a NameServer's HOST:9876");
+    return warning("not known: " + cause, WHY, "check --name-server: a NameServer's HOST:9876");
   }
 }

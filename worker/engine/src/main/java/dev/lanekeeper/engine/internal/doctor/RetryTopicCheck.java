@@ -43,7 +43,7 @@ record RetryTopicCheck(CheckContext checkContext) implements Check {
       return warning(
           "not known: " + failure.getMessage(),
           CONSEQUENCE,
-          "check --admin-endpoint: a NameServer's HOST:9876");
+          "check --name-server: a NameServer's HOST:9876");
     }
   }
 

@@ -29,7 +29,7 @@ record SkippedMessagesCheck(NameServers nameServers, CheckContext context) imple
           warning(
               "not known: " + failure.getMessage(),
               "a new group may start near the end of the topic, and skip what was sent before",
-              "check --admin-endpoint: a NameServer's HOST:9876"));
+              "check --name-server: a NameServer's HOST:9876"));
     }
   }
 
@@ -45,7 +45,7 @@ record SkippedMessagesCheck(NameServers nameServers, CheckContext context) imple
                 CountText.of(skipped, "message"),
                 context.topic()),
             "it starts near the end of queues whose first message is not in the broker's memory",
-            "use run with --admin-endpoint to start at the first message; otherwise, before"
+            "use run with --name-server to start at the first message; otherwise, before"
                 + " any worker starts: "
                 + Mqadmin.resetOffsetToStart(group, context.topic()));
   }

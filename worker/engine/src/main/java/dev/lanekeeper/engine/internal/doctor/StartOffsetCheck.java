@@ -33,7 +33,7 @@ record StartOffsetCheck(BooleanSupplier receivedBefore, CheckContext context) im
                 context.consumerGroup()),
             "a new group starts near the end of the topic, so it may skip messages that were sent"
                 + " before its first receive",
-            "run a worker once before the first message is sent; or run it with --admin-endpoint, to"
+            "run a worker once before the first message is sent; or run it with --name-server, to"
                 + " start at the first message; or, before any worker runs: "
                 + Mqadmin.resetOffsetToStart(context.consumerGroup(), context.topic())));
   }

@@ -7,6 +7,7 @@ import dev.lanekeeper.common.broker.ProbeResult.Failed;
 import dev.lanekeeper.common.broker.ProbeResult.Success;
 import dev.lanekeeper.common.broker.TopicRoute;
 import dev.lanekeeper.common.output.CountText;
+import dev.lanekeeper.engine.internal.receive.Mode;
 import java.util.List;
 import java.util.Locale;
 
@@ -14,7 +15,7 @@ import java.util.Locale;
  * Checks that the topic exists and has a type whose queues keep their order. {@link GroupCheck}
  * checks the other requirement, an ordered consumer group.
  */
-record TopicCheck(BrokerResponses responses, CheckContext context) implements Check {
+record TopicCheck(ProbeResult<TopicRoute> route, CheckContext context) implements Check {
   private static final String FIFO = "FIFO";
   private static final String NORMAL = "NORMAL";
 
@@ -25,7 +26,7 @@ record TopicCheck(BrokerResponses responses, CheckContext context) implements Ch
 
   @Override
   public List<Finding> examine() {
-    ProbeResult<TopicRoute> route = responses.route();
+
     if (route instanceof Success<TopicRoute> given) {
       return List.of(examine(given.value()));
     }
@@ -34,7 +35,9 @@ record TopicCheck(BrokerResponses responses, CheckContext context) implements Ch
 
   private Finding examine(TopicRoute route) {
     String type = route.types().contains(FIFO) ? FIFO : NORMAL;
-    if (!route.types().contains(type)) {
+    // Only proxies enforce the type of a topic.
+    boolean hasType = context.mode() != Mode.PULL;
+    if (hasType && !route.types().contains(type)) {
       return error(
           String.format(
               Locale.ROOT,
@@ -51,13 +54,8 @@ record TopicCheck(BrokerResponses responses, CheckContext context) implements Ch
           "nothing can be received, as during a failover",
           "if this lasts, open the topic: " + Mqadmin.makeReadWrite(context.topic()));
     }
-    return ok(
-        String.format(
-            Locale.ROOT,
-            "'%s' is %s, %s",
-            context.topic(),
-            type,
-            CountText.of(route.queues(), "queue")));
+    String queues = CountText.of(route.queues(), "queue");
+    return ok("'" + context.topic() + (hasType ? "' is " + type + ", " : "' has ") + queues);
   }
 
   private Finding failed(Failed<TopicRoute> failed) {

@@ -11,6 +11,10 @@ import dev.lanekeeper.common.broker.ReceiptHandle;
 public record QueueOffset(String queue, long offset) {
 
   public static QueueOffset of(ReceiptHandle handle) {
-    return new QueueOffset(handle.brokerName() + "/" + handle.queueId(), handle.queueOffset());
+    return of(handle.brokerName(), handle.queueId(), handle.queueOffset());
+  }
+
+  public static QueueOffset of(String broker, int queue, long offset) {
+    return new QueueOffset(broker + "/" + queue, offset);
   }
 }

@@ -28,7 +28,7 @@ public final class AutomaticRewind implements Runnable {
       new Operator(LossWatch.AUTHOR, "--on-lost-commits rewind");
 
   private final Jdbi jdbi;
-  private final Rewind rewind;
+  private final NameServers nameServers;
   private final String topic;
   private final String consumerGroup;
   private final CommitLosses losses;
@@ -44,7 +44,7 @@ public final class AutomaticRewind implements Runnable {
     this.consumerGroup = settings.consumerGroup();
     this.leases = new Leases(consumerGroup, settings.workerId());
     this.jdbi = jdbi;
-    this.rewind = new Rewind(jdbi, nameServers, topic, consumerGroup);
+    this.nameServers = nameServers;
 
     this.losses = new CommitLosses(consumerGroup);
     this.listener = listener;
@@ -63,6 +63,7 @@ public final class AutomaticRewind implements Runnable {
       return;
     }
     try {
+      Rewind rewind = new Rewind(jdbi, nameServers, topic, consumerGroup);
       Rewind.Plan plan = rewind.planToCheckpoints();
       if (plan.deleted() > 0) {
         abandoned = loss.get().detectedAt();

@@ -8,10 +8,13 @@ import dev.lanekeeper.engine.internal.store.GroupKey;
 import dev.lanekeeper.engine.internal.store.consumer.CommitLosses;
 import dev.lanekeeper.engine.internal.store.consumer.KnownBroker;
 import dev.lanekeeper.engine.internal.store.consumer.KnownBrokers;
+import dev.lanekeeper.engine.internal.store.consumer.WorkerRow;
+import dev.lanekeeper.engine.internal.store.consumer.WorkerRows;
 import dev.lanekeeper.engine.internal.store.retention.Retention;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,6 +33,7 @@ import org.jdbi.v3.core.Jdbi;
 public final class Rewind {
 
   private final Jdbi jdbi;
+  private final boolean pulls;
   private final OffsetReset broker;
   private final String topic;
   private final String consumerGroup;
@@ -37,7 +41,14 @@ public final class Rewind {
 
   public Rewind(Jdbi jdbi, NameServers nameServers, String topic, String consumerGroup) {
     this.jdbi = jdbi;
-    this.broker = new OffsetReset(nameServers, topic, consumerGroup);
+    this.pulls =
+        jdbi.withHandle(handle -> new WorkerRows().list(handle, consumerGroup)).stream()
+            .max(Comparator.comparing(WorkerRow::heartbeatAt))
+            .map(worker -> worker.identity().pulls())
+            .orElse(!nameServers.namespace().isEmpty());
+    // Only the classic client writes the namespace into the names.
+    this.broker =
+        new OffsetReset(pulls ? nameServers : nameServers.withNamespace(""), topic, consumerGroup);
     this.topic = topic;
     this.consumerGroup = consumerGroup;
     this.checkpoints = new Checkpoints(consumerGroup, topic);
@@ -193,7 +204,7 @@ public final class Rewind {
             warning ->
                 NotPossibleException.unless(
                     force, warning + "; use --to with a later time, or add --force"));
-    broker.reset(plan.steps().stream().collect(Collectors.toMap(Step::queue, Step::target)));
+    broker.reset(plan.steps().stream().collect(Collectors.toMap(Step::queue, Step::target)), pulls);
     jdbi.useTransaction(
         handle -> {
           Map<String, Long> known = checkpoints.recoveryPoint(handle);

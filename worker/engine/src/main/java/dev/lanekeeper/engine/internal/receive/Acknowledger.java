@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
 final class Acknowledger {
 
   private static final Logger log = LoggerFactory.getLogger(Acknowledger.class);
-  private static final String HANDED_BACK = "handed_back";
+  static final String HANDED_BACK = "handed_back";
   private static final int MAX_ATTEMPTS = 4;
   private static final IntervalFunction BACKOFF =
       IntervalFunction.ofExponentialRandomBackoff(Duration.ofMillis(200), 3, Duration.ofSeconds(3));

@@ -46,6 +46,17 @@ public interface Receiver {
    */
   boolean isReceiving();
 
+  /**
+   * Reports the state of the connection, if the client does not report each call. Called
+   * periodically; does not block.
+   */
+  default void checkConnection() {}
+
+  /** Returns whether the client keeps offsets in memory, which it will store at the broker. */
+  default boolean hasUnstoredOffsets() {
+    return false;
+  }
+
   /** Stops receiving until {@link #resume} is called. Does not block. */
   void pause();
 

@@ -91,6 +91,7 @@ public final class Recovery implements Runnable {
   @Override
   public void run() {
     try {
+      receiver.checkConnection();
       advance();
     } catch (Throwable failure) {
       onFatal.accept(failure);

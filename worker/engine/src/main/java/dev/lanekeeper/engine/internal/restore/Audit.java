@@ -381,12 +381,12 @@ final class Audit {
   }
 
   /**
-   * Returns whether this worker uses a tag filter, or has found inbox rows that an older version
-   * wrote without offsets. Both cause gaps in the recorded offsets, which the worker must report to
-   * the other workers.
+   * Returns whether this worker uses a tag filter, shares its group with other consumers, or has
+   * found inbox rows that an older version wrote without offsets. All cause gaps in the recorded
+   * offsets, which the worker must report to the other workers.
    */
   boolean hasUnreportedGaps() {
-    return settings.filtersTags() || foundOlderWorker;
+    return settings.filtersTags() || expected.hadOtherConsumers() || foundOlderWorker;
   }
 
   /** Returns a queue's first offset that has no record, or -1 if the queue has no checkpoint. */

@@ -34,6 +34,8 @@ final class ExpectedCommits {
   private final LongSupplier nanoTime;
   private long commitCount;
   private long changes;
+  private boolean hasOtherConsumers;
+  private boolean hadOtherConsumers;
   private Instant resolvedAt = Instant.EPOCH;
 
   private record Commit(long number, IncomingMessage message, long nanoTime) {}
@@ -49,6 +51,8 @@ final class ExpectedCommits {
    *     checkpoint covers yet
    * @param applied the messages that this worker applied last
    * @param resolvedAt when a loss was last resolved, as far as this worker knows
+   * @param hadOtherConsumers whether the group has had consumers other than workers since the
+   *     checkpoints were last updated
    */
   record Snapshot(
       Map<String, BrokerPosition> positions,
@@ -56,7 +60,8 @@ final class ExpectedCommits {
       Map<String, Long> checkpoints,
       Set<QueueOffset> settled,
       List<IncomingMessage> applied,
-      Instant resolvedAt) {}
+      Instant resolvedAt,
+      boolean hadOtherConsumers) {}
 
   ExpectedCommits(Optional<Duration> inboxRetention, LongSupplier nanoTime) {
     this.inboxRetention = inboxRetention;
@@ -84,6 +89,11 @@ final class ExpectedCommits {
     return changes + commitCount;
   }
 
+  synchronized void otherConsumers(boolean present) {
+    hasOtherConsumers = present;
+    hadOtherConsumers |= present;
+  }
+
   synchronized long commitCount() {
     return commitCount;
   }
@@ -109,6 +119,9 @@ final class ExpectedCommits {
   /** Records the committed checkpoints that were computed from a snapshot. */
   synchronized void checkpointed(Snapshot used, Map<String, Checkpoints.Checkpoint> committed) {
     used.startingPoints().forEach(startingPoints::remove);
+    if (used.hadOtherConsumers()) {
+      hadOtherConsumers = hasOtherConsumers;
+    }
     committed.forEach((queue, checkpoint) -> checkpoints.put(queue, checkpoint.nextOffset()));
     settled.removeIf(offset -> offset.offset() < checkpoints.getOrDefault(offset.queue(), 0L));
   }
@@ -129,7 +142,8 @@ final class ExpectedCommits {
         Map.copyOf(checkpoints),
         Set.copyOf(settled),
         commits.stream().map(Commit::message).toList(),
-        resolvedAt);
+        resolvedAt,
+        hadOtherConsumers);
   }
 
   /**

@@ -94,6 +94,14 @@ public final class LossGuard implements CommitGuard {
   }
 
   /**
+   * Records whether the consumer group has consumers other than workers. They advance its offsets
+   * without leaving records in the database.
+   */
+  public void otherConsumers(boolean present) {
+    expectations.otherConsumers(present);
+  }
+
+  /**
    * Returns whether a loss blocks the worker, which must then pause and drop the received messages
    * from its memory.
    */

@@ -47,6 +47,7 @@ public final class EngineBuilder extends ConfigurationScope<Lanekeeper.Builder>
   private final Host host;
   private final List<ConsumerScope> consumers = new ArrayList<>();
   private Optional<ClientConfiguration> client = Optional.empty();
+  private Optional<ClientConfiguration> relayClient = Optional.empty();
   private Optional<Set<String>> relayTopics = Optional.empty();
   private boolean connectsInBackground;
   private MeterRegistry registry = new SimpleMeterRegistry();
@@ -68,6 +69,12 @@ public final class EngineBuilder extends ConfigurationScope<Lanekeeper.Builder>
   @Override
   public EngineBuilder broker(ClientConfiguration configuration) {
     client = Optional.of(configuration);
+    return this;
+  }
+
+  @Override
+  public EngineBuilder relayBroker(ClientConfiguration configuration) {
+    relayClient = Optional.of(configuration);
     return this;
   }
 
@@ -132,6 +139,8 @@ public final class EngineBuilder extends ConfigurationScope<Lanekeeper.Builder>
     Optional<BrokerConnection> broker =
         ApiFailures.call(spelling, () -> client.map(BrokerConnection::of));
     validate(broker.map(BrokerConnection::requestTimeout).orElse(Duration.ZERO));
+    Optional<BrokerConnection> relayBroker =
+        ApiFailures.call(spelling, () -> relayClient.map(BrokerConnection::of)).or(() -> broker);
     Map<Host, SharedPool> pools = new HashMap<>();
     BiFunction<Host, Optional<TransactionProvider>, EngineContext> context =
         (place, provider) ->
@@ -148,7 +157,10 @@ public final class EngineBuilder extends ConfigurationScope<Lanekeeper.Builder>
         host,
         settings(entries),
         spelling,
-        new OutboxRuntime(context.apply(host, transactions), settings(entries), relayTopics),
+        new OutboxRuntime(
+            context.apply(host, transactions).withBroker(settings(entries).connection(relayBroker)),
+            settings(entries),
+            relayTopics),
         consumers.stream()
             .map(
                 consumer ->

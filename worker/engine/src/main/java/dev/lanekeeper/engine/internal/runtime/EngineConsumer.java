@@ -6,7 +6,6 @@ import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.Listeners;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.broker.BrokerConnection;
-import dev.lanekeeper.common.broker.BrokerProbe;
 import dev.lanekeeper.common.broker.ClientFailure;
 import dev.lanekeeper.common.broker.NameServers;
 import dev.lanekeeper.common.broker.ProbeResult;
@@ -25,6 +24,7 @@ import dev.lanekeeper.engine.internal.operate.Operator;
 import dev.lanekeeper.engine.internal.process.ProcessListener;
 import dev.lanekeeper.engine.internal.process.failure.CircuitBreaker;
 import dev.lanekeeper.engine.internal.process.transaction.TrialTransaction;
+import dev.lanekeeper.engine.internal.receive.Mode;
 import dev.lanekeeper.engine.internal.schema.Schema;
 import dev.lanekeeper.engine.internal.settings.ConsumerSettings;
 import dev.lanekeeper.engine.internal.settings.EngineSetting;
@@ -50,7 +50,7 @@ public final class EngineConsumer implements LaneConsumer {
   private volatile Optional<BackgroundStart> backgroundStart = Optional.empty();
 
   EngineConsumer(EngineContext context, ConsumerDefinition definition) {
-    this.context = context;
+    this.context = context.withBroker(definition.settings().connection(context.broker()));
     this.definition = definition;
   }
 
@@ -123,6 +123,8 @@ public final class EngineConsumer implements LaneConsumer {
         .run(() -> Doctor.examineForStart(broker, database, checkContext));
     checkContext
         .nameServers()
+        // Pull mode starts at the first message by itself.
+        .filter(nameServers -> settings.mode() != Mode.PULL)
         .ifPresent(nameServers -> storeStartOffsets(nameServers, database, checkContext));
     warnOfSecondTopic(database, consumerGroup(), topic());
     if (!context.host().isDedicated()) {
@@ -178,7 +180,7 @@ public final class EngineConsumer implements LaneConsumer {
           .ensureStored(new ReceiveHistory(database, checkContext));
     } catch (IOException failure) {
       throw new ProgramException(
-          ExitCode.UNAVAILABLE, "--admin-endpoint: " + failure.getMessage(), failure);
+          ExitCode.UNAVAILABLE, "--name-server: " + failure.getMessage(), failure);
     }
   }
 
@@ -210,11 +212,8 @@ public final class EngineConsumer implements LaneConsumer {
   }
 
   private boolean isTopicUnknown() {
-    BrokerConnection broker = context.requireBroker();
     return isProxyListening()
-        && new BrokerProbe(broker.clientConfiguration(), broker.requestTimeout())
-                .route(broker.endpoints().toString(), topic())
-            instanceof ProbeResult.Failed<?> failed
+        && context.route(definition) instanceof ProbeResult.Failed<?> failed
         && failed.kind() == ClientFailure.TOPIC_NOT_FOUND;
   }
 

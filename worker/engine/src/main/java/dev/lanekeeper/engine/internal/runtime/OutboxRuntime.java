@@ -6,11 +6,15 @@ import dev.lanekeeper.common.broker.ClientStart;
 import dev.lanekeeper.common.jdbc.SqlDatabase;
 import dev.lanekeeper.common.relay.EmbeddedRelay;
 import dev.lanekeeper.common.relay.JdbcOutbox;
+import dev.lanekeeper.common.send.MessageSender;
 import dev.lanekeeper.common.send.RocketMqSender;
+import dev.lanekeeper.engine.internal.receive.Mode;
+import dev.lanekeeper.engine.internal.receive.PullClient;
 import dev.lanekeeper.engine.internal.schema.Schema;
 import dev.lanekeeper.engine.internal.settings.ConsumerSettings;
 import java.util.Optional;
 import java.util.Set;
+import org.apache.rocketmq.client.apis.ClientConfiguration;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,11 +73,14 @@ final class OutboxRuntime {
 
   private EmbeddedRelay.Destination connect(BrokerConnection broker, String topic) {
     ClientStart start = ClientStart.ofProducer(broker, topic);
+    ClientConfiguration client = broker.clientConfiguration();
+    MessageSender sender =
+        settings.mode() == Mode.PULL
+            ? PullClient.load()
+                .sender(settings.nameServers(broker).orElseThrow(), client, start, context.spans())
+            : RocketMqSender.start(client, start, context.spans());
     return new EmbeddedRelay.Destination(
-        RocketMqSender.start(broker.clientConfiguration(), start, context.spans()),
-        start,
-        settings.sendPolicy(),
-        settings.relay(topic));
+        sender, start, settings.sendPolicy(), settings.relay(topic));
   }
 
   synchronized void stop() {

@@ -2,9 +2,9 @@ package dev.lanekeeper.engine.internal.runtime;
 
 import dev.lanekeeper.common.Listeners;
 import dev.lanekeeper.common.broker.BrokerConnection;
-import dev.lanekeeper.common.broker.BrokerProbe;
 import dev.lanekeeper.common.broker.ClientStart;
 import dev.lanekeeper.common.broker.NameServers;
+import dev.lanekeeper.common.broker.TopicRoute;
 import dev.lanekeeper.common.jdbc.SqlDatabase;
 import dev.lanekeeper.engine.internal.backlog.BacklogReader;
 import dev.lanekeeper.engine.internal.backlog.BacklogWatch;
@@ -25,6 +25,8 @@ import dev.lanekeeper.engine.internal.receive.IdleTimer;
 import dev.lanekeeper.engine.internal.receive.OrderFilter;
 import dev.lanekeeper.engine.internal.receive.PauseWatch;
 import dev.lanekeeper.engine.internal.receive.PositionReporter;
+import dev.lanekeeper.engine.internal.receive.PullClient;
+import dev.lanekeeper.engine.internal.receive.PullDispatcher;
 import dev.lanekeeper.engine.internal.receive.PushReceiver;
 import dev.lanekeeper.engine.internal.receive.ReceiveEvents;
 import dev.lanekeeper.engine.internal.receive.ReceiveSettings;
@@ -63,7 +65,6 @@ import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -127,7 +128,7 @@ final class WorkerParts {
     ClientConfiguration client = broker.clientConfiguration();
     ReceiveSettings receiveSettings = settings.receiving(topic, group);
     Duration outageThreshold = settings.duration(EngineSetting.OUTAGE_THRESHOLD);
-    String mode = settings.mode().name().toLowerCase(Locale.ROOT);
+    String mode = settings.mode().label();
     FaultPoints faults = FaultPoints.ofThisProcess();
     this.database = database;
     this.timer = threads.scheduler("timer", 1);
@@ -220,9 +221,14 @@ final class WorkerParts {
     new WorkerSettings(database.jdbi(), group)
         .record(consumer.handlerNames(), pipeline.rules().onUnknownEffect());
     this.requests = new RequestRunner(database, group, workerId, this::isPaused);
-    BrokerProbe probe = new BrokerProbe(client, broker.requestTimeout());
+
     this.brokers =
-        new BrokerWatch(database.jdbi(), group, topic, () -> probe.brokers(topic), consumerEvents);
+        new BrokerWatch(
+            database.jdbi(),
+            group,
+            topic,
+            () -> TopicRoute.brokersOf(context.route(consumer)),
+            consumerEvents);
     LossSettings lossSettings =
         new LossSettings(
             group,
@@ -264,6 +270,7 @@ final class WorkerParts {
         switch (settings.mode()) {
           case SIMPLE -> receiveSettings.invisibleTime();
           case PUSH -> PushReceiver.INVISIBLE_TIME;
+          case PULL -> Duration.ZERO; // The receiver knows whether its queues are locked.
         };
     this.idleTimer = new IdleTimer(invisibleTime, System::nanoTime);
     ReceiveEvents receiveEvents =
@@ -287,6 +294,12 @@ final class WorkerParts {
         switch (settings.mode()) {
           case SIMPLE -> new SimpleReceiver(receiverParts, timer);
           case PUSH -> new PushReceiver(receiverParts, context.host().stopsWhenIdle());
+          case PULL ->
+              PullClient.load()
+                  .receiver(
+                      nameServers.orElseThrow(),
+                      receiverParts,
+                      new PullDispatcher(receiverParts, order, lossGuard));
         };
     this.recovery =
         new Recovery(
@@ -398,7 +411,11 @@ final class WorkerParts {
   }
 
   private int busy() {
-    return lanes.busy() + Math.max(requests.running(), housekeeping.runningInPause());
+    // A rewind waits until paused workers are not busy.
+    int disconnecting = isPaused() && receiver.hasUnstoredOffsets() ? 1 : 0;
+    return lanes.busy()
+        + Math.max(requests.running(), housekeeping.runningInPause())
+        + disconnecting;
   }
 
   boolean isOutage() {

@@ -22,6 +22,8 @@ import dev.lanekeeper.engine.internal.process.OnReordered;
 import dev.lanekeeper.engine.internal.process.Processing;
 import dev.lanekeeper.engine.internal.process.effect.OnUnknownEffect;
 import dev.lanekeeper.engine.internal.process.failure.RetryPolicy;
+import dev.lanekeeper.engine.internal.receive.Mode;
+import dev.lanekeeper.engine.internal.receive.PullClient;
 import dev.lanekeeper.engine.internal.receive.PushReceiver;
 import dev.lanekeeper.engine.internal.receive.ReceiveSettings;
 import dev.lanekeeper.engine.internal.receive.SimpleReceiver;
@@ -44,6 +46,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.apache.rocketmq.client.apis.ClientConfiguration;
 import org.apache.rocketmq.client.apis.consumer.FilterExpression;
 
 /**
@@ -58,6 +61,7 @@ public record ConsumerSettings(Map<EngineSetting, String> values) {
 
   private static final int MAX_THREADS = 1024;
   private static final int MAX_BATCH = 32;
+  private static final int MAX_PULL_BATCH = 1024;
   private static final int MAX_DEFAULT_LOOPS = 32;
   private static final int DEFAULT_SHARED_MESSAGES = 32;
   private static final int DEFAULT_BATCH_MESSAGES = 256;
@@ -107,12 +111,15 @@ public record ConsumerSettings(Map<EngineSetting, String> values) {
     Names.requireTopicAndGroup(problems, "--topic", topic, "--group", consumerGroup);
     requireCount(problems, EngineSetting.CONCURRENCY, MAX_THREADS);
     requireCount(problems, EngineSetting.RECEIVE_LOOPS, MAX_THREADS);
-    requireCount(problems, EngineSetting.RECEIVE_BATCH, MAX_BATCH);
+    requireCount(
+        problems, EngineSetting.RECEIVE_BATCH, mode() == Mode.PULL ? MAX_PULL_BATCH : MAX_BATCH);
+    if (mode() == Mode.PULL) {
+      problems.collect(PullClient::load).collect(this::requireNameServer);
+    }
     problems
         .require(
-            onLostCommits() == OnLostCommits.PAUSE
-                || values.containsKey(EngineSetting.ADMIN_ENDPOINT),
-            "--on-lost-commits has to be pause, unless --admin-endpoint is set")
+            onLostCommits() == OnLostCommits.PAUSE || nameServerAddresses().isPresent(),
+            "--on-lost-commits has to be pause, unless --name-server is set")
         .require(
             invisibleTime.compareTo(MIN_INVISIBLE_TIME) >= 0
                 && invisibleTime.compareTo(MAX_INVISIBLE_TIME) <= 0,
@@ -152,10 +159,46 @@ public record ConsumerSettings(Map<EngineSetting, String> values) {
 
   /** Returns the configured NameServers, with the credentials of the given broker connection. */
   public Optional<NameServers> nameServers(BrokerConnection broker) {
-    return find(EngineSetting.ADMIN_ENDPOINT, Endpoints.class)
+    ClientConfiguration client = broker.clientConfiguration();
+    String namespace = mode() == Mode.PULL ? client.getNamespace() : "";
+    return nameServerAddresses()
+        .map(endpoints -> new NameServers(endpoints, client.getCredentialsProvider(), namespace));
+  }
+
+  private Optional<Endpoints> nameServerAddresses() {
+    return find(EngineSetting.NAME_SERVER, Endpoints.class)
+        .or(() -> find(EngineSetting.ADMIN_ENDPOINT, Endpoints.class));
+  }
+
+  private Endpoints requireNameServer() {
+    return nameServerAddresses()
+        .orElseThrow(
+            () ->
+                new ProgramException(
+                    ExitCode.USAGE,
+                    "pull mode needs --name-server, the HOST:PORT of a NameServer"));
+  }
+
+  /**
+   * Returns the connection for this mode. Pull mode connects to the NameServers, and has defaults
+   * for the other settings of a connection.
+   */
+  public Optional<BrokerConnection> connection(Optional<BrokerConnection> configured) {
+    if (mode() != Mode.PULL) {
+      return configured;
+    }
+    return nameServerAddresses()
         .map(
-            endpoints ->
-                new NameServers(endpoints, broker.clientConfiguration().getCredentialsProvider()));
+            nameServers ->
+                configured.orElseGet(() -> plainConnection(nameServers)).to(nameServers));
+  }
+
+  private static BrokerConnection plainConnection(Endpoints servers) {
+    return BrokerConnection.of(
+        ClientConfiguration.newBuilder()
+            .setEndpoints(servers.addresses().get(0).toString())
+            .enableSsl(false)
+            .build());
   }
 
   /** Returns the lane settings, given the number of database connections available to handlers. */
@@ -197,6 +240,7 @@ public record ConsumerSettings(Map<EngineSetting, String> values) {
         switch (mode()) {
           case SIMPLE -> SimpleReceiver.LONG_POLL;
           case PUSH -> PushReceiver.LONG_POLL.plus(requestTimeout);
+          case PULL -> Duration.ZERO;
         };
     Duration minimum = DrainTime.minimumTotal(lastReceive);
     if (duration(EngineSetting.DRAIN_TIMEOUT).compareTo(minimum) < 0) {
@@ -355,6 +399,9 @@ public record ConsumerSettings(Map<EngineSetting, String> values) {
     topics.forEach(
         topic -> Names.requireTopic(problems, "the relay's topic '" + topic + "'", topic));
     requireCount(problems, EngineSetting.RELAY_IN_FLIGHT, MAX_THREADS);
+    if (mode() == Mode.PULL) {
+      problems.collect(PullClient::load).collect(this::requireNameServer);
+    }
     problems.collect(() -> relay("any")).throwIfAny();
   }
 
@@ -387,7 +434,7 @@ public record ConsumerSettings(Map<EngineSetting, String> values) {
         topic,
         consumerGroup,
         !tags().isEmpty(),
-        mode() == Mode.SIMPLE,
+        mode(),
         concurrency(),
         PoolSizes.of(this),
         maxAttempts(),

@@ -8,6 +8,7 @@ import dev.lanekeeper.common.settings.SessionSettingsParser;
 import dev.lanekeeper.engine.internal.process.OnExhausted;
 import dev.lanekeeper.engine.internal.process.OnReordered;
 import dev.lanekeeper.engine.internal.process.effect.OnUnknownEffect;
+import dev.lanekeeper.engine.internal.receive.Mode;
 import dev.lanekeeper.engine.internal.restore.OnLostCommits;
 import dev.lanekeeper.engine.internal.store.InboxBody;
 import dev.lanekeeper.engine.internal.store.consumer.Rule;
@@ -34,6 +35,8 @@ public enum EngineSetting {
   RECEIVE_LOOPS(Integer.class, null),
   WATCHDOG(Duration.class, "45s"),
   TAGS(String.class, null),
+  NAME_SERVER(Endpoints.class, null),
+  /** The earlier name of {@link #NAME_SERVER}. */
   ADMIN_ENDPOINT(Endpoints.class, null),
   ON_LOST_COMMITS(OnLostCommits.class, "pause"),
   DEFER_AFTER(String.class, "50ms"),

@@ -92,20 +92,20 @@ public enum Metric {
   BACKLOG(
       Type.GAUGE,
       "backlog",
-      "with `--admin-endpoint`: messages that are not acknowledged yet; NaN before the first"
+      "with `--name-server`: messages that are not acknowledged yet; NaN before the first"
           + " reading, and while a broker is missing",
       "consumer_group",
       "topic"),
   BACKLOG_RETRY(
       Type.GAUGE,
       "backlog.retry",
-      "with `--admin-endpoint`: the part of the backlog that is in the retry topic",
+      "with `--name-server`: the part of the backlog that is in the retry topic",
       "consumer_group",
       "topic"),
   BACKLOG_OLDEST(
       Type.SECONDS,
       "backlog.oldest",
-      "with `--admin-endpoint`: age of the oldest message that is not acknowledged",
+      "with `--name-server`: age of the oldest message that is not acknowledged",
       "consumer_group",
       "topic"),
   BROKERS_MISSING(
@@ -115,7 +115,7 @@ public enum Metric {
   QUEUES_BLOCKED(
       Type.GAUGE,
       "queues.blocked",
-      "with `--admin-endpoint`: blocked queues",
+      "with `--name-server`: blocked queues",
       "consumer_group",
       "topic"),
   CLIENT_REBUILT(

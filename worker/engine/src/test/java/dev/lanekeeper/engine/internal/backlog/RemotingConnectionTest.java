@@ -11,7 +11,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
 class RemotingConnectionTest {
@@ -24,7 +24,7 @@ class RemotingConnectionTest {
                 new Endpoints.Address(
                     server.getInetAddress().getHostAddress(), server.getLocalPort()),
                 Duration.ofSeconds(30),
-                Optional.empty());
+                UnaryOperator.identity());
         Socket accepted = server.accept()) {
       DataOutputStream response = new DataOutputStream(accepted.getOutputStream());
       response.writeInt(Integer.BYTES + header.length + 100);

@@ -21,7 +21,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ClusterChecksTest {
   private static final GroupSettings ORDERED = new GroupSettings(true, 1000);
   private static final GroupSettings UNORDERED = new GroupSettings(false, 16);
-  private static final BrokerConfig CURRENT = new BrokerConfig("5.5.0", Duration.ZERO, true, true);
+  private static final BrokerConfig CURRENT =
+      new BrokerConfig("5.5.0", Duration.ZERO, true, true, false);
 
   @Test
   void missingBrokerIsNamedButAllowsAStart() {
@@ -67,7 +68,8 @@ class ClusterChecksTest {
   })
   void knownBugsOfOlderServersAreReported(
       String version, boolean authorizes, boolean resetsOffsets, Severity severity, String text) {
-    BrokerConfig config = new BrokerConfig(version, Duration.ZERO, authorizes, resetsOffsets);
+    BrokerConfig config =
+        new BrokerConfig(version, Duration.ZERO, authorizes, resetsOffsets, false);
 
     assertShows(cluster(new Member("a", true, config, Optional.of(ORDERED))), severity, text);
   }

@@ -215,7 +215,7 @@ class DatabaseChecksTest {
         defaults.topic(),
         defaults.consumerGroup(),
         false,
-        defaults.simple(),
+        defaults.mode(),
         16,
         poolSize,
         defaults.maxAttempts(),

@@ -10,6 +10,7 @@ import dev.lanekeeper.common.broker.NameServers;
 import dev.lanekeeper.common.broker.ProbeResult;
 import dev.lanekeeper.common.broker.TopicRoute;
 import dev.lanekeeper.engine.internal.backlog.TopicReader.BrokerRetention;
+import dev.lanekeeper.engine.internal.receive.Mode;
 import dev.lanekeeper.engine.internal.store.consumer.KnownBroker;
 import java.time.Duration;
 import java.time.Instant;
@@ -27,7 +28,7 @@ class DoctorTest {
           "topic",
           "group",
           false,
-          true,
+          Mode.SIMPLE,
           16,
           19,
           5,
@@ -72,7 +73,7 @@ class DoctorTest {
         new BrokerResponses(
             List.of(new BrokerResponses.ProxyResponse("h:1", new ProbeResult.Failed<>(kind, "no"))),
             new ProbeResult.Failed<>(kind, "no"));
-    assertThat(new TopicCheck(responses, NEEDS).examine())
+    assertThat(new TopicCheck(responses.route(), NEEDS).examine())
         .singleElement()
         .extracting(Finding::severity)
         .isEqualTo(severity);
@@ -93,7 +94,8 @@ class DoctorTest {
             .retain(Map.of("a", 4));
     List<KnownBroker> known = List.of(new KnownBroker("topic", "b", Optional.empty()));
 
-    assertThat(new TopicCheck(responses, NEEDS).examine().get(0).what()).contains("4 queues");
+    assertThat(new TopicCheck(responses.route(), NEEDS).examine().get(0).what())
+        .contains("4 queues");
     assertThat(new BrokersCheck(responses.route(), NEEDS, () -> known).examine().get(0).what())
         .isEqualTo("broker b is missing");
   }
@@ -138,7 +140,7 @@ class DoctorTest {
     assertThat(
             new Doctor(
                     List.of(
-                        new TopicCheck(responses, NEEDS),
+                        new TopicCheck(responses.route(), NEEDS),
                         new GroupCheck(responses, NEEDS, () -> false)))
                 .examine()
                 .exitCode())
@@ -171,7 +173,7 @@ class DoctorTest {
         new BrokerResponses(
             List.of(new BrokerResponses.ProxyResponse("h:1", new ProbeResult.Success<>(route))),
             new ProbeResult.Success<>(new GroupSettings(true, 10_000)));
-    assertThat(new TopicCheck(responses, NEEDS).examine())
+    assertThat(new TopicCheck(responses.route(), NEEDS).examine())
         .singleElement()
         .satisfies(
             found ->
@@ -239,7 +241,7 @@ class DoctorTest {
             "topic",
             "group",
             false,
-            true,
+            Mode.SIMPLE,
             16,
             19,
             5,

@@ -11,7 +11,8 @@ import org.jdbi.v3.core.Jdbi;
 /**
  * Lets a worker receive only while its topic and rules agree with those of the other live workers.
  * With different tags, each worker would skip the other's messages. With different keys, each would
- * repeat or overtake them. One thread updates this class; any thread may read it.
+ * repeat or overtake them. Workers that pop and workers that pull would receive the same queue at
+ * once. One thread updates this class; any thread may read it.
  *
  * <p>No lock is needed. A worker first writes a heartbeat without a disagreement, and then reads
  * the rows of the others. Of two workers that do this concurrently, at least one sees the other,
@@ -29,11 +30,19 @@ public final class Admission {
   private volatile boolean admitted;
   private boolean hasWaited;
 
-  private record Subscription(String topic, ConsumerRules rules) {
+  private record Subscription(WorkerRow.Identity worker, ConsumerRules rules) {
+
+    String topic() {
+      return worker.topic();
+    }
 
     /** Breaks the tie between waiting workers in the same way in every process. */
     boolean hasPriorityOver(Subscription other) {
-      return (topic + rules.byLabel()).compareTo(other.topic + other.rules.byLabel()) > 0;
+      return sortKey().compareTo(other.sortKey()) > 0;
+    }
+
+    private String sortKey() {
+      return topic() + rules.byLabel() + worker.pulls();
     }
   }
 
@@ -51,7 +60,7 @@ public final class Admission {
       ConsumerListener listener) {
     this.preparation = preparation;
     this.consumerGroup = worker.consumerGroup();
-    this.own = new Subscription(worker.topic(), rules);
+    this.own = new Subscription(worker, rules);
     this.ownName = name(worker);
     this.spelling = spelling;
     this.listener = listener;
@@ -99,7 +108,7 @@ public final class Admission {
       // Older versions never wait, and record their rules when they start.
       Subscription other =
           new Subscription(
-              worker.identity().topic(),
+              worker.identity(),
               worker
                   .health()
                   .flatMap(WorkerHealth::rules)
@@ -123,8 +132,11 @@ public final class Admission {
 
   private List<String> differences(Subscription other) {
     List<String> differences = new ArrayList<>();
-    if (!own.topic.equals(other.topic)) {
-      differences.add(difference("topic", own.topic, other.topic));
+    if (!own.topic().equals(other.topic())) {
+      differences.add(difference("topic", own.topic(), other.topic()));
+    }
+    if (own.worker.pulls() != other.worker.pulls()) {
+      differences.add(difference(spelling.apply("--mode"), own.worker.mode(), other.worker.mode()));
     }
     for (Rule rule : own.rules.changedSince(other.rules)) {
       differences.add(

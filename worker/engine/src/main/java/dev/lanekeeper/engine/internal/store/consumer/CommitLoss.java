@@ -39,7 +39,7 @@ public record CommitLoss(
       return "run 'worker.jar rewind --to-restore' for the remaining messages, then 'resume --accept-loss'."
           + " Send the expired ones again from their source. See ops/README.md#the-database-was-restored";
     }
-    return "run 'worker.jar rewind --to-restore', then 'resume'. Without --admin-endpoint, reset the"
+    return "run 'worker.jar rewind --to-restore', then 'resume'. Without --name-server, reset the"
         + " consumer group's offsets to "
         + resetTo
         + " ("

@@ -36,5 +36,13 @@ public record WorkerRow(
     public Identity {
       handlers = List.copyOf(handlers);
     }
+
+    /**
+     * Returns whether the worker pulls. The other modes pop, which ignores the queue locks of pull
+     * mode.
+     */
+    public boolean pulls() {
+      return mode.equals("pull");
+    }
   }
 }

@@ -1,0 +1,47 @@
+package dev.lanekeeper.engine.internal.doctor;
+
+import dev.lanekeeper.common.broker.Endpoints;
+import dev.lanekeeper.common.broker.NameServers;
+import dev.lanekeeper.common.broker.ProbeResult;
+import dev.lanekeeper.common.broker.TopicRoute;
+import dev.lanekeeper.engine.internal.backlog.ClusterReader;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Checks that every NameServer answers. Pull mode needs at least one of them. */
+record NameServersCheck(NameServers nameServers, CheckContext context) implements Check {
+
+  private static final String REMEDY = "start the NameServer, or check --name-server";
+
+  @Override
+  public String name() {
+    return "endpoints";
+  }
+
+  @Override
+  public List<Finding> examine() {
+    List<Finding> findings = new ArrayList<>();
+    List<String> failures = new ArrayList<>();
+    for (Endpoints.Address address : nameServers.endpoints().addresses()) {
+      ClusterReader reader =
+          new ClusterReader(
+              NameServers.parse(address.toString()),
+              nameServers.qualify(context.topic()),
+              context.consumerGroup());
+      if (reader.route() instanceof ProbeResult.Failed<TopicRoute> failed
+          && failed.isInconclusive()) {
+        failures.add("no answer from " + failed.reason());
+      } else {
+        findings.add(Finding.ok(name(), "NameServer " + address + " answers"));
+      }
+    }
+    boolean anyAnswers = !findings.isEmpty();
+    for (String failure : failures) {
+      findings.add(
+          anyAnswers
+              ? Finding.warning(name(), failure, "the other NameServers take its load", REMEDY)
+              : Finding.unreachable(name(), failure, "nothing can be received", REMEDY));
+    }
+    return findings;
+  }
+}

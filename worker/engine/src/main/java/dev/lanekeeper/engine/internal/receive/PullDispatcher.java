@@ -1,0 +1,147 @@
+package dev.lanekeeper.engine.internal.receive;
+
+import dev.lanekeeper.common.broker.ReceiptHandle;
+import dev.lanekeeper.common.output.CountText;
+import dev.lanekeeper.engine.internal.lane.Batch;
+import dev.lanekeeper.engine.internal.lane.DeliveredMessage;
+import dev.lanekeeper.engine.internal.message.RawMessage;
+import dev.lanekeeper.engine.internal.receive.order.QueueOrder;
+import dev.lanekeeper.engine.internal.restore.LossGuard;
+import dev.lanekeeper.engine.internal.store.QueueKey;
+import dev.lanekeeper.engine.internal.trace.DeliveryTrace;
+import io.opentelemetry.api.trace.Span;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Submits the pulled messages of a queue to the lanes, and advances the queue's offset over those
+ * that are settled or deferred. Thread-safe; one thread at a time may dispatch for each queue.
+ */
+public final class PullDispatcher {
+
+  private static final Logger log = LoggerFactory.getLogger(PullDispatcher.class);
+
+  /** How often the offset advances while the rest of a batch is unfinished. */
+  private static final Duration ADVANCE_INTERVAL = Duration.ofMillis(250);
+
+  /** A queue that this worker has locked at its broker. */
+  public interface LockedQueue {
+
+    QueueKey key();
+
+    /** Returns whether the lock is still valid. Thread-safe. */
+    boolean isLocked();
+
+    /** Sets the offset at which the consumer group continues. */
+    void advanceTo(long offset);
+  }
+
+  private final Receiver.Parts parts;
+  private final QueueOrder order;
+  private final LossGuard guard;
+  private volatile boolean hasOtherConsumers;
+
+  public PullDispatcher(Receiver.Parts parts, QueueOrder order, LossGuard guard) {
+    this.parts = parts;
+    this.order = order;
+    this.guard = guard;
+  }
+
+  /**
+   * Records how many consumers of the group are not workers. While there are any, no message is
+   * deferred: one of them could get the queue, and apply later messages first.
+   */
+  public synchronized void otherConsumers(int count) {
+    guard.otherConsumers(count > 0);
+    if (count > 0 && !hasOtherConsumers) {
+      log.info(
+          "the consumer group has {}: until the takeover is complete, no message is deferred",
+          CountText.of(count, "other consumer"));
+    } else if (count == 0 && hasOtherConsumers) {
+      log.info("the takeover is complete: the consumer group has only workers");
+    }
+    hasOtherConsumers = count > 0;
+  }
+
+  /**
+   * Processes consecutive messages of a queue, and waits until each has an outcome.
+   *
+   * @return false if some messages must be delivered again
+   */
+  public boolean dispatch(LockedQueue queue, List<RawMessage> messages)
+      throws InterruptedException {
+    List<ReceiptHandle> positions =
+        messages.stream().map(message -> position(queue.key(), message)).toList();
+    // Workers in another mode may have left unordered deliveries, which must be applied first.
+    if (parts.lanes().isHalted() || !order.admit(positions).isEmpty()) {
+      return false;
+    }
+    parts.events().received(messages.size());
+    RawMessage first = messages.get(0);
+    guard.delivered(first.queueOffset().orElseThrow(), first.bornAt());
+    Instant now = parts.traces().now();
+    List<DeliveredMessage> deliveries =
+        messages.stream()
+            .map(
+                raw ->
+                    new DeliveredMessage(raw, queue::isLocked, parts.traces().received(raw, now)))
+            .toList();
+    Batch batch = parts.lanes().submit(deliveries);
+    int done = 0;
+    try {
+      for (boolean ended = false; !ended; ) {
+        ended = hasOtherConsumers ? awaitWithoutDeferring(batch) : batch.await(ADVANCE_INTERVAL);
+        int durable = batch.durableCount();
+        if (durable > done) {
+          positions.subList(done, durable).forEach(order::settled);
+          queue.advanceTo(positions.get(durable - 1).queueOffset() + 1);
+          deliveries.subList(done, durable).forEach(this::reportAcknowledged);
+          done = durable;
+        }
+      }
+    } finally {
+      deliveries.subList(done, deliveries.size()).forEach(this::reportReturned);
+    }
+    return done == messages.size();
+  }
+
+  private static ReceiptHandle position(QueueKey queue, RawMessage message) {
+    return new ReceiptHandle(
+        queue.broker(), queue.id(), message.queueOffset().orElseThrow().offset(), true, false);
+  }
+
+  private static boolean awaitWithoutDeferring(Batch batch) throws InterruptedException {
+    try {
+      CompletableFuture.allOf(batch.outcomes().toArray(CompletableFuture<?>[]::new))
+          .get(ADVANCE_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+      return true;
+    } catch (TimeoutException unfinished) {
+      return false;
+    } catch (ExecutionException failure) {
+      throw new IllegalStateException(failure);
+    }
+  }
+
+  private void reportAcknowledged(DeliveredMessage delivery) {
+    DeliveryTrace.settled(delivery.trace().startSettleSpan(), Acknowledgement.ACCEPTED.label());
+    parts.events().acknowledged(Acknowledgement.ACCEPTED);
+  }
+
+  private void reportReturned(DeliveredMessage delivery) {
+    Span span = delivery.trace().startSettleSpan();
+    if (delivery.hasLease().getAsBoolean()) {
+      DeliveryTrace.settled(span, Acknowledger.HANDED_BACK);
+      parts.events().handedBack();
+    } else {
+      DeliveryTrace.settled(span, Acknowledgement.LATE.label());
+      parts.events().leaseLost();
+    }
+  }
+}

@@ -1,0 +1,62 @@
+package dev.lanekeeper.pull;
+
+import dev.lanekeeper.common.broker.ClassifiedException;
+import dev.lanekeeper.common.broker.ClientStart;
+import dev.lanekeeper.common.broker.NameServers;
+import dev.lanekeeper.common.broker.ProbeResult;
+import dev.lanekeeper.common.broker.TopicRoute;
+import dev.lanekeeper.common.send.MessageSender;
+import dev.lanekeeper.common.tracing.MessageSpans;
+import dev.lanekeeper.engine.internal.backlog.ClusterReader;
+import dev.lanekeeper.engine.internal.receive.PullClient;
+import dev.lanekeeper.engine.internal.receive.PullDispatcher;
+import dev.lanekeeper.engine.internal.receive.Receiver;
+import java.time.Duration;
+import java.util.UUID;
+import org.apache.rocketmq.client.ClientConfig;
+import org.apache.rocketmq.client.apis.ClientConfiguration;
+
+/** Creates receivers and senders on RocketMQ's classic client. Stateless. */
+public final class ClassicClient implements PullClient {
+
+  /** The client's default is 30 s, which delays a failover more than a proxy does. */
+  private static final Duration ROUTE_INTERVAL = Duration.ofSeconds(10);
+
+  @Override
+  public Receiver receiver(
+      NameServers nameServers, Receiver.Parts parts, PullDispatcher dispatcher) {
+    return new PullReceiver(nameServers, parts, dispatcher);
+  }
+
+  @Override
+  public MessageSender sender(
+      NameServers nameServers,
+      ClientConfiguration configuration,
+      ClientStart start,
+      MessageSpans spans) {
+    requireTopic(nameServers, start);
+    return new ClassicSender(nameServers, configuration, start.topic(), spans);
+  }
+
+  /** Throws unless a NameServer knows the topic. The classic client would start without it. */
+  static void requireTopic(NameServers nameServers, ClientStart start) {
+    if (new ClusterReader(nameServers, start.topic(), "").route()
+        instanceof ProbeResult.Failed<TopicRoute> failed) {
+      throw start.explain(
+          new ClassifiedException(
+              failed.kind(), "no answer from " + failed.reason() + "; check --name-server", null));
+    }
+  }
+
+  /** Applies the settings that consumers and producers share. */
+  static void configure(
+      ClientConfig client, NameServers nameServers, ClientConfiguration configuration) {
+    client.setNamesrvAddr(nameServers.endpoints().toString());
+    // Clients with the same instance name would share their connections, hooks and queue locks.
+    client.setInstanceName(INSTANCE_PREFIX + UUID.randomUUID());
+    client.setUseTLS(configuration.isSslEnabled());
+    client.setVipChannelEnabled(false);
+    client.setMqClientApiTimeout((int) configuration.getRequestTimeout().toMillis());
+    client.setPollNameServerInterval((int) ROUTE_INTERVAL.toMillis());
+  }
+}

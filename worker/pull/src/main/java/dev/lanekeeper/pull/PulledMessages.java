@@ -1,0 +1,69 @@
+package dev.lanekeeper.pull;
+
+import dev.lanekeeper.engine.internal.message.QueueGroup;
+import dev.lanekeeper.engine.internal.message.QueueOffset;
+import dev.lanekeeper.engine.internal.message.RawMessage;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.rocketmq.client.java.message.MessageIdCodec;
+import org.apache.rocketmq.client.java.misc.Utilities;
+import org.apache.rocketmq.common.message.MessageConst;
+import org.apache.rocketmq.common.message.MessageExt;
+import org.apache.rocketmq.common.sysflag.MessageSysFlag;
+
+/**
+ * Converts a message of the classic client to the {@link RawMessage} that the other modes make of
+ * it. The rules are those of the proxy's {@code GrpcConverter} (5.5.0) and of the gRPC client.
+ */
+final class PulledMessages {
+
+  private PulledMessages() {}
+
+  /**
+   * Converts a message whose body is still compressed.
+   *
+   * @param topic the topic's name without a namespace
+   */
+  static RawMessage raw(String topic, MessageExt message) {
+    Map<String, String> properties = new HashMap<>(message.getProperties());
+    properties.keySet().removeIf(MessageConst.STRING_HASH_SET::contains);
+    byte[] body = message.getBody() == null ? new byte[0] : message.getBody();
+    if (MessageSysFlag.check(message.getSysFlag(), MessageSysFlag.COMPRESSED_FLAG)) {
+      try {
+        body = Utilities.decompressBytes(body);
+      } catch (IOException | RuntimeException damaged) {
+        properties.put(RawMessage.DAMAGED, "true");
+      }
+    }
+    String group = properties.getOrDefault(MessageConst.PROPERTY_SHARDING_KEY, "");
+    String keys = message.getKeys() == null ? "" : message.getKeys();
+    return new RawMessage(
+            topic,
+            group.isEmpty()
+                ? QueueGroup.name(message.getBrokerName(), message.getQueueId())
+                : group,
+            message.getTags(),
+            withoutTrailingSpaces(keys),
+            properties,
+            body,
+            MessageIdCodec.getInstance().decode(message.getMsgId()).toString(),
+            message.getReconsumeTimes() + 1,
+            Instant.ofEpochMilli(message.getBornTimestamp()))
+        .withQueueOffset(
+            Optional.of(
+                QueueOffset.of(
+                    message.getBrokerName(), message.getQueueId(), message.getQueueOffset())));
+  }
+
+  /** Classic clients before 5.0 end a list of keys with a space. */
+  private static String withoutTrailingSpaces(String keys) {
+    int end = keys.length();
+    while (end > 0 && keys.charAt(end - 1) == ' ') {
+      end--;
+    }
+    return keys.substring(0, end);
+  }
+}

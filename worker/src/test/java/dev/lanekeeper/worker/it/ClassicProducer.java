@@ -1,0 +1,60 @@
+package dev.lanekeeper.worker.it;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.lang.reflect.Field;
+import org.apache.rocketmq.client.exception.MQClientException;
+import org.apache.rocketmq.client.producer.DefaultMQProducer;
+import org.apache.rocketmq.client.producer.SendResult;
+import org.apache.rocketmq.common.compression.Compressor;
+import org.apache.rocketmq.common.message.Message;
+
+/** Sends with RocketMQ's classic client, as most existing producers do. Not thread-safe. */
+final class ClassicProducer implements AutoCloseable {
+
+  private final DefaultMQProducer producer = new DefaultMQProducer("tests");
+  private final String topic;
+
+  ClassicProducer(String nameServer, String topic) throws MQClientException {
+    this.topic = topic;
+    producer.setNamesrvAddr(nameServer);
+    producer.setSendMsgTimeout(30_000);
+    producer.setMqClientApiTimeout(30_000);
+    producer.start();
+  }
+
+  /** Sends to the first queue. The client compresses bodies of more than 4 kB. */
+  SendResult send(String tag, String keys, String body) throws Exception {
+    return producer.send(
+        new Message(topic, tag, keys, body.getBytes(UTF_8)),
+        (queues, message, argument) -> queues.get(0),
+        null);
+  }
+
+  /** Sends a body that is marked as compressed, but cannot be decompressed. */
+  void sendDamaged(String key) throws Exception {
+    Compressor damaging =
+        new Compressor() {
+          @Override
+          public byte[] compress(byte[] body, int level) {
+            return new byte[] {0x78, 1, 2, 3};
+          }
+
+          @Override
+          public byte[] decompress(byte[] body) {
+            throw new UnsupportedOperationException();
+          }
+        };
+    Field compressor = DefaultMQProducer.class.getDeclaredField("compressor");
+    compressor.setAccessible(true);
+    Object intact = compressor.get(producer);
+    compressor.set(producer, damaging);
+    send("plain", key, " ".repeat(5000));
+    compressor.set(producer, intact);
+  }
+
+  @Override
+  public void close() {
+    producer.shutdown();
+  }
+}

@@ -1,0 +1,326 @@
+package dev.lanekeeper.worker.it;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.lanekeeper.api.DedupKey;
+import dev.lanekeeper.api.Message;
+import dev.lanekeeper.api.OutboxMessage;
+import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.engine.Lanekeeper;
+import dev.lanekeeper.testing.BrokerExtension;
+import dev.lanekeeper.testing.ClosedPort;
+import dev.lanekeeper.testing.HealthWatch;
+import dev.lanekeeper.testing.Jars;
+import dev.lanekeeper.testing.JavaProcess;
+import dev.lanekeeper.testing.LedgerDatabase;
+import dev.lanekeeper.testing.LocalTestBroker;
+import dev.lanekeeper.testing.PlainStream;
+import dev.lanekeeper.testing.Programs;
+import dev.lanekeeper.testing.Sender;
+import dev.lanekeeper.testing.TestBroker;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+import org.apache.rocketmq.client.apis.ClientConfiguration;
+import org.jdbi.v3.core.Jdbi;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.postgresql.ds.PGSimpleDataSource;
+
+/** Tests what is special about pull mode, with packaged workers that know no proxy. */
+@ExtendWith(BrokerExtension.class)
+@Execution(ExecutionMode.CONCURRENT)
+class PullModeIT {
+
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
+  private static final String PULL = "--mode=pull";
+
+  private final Path folder;
+  private final TestBroker broker;
+  private final String nameServer;
+  private final LedgerDatabase database;
+
+  PullModeIT(@TempDir Path folder, TestBroker broker) {
+    this.folder = folder;
+    this.broker = broker;
+    this.nameServer = "--name-server=" + broker.nameServer();
+    this.database = new LedgerDatabase(DatabaseProduct.POSTGRESQL, folder);
+    database.migrate();
+  }
+
+  @Test
+  void guaranteesHoldDuringRebalancesAndARewind() throws Exception {
+    Random random = new Random(1);
+    try (PlainStream stream = new PlainStream(folder, broker, "pull-rebalance", 4, database)) {
+      broker.createGroup("pull-rebalance", false);
+      Programs programs = stream.programs();
+      stream.sendMixed(40, random);
+      try (JavaProcess first = stream.worker(Jars.worker(), PULL)) {
+        await().atMost(TIMEOUT).until(() -> stream.deferred() > 0);
+        try (JavaProcess second = stream.worker(Jars.worker(), PULL);
+            HealthWatch health = HealthWatch.of(second)) {
+          sendUntil(
+              stream,
+              random,
+              () -> health.isReady() && health.metric("lanekeeper_received_total") > 0);
+          first.terminate();
+          sendUntil(stream, random, () -> !first.isAlive());
+          assertThat(first.await(TIMEOUT).exitCode()).as(first.stderr()).isZero();
+          await().atMost(TIMEOUT).until(() -> stream.pending() == 0 && lag("pull-rebalance") == 0);
+
+          succeed(programs.operate(database, "pause", "--reason=test"));
+          succeed(
+              programs.operate(
+                  database,
+                  "rewind",
+                  nameServer,
+                  "--to=" + Instant.now().minusSeconds(3600),
+                  "--reason=test"));
+          assertThat(lag("pull-rebalance")).isGreaterThan(40);
+          succeed(programs.operate(database, "resume"));
+          stream.send("hot", "finish");
+          await().atMost(TIMEOUT).until(() -> stream.pending() == 0 && lag("pull-rebalance") == 0);
+
+          assertThat(succeed(programs.operate(database, "doctor", PULL, nameServer)))
+              .contains("has 4 queues", "exists on broker", "no consumers other than workers");
+          assertThat(second.stderr()).doesNotContain("ERROR", "receive call");
+        }
+      }
+      stream.assertOnceAndInOrder();
+    }
+  }
+
+  @Test
+  void workersThatPopAndWorkersThatPullTakeTurns() throws Exception {
+    try (PlainStream stream = new PlainStream(folder, broker, "pull-turns", 2, database);
+        JavaProcess popping = stream.worker(Jars.worker())) {
+      sendAndAwait(stream);
+      try (JavaProcess pulling = stream.worker(Jars.worker(), PULL);
+          HealthWatch health = HealthWatch.of(pulling)) {
+        await()
+            .atMost(TIMEOUT)
+            .until(() -> pulling.stderr().contains("--mode \"pull\" instead of \"simple\""));
+        sendAndAwait(stream);
+        assertThat(health.metric("lanekeeper_received_total")).isZero();
+        popping.terminate();
+        popping.await(TIMEOUT);
+        sendAndAwait(stream);
+
+        try (JavaProcess again = stream.worker(Jars.worker())) {
+          await()
+              .atMost(TIMEOUT)
+              .until(() -> again.stderr().contains("--mode \"simple\" instead of \"pull\""));
+          pulling.terminate();
+          assertThat(pulling.await(TIMEOUT).exitCode()).isZero();
+          sendAndAwait(stream);
+        }
+      }
+      stream.assertOnceAndInOrder();
+    }
+  }
+
+  @Test
+  void messageIsTheSameInEveryMode() throws Exception {
+    String topic = "pull-same";
+    broker.createTopic(topic, 2);
+    try (Sender sender = new Sender(broker.endpoints(), topic);
+        ClassicProducer producer = new ClassicProducer(broker.nameServer(), topic)) {
+      sender.sendSequenced("order", "event", 1, "{\"a\": 1}");
+      sender.sendPlain("customer", "key", "text");
+      producer.send("paid", "b a ", "{}");
+      producer.send("", "", "compressed ".repeat(1000));
+    }
+    Map<String, List<RecordedMessage>> received = new ConcurrentHashMap<>();
+    Lanekeeper.Builder builder =
+        library()
+            .broker(
+                ClientConfiguration.newBuilder()
+                    .setEndpoints(broker.endpoints())
+                    .enableSsl(false)
+                    .build());
+    for (String mode : List.of("simple", "pull")) {
+      broker.createGroup(topic + "-" + mode, true);
+      List<RecordedMessage> messages = new CopyOnWriteArrayList<>();
+      received.put(mode, messages);
+      builder.consumer(
+          topic,
+          topic + "-" + mode,
+          consumer ->
+              consumer
+                  .set("mode", mode)
+                  .set("dedup-key", "message-id")
+                  .handler(
+                      (message, handle) -> {
+                        messages.add(RecordedMessage.of(message));
+                        return Optional.empty();
+                      }));
+    }
+    try (Lanekeeper keeper = builder.build()) {
+      keeper.start();
+      await().atMost(TIMEOUT).until(() -> database.query("select event_id from inbox").size() == 8);
+    }
+
+    assertThat(received.get("pull")).hasSize(4).hasSameElementsAs(received.get("simple"));
+    assertThat(
+            database.query(
+                "select distinct concat_ws(' ', message_id, source, event_id, message_group, queue_name, queue_offset, fingerprint) from inbox"))
+        .hasSize(4);
+    assertThat(
+            database.query(
+                "select message_group from inbox where message_group like 'lanekeeper:queue:%'"))
+        .hasSize(4);
+  }
+
+  private record RecordedMessage(
+      String messageGroup,
+      DedupKey dedupKey,
+      String type,
+      Map<String, String> properties,
+      String body) {
+
+    static RecordedMessage of(Message message) {
+      return new RecordedMessage(
+          message.messageGroup(),
+          message.dedupKey(),
+          message.type(),
+          message.properties(),
+          new String(message.body(), UTF_8));
+    }
+  }
+
+  /** The classic client would skip both messages. */
+  @Test
+  void bodyThatCannotBeDecompressedIsHeldWithItsSuccessor() throws Exception {
+    String name = "pull-damaged";
+    broker.createTopic(name, 1);
+    broker.createGroup(name, false);
+    try (ClassicProducer producer = new ClassicProducer(broker.nameServer(), name)) {
+      producer.sendDamaged("damaged");
+      producer.send("plain", "next", "{}");
+    }
+
+    try (Lanekeeper keeper =
+        library()
+            .set("mode", "pull")
+            .consumer(
+                name, name, consumer -> consumer.handler((message, handle) -> Optional.empty()))
+            .build()) {
+      keeper.start();
+      await()
+          .atMost(TIMEOUT)
+          .until(() -> database.query("select event_id from held_message").size() == 2);
+      assertThat(keeper.consumer(name).parkedGroups()).hasSize(1);
+    }
+    await()
+        .atMost(TIMEOUT)
+        .until(
+            () ->
+                Thread.getAllStackTraces().keySet().stream()
+                    .noneMatch(thread -> thread.getName().contains(name)));
+  }
+
+  @Test
+  void relaySendsWithoutAProxyToTheQueuesThatAProxyChooses() throws Exception {
+    String name = "pull-relay";
+    broker.createTopic(name, 5);
+    broker.createGroup(name, false);
+    List<String> groups = IntStream.range(0, 20).mapToObj(number -> "order-" + number).toList();
+    try (Lanekeeper keeper =
+            library()
+                .set("mode", "pull")
+                .relay()
+                .consumer(
+                    name, name, consumer -> consumer.handler((message, handle) -> Optional.empty()))
+                .build();
+        Sender proxy = new Sender(broker.endpoints(), name)) {
+      keeper.start();
+      for (String group : groups) {
+        OutboxMessage created =
+            OutboxMessage.builder(name, group, "created", "{}".getBytes(UTF_8)).build();
+        Jdbi.create(database.url()).useTransaction(handle -> keeper.outbox().send(handle, created));
+      }
+      await()
+          .atMost(TIMEOUT)
+          .until(() -> database.query("select event_id from inbox").size() == 20);
+      groups.forEach(group -> proxy.send(group, 2, "paid", "{}"));
+      await()
+          .atMost(TIMEOUT)
+          .until(() -> database.query("select event_id from inbox").size() == 40);
+    }
+
+    assertThat(database.query("select distinct concat(message_group, queue_name) from inbox"))
+        .hasSize(20);
+  }
+
+  @Test
+  void wrongSetUpIsExplained() throws IOException {
+    broker.createTopic("pull-errors", 1);
+    Programs programs = new Programs(folder, broker, "pull-errors", "pull-errors");
+
+    assertFails(programs.operate(database, "doctor", PULL), 64, "pull mode needs --name-server");
+    assertFails(programs.run(database, PULL), 78, "consumer group 'pull-errors' does not exist");
+    assertFails(
+        programs.run(database, PULL, "--namespace=none"), 69, "topic 'pull-errors' does not exist");
+    try (ClosedPort closed = new ClosedPort()) {
+      assertFails(
+          programs.run(database, PULL, "--name-server=" + closed.address()),
+          69,
+          "no answer from NameServer");
+    }
+  }
+
+  private Lanekeeper.Builder library() {
+    PGSimpleDataSource dataSource = new PGSimpleDataSource();
+    dataSource.setUrl(database.url());
+    return Lanekeeper.builder(dataSource)
+        .set("migrate", "true")
+        .set("name-server", broker.nameServer());
+  }
+
+  private long lag(String name) {
+    return ((LocalTestBroker) broker).lag(name, name);
+  }
+
+  private static void sendUntil(PlainStream stream, Random random, BooleanSupplier condition) {
+    await()
+        .atMost(TIMEOUT)
+        .pollInSameThread()
+        .pollInterval(Duration.ofMillis(300))
+        .until(
+            () -> {
+              stream.sendMixed(2, random);
+              return condition.getAsBoolean();
+            });
+  }
+
+  private static void sendAndAwait(PlainStream stream) {
+    for (int i = 0; i < 20; i++) {
+      stream.send("order-" + i % 5, "finish");
+    }
+    await().atMost(TIMEOUT).until(() -> stream.pending() == 0);
+  }
+
+  private static String succeed(JavaProcess.Result result) {
+    assertThat(result.exitCode()).as(result.stdout() + result.stderr()).isZero();
+    return result.stdout();
+  }
+
+  private static void assertFails(JavaProcess.Result result, int exitCode, String text) {
+    assertThat(result.stderr()).contains(text);
+    assertThat(result.exitCode()).as(result.stderr()).isEqualTo(exitCode);
+  }
+}
