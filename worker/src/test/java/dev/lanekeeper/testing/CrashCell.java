@@ -24,6 +24,7 @@ public record CrashCell(Step step, Mode mode, DatabaseProduct product) {
   public enum Mode {
     SIMPLE("--mode", "simple", "--receive-batch", "1"),
     PUSH("--mode", "push"),
+    PULL("--mode", "pull"),
     /** Several messages per transaction, without a cautious start. */
     SHARED(
         "--mode",
@@ -63,13 +64,23 @@ public record CrashCell(Step step, Mode mode, DatabaseProduct product) {
   /** Returns why this combination cannot occur, or empty if it can. */
   Optional<String> skipReason() {
     return switch (step) {
-      case LEASE_EXTENDED -> isPush() ? Optional.of("the proxy's work") : Optional.empty();
+      case LEASE_EXTENDED ->
+          switch (mode) {
+            case PUSH -> Optional.of("the proxy's work");
+            case PULL -> Optional.of("no leases");
+            case SIMPLE, SHARED -> Optional.empty();
+          };
       // A message runs in its own transaction if its attempt is recorded or its group is locked
       // first.
       case GROUP_LOCKED, ATTEMPT_RECORDED ->
           mode == Mode.SHARED ? Optional.of("goes alone") : Optional.empty();
       default -> Optional.empty();
     };
+  }
+
+  /** Returns the value of {@code --mode}. */
+  String receiveMode() {
+    return mode.options.get(1);
   }
 
   private boolean isPush() {
@@ -149,8 +160,8 @@ public record CrashCell(Step step, Mode mode, DatabaseProduct product) {
     int occurrence =
         switch (step) {
           case LEASE_EXTENDED, PARKED, DEFERRING, DEFERRED, DEFERRED_LOADED -> 1;
-          // Push mode receives the whole ledger in one call.
-          case RECEIVED -> isPush() ? 1 : 2;
+          // The other modes can receive the whole ledger in one call.
+          case RECEIVED -> receiveMode().equals("simple") ? 2 : 1;
           case HELD, DRAINED, REDRIVEN -> 2;
           // In the middle of a shared transaction.
           case INBOX_WRITTEN, HANDLER_RAN -> mode == Mode.SHARED ? 2 : 3;
@@ -197,7 +208,8 @@ public record CrashCell(Step step, Mode mode, DatabaseProduct product) {
 
   /**
    * Starts a worker that exits when idle. {@code untilIdle} must exceed the time for which the
-   * messages of the killed worker stay invisible.
+   * messages of the killed worker stay invisible. In pull mode, waiting for its queue locks is not
+   * idle time.
    */
   private JavaProcess worker(Programs programs, LedgerDatabase database, String untilIdle) {
     return programs.faultyWorker(database, arguments(untilIdle));
@@ -207,6 +219,7 @@ public record CrashCell(Step step, Mode mode, DatabaseProduct product) {
     List<String> arguments = new ArrayList<>(mode.options);
     arguments.addAll(List.of("--concurrency", "3", "--invisible-time", "10s"));
     arguments.addAll(List.of("--until-idle", untilIdle));
+
     arguments.addAll(
         switch (step) {
           // A deferred message has no lease.

@@ -17,13 +17,13 @@ public final class CrashTable {
   private CrashTable() {}
 
   /**
-   * Returns the cells of {@code -Dtest.mode} and {@code -Dtest.database}, push mode first because
-   * its recovery takes longest.
+   * Returns the cells of {@code -Dtest.mode} and {@code -Dtest.database}, pull and push mode first
+   * because their recovery takes longest.
    */
   public static List<CrashCell> cells() {
     String database = TestOptions.usesMySql() ? "mariadb" : TestOptions.database().orElse("");
     List<CrashCell> cells = new ArrayList<>();
-    for (Mode mode : List.of(Mode.PUSH, Mode.SIMPLE, Mode.SHARED)) {
+    for (Mode mode : List.of(Mode.PULL, Mode.PUSH, Mode.SIMPLE, Mode.SHARED)) {
       for (DatabaseProduct product : DatabaseProduct.values()) {
         for (Step step : steps()) {
           cells.add(new CrashCell(step, mode, product));
@@ -32,7 +32,7 @@ public final class CrashTable {
     }
     return cells.stream()
         .filter(cell -> cell.skipReason().isEmpty())
-        .filter(cell -> TestOptions.modes().contains(cell.mode() == Mode.PUSH ? "push" : "simple"))
+        .filter(cell -> TestOptions.modes().contains(cell.receiveMode()))
         .filter(cell -> cell.toString().contains(database))
         .toList();
   }
@@ -47,6 +47,9 @@ public final class CrashTable {
 
   private static Map<CrashCell, String> read(String table) {
     Map<CrashCell, String> known = new HashMap<>();
+    if (!table.startsWith(markdown(Map.of()).lines().findFirst().orElseThrow())) {
+      return known; // The file has other columns.
+    }
     for (String row : table.lines().skip(2).toList()) {
       List<String> columns = List.of(row.split("\\|", -1));
       int column = 2;

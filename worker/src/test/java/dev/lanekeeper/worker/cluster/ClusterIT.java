@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertAll;
 
+import dev.lanekeeper.testing.ClassicProducer;
 import dev.lanekeeper.testing.JavaProcess;
 import dev.lanekeeper.testing.Programs;
 import dev.lanekeeper.testing.TestLedger;
@@ -21,6 +22,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -191,7 +193,7 @@ class ClusterIT {
 
     orders.simple.doctor(ADMIN).assertFinding("error", "cluster", "5.3.3", "rocketmq#9518");
     orders.simple.doctor().assertFinding("note", "credentials", "rocketmq#9518");
-    for (ClusterWorker worker : orders.workers()) {
+    for (ClusterWorker worker : List.of(orders.simple, orders.push)) {
       worker.start("--until-idle=5s");
       worker.awaitLog("ends every receive at once");
       worker.awaitMetric("lanekeeper_outage{side=\"receiving\"", value -> value == 1);
@@ -221,6 +223,36 @@ class ClusterIT {
           orders.operate(rewind);
           orders.operate("resume");
         });
+  }
+
+  @Test
+  void pullModeWorksWithVersion4() throws Exception {
+    StockCluster cluster = closeAfterTest(new StockCluster("4.9.7", "no proxy"));
+    cluster.bootWithoutProxy(Node.A);
+    cluster.admin("updateTopic -c DefaultCluster -t orders");
+    cluster.admin("updateSubGroup -c DefaultCluster -g orders-pull");
+    ClusterWorker worker = closeAfterTest(new ClusterWorker(cluster, "orders", "pull", Map.of()));
+    ClassicProducer producer =
+        closeAfterTest(new ClassicProducer(StockCluster.NAME_SERVER, "orders"));
+    Load.Group group = new Load.Group("old", false);
+    Instant start = Instant.now();
+    for (int number = 1; number <= 100; number++) {
+      producer.send("plain", "old/" + number, "{}");
+    }
+
+    worker.start(ADMIN);
+    await().atMost(TIMEOUT).until(() -> worker.applied(group).size() == 100);
+    worker.operate("pause", REASON);
+    worker.operate("rewind", "--to=" + start.minusSeconds(60), ADMIN, REASON);
+    worker.awaitMetric("lanekeeper_backlog{", value -> value == 100);
+    worker.operate("resume");
+    producer.send("plain", "old/101", "{}");
+    await().atMost(TIMEOUT).until(() -> worker.applied(group).size() > 100);
+
+    assertThat(worker.applied(group)).isEqualTo(IntStream.rangeClosed(1, 101).boxed().toList());
+    assertThat(worker.command("doctor", "--mode=pull", ADMIN).stdout())
+        .contains("version 4.9.7")
+        .doesNotContain("not known");
   }
 
   /** Measures both topics at the same time, so that other work on the machine affects both. */

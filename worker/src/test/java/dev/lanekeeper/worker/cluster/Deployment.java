@@ -22,6 +22,7 @@ final class Deployment implements AutoCloseable {
 
   final ClusterWorker simple;
   final ClusterWorker push;
+  final ClusterWorker pull;
   private final StockCluster cluster;
   private final String topic;
   private final Results results;
@@ -46,11 +47,12 @@ final class Deployment implements AutoCloseable {
     this.environment = environment;
     this.simple = new ClusterWorker(cluster, topic, "simple", environment);
     this.push = new ClusterWorker(cluster, topic, "push", environment);
+    this.pull = new ClusterWorker(cluster, topic, "pull", environment);
     createGroups();
   }
 
   List<ClusterWorker> workers() {
-    return List.of(simple, push);
+    return List.of(simple, push, pull);
   }
 
   void createGroups() {
@@ -71,10 +73,13 @@ final class Deployment implements AutoCloseable {
     }
   }
 
-  /** Starts the workers. Only the first has a NameServer, so that both set-ups are tested. */
+  /**
+   * Starts the workers. The one in push mode has no NameServer, so that both set-ups are tested.
+   */
   void start() {
     simple.start(ClusterWorker.ADMIN);
     push.start();
+    pull.start(ClusterWorker.ADMIN);
   }
 
   void operate(String... command) throws InterruptedException {

@@ -75,6 +75,9 @@ final class StockCluster implements AutoCloseable {
     this.proxyVersion = proxyVersion;
     this.features = Set.of(features);
     Path conf = Files.createDirectory(folder.resolve("conf"));
+    for (String program : List.of("namesrv", "broker", "tools")) { // Version 4 needs these files.
+      Files.writeString(conf.resolve("logback_" + program + ".xml"), "<configuration/>");
+    }
     if (this.features.contains(Feature.ACL)) {
       Files.writeString(conf.resolve("tools.yml"), "accessKey: keeper\nsecretKey: " + adminSecret);
     }
@@ -99,12 +102,16 @@ final class StockCluster implements AutoCloseable {
 
   /** Starts the NameServer, the brokers in the given order, and the first proxy. */
   void boot(Node... brokers) throws IOException {
+    bootWithoutProxy(brokers);
+    admin("updateSubGroup -c DefaultCluster -g CID_DefaultHeartBeatSyncerTopic -d true");
+    start(Node.PROXY_1);
+  }
+
+  void bootWithoutProxy(Node... brokers) throws IOException {
     start(Node.NAMESRV);
     for (Node broker : brokers) {
       start(broker);
     }
-    admin("updateSubGroup -c DefaultCluster -g CID_DefaultHeartBeatSyncerTopic -d true");
-    start(Node.PROXY_1);
   }
 
   /** Starts a node with its earlier data, and waits until it is ready. */

@@ -39,7 +39,10 @@ import org.junit.jupiter.params.provider.EnumSource;
 @ExtendWith(BrokerExtension.class)
 class CrashMatrixIT {
   private static final int SIGKILL = 128 + 9;
-  private static final int PARALLELISM = 3;
+
+  /** Cells in pull mode mostly wait for queue locks. */
+  private static final int PARALLELISM = TestOptions.modes().equals(List.of("pull")) ? 6 : 3;
+
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   /** Allows more attempts than there are crashes, so that no message exhausts its attempts. */

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Consumes the streams of Spring's RocketMQTemplate, Canal and Debezium from NORMAL topics. With
@@ -85,7 +85,7 @@ class ExistingProducersIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"simple", "push"})
+  @MethodSource("dev.lanekeeper.testing.TestOptions#modes")
   @Tag("long")
   void streamsSurviveTheKillOfOneOfTwoWorkers(String mode, TestBroker broker) throws Exception {
     List<Run> runs = new ArrayList<>();

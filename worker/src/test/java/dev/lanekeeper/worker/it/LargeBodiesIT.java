@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * The packaged worker gets compressed bodies of the largest default size, of which one response can
@@ -41,7 +41,7 @@ class LargeBodiesIT {
       """;
 
   @ParameterizedTest
-  @ValueSource(strings = {"simple", "push"})
+  @MethodSource("dev.lanekeeper.testing.TestOptions#modes")
   void largeBodiesAfterSmallOnesAreAppliedInOrder(
       String mode, TestBroker broker, @TempDir Path folder) throws Exception {
     String name = "large-bodies-" + mode;

@@ -10,6 +10,7 @@ import dev.lanekeeper.api.OutboxMessage;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.engine.Lanekeeper;
 import dev.lanekeeper.testing.BrokerExtension;
+import dev.lanekeeper.testing.ClassicProducer;
 import dev.lanekeeper.testing.ClosedPort;
 import dev.lanekeeper.testing.HealthWatch;
 import dev.lanekeeper.testing.Jars;
@@ -46,7 +47,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 @Execution(ExecutionMode.CONCURRENT)
 class PullModeIT {
 
-  private static final Duration TIMEOUT = Duration.ofMinutes(1);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final String PULL = "--mode=pull";
 
   private final Path folder;

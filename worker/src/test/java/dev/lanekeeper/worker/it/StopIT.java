@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests the shutdown of workers that are processing messages. */
 @ExtendWith(BrokerExtension.class)
@@ -52,7 +52,7 @@ class StopIT {
 
   @Execution(ExecutionMode.CONCURRENT)
   @ParameterizedTest
-  @ValueSource(strings = {"simple", "push"})
+  @MethodSource("dev.lanekeeper.testing.TestOptions#modes")
   void sigtermFinishesRunningMessagesAndReleasesWaitingOnes(String mode, TestBroker broker)
       throws Exception {
     Programs programs = programs(broker, "stop-" + mode, 2);

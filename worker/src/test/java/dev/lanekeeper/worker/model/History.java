@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
@@ -69,7 +70,7 @@ final class History implements AutoCloseable {
   private final LocalTestBroker broker;
   private final RestartableServer server;
   private final LedgerDatabase database;
-  private final FaultProxy toBroker;
+  private FaultProxy toBroker;
   private final FaultProxy toDatabase;
   private final Endpoint service = new Endpoint();
   private final OnCallOperator operator;
@@ -237,11 +238,18 @@ final class History implements AutoCloseable {
 
   private void outlastLeases(Runnable send) {
     send.run();
-    Instant expiry = Instant.now().plusSeconds(mode.equals("push") ? 45 : 15);
+    Instant expiry =
+        Instant.now().plusSeconds(Map.of("push", 45, "pull", 70).getOrDefault(mode, 15));
     awaitThat(() -> Instant.now().isAfter(expiry));
   }
 
   private void loseAcknowledgements() {
+    if (mode.equals("pull")) {
+      // These workers connect to the address that the broker announces until its next start.
+      toBroker.close();
+      toBroker = broker.insertFaultProxy();
+      awaitThat(toBroker::isInUse);
+    }
     toBroker.set(FaultProxy.Fault.LOSING_REQUESTS);
     awaitThat(toBroker::hasLostBytes);
     toBroker.set(FaultProxy.Fault.NONE);

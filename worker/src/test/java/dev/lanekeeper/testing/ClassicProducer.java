@@ -1,4 +1,4 @@
-package dev.lanekeeper.worker.it;
+package dev.lanekeeper.testing;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -10,12 +10,12 @@ import org.apache.rocketmq.common.compression.Compressor;
 import org.apache.rocketmq.common.message.Message;
 
 /** Sends with RocketMQ's classic client, as most existing producers do. Not thread-safe. */
-final class ClassicProducer implements AutoCloseable {
+public final class ClassicProducer implements AutoCloseable {
 
   private final DefaultMQProducer producer = new DefaultMQProducer("tests");
   private final String topic;
 
-  ClassicProducer(String nameServer, String topic) throws MQClientException {
+  public ClassicProducer(String nameServer, String topic) throws MQClientException {
     this.topic = topic;
     producer.setNamesrvAddr(nameServer);
     producer.setSendMsgTimeout(30_000);
@@ -24,7 +24,7 @@ final class ClassicProducer implements AutoCloseable {
   }
 
   /** Sends to the first queue. The client compresses bodies of more than 4 kB. */
-  SendResult send(String tag, String keys, String body) throws Exception {
+  public SendResult send(String tag, String keys, String body) throws Exception {
     return producer.send(
         new Message(topic, tag, keys, body.getBytes(UTF_8)),
         (queues, message, argument) -> queues.get(0),
@@ -32,7 +32,7 @@ final class ClassicProducer implements AutoCloseable {
   }
 
   /** Sends a body that is marked as compressed, but cannot be decompressed. */
-  void sendDamaged(String key) throws Exception {
+  public void sendDamaged(String key) throws Exception {
     Compressor damaging =
         new Compressor() {
           @Override
