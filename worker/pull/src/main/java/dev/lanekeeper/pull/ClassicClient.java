@@ -34,17 +34,19 @@ public final class ClassicClient implements PullClient {
       ClientConfiguration configuration,
       ClientStart start,
       MessageSpans spans) {
-    requireTopic(nameServers, start);
-    return new ClassicSender(nameServers, configuration, start.topic(), spans);
+    return start.start(
+        () -> {
+          requireTopic(nameServers, start.topic());
+          return new ClassicSender(nameServers, configuration, start.topic(), spans);
+        });
   }
 
   /** Throws unless a NameServer knows the topic. The classic client would start without it. */
-  static void requireTopic(NameServers nameServers, ClientStart start) {
-    if (new ClusterReader(nameServers, start.topic(), "").route()
+  static void requireTopic(NameServers nameServers, String topic) {
+    if (new ClusterReader(nameServers, topic, "").route()
         instanceof ProbeResult.Failed<TopicRoute> failed) {
-      throw start.explain(
-          new ClassifiedException(
-              failed.kind(), "no answer from " + failed.reason() + "; check --name-server", null));
+      throw new ClassifiedException(
+          failed.kind(), "no answer from " + failed.reason() + "; check --name-server", null);
     }
   }
 

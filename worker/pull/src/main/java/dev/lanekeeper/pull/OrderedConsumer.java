@@ -1,7 +1,7 @@
 package dev.lanekeeper.pull;
 
-import dev.lanekeeper.common.ExitCode;
-import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.common.broker.ClassifiedException;
+import dev.lanekeeper.common.broker.ClientFailure;
 import dev.lanekeeper.common.broker.NameServers;
 import dev.lanekeeper.engine.internal.message.RawMessage;
 import dev.lanekeeper.engine.internal.receive.PullDispatcher;
@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
  */
 // The client has no other access to its queue locks and offsets than deprecated methods.
 @SuppressWarnings("deprecation")
-final class OrderedConsumer implements MessageListenerOrderly {
+final class OrderedConsumer implements MessageListenerOrderly, AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger(OrderedConsumer.class);
 
@@ -115,11 +115,13 @@ final class OrderedConsumer implements MessageListenerOrderly {
       consumer.subscribe(qualifiedTopic, parts.settings().filter().getExpression());
       consumer.registerMessageListener(this);
       consumer.start();
-    } catch (MQClientException failure) {
+    } catch (MQClientException | IllegalStateException failure) {
+      // The client throws the second kind if a request to a NameServer fails.
       close();
-      throw new ProgramException(
-          ExitCode.UNAVAILABLE,
-          "the classic client cannot start: " + failure.getErrorMessage(),
+      throw new ClassifiedException(
+          ClientFailure.UNREACHABLE,
+          "the classic client cannot start: "
+              + String.valueOf(failure.getMessage()).lines().findFirst().orElse(""),
           failure);
     }
   }
@@ -250,7 +252,8 @@ final class OrderedConsumer implements MessageListenerOrderly {
   }
 
   /** Waits for the current batches, stores the offsets, releases the queues and disconnects. */
-  void close() {
+  @Override
+  public void close() {
     awaitListeners();
     DefaultMQPushConsumerImpl client = consumer.getDefaultMQPushConsumerImpl();
     // The client would store them only after it has released the queues.

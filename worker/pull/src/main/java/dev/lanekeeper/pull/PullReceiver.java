@@ -40,10 +40,14 @@ final class PullReceiver implements Receiver {
 
   @Override
   public void start() {
-    ClassicClient.requireTopic(nameServers, parts.start());
+    use(parts.start().start(this::connect));
+  }
+
+  private OrderedConsumer connect() {
+    ClassicClient.requireTopic(nameServers, parts.settings().topic());
     OrderedConsumer consumer = new OrderedConsumer(nameServers, parts, dispatcher);
     consumer.start();
-    use(consumer);
+    return consumer;
   }
 
   private synchronized void use(OrderedConsumer started) {

@@ -6,9 +6,11 @@ import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.api.DedupKey;
 import dev.lanekeeper.api.Message;
+import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.api.OutboxMessage;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.engine.Lanekeeper;
+import dev.lanekeeper.engine.internal.backlog.BacklogWatch;
 import dev.lanekeeper.testing.BrokerExtension;
 import dev.lanekeeper.testing.ClassicProducer;
 import dev.lanekeeper.testing.ClosedPort;
@@ -29,11 +31,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.apache.rocketmq.client.apis.ClientConfiguration;
+import org.apache.rocketmq.client.consumer.DefaultMQPushConsumer;
+import org.apache.rocketmq.client.consumer.listener.ConsumeOrderlyStatus;
+import org.apache.rocketmq.client.consumer.listener.MessageListenerOrderly;
 import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -200,6 +207,61 @@ class PullModeIT {
           message.type(),
           message.properties(),
           new String(message.body(), UTF_8));
+    }
+  }
+
+  /** The other consumer advances offsets without records, and would overtake deferred messages. */
+  @Test
+  void nextToAnotherConsumerNothingIsDeferredOrReportedAsLost() throws Exception {
+    String name = "pull-shared";
+    broker.createTopic(name, 2);
+    broker.createGroup(name, false);
+    Set<String> applied = ConcurrentHashMap.newKeySet();
+    DefaultMQPushConsumer other = new DefaultMQPushConsumer(name);
+    other.setNamesrvAddr(broker.nameServer());
+    other.subscribe(name, "*");
+    other.registerMessageListener(
+        (MessageListenerOrderly)
+            (messages, context) -> {
+              applied.add(messages.get(0).getKeys());
+              return ConsumeOrderlyStatus.SUCCESS;
+            });
+    MessageHandler slow =
+        (message, handle) -> {
+          handle.execute("select pg_sleep(0.2)");
+          applied.add(message.dedupKey().id());
+          return Optional.empty();
+        };
+    other.start();
+    try (Sender sender = new Sender(broker.endpoints(), name);
+        Lanekeeper keeper =
+            library()
+                .set("mode", "pull")
+                .set("dedup-key", "key")
+                .consumer(name, name, consumer -> consumer.handler(slow))
+                .build()) {
+      keeper.start();
+      AtomicInteger sent = new AtomicInteger();
+      // The second reading of the backlog shows offsets that only the other consumer has passed.
+      await()
+          .during(BacklogWatch.POLL_INTERVAL.plusSeconds(5))
+          .atMost(TIMEOUT)
+          .pollInterval(Duration.ofMillis(250))
+          .failFast(() -> !database.query("select event_id from deferred_message").isEmpty())
+          .until(
+              () -> {
+                sender.sendPlain(
+                    "order-" + sent.get() % 7, "event-" + sent.incrementAndGet(), "{}");
+                return database.query("select topic from queue_checkpoint").size() == 2;
+              });
+      other.shutdown();
+      sender.sendPlain("order-0", "event-" + sent.incrementAndGet(), "{}");
+
+      await().atMost(TIMEOUT).until(() -> applied.size() == sent.get());
+      assertThat(database.query("select event_id from inbox")).hasSizeBetween(1, sent.get() - 1);
+      assertThat(database.query("select reason from consumer_pause")).isEmpty();
+    } finally {
+      other.shutdown();
     }
   }
 
