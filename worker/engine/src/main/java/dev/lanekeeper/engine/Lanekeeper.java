@@ -112,9 +112,7 @@ public interface Lanekeeper extends AutoCloseable {
      * Gives the relay other connection settings than those of {@link #broker}, such as its own
      * credentials.
      */
-    default Builder relayBroker(ClientConfiguration configuration) {
-      throw new UnsupportedOperationException();
-    }
+    Builder relayBroker(ClientConfiguration configuration);
 
     /** Adds a consumer. Each one needs a handler and a consumer group of its own. */
     Builder consumer(String topic, String consumerGroup, Consumer<ConsumerBuilder> configuration);
