@@ -1,5 +1,7 @@
 package dev.lanekeeper.pull;
 
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.broker.ClassifiedException;
 import dev.lanekeeper.common.broker.ClientStart;
 import dev.lanekeeper.common.broker.NameServers;
@@ -13,6 +15,8 @@ import dev.lanekeeper.engine.internal.receive.PullDispatcher;
 import dev.lanekeeper.engine.internal.receive.Receiver;
 import java.time.Duration;
 import java.util.UUID;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import org.apache.rocketmq.client.ClientConfig;
 import org.apache.rocketmq.client.apis.ClientConfiguration;
 
@@ -34,15 +38,33 @@ public final class ClassicClient implements PullClient {
       ClientConfiguration configuration,
       ClientStart start,
       MessageSpans spans) {
-    return start.start(
-        () -> {
-          requireTopic(nameServers, start.topic());
-          return new ClassicSender(nameServers, configuration, start.topic(), spans);
-        });
+    return connect(
+        nameServers,
+        start,
+        () -> new ClassicSender(nameServers, configuration, start.topic(), spans));
+  }
+
+  /** Starts a client, and tries again while the servers are slow. */
+  static <T> T connect(NameServers nameServers, ClientStart start, Supplier<T> client) {
+    try {
+      return start.start(
+          () -> {
+            requireTopic(nameServers, start.topic());
+            return client.get();
+          });
+    } catch (ProgramException failure) {
+      if (failure.getCause() instanceof TimeoutException late) { // Its explanation names a proxy.
+        throw new ProgramException(
+            ExitCode.UNAVAILABLE,
+            "NameServer " + nameServers.endpoints() + " or its brokers do not answer in time",
+            late);
+      }
+      throw failure;
+    }
   }
 
   /** Throws unless a NameServer knows the topic. The classic client would start without it. */
-  static void requireTopic(NameServers nameServers, String topic) {
+  private static void requireTopic(NameServers nameServers, String topic) {
     if (new ClusterReader(nameServers, topic, "").route()
         instanceof ProbeResult.Failed<TopicRoute> failed) {
       throw new ClassifiedException(

@@ -40,11 +40,11 @@ final class PullReceiver implements Receiver {
 
   @Override
   public void start() {
-    use(parts.start().start(this::connect));
+    use(ClassicClient.connect(nameServers, parts.start(), this::connect));
   }
 
   private OrderedConsumer connect() {
-    ClassicClient.requireTopic(nameServers, parts.settings().topic());
+
     OrderedConsumer consumer = new OrderedConsumer(nameServers, parts, dispatcher);
     consumer.start();
     return consumer;
