@@ -30,6 +30,7 @@
     <module>worker/spring-boot-starter/test-service/boot4</module>
     <module>worker/spring-boot-starter/test-producer</module>
     <module>worker</module>
+    <module>ops/benchmark/service</module>
     <module>ops/benchmark</module>
   </modules>
 

@@ -4,16 +4,19 @@ import dev.lanekeeper.benchmark.consumer.Disturbance;
 import dev.lanekeeper.benchmark.consumer.Subject;
 import dev.lanekeeper.benchmark.environment.BenchmarkEnvironment;
 import dev.lanekeeper.benchmark.environment.CompilerPriority;
-import dev.lanekeeper.benchmark.environment.Distribution;
+import dev.lanekeeper.benchmark.throughput.Contender;
+import dev.lanekeeper.benchmark.throughput.ContenderProcess;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import org.apache.rocketmq.client.apis.ClientException;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +40,8 @@ import picocli.CommandLine.Spec;
     showDefaultValues = true,
     exitCodeOnInvalidInput = 64,
     exitCodeOnExecutionException = 70,
-    description = "Compares Lanekeeper with hand-written consumers on this machine.")
+    description =
+        "Compares Lanekeeper with the classic ordered listener on this machine. Without the option of a series, it measures throughput.")
 public final class BenchmarkCommand implements Callable<Integer> {
   private static final int MIN_MESSAGES = 100;
   private static final int EXIT_MISSED_GOAL = 1;
@@ -48,32 +52,48 @@ public final class BenchmarkCommand implements Callable<Integer> {
   @Option(
       names = "--databases",
       split = ",",
-      defaultValue = "h2,postgresql",
-      description = "Any of h2, postgresql, mariadb.")
+      defaultValue = "postgresql,mariadb",
+      description = "Any of postgresql, mariadb.")
   private List<DatabaseProduct> databases = List.of();
 
   @Option(
-      names = "--pauses",
+      names = "--contenders",
       split = ",",
-      defaultValue = "0,5",
-      description = "How long a handler sleeps for each message, in milliseconds.")
-  private List<Integer> pauses = List.of();
+      defaultValue =
+          "known_ids,single,library,spring,shared,batch,pull_single,pull_shared,pull_batch",
+      description = "Whose throughput is compared with the listener's.")
+  private List<Contender> contenders = List.of();
 
   @Option(
-      names = "--distributions",
-      split = ",",
-      defaultValue = "uniform,zipf",
-      description = "How messages are spread over groups: any of uniform, zipf.")
-  private List<Distribution> distributions = List.of();
+      names = "--warm-up-seconds",
+      defaultValue = "60",
+      description = "How long each contender drains backlogs before the rounds.")
+  private int warmUpSeconds;
+
+  @Option(
+      names = "--delay",
+      paramLabel = "MILLIS",
+      description = "Delays each round trip of the contenders to the database, and counts them.")
+  private @Nullable Long delay;
 
   @Option(
       names = "--variants",
       split = ",",
-      defaultValue = "a,b,c,d,e,f,g",
-      description =
-          "a bare listener, b hand-written listener, c textbook loop, d Lanekeeper push, e"
-              + " Lanekeeper simple, f and g the same with each message in its own transaction.")
+      defaultValue = "b,e,d",
+      description = "The consumers of the other series: b listener, e simple, d push, p pull.")
   private List<Subject> subjects = List.of();
+
+  @Option(
+      names = "--worker-jar",
+      defaultValue = "worker/target/worker.jar",
+      description = "The packaged worker.")
+  private Path workerJar = Path.of("");
+
+  @Option(
+      names = "--service-jar",
+      defaultValue = "ops/benchmark/service/target/service.jar",
+      description = "The packaged Spring service.")
+  private Path serviceJar = Path.of("");
 
   @Option(
       names = "--broker-jar",
@@ -84,7 +104,7 @@ public final class BenchmarkCommand implements Callable<Integer> {
   @Option(
       names = "--out",
       defaultValue = "ops/benchmark",
-      description = "The folder of results.json, the charts and README.md.")
+      description = "The folder of the charts.")
   private Path out = Path.of("");
 
   @Option(
@@ -155,16 +175,10 @@ public final class BenchmarkCommand implements Callable<Integer> {
   @Option(
       names = "--baseline",
       paramLabel = "JAR",
-      description =
-          "Measures only the throughput of this build against that of another checkout's"
-              + " ops/benchmark/target/benchmark.jar. Takes --databases, --pauses, --distributions,"
-              + " --variants (d, e, f, g), --rounds, --warm-up.")
+      description = "Adds the worker.jar of another build to the contenders.")
   private @Nullable Path baseline;
 
-  @Option(
-      names = "--check",
-      description =
-          "Exits with 1 if --isolation, --http, --two-brokers or --baseline misses a goal.")
+  @Option(names = "--check", description = "Exits with 1 if a goal is missed.")
   private boolean check;
 
   @Option(
@@ -221,15 +235,8 @@ public final class BenchmarkCommand implements Callable<Integer> {
         measureDeployments(environment, goals);
       } else if (scaling) {
         report(new ScalingSeries(environment, workload).run());
-      } else if (baseline != null) {
-        report(
-            new BaselineSeries(environment, workload, baseline, goals)
-                .run(scenarios(), lanekeeperSubjects()));
       } else {
-        ResultFiles files = new ResultFiles(out);
-        List<Subject> inOrder = List.copyOf(EnumSet.copyOf(subjects));
-        new ComparisonSeries(environment, workload, inOrder).run(scenarios(), files);
-        report(files.tables(scenarios()));
+        measureThroughput(environment, goals);
       }
     }
     goals.misses().forEach(spec.commandLine().getErr()::println);
@@ -243,6 +250,33 @@ public final class BenchmarkCommand implements Callable<Integer> {
         isolation || twoBrokers ? CompilerPriority.NORMAL : CompilerPriority.HIGH,
         inbox.isEmpty() ? Map.of() : InboxSeries.POSTGRES_SETTINGS,
         spec.commandLine().getErr());
+  }
+
+  private void measureThroughput(BenchmarkEnvironment environment, Goals goals) throws Exception {
+    Set<Contender> selected = EnumSet.of(Contender.LISTENER);
+    selected.addAll(contenders);
+    if (baseline != null) {
+      selected.add(Contender.BASELINE);
+    }
+    ContenderProcess.Settings settings =
+        new ContenderProcess.Settings(
+            this::jarOf,
+            workload.queues,
+            workload.concurrency,
+            workload.heap,
+            workload.workerOptions,
+            Optional.ofNullable(delay).map(Duration::ofMillis));
+    report(
+        new ThroughputSeries(
+                environment, workload, settings, Duration.ofSeconds(warmUpSeconds), goals)
+            .run(databases, List.copyOf(selected), out));
+  }
+
+  private Path jarOf(Contender contender) {
+    if (contender == Contender.BASELINE && baseline != null) {
+      return baseline;
+    }
+    return contender == Contender.SPRING ? serviceJar : workerJar;
   }
 
   private boolean measuresDeployments() {
@@ -271,28 +305,10 @@ public final class BenchmarkCommand implements Callable<Integer> {
     spec.commandLine().getOut().println(table);
   }
 
-  private List<Scenario> scenarios() {
-    return databases.stream()
-        .flatMap(
-            product ->
-                pauses.stream()
-                    .flatMap(
-                        pause ->
-                            distributions.stream()
-                                .map(distribution -> new Scenario(product, pause, distribution))))
-        .distinct()
-        .toList();
-  }
-
   private List<Deployment> deployments() {
     List<Deployment> deployments = new ArrayList<>();
-    for (DatabaseProduct product :
-        selection(
-            "--databases",
-            databases,
-            List.of(DatabaseProduct.POSTGRESQL, DatabaseProduct.MARIADB))) {
-      for (Subject subject :
-          selection("--variants", subjects, List.of(Subject.B, Subject.E, Subject.D))) {
+    for (DatabaseProduct product : databases) {
+      for (Subject subject : subjects) {
         for (int workers : subject.isLanekeeper() ? workerCounts : List.of(1)) {
           deployments.add(new Deployment(product, subject, workers));
         }
@@ -305,21 +321,6 @@ public final class BenchmarkCommand implements Callable<Integer> {
     return deployments().stream().filter(each -> each.subject().isLanekeeper()).toList();
   }
 
-  private List<Subject> lanekeeperSubjects() {
-    return subjects.stream().filter(Subject::isLanekeeper).distinct().toList();
-  }
-
-  /** Returns the values of an option, or all supported values if the option was not given. */
-  private <T> List<T> selection(String option, List<T> values, List<T> supported) {
-    if (!spec.commandLine().getParseResult().hasMatchedOption(option)) {
-      return supported;
-    }
-    require(
-        supported.containsAll(values),
-        option + ": this series supports only " + supported.toString().toLowerCase(Locale.ROOT));
-    return values;
-  }
-
   private void validate() {
     for (OptionSpec option : spec.options()) {
       int minimum = option.longestName().endsWith("messages") ? MIN_MESSAGES : 1;
@@ -330,7 +331,8 @@ public final class BenchmarkCommand implements Callable<Integer> {
     require(workload.hasValidHeap(), "--heap: give a number and m or g, such as 512m");
     require(growth.stream().allMatch(groups -> groups >= 1), "--growth: give groups from 1");
     require(inbox.stream().allMatch(rows -> rows >= 0), "--inbox: give rows from 0");
-    require(pauses.stream().allMatch(pause -> pause >= 0), "--pauses: give milliseconds from 0");
+    require(!databases.contains(DatabaseProduct.H2), "--databases: give postgresql or mariadb");
+    require(delay == null || delay >= 0, "--delay: give milliseconds from 0");
     require(workerCounts.stream().allMatch(workers -> workers >= 1), "--workers: give at least 1");
     if (measuresDeployments()) {
       boolean includesLanekeeper = !lanekeeperDeployments().isEmpty();
@@ -338,7 +340,7 @@ public final class BenchmarkCommand implements Callable<Integer> {
       require(includesLanekeeper || !twoBrokers, "--variants: --two-brokers needs d or e");
     }
     if (baseline != null) {
-      require(!lanekeeperSubjects().isEmpty(), "--variants: --baseline needs d, e, f or g");
+
       requireJar("--baseline", baseline);
     }
     requireJar("--broker-jar", brokerJar);

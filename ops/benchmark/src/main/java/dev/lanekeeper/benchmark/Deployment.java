@@ -11,6 +11,14 @@ record Deployment(DatabaseProduct product, Subject subject, int workers) {
     return new Deployment(product, Subject.B, 1);
   }
 
+  static String displayName(DatabaseProduct product) {
+    return switch (product) {
+      case H2 -> "H2";
+      case POSTGRESQL -> "PostgreSQL";
+      case MARIADB -> "MariaDB";
+    };
+  }
+
   /** Returns the display name of this deployment, without the kind of database. */
   String label() {
     return subject.isLanekeeper()
@@ -20,6 +28,6 @@ record Deployment(DatabaseProduct product, Subject subject, int workers) {
 
   @Override
   public String toString() {
-    return Scenario.displayName(product) + ", " + label();
+    return displayName(product) + ", " + label();
   }
 }

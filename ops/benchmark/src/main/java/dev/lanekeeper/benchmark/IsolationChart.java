@@ -61,7 +61,7 @@ final class IsolationChart {
         "How long healthy groups wait when other groups misbehave",
         format(
             "p99 latency. %s, %d queues, %d messages a second. Shorter is better.",
-            Scenario.displayName(shown.get(0).product()),
+            Deployment.displayName(shown.get(0).product()),
             IsolationSeries.QUEUES,
             IsolationSeries.MESSAGES_PER_SECOND),
         y,

@@ -5,7 +5,6 @@ import dev.lanekeeper.benchmark.consumer.ConsumerMain;
 import dev.lanekeeper.benchmark.consumer.ConsumerSettings;
 import dev.lanekeeper.benchmark.consumer.Subject;
 import dev.lanekeeper.benchmark.environment.BenchmarkEnvironment;
-import dev.lanekeeper.benchmark.environment.DatabaseServer;
 import dev.lanekeeper.benchmark.environment.Distribution;
 import dev.lanekeeper.benchmark.environment.JavaProcess;
 import dev.lanekeeper.benchmark.environment.Operations;
@@ -20,15 +19,12 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
-import org.apache.rocketmq.client.apis.ClientException;
 
 /**
  * Consumer processes that share a topic and a database of their own. They wait for messages while
  * other sets are measured. Not thread-safe.
  */
 final class WorkerSet implements AutoCloseable {
-  /** The number of messages that {@link #countStatements} sends. */
-  static final int COUNTED_MESSAGES = 200;
 
   private static final Duration STALL_TIMEOUT = Duration.ofSeconds(60);
 
@@ -36,7 +32,7 @@ final class WorkerSet implements AutoCloseable {
   private final Workload workload;
   private final Subject subject;
   private final DatabaseProduct product;
-  private final Optional<Path> otherBuild;
+
   private final String name;
   private final String databaseUrl;
   private final Operations operations;
@@ -52,35 +48,13 @@ final class WorkerSet implements AutoCloseable {
       int queues,
       int groups)
       throws IOException {
-    this(environment, workload, subject, product, queues, groups, Optional.empty());
-  }
 
-  /**
-   * Creates the topic and the database, but starts no process yet.
-   *
-   * @param otherBuild the benchmark.jar of another build, whose workers run instead of this
-   *     build's. They create their own tables, because their schema may differ
-   */
-  WorkerSet(
-      BenchmarkEnvironment environment,
-      Workload workload,
-      Subject subject,
-      DatabaseProduct product,
-      int queues,
-      int groups,
-      Optional<Path> otherBuild)
-      throws IOException {
-    this.otherBuild = otherBuild;
     this.environment = environment;
     this.workload = workload;
     this.subject = subject;
     this.product = product;
     this.name = environment.createTopic(queues);
-    if (otherBuild.isPresent()) {
-      this.databaseUrl = environment.createEmptyDatabase(product, name);
-    } else {
-      this.databaseUrl = subject.usesDatabase() ? environment.createDatabase(product, name) : "";
-    }
+    this.databaseUrl = environment.createDatabase(product, name);
     this.operations = new Operations(groups);
   }
 
@@ -114,22 +88,19 @@ final class WorkerSet implements AutoCloseable {
    * that delays some events while that file exists.
    */
   void start(int workers, int messages, Optional<Path> delaySwitch) throws IOException {
-    List<String> workerOptions = new ArrayList<>(workload.workerOptions);
-    if (otherBuild.isPresent()) {
-      workerOptions.add("--migrate");
-    }
+
     for (int number = 1; number <= workers; number++) {
       Path log = environment.file(name + "-" + number + ".commits");
       logs.add(CommitLog.create(log, 2 * messages));
       ConsumerSettings settings =
           new ConsumerSettings(
               subject,
-              environment.endpoints(),
+              subject.pulls() ? environment.nameServer() : environment.endpoints(),
               name,
               databaseUrl,
               workload.concurrency,
               log,
-              workerOptions,
+              workload.workerOptions,
               delaySwitch);
       processes.add(
           JavaProcess.start(
@@ -141,7 +112,7 @@ final class WorkerSet implements AutoCloseable {
                   "-Drocketmq.logback.configurationFile="
                       + System.getProperty("rocketmq.logback.configurationFile"),
                   "-cp",
-                  otherBuild.map(Path::toString).orElse(System.getProperty("java.class.path")),
+                  System.getProperty("java.class.path"),
                   ConsumerMain.class.getName(),
                   settings.toArgument())));
     }
@@ -183,38 +154,6 @@ final class WorkerSet implements AutoCloseable {
             .max()
             .orElseThrow();
     return messages * 1e6 / (end - begin);
-  }
-
-  /**
-   * Sends some messages, and returns the number of Lanekeeper's SQL statements per message. Returns
-   * empty unless the database is PostgreSQL.
-   */
-  Optional<Double> countStatements() throws InterruptedException {
-    if (!server().equals(Optional.of(environment.postgres()))) {
-      return Optional.empty();
-    }
-    int before = committed();
-    environment.postgres().startCounting();
-    send(Distribution.UNIFORM, Duration.ZERO, COUNTED_MESSAGES);
-    await(before + COUNTED_MESSAGES);
-    return Optional.of(environment.postgres().stopCounting(name, COUNTED_MESSAGES).number());
-  }
-
-  /** Sends messages at a steady rate and returns their latencies in milliseconds. */
-  double[] latencies(Scenario scenario) throws ClientException, InterruptedException {
-    int messages = workload.steadyMessages();
-    int before = committed();
-    long begin = CommitLog.nowMicros();
-    environment
-        .sender()
-        .steady(
-            name,
-            operations.random(scenario.distribution()),
-            scenario.pause(),
-            messages,
-            workload.rate);
-    await(before + messages);
-    return latenciesSince(begin);
   }
 
   /**
@@ -286,11 +225,6 @@ final class WorkerSet implements AutoCloseable {
     return logs.stream().mapToInt(CommitLog::size).sum();
   }
 
-  /** Returns the database server, or empty if these consumers use none. */
-  Optional<DatabaseServer> server() {
-    return subject.usesDatabase() ? environment.server(product) : Optional.empty();
-  }
-
   /** Returns the name shared by the topic, the consumer group and the database. */
   String name() {
     return name;
@@ -309,6 +243,6 @@ final class WorkerSet implements AutoCloseable {
   @Override
   public void close() {
     processes.forEach(JavaProcess::close);
-    server().ifPresent(server -> server.drop(name));
+    environment.server(product).ifPresent(server -> server.drop(name));
   }
 }

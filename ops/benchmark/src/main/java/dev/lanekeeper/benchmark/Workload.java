@@ -1,14 +1,12 @@
 package dev.lanekeeper.benchmark;
 
-import com.fasterxml.jackson.annotation.JsonAutoDetect;
 import java.util.List;
 import picocli.CommandLine.Option;
 
 /**
- * The command-line options that set the size of a benchmark run. They are stored with the figures
- * in results.json, and do not change after initialization.
+ * The command-line options that set the size of a benchmark run. They do not change after
+ * initialization.
  */
-@JsonAutoDetect(fieldVisibility = JsonAutoDetect.Visibility.ANY)
 final class Workload {
   @Option(
       names = "--warm-up",
@@ -24,46 +22,31 @@ final class Workload {
       description = "The size of each measured backlog.")
   int messages;
 
-  @Option(
-      names = "--waiting-messages",
-      defaultValue = "1500",
-      description = "The size of the backlog in scenarios where handlers sleep.")
-  int waitingMessages;
-
   @Option(names = "--groups", defaultValue = "1000", description = "The number of message groups.")
   int groups;
 
   @Option(
       names = "--repetitions",
       defaultValue = "2",
-      description = "How often everything is measured, with new processes.")
+      description = "How often --producer measures, with new processes.")
   int repetitions;
 
   @Option(
       names = "--rounds",
-      defaultValue = "2",
-      description = "How often the consumers take turns in each scenario, in each repetition.")
+      defaultValue = "3",
+      description = "How often the consumers take turns.")
   int rounds;
 
-  @Option(
-      names = "--concurrency",
-      defaultValue = "16",
-      description = "Messages processed at once, except in the textbook loop.")
+  @Option(names = "--concurrency", defaultValue = "16", description = "Messages processed at once.")
   int concurrency;
 
   @Option(names = "--queues", defaultValue = "16", description = "Queues of the topic.")
   int queues;
 
   @Option(
-      names = "--rate",
-      defaultValue = "50",
-      description = "Messages a second while latency is measured.")
-  int rate;
-
-  @Option(
       names = "--steady-seconds",
       defaultValue = "6",
-      description = "How long latency is measured.")
+      description = "How long a round or a measurement of latency lasts.")
   int steadySeconds;
 
   @Option(
@@ -77,16 +60,6 @@ final class Workload {
       split = " ",
       description = "Additional options for Lanekeeper's workers, as one quoted argument.")
   List<String> workerOptions = List.of();
-
-  /** Returns the number of messages in the backlog that the given scenario drains. */
-  int messages(Scenario scenario) {
-    return scenario.pauseMillis() == 0 ? messages : waitingMessages;
-  }
-
-  /** Returns the number of messages in a latency measurement. */
-  int steadyMessages() {
-    return rate * steadySeconds;
-  }
 
   /**
    * Returns whether the heap size is valid for {@code -Xmx}, such as {@code 512m} or {@code 2g}.

@@ -15,14 +15,14 @@ class BenchmarkCommandTest {
           """
           --messages 99          | --messages: give at least 100
           --messages many        | is not an int
-          --waiting-messages 9   | --waiting-messages: give at least 100
+          --warm-up-seconds 0    | --warm-up-seconds: give at least 1
           --warm-up 0            | --warm-up: give at least 1
           --groups 0             | --groups: give at least 1
           --rounds 0             | --rounds: give at least 1
           --repetitions 0        | --repetitions: give at least 1
           --databases oracle     | but was
-          --pauses -1            | --pauses: give milliseconds from 0
-          --distributions normal | but was
+          --delay -1             | --delay: give milliseconds from 0
+          --contenders nobody    | but was
           --variants z           | but was
           --concurrency 0        | --concurrency: give at least 1
           --heap much            | --heap: give a number and m or g, such as 512m
@@ -30,11 +30,10 @@ class BenchmarkCommandTest {
           --growth 1000,0        | --growth: give groups from 1
           --inbox -1             | --inbox: give rows from 0
           --workers 0            | --workers: give at least 1
-          --http --databases h2  | --databases: this series supports only [postgresql, mariadb]
+          --http --databases h2  | --databases: give postgresql or mariadb
           --http --variants b    | --http needs d or e
           --two-brokers --variants b | --two-brokers needs d or e
           --baseline none.jar    | --baseline: none.jar does not exist
-          --baseline a.jar --variants b | --baseline needs d, e, f or g
           --speed 9              | Unknown option
           """)
   void invalidOptionExitsWith64AndNamesTheValidValues(String arguments, String problem) {

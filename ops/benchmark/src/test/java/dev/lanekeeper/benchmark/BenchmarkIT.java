@@ -14,8 +14,6 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Runs the packaged benchmark with few messages. Checks only those goals whose margin is wide
@@ -28,28 +26,21 @@ class BenchmarkIT {
   @TempDir private Path folder = Path.of("");
 
   @Test
-  void subjectsDrainTheirBacklogsAndTheirStatementsAreCounted() throws Exception {
-    run(
-        "--databases=postgresql",
-        "--pauses=0",
-        "--distributions=uniform",
-        "--variants=b,f",
-        // In a cold JVM, even normal messages take long enough to be deferred.
-        "--worker-options=--defer-after=5s",
-        "--warm-up=100",
-        "--groups=100",
-        "--rounds=1",
-        "--repetitions=1",
-        "--steady-seconds=1");
-
-    JsonNode runs =
-        JsonMapper.shared().readTree(folder.resolve("results.json")).path(0).path("runs");
-    assertThat(runs.at("/B/0/perSecond").asDouble()).isPositive();
-    assertThat(runs.at("/F/0/perSecond").asDouble()).isPositive();
-    assertThat(runs.at("/B/0/statements").asDouble()).isZero();
-    // One statement records the message, and one verifies its transaction.
-    // On a slow machine, background tasks can add a fraction.
-    assertThat(runs.at("/F/0/statements").asDouble()).isGreaterThanOrEqualTo(2).isLessThan(3);
+  void contendersDrainTheirBacklogsAndTheirRoundTripsAreCounted() throws Exception {
+    assertThat(
+            run(
+                "--databases=postgresql",
+                "--contenders=single,spring,pull_batch",
+                "--worker-jar=../../worker/target/worker.jar",
+                "--service-jar=service/target/service.jar",
+                "--delay=0",
+                "--warm-up-seconds=1",
+                "--rounds=1",
+                "--steady-seconds=1"))
+        .containsPattern("\\| classic ordered listener \\| 1\\.00 \\|.* \\| 2\\.0\\d \\|")
+        .contains(
+            "| worker.jar |", "| Spring service |", "| pull mode, batch handler, one group |");
+    assertThat(folder.resolve("throughput.svg")).content().contains("Spring service");
   }
 
   @Test
@@ -84,20 +75,6 @@ class BenchmarkIT {
     assertThatIllegalStateException()
         .isThrownBy(() -> run(hotGroup("--worker-options=--defer-after=off")))
         .withMessageContaining("the goal is at most 0.1");
-  }
-
-  @Test
-  void baselineRunsTheWorkersOfTheGivenJar() throws Exception {
-    assertThat(
-            run(
-                "--baseline=" + System.getProperty("lanekeeper.jar.benchmark"),
-                "--databases=postgresql",
-                "--pauses=0",
-                "--distributions=uniform",
-                "--variants=e",
-                "--warm-up=100",
-                "--rounds=1"))
-        .containsPattern("simple \\| \\d\\.\\d\\d \\| \\d\\.\\d\\d \\(\\d\\.\\d\\d\\) \\|");
   }
 
   private static String[] hotGroup(String... options) {

@@ -13,7 +13,7 @@ class IsolationResultTest {
   void tableHasBothRatiosAndMarksAStoppedListener() {
     assertThat(result().table().toString())
         .contains(
-            "| MariaDB, hand-written listener | 10 ms | 2,000 ms | stops |",
+            "| MariaDB, classic ordered listener | 10 ms | 2,000 ms | stops |",
             "2 workers | 20 ms (2.000; 1.0) | 100 ms (0.050; 5.0) | 30 ms (n/a; 1.5) |");
   }
 

@@ -12,7 +12,6 @@ import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
-import org.apache.rocketmq.client.apis.message.MessageView;
 
 /**
  * A file that records when each message was sent and committed, in the order of the commits. The
@@ -54,10 +53,6 @@ public final class CommitLog {
   /** Returns the current time, in microseconds since 1970. */
   public static long nowMicros() {
     return ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now());
-  }
-
-  void add(MessageView message) {
-    add(message.getProperties());
   }
 
   /** Logs that the message with these properties has just been committed. */

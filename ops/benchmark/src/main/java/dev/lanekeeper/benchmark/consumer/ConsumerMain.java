@@ -21,10 +21,13 @@ public final class ConsumerMain {
             .<MessageHandler>map(file -> new PlainEventHandler(commits, file))
             .orElseGet(() -> new MeasuredLedgerHandler(commits));
     switch (settings.subject()) {
-      case A -> HandWrittenConsumer.listen(settings, commits::add);
-      case B -> HandWrittenConsumer.listen(settings, new HandWrittenTransaction(settings, handler));
-      case C -> HandWrittenConsumer.loop(settings, new HandWrittenTransaction(settings, handler));
-      case D, E, F, G ->
+      case B ->
+          OrderedListener.start(
+              settings.endpoints(),
+              settings.topic(),
+              settings.concurrency(),
+              new HandWrittenTransaction(settings, handler));
+      case D, E, P ->
           System.exit(
               Program.ofThisProcess()
                   .run(WorkerCommand.commandLine(handler), workerArguments(settings)));
@@ -37,12 +40,14 @@ public final class ConsumerMain {
             List.of(
                 "run",
                 "--http-port=0",
-                "--endpoints=" + settings.endpoints(),
+                (settings.subject().pulls() ? "--name-server=" : "--endpoints=")
+                    + settings.endpoints(),
                 "--topic=" + settings.topic(),
                 "--group=" + settings.topic(),
                 "--db=" + settings.databaseUrl(),
                 "--concurrency=" + settings.concurrency(),
-                "--request-timeout=" + HandWrittenConsumer.REQUEST_TIMEOUT.toSeconds() + "s"));
+                // The process is suspended while a backlog is sent.
+                "--request-timeout=5s"));
     arguments.addAll(settings.workerOptions());
     arguments.addAll(settings.subject().workerOptions());
     return arguments.toArray(String[]::new);

@@ -8,7 +8,7 @@ import tools.jackson.databind.json.JsonMapper;
 /**
  * The settings of a consumer process, passed as its only argument. Immutable.
  *
- * @param endpoints the address of the RocketMQ proxy
+ * @param endpoints the address of the RocketMQ proxy, or of the NameServer if the subject pulls
  * @param topic the name of both the topic and the consumer group
  * @param databaseUrl the JDBC URL of the handler's database
  * @param concurrency how many messages are processed at once

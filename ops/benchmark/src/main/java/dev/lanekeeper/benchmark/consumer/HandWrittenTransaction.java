@@ -7,14 +7,14 @@ import dev.lanekeeper.api.MessageBuilder;
 import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.benchmark.environment.LedgerDatabase;
 import java.util.Map;
-import org.apache.rocketmq.client.apis.message.MessageView;
+import org.apache.rocketmq.common.message.MessageExt;
 import org.jdbi.v3.core.Jdbi;
 
 /**
  * Runs the handler in one transaction per message, without an inbox or a check of the order.
  * Thread-safe.
  */
-final class HandWrittenTransaction implements HandWrittenConsumer.Handler {
+final class HandWrittenTransaction implements OrderedListener.Handler {
   private final MessageHandler handler;
   private final Jdbi jdbi;
 
@@ -26,22 +26,21 @@ final class HandWrittenTransaction implements HandWrittenConsumer.Handler {
   }
 
   @Override
-  public void handle(MessageView view) throws Exception {
+  public void handle(MessageExt view) throws Exception {
     Message message = message(view);
     jdbi.useTransaction(handle -> handler.handle(message, handle));
   }
 
-  private static Message message(MessageView view) {
+  private static Message message(MessageExt view) {
     Map<String, String> properties = view.getProperties();
-    byte[] body = new byte[view.getBody().remaining()];
-    view.getBody().get(body);
+
     DedupKey key =
         new DedupKey(
             properties.getOrDefault(MessageAttributes.SOURCE, ""),
             properties.getOrDefault(MessageAttributes.ID, ""));
     MessageBuilder builder =
         new MessageBuilder(
-            view.getMessageGroup().orElseThrow(),
+            OrderedListener.groupOf(view),
             key,
             properties.getOrDefault(MessageAttributes.TYPE, ""));
     properties.forEach(builder::property);
@@ -52,7 +51,7 @@ final class HandWrittenTransaction implements HandWrittenConsumer.Handler {
     return builder
         .consumerGroup(view.getTopic())
         .topic(view.getTopic())
-        .body(MessageAttributes.JSON, body)
+        .body(MessageAttributes.JSON, view.getBody())
         .build();
   }
 }

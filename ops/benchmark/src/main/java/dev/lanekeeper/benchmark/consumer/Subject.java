@@ -1,20 +1,16 @@
 package dev.lanekeeper.benchmark.consumer;
 
 import java.util.List;
-import java.util.Locale;
 
 /**
  * The subjects of the benchmark: the kinds of consumer that it compares, each identified by a
  * letter.
  */
 public enum Subject {
-  A("listener that does nothing"),
-  B("hand-written listener"),
-  C("textbook loop"),
+  B("classic ordered listener"),
   D("Lanekeeper, push", "--mode=push"),
   E("Lanekeeper, simple", "--mode=simple"),
-  F("Lanekeeper, push, unshared", "--mode=push", "--messages-per-transaction=1"),
-  G("Lanekeeper, simple, unshared", "--mode=simple", "--messages-per-transaction=1");
+  P("Lanekeeper, pull", "--mode=pull");
 
   private final String label;
   private final List<String> workerOptions;
@@ -29,17 +25,13 @@ public enum Subject {
     return label;
   }
 
-  /** Returns the display name, prefixed with the subject's letter. */
-  public String title() {
-    return "(" + name().toLowerCase(Locale.ROOT) + ") " + label;
-  }
-
   public boolean isLanekeeper() {
     return !workerOptions.isEmpty();
   }
 
-  public boolean usesDatabase() {
-    return this != A;
+  /** Returns whether it connects to the NameServer instead of the proxy. */
+  public boolean pulls() {
+    return this == B || this == P;
   }
 
   /** Returns the worker's command-line options; empty for hand-written consumers. */

@@ -58,6 +58,15 @@ public final class BenchmarkEnvironment implements AutoCloseable {
     return broker.endpoints();
   }
 
+  public String nameServer() {
+    return broker.nameServer();
+  }
+
+  /** Returns the processor time of the broker with its proxy. */
+  public double brokerCpuSeconds() {
+    return broker.cpuSeconds();
+  }
+
   public CompilerPriority compilerPriority() {
     return compilerPriority;
   }

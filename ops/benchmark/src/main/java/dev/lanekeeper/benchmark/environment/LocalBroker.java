@@ -17,12 +17,13 @@ import java.util.regex.Pattern;
  * client's. Not thread-safe.
  */
 final class LocalBroker implements AutoCloseable {
-  private static final Pattern READY = Pattern.compile("^ready .*endpoints=(\\S+)");
+  private static final Pattern READY = Pattern.compile("^ready .*endpoints=(\\S+) namesrv=(\\S+)");
 
   private final JavaProcess process;
   private final PrintWriter commands;
   private final BufferedReader responses;
   private final String endpoints;
+  private final String nameServer;
 
   /**
    * Starts the broker on free ports.
@@ -47,6 +48,15 @@ final class LocalBroker implements AutoCloseable {
       throw new IllegalStateException("the local broker did not start: " + process.logTail());
     }
     this.endpoints = ready.group(1);
+    this.nameServer = ready.group(2);
+  }
+
+  String nameServer() {
+    return nameServer;
+  }
+
+  double cpuSeconds() {
+    return process.cpuSeconds();
   }
 
   String endpoints() {

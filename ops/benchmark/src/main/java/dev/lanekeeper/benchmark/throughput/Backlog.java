@@ -1,0 +1,67 @@
+package dev.lanekeeper.benchmark.throughput;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.UUID;
+import org.apache.rocketmq.client.exception.MQClientException;
+import org.apache.rocketmq.client.producer.DefaultMQProducer;
+import org.apache.rocketmq.common.message.Message;
+import org.apache.rocketmq.common.message.MessageAccessor;
+import org.apache.rocketmq.common.message.MessageConst;
+import org.apache.rocketmq.common.message.MessageQueue;
+
+/**
+ * Sends plain messages of about 200 bytes, with a random key and no sequence number. The classic
+ * client sends them in batches, so that a backlog is there within a second. Not thread-safe.
+ */
+public final class Backlog implements AutoCloseable {
+
+  static final int NUMBER_LENGTH = 10;
+  private static final int BATCH_SIZE = 50;
+  private static final String PADDING = "x".repeat(200);
+
+  private final DefaultMQProducer producer = new DefaultMQProducer("benchmark");
+  private final Random random = new Random(1);
+  private int number;
+
+  public Backlog(String nameServer) throws MQClientException {
+    producer.setNamesrvAddr(nameServer);
+    producer.setSendMsgTimeout(30_000);
+    producer.setRetryTimesWhenSendFailed(0);
+    producer.start();
+  }
+
+  /** Sends at least the given number of messages, and returns their number. */
+  int send(String topic, int messages, int groups) throws Exception {
+    List<MessageQueue> all = producer.fetchPublishMessageQueues(topic);
+    List<MessageQueue> queues = all.subList(0, Math.min(all.size(), groups));
+    int sent = 0;
+    for (; sent < messages; sent += BATCH_SIZE * queues.size()) {
+      for (MessageQueue queue : queues) {
+        List<Message> batch = new ArrayList<>();
+        while (batch.size() < BATCH_SIZE) {
+          batch.add(
+              message(topic, queue.getQueueId() + "-" + random.nextInt(groups / queues.size())));
+        }
+        producer.send(batch, queue);
+      }
+    }
+    return sent;
+  }
+
+  private Message message(String topic, String group) {
+    String key = new UUID(random.nextLong(), random.nextLong()).toString();
+    String digits = Long.toString(10_000_000_000L + number++).substring(1);
+    Message message = new Message(topic, "plain", key, (digits + PADDING).getBytes(US_ASCII));
+    MessageAccessor.putProperty(message, MessageConst.PROPERTY_SHARDING_KEY, "group-" + group);
+    return message;
+  }
+
+  @Override
+  public void close() {
+    producer.shutdown();
+  }
+}

@@ -1,0 +1,32 @@
+package dev.lanekeeper.benchmark.throughput;
+
+/**
+ * The cost of draining backlogs. Immutable.
+ *
+ * @param consumerCpu the consumer's processor time in seconds, as for broker and database
+ * @param roundTrips the round trips to the database; 0 if they were not counted
+ */
+public record Drain(
+    int messages,
+    double seconds,
+    double consumerCpu,
+    double brokerCpu,
+    double databaseCpu,
+    long roundTrips) {
+
+  public static final Drain NONE = new Drain(0, 0, 0, 0, 0, 0);
+
+  public double perSecond() {
+    return messages / seconds;
+  }
+
+  public Drain plus(Drain other) {
+    return new Drain(
+        messages + other.messages,
+        seconds + other.seconds,
+        consumerCpu + other.consumerCpu,
+        brokerCpu + other.brokerCpu,
+        databaseCpu + other.databaseCpu,
+        roundTrips + other.roundTrips);
+  }
+}
