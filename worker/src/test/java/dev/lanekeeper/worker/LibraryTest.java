@@ -64,7 +64,7 @@ class LibraryTest {
                     .results()
                     .anyMatch(literal -> MESSAGE_TABLE.matcher(literal.group()).find()))
         .map(file -> file.getFileName().toString())
-        .isSubsetOf("DeadLetters.java");
+        .isEmpty();
   }
 
   /** Code that only commands use belongs to worker.jar. */
@@ -92,14 +92,7 @@ class LibraryTest {
                 .filter(type -> type.getPackageName().startsWith(ENGINE) && type.isTopLevelClass())
                 .filter(type -> !reached.contains(type))
                 .map(JavaClass::getSimpleName))
-        .isSubsetOf(
-            "package-info",
-            "ConditionalHeadChanges",
-            "ConflictResolution",
-            "HeldConflicts",
-            "Gaps",
-            "SelectedGroups",
-            "ListText");
+        .isSubsetOf("package-info");
   }
 
   /** Telemetry calls only values, static functions with a result, and known getters. */

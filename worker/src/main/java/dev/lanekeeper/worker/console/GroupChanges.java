@@ -1,9 +1,9 @@
 package dev.lanekeeper.worker.console;
 
 import dev.lanekeeper.engine.internal.operate.CommandHints;
-import dev.lanekeeper.engine.internal.operate.ConditionalHeadChanges;
-import dev.lanekeeper.engine.internal.operate.ConflictResolution;
 import dev.lanekeeper.engine.internal.operate.GroupOperations;
+import dev.lanekeeper.worker.operate.ConditionalHeadChanges;
+import dev.lanekeeper.worker.operate.ConflictResolution;
 import java.util.Map;
 import org.jdbi.v3.core.Jdbi;
 

@@ -7,7 +7,6 @@ import dev.lanekeeper.engine.internal.message.ProducerHints;
 import dev.lanekeeper.engine.internal.message.QueueGroup;
 import dev.lanekeeper.engine.internal.operate.Action;
 import dev.lanekeeper.engine.internal.operate.CommandHints;
-import dev.lanekeeper.engine.internal.operate.Gaps;
 import dev.lanekeeper.engine.internal.store.GroupKey;
 import dev.lanekeeper.engine.internal.store.Reason;
 import dev.lanekeeper.engine.internal.store.blocked.BlockedGroup;

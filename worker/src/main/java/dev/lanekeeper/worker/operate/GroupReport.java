@@ -1,7 +1,6 @@
 package dev.lanekeeper.worker.operate;
 
 import dev.lanekeeper.engine.internal.message.ProducerHints;
-import dev.lanekeeper.engine.internal.operate.Gaps;
 import dev.lanekeeper.engine.internal.operate.OperatorActions;
 import dev.lanekeeper.engine.internal.store.DeferredMessages;
 import dev.lanekeeper.engine.internal.store.Dialect;

@@ -8,7 +8,6 @@ import dev.lanekeeper.engine.internal.operate.NotPossibleException;
 import dev.lanekeeper.engine.internal.operate.Operator;
 import dev.lanekeeper.engine.internal.operate.ParkedGroup;
 import dev.lanekeeper.engine.internal.operate.Payload;
-import dev.lanekeeper.engine.internal.operate.SelectedGroups;
 import dev.lanekeeper.engine.internal.store.GroupKey;
 import dev.lanekeeper.engine.internal.store.HeldRow;
 import dev.lanekeeper.engine.internal.store.blocked.BlockedGroup;

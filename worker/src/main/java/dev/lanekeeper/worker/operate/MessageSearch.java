@@ -2,7 +2,6 @@ package dev.lanekeeper.worker.operate;
 
 import dev.lanekeeper.api.DedupKey;
 import dev.lanekeeper.engine.internal.operate.IdText;
-import dev.lanekeeper.engine.internal.operate.ListText;
 import dev.lanekeeper.engine.internal.operate.NotPossibleException;
 import dev.lanekeeper.engine.internal.store.Dialect;
 import dev.lanekeeper.engine.internal.store.Fate;

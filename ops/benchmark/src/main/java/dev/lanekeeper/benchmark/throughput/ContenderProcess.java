@@ -2,8 +2,8 @@ package dev.lanekeeper.benchmark.throughput;
 
 import dev.lanekeeper.benchmark.environment.BenchmarkEnvironment;
 import dev.lanekeeper.benchmark.environment.DatabaseServer;
-import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.benchmark.environment.JavaProcess;
+import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.net.URI;

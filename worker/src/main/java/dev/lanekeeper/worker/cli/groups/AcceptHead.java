@@ -2,7 +2,7 @@ package dev.lanekeeper.worker.cli.groups;
 
 import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.output.CountText;
-import dev.lanekeeper.engine.internal.operate.ConflictResolution;
+import dev.lanekeeper.worker.operate.ConflictResolution;
 import java.io.PrintWriter;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

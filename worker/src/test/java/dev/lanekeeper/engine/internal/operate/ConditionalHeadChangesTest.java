@@ -12,6 +12,7 @@ import dev.lanekeeper.engine.internal.process.OnExhausted;
 import dev.lanekeeper.engine.internal.store.FirstSequence;
 import dev.lanekeeper.testing.EachDatabase;
 import dev.lanekeeper.testing.ProcessingFixture;
+import dev.lanekeeper.worker.operate.ConditionalHeadChanges;
 import dev.lanekeeper.worker.operate.GroupReport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;

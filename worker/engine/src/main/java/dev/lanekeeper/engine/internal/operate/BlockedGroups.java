@@ -31,7 +31,7 @@ public final class BlockedGroups {
    * The maximum number of separate causes, which limits memory use and the length of a report.
    * Further errors are combined into one entry.
    */
-  static final int MAX_CAUSES = 1000;
+  public static final int MAX_CAUSES = 1000;
 
   /**
    * The text that replaces a group's error after an operator has corrected the payload of its

@@ -2,9 +2,9 @@ package dev.lanekeeper.engine.internal.operate;
 
 import dev.lanekeeper.api.DedupKey;
 import dev.lanekeeper.engine.internal.message.RawMessage;
-import dev.lanekeeper.engine.internal.store.Columns;
 import dev.lanekeeper.engine.internal.store.GroupKey;
 import dev.lanekeeper.engine.internal.store.HeldMessage;
+import dev.lanekeeper.engine.internal.store.HeldMessages;
 import dev.lanekeeper.engine.internal.store.HeldRow;
 import dev.lanekeeper.engine.internal.store.MessageQueries;
 import dev.lanekeeper.engine.internal.store.Reason;
@@ -16,24 +16,6 @@ import org.jdbi.v3.core.Jdbi;
 
 /** Reads and discards the dead letters of a consumer group. Thread-safe. */
 public final class DeadLetters {
-
-  private static final String AT_POSITION =
-      """
-       where consumer_group = :consumer_group
-         and topic = :topic
-         and message_group = :message_group
-         and position = :position
-      """;
-
-  /** Marks a dead letter as discarded. Its row stays until the retention period ends. */
-  private static final String DISCARD =
-      """
-      update held_message
-         set status = 'discarded',
-             discarded_by = :discarded_by
-      """
-          + AT_POSITION
-          + "   and status = 'dead' and why <> 'replaced'\n";
 
   private static final Pattern NAME = Pattern.compile("(.*)/([0-9]{1,18})", Pattern.DOTALL);
 
@@ -113,13 +95,9 @@ public final class DeadLetters {
         handle -> {
           ParkedGroup.lockKnown(handle, letter.key());
           long action = actions.record(handle, letter.key(), Action.DISCARD, operator, 1);
-          int discarded =
-              Columns.bindGroup(handle.createUpdate(DISCARD), letter.key())
-                  .bind("position", letter.row().position())
-                  .bind("discarded_by", action)
-                  .execute();
           NotPossibleException.unless(
-              discarded == 1, letter.name() + " is not a dead letter, or not any more");
+              new HeldMessages().discard(handle, letter.key(), letter.row().position(), action),
+              letter.name() + " is not a dead letter, or not any more");
         });
   }
 }

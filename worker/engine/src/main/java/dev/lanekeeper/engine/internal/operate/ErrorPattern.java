@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  *
  * @param text one line, with {@value #ANY} for ids, numbers and quoted text
  */
-record ErrorPattern(String text) {
+public record ErrorPattern(String text) {
   /** The placeholder for a variable part. */
   static final String ANY = "*";
 
@@ -20,7 +20,7 @@ record ErrorPattern(String text) {
    * The pattern for a message whose payload an operator has corrected. The recorded error is not
    * used, because it belongs to the original payload.
    */
-  static final String CORRECTED = "corrected, and not processed since";
+  public static final String CORRECTED = "corrected, and not processed since";
 
   private static final int MAX_LENGTH = 300;
 

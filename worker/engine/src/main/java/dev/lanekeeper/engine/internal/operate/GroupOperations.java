@@ -61,7 +61,7 @@ public final class GroupOperations {
     jdbi.useTransaction(handle -> pause(handle, key, operator));
   }
 
-  void pause(Handle handle, GroupKey key, Operator operator) {
+  public void pause(Handle handle, GroupKey key, Operator operator) {
     MessageGroup group = groups.lock(handle, key);
     require(GroupAction.PAUSE, key, group, " already, so it cannot be paused");
     change(handle, key, group.after(GroupAction.PAUSE), operator);
@@ -139,7 +139,7 @@ public final class GroupOperations {
     return jdbi.inTransaction(handle -> skipHead(handle, key, operator));
   }
 
-  String skipHead(Handle handle, GroupKey key, Operator operator) {
+  public String skipHead(Handle handle, GroupKey key, Operator operator) {
     ParkedGroup parked = ParkedGroup.lock(handle, key, commands);
     return parked.isForGap()
         ? skipGap(handle, key, parked.group(), parked.head(), operator)
@@ -157,7 +157,7 @@ public final class GroupOperations {
     return jdbi.inTransaction(handle -> skipConflicts(handle, key, operator));
   }
 
-  String skipConflicts(Handle handle, GroupKey key, Operator operator) {
+  public String skipConflicts(Handle handle, GroupKey key, Operator operator) {
     MessageGroup group = ParkedGroup.lock(handle, key, commands).group();
     NotPossibleException.unless(
         group.isParkedFor(Reason.CONFLICT), key + " is not parked for a conflict");
@@ -251,7 +251,7 @@ public final class GroupOperations {
     jdbi.useTransaction(handle -> revertHead(handle, key, operator));
   }
 
-  void revertHead(Handle handle, GroupKey key, Operator operator) {
+  public void revertHead(Handle handle, GroupKey key, Operator operator) {
     HeldRow head = lockReplaceable(handle, key);
     byte[] original =
         new OriginalPayloads()
@@ -303,7 +303,7 @@ public final class GroupOperations {
         action.isPossibleIn(group.state()), key + " is " + group.state().label() + refusal);
   }
 
-  static void change(Handle handle, GroupKey key, MessageGroup next, Operator operator) {
+  public static void change(Handle handle, GroupKey key, MessageGroup next, Operator operator) {
     GroupStore.change(handle, key, next, Optional.of(operator.author()));
   }
 }

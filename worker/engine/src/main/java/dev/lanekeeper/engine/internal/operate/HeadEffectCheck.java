@@ -15,11 +15,11 @@ import org.jdbi.v3.core.Handle;
  * of its effect (its call to an external service). The caller holds the group's row lock, which
  * keeps workers from starting a new call. Thread-safe.
  */
-final class HeadEffectCheck {
+public final class HeadEffectCheck {
   private final Effects effects = new Effects();
   private final CommandHints commands;
 
-  HeadEffectCheck(CommandHints commands) {
+  public HeadEffectCheck(CommandHints commands) {
     this.commands = commands;
   }
 
@@ -50,7 +50,7 @@ final class HeadEffectCheck {
    *
    * @throws NotPossibleException if the head's effect may have happened
    */
-  void requireReplaceable(Handle handle, GroupKey group, DedupKey head) {
+  public void requireReplaceable(Handle handle, GroupKey group, DedupKey head) {
     requireUnclaimed(handle, group, head);
     EffectKey key = keyOf(group, head);
     Optional<Effect> effect = effects.find(handle, key);

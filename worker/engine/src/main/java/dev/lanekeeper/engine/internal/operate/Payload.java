@@ -13,7 +13,7 @@ import tools.jackson.core.JacksonException;
 public record Payload(byte[] body) {
 
   /** Returns the content hash that the message would have with this payload. */
-  String fingerprint(HeldMessage message) {
+  public String fingerprint(HeldMessage message) {
     return message.keys().format().fingerprint(message.raw().withBody(body));
   }
 

@@ -14,24 +14,16 @@ import org.jdbi.v3.core.JdbiException;
  * closed. With MariaDB and MySQL, a closed connection is the only sign of an idle timeout, an
  * update that ran too long, or an oversized packet. Thread-safe.
  */
-final class ConnectionLosses {
+record ConnectionLosses(Jdbi jdbi, Dialect dialect) {
   /** An upper bound for the size of an SQL statement without the message body. */
   private static final int STATEMENT_OVERHEAD_BYTES = 32 * 1024;
-
-  private final FailureClassifier classifier = new FailureClassifier();
-  private final Jdbi jdbi;
-  private final Dialect dialect;
-
-  ConnectionLosses(Jdbi jdbi, Dialect dialect) {
-    this.jdbi = jdbi;
-    this.dialect = dialect;
-  }
 
   /**
    * Returns a {@link LostConnectionException} if the failure is a lost connection and the database
    * is still reachable, otherwise the failure itself.
    */
   Throwable explain(RawMessage message, Throwable failure) {
+    FailureClassifier classifier = new FailureClassifier();
     boolean isLost =
         MessageTransaction.lostConnection(failure) && classifier.isConnectionFailure(failure);
     if (!isLost && !classifier.isPacketTooLarge(failure)) {

@@ -26,19 +26,16 @@ import org.slf4j.LoggerFactory;
  * {@code --sequence-rule} was changed to allow gaps, waiting groups continue instead. Thread-safe.
  */
 public final class GapTimeout {
+
   private static final Logger log = LoggerFactory.getLogger(GapTimeout.class);
 
   private final FailureClassifier classifier = new FailureClassifier();
+  private final MessageGroups messageGroups = new MessageGroups();
+  private final ClosedGaps closedGaps = new ClosedGaps();
+  private final ReceivingPeriods periods = new ReceivingPeriods();
   private final Jdbi jdbi;
   private final Processing.Rules rules;
   private final GroupStore store;
-  private final HeldMessages heldMessages = new HeldMessages();
-  private final MessageGroups messageGroups = new MessageGroups();
-  private final DeferredMessages deferred = new DeferredMessages();
-  private final HeldKeys heldKeys = new HeldKeys();
-  private final ClosedGaps closedGaps = new ClosedGaps();
-  private final GroupHistory history = new GroupHistory();
-  private final ReceivingPeriods periods = new ReceivingPeriods();
 
   GapTimeout(Jdbi jdbi, Processing.Rules rules, GroupStore store) {
     this.jdbi = jdbi;
@@ -117,12 +114,12 @@ public final class GapTimeout {
 
   private void park(Handle handle, GroupKey key, MessageGroup group) {
     if (!rules.sequences().isConsecutive()) {
-      heldKeys.stopWaitingForGaps(handle, key);
-    } else if (heldMessages.next(handle, key, group.lastSequence()).isEmpty()
-        && deferred.count(handle, key) == 0
+      new HeldKeys().stopWaitingForGaps(handle, key);
+    } else if (new HeldMessages().next(handle, key, group.lastSequence()).isEmpty()
+        && new DeferredMessages().count(handle, key) == 0
         && GroupAction.TIME_OUT.isPossibleIn(group.state())) {
       store.change(handle, key, group, group.after(GroupAction.TIME_OUT));
-      history.recordGap(handle, key, group.lastSequence() + 1);
+      new GroupHistory().recordGap(handle, key, group.lastSequence() + 1);
     }
   }
 }

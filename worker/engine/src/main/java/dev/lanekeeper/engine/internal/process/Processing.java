@@ -14,7 +14,6 @@ import dev.lanekeeper.engine.internal.store.SequencePolicy;
 import dev.lanekeeper.engine.internal.trace.MessageTraces;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
-import java.util.UUID;
 import org.jdbi.v3.core.Jdbi;
 
 /**
@@ -55,28 +54,6 @@ public record Processing(
       int messagesPerTransaction,
       Duration gapTimeout,
       InboxBody inboxBody) {}
-
-  /** Creates the components without fault injection and tracing. */
-  public static Processing of(
-      Jdbi jdbi,
-      Dialect dialect,
-      Decoder decoder,
-      MessageHandler handler,
-      Rules rules,
-      Listeners<ProcessListener> listeners) {
-    return of(
-        jdbi,
-        jdbi,
-        dialect,
-        decoder,
-        handler,
-        rules,
-        listeners,
-        CircuitBreaker.neverOpen(),
-        MessageTraces.OFF,
-        FaultPoints.NONE,
-        UUID.randomUUID().toString());
-  }
 
   /**
    * Creates the components.

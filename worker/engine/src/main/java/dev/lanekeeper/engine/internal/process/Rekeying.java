@@ -27,34 +27,21 @@ import org.slf4j.LoggerFactory;
  * Rekeying moves it to its real group, where the workers process it. Messages are rekeyed in order
  * of arrival, each in its own transaction, so another process can continue after a crash.
  */
-final class Rekeying {
+record Rekeying(Jdbi jdbi, Decoder decoder, GroupRules rules, GroupStore store, Turns turns) {
   private static final Logger log = LoggerFactory.getLogger(Rekeying.class);
 
-  private final HeldKeys heldKeys = new HeldKeys();
-  private final HeldMessages heldMessages = new HeldMessages();
-  private final MessageGroups groupRows = new MessageGroups();
-  private final Jdbi jdbi;
-  private final Decoder decoder;
-  private final GroupRules rules;
-  private final GroupStore store;
-  private final Turns turns;
-
-  Rekeying(Jdbi jdbi, Decoder decoder, GroupRules rules, GroupStore store, Turns turns) {
-    this.jdbi = jdbi;
-    this.decoder = decoder;
-    this.rules = rules;
-    this.store = store;
-    this.turns = turns;
-  }
+  private static final HeldKeys HELD_KEYS = new HeldKeys();
+  private static final HeldMessages HELD = new HeldMessages();
+  private static final MessageGroups GROUPS = new MessageGroups();
 
   /**
    * Rekeys each parked placeholder group whose first message belongs to another group under the
    * current settings.
    */
   void regroupParkedQueues(String consumerGroup) {
-    for (GroupKey key : jdbi.withHandle(handle -> heldKeys.parkedQueues(handle, consumerGroup))) {
+    for (GroupKey key : jdbi.withHandle(handle -> HELD_KEYS.parkedQueues(handle, consumerGroup))) {
       try {
-        jdbi.withHandle(handle -> heldMessages.next(handle, key, 0))
+        jdbi.withHandle(handle -> HELD.next(handle, key, 0))
             .filter(head -> changesGroup(head.message()))
             .ifPresent(head -> rekey(key, head));
       } catch (GroupFullException full) {
@@ -74,17 +61,17 @@ final class Rekeying {
     // did not fail.
     boolean lacksGroupKeys =
         head.message().raw().isGroupedByQueue()
-            && jdbi.withHandle(handle -> groupRows.read(handle, key))
-                .flatMap(MessageGroup::reason)
-                .equals(Optional.of(Reason.MISROUTED.label()));
+            && jdbi.withHandle(handle -> GROUPS.read(handle, key))
+                .filter(group -> group.isParkedFor(Reason.MISROUTED))
+                .isPresent();
     if (withNewKeys(head.message(), lacksGroupKeys).isEmpty()) {
       return false;
     }
-    for (long position : jdbi.withHandle(handle -> heldKeys.positions(handle, key))) {
+    for (long position : jdbi.withHandle(handle -> HELD_KEYS.positions(handle, key))) {
       jdbi.useTransaction(
           handle -> {
-            MessageGroup group = groupRows.lock(handle, key);
-            heldKeys
+            MessageGroup group = GROUPS.lock(handle, key);
+            HELD_KEYS
                 .find(handle, key, position)
                 .ifPresent(
                     row ->
@@ -117,14 +104,14 @@ final class Rekeying {
     if (decoded.raw().messageGroup().equals(key.name())) {
       IncomingMessage held = IncomingMessage.held(decoded, row);
       store.change(handle, key, group, rules.start(group, held));
-      heldKeys.setKeys(handle, held);
+      HELD_KEYS.setKeys(handle, held);
       return;
     }
-    heldMessages.remove(handle, key, row.position());
+    HELD.remove(handle, key, row.position());
     store.change(handle, key, group, group.release(1));
 
     IncomingMessage moved = IncomingMessage.of(decoded, () -> Duration.ZERO);
-    MessageGroup target = groupRows.lock(handle, moved.key());
+    MessageGroup target = GROUPS.lock(handle, moved.key());
     Decision decision = turns.decide(handle, Source.BROKER, moved, target);
     if (decision.runsHandler()) {
       decision = rules.hold(rules.start(target, moved), moved, Reason.BEHIND);

@@ -18,21 +18,11 @@ import org.jdbi.v3.core.Jdbi;
  * Finds the next messages of a group that wait in the database. Held messages are always older than
  * deferred ones. Unordered deliveries that must wait for their group are deferred too. Thread-safe.
  */
-public final class WaitingMessages {
+public record WaitingMessages(
+    Jdbi jdbi, String consumerGroup, Deferrals deferrals, Rekeying rekeying) {
 
-  private final HeldMessages held = new HeldMessages();
-  private final MessageGroups groups = new MessageGroups();
-  private final Jdbi jdbi;
-  private final String consumerGroup;
-  private final Deferrals deferrals;
-  private final Rekeying rekeying;
-
-  WaitingMessages(Jdbi jdbi, String consumerGroup, Deferrals deferrals, Rekeying rekeying) {
-    this.jdbi = jdbi;
-    this.consumerGroup = consumerGroup;
-    this.deferrals = deferrals;
-    this.rekeying = rekeying;
-  }
+  private static final HeldMessages HELD = new HeldMessages();
+  private static final MessageGroups GROUPS = new MessageGroups();
 
   /** Which messages a lane asks for. */
   public sealed interface Request {
@@ -81,16 +71,16 @@ public final class WaitingMessages {
         () ->
             jdbi.withHandle(
                 handle ->
-                    groups
+                    GROUPS
                         .read(handle, key)
                         .filter(state)
-                        .flatMap(group -> held.next(handle, key, group.lastSequence())));
+                        .flatMap(group -> HELD.next(handle, key, group.lastSequence())));
     return next.get().flatMap(row -> rekeying.rekey(key, row) ? next.get() : Optional.of(row));
   }
 
   /** Returns the groups for which {@link #nextHeld(GroupKey)} has a message. */
   public List<GroupKey> groupsToDrain() {
-    return jdbi.withHandle(handle -> groups.groupsToDrain(handle, consumerGroup));
+    return jdbi.withHandle(handle -> GROUPS.groupsToDrain(handle, consumerGroup));
   }
 
   /**

@@ -1,6 +1,5 @@
 package dev.lanekeeper.engine.internal.receive;
 
-
 /** Observes the worker's calls to the broker. Implementations are thread-safe. */
 public interface ReceiveListener {
   /** Called before each receive call. */

@@ -30,13 +30,7 @@ public final class ClosedGaps {
       ALL + " and known.topic = :topic and known.name = :message_group";
 
   public List<GroupKey> find(Handle handle, String consumerGroup) {
-    return handle
-        .createQuery(ALL)
-        .bind("consumer_group", consumerGroup)
-        .map(
-            (row, context) ->
-                new GroupKey(consumerGroup, row.getString("topic"), row.getString("name")))
-        .list();
+    return MessageGroups.groups(handle.createQuery(ALL), consumerGroup);
   }
 
   public boolean contains(Handle handle, GroupKey key) {

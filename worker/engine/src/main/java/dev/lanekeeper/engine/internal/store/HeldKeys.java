@@ -87,14 +87,8 @@ public final class HeldKeys {
    * that queue's messages that have no message group.
    */
   public List<GroupKey> parkedQueues(Handle handle, String consumerGroup) {
-    return handle
-        .createQuery(PARKED_QUEUES)
-        .bind("consumer_group", consumerGroup)
-        .bind("pattern", QueueGroup.PREFIX + "%")
-        .map(
-            (row, context) ->
-                new GroupKey(consumerGroup, row.getString("topic"), row.getString("name")))
-        .list();
+    return MessageGroups.groups(
+        handle.createQuery(PARKED_QUEUES).bind("pattern", QueueGroup.PREFIX + "%"), consumerGroup);
   }
 
   /**
@@ -109,7 +103,7 @@ public final class HeldKeys {
   public Optional<HeldRow> find(Handle handle, GroupKey key, long position) {
     return Columns.bindGroup(handle.createQuery(FIND), key)
         .bind("position", position)
-        .map((row, context) -> HeldRow.readWithoutAttempt(row))
+        .map((row, context) -> HeldRow.read(row))
         .findOne();
   }
 

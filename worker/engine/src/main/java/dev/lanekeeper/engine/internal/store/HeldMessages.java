@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.statement.SqlStatement;
 
 /**
  * The table of held messages and dead letters. The rows of each group are numbered; this number is
@@ -93,6 +94,11 @@ public final class HeldMessages {
       "update held_message set why = 'reordered'\n"
           + ALL_HELD
           + "   and why = 'behind' and queue_name != :queue_name and born_at < :born_at";
+
+  private static final String DISCARD =
+      "update held_message set status = 'discarded', discarded_by = :discarded_by\n"
+          + AT_POSITION
+          + "   and status = 'dead' and why <> 'replaced'";
 
   private static final String REMOVE = "delete from held_message\n" + AT_POSITION;
 
@@ -187,7 +193,7 @@ public final class HeldMessages {
   public Optional<HeldRow> next(Handle handle, GroupKey key, long lastSequence) {
     return Columns.bindGroup(handle.createQuery(NEXT), key)
         .bind("next_sequence", lastSequence + 1)
-        .map((row, context) -> HeldRow.readWithoutAttempt(row))
+        .map((row, context) -> HeldRow.read(row))
         .findOne();
   }
 
@@ -228,7 +234,7 @@ public final class HeldMessages {
 
   /** Deletes the row of a held message or dead letter. */
   public void remove(Handle handle, GroupKey key, long position) {
-    Columns.bindGroup(handle.createUpdate(REMOVE), key).bind("position", position).execute();
+    at(handle.createUpdate(REMOVE), key, position).execute();
   }
 
   /** Updates the status, reason, attempt count and error of a stored message. */
@@ -240,8 +246,7 @@ public final class HeldMessages {
       Reason reason,
       int attempts,
       Optional<String> lastError) {
-    Columns.bindGroup(handle.createUpdate(CHANGE), key)
-        .bind("position", position)
+    at(handle.createUpdate(CHANGE), key, position)
         .bind("status", status.label())
         .bind("why", reason.label())
         .bind("attempts", attempts)
@@ -249,18 +254,23 @@ public final class HeldMessages {
         .execute();
   }
 
+  /** Marks a dead letter as discarded by an operator's action. Returns false if it is none. */
+  public boolean discard(Handle handle, GroupKey key, long position, long action) {
+    return at(handle.createUpdate(DISCARD), key, position).bind("discarded_by", action).execute()
+        == 1;
+  }
+
+  private static <S extends SqlStatement<S>> S at(S statement, GroupKey key, long position) {
+    return Columns.bindGroup(statement, key).bind("position", position);
+  }
+
   public boolean isDead(Handle handle, GroupKey key, long position) {
-    return Columns.bindGroup(handle.createQuery(COUNT_DEAD), key)
-            .bind("position", position)
-            .mapTo(Long.class)
-            .one()
-        > 0;
+    return at(handle.createQuery(COUNT_DEAD), key, position).mapTo(Long.class).one() > 0;
   }
 
   public void replaceBody(
       Handle handle, GroupKey key, long position, byte[] body, String fingerprint) {
-    Columns.bindGroup(handle.createUpdate(REPLACE_BODY), key)
-        .bind("position", position)
+    at(handle.createUpdate(REPLACE_BODY), key, position)
         .bind("body", body)
         .bind("fingerprint", fingerprint)
         .execute();

@@ -29,7 +29,7 @@ public record HeldRow(long position, HeldMessage message, Instant receivedAt) {
   }
 
   /** Reads a row of {@code held_message}. */
-  public static HeldRow readWithoutAttempt(ResultSet row) throws SQLException {
+  public static HeldRow read(ResultSet row) throws SQLException {
     return new HeldRow(row.getLong("position"), message(row), receivedAt(row));
   }
 

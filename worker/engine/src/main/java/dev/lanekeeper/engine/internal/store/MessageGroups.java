@@ -234,12 +234,11 @@ public final class MessageGroups {
         consumerGroup);
   }
 
-  private static List<GroupKey> groups(Query query, String consumerGroup) {
+  /** Runs a query for the topics and names of groups. */
+  static List<GroupKey> groups(Query query, String consumerGroup) {
     return query
         .bind("consumer_group", consumerGroup)
-        .map(
-            (row, context) ->
-                new GroupKey(consumerGroup, row.getString("topic"), row.getString("message_group")))
+        .map((row, context) -> new GroupKey(consumerGroup, row.getString(1), row.getString(2)))
         .list();
   }
 

@@ -103,7 +103,7 @@ public record MessageQueries(Jdbi jdbi, String consumerGroup) {
             handle
                 .createQuery(DEAD_LETTERS)
                 .bind("consumer_group", consumerGroup)
-                .map((row, context) -> HeldRow.readWithoutAttempt(row))
+                .map((row, context) -> HeldRow.read(row))
                 .list());
   }
 
@@ -113,8 +113,7 @@ public record MessageQueries(Jdbi jdbi, String consumerGroup) {
         .bind("position", position)
         .map(
             (row, context) ->
-                new DeadRow(
-                    HeldRow.readWithoutAttempt(row), Columns.optionalLong(row, "discarded_by")))
+                new DeadRow(HeldRow.read(row), Columns.optionalLong(row, "discarded_by")))
         .findOne();
   }
 

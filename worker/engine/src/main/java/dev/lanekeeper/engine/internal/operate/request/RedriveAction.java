@@ -3,7 +3,6 @@ package dev.lanekeeper.engine.internal.operate.request;
 import dev.lanekeeper.engine.internal.message.ErrorText;
 import dev.lanekeeper.engine.internal.operate.Action;
 import dev.lanekeeper.engine.internal.operate.OperatorActions;
-import dev.lanekeeper.engine.internal.operate.SelectedGroups;
 import dev.lanekeeper.engine.internal.process.GroupStore;
 import dev.lanekeeper.engine.internal.process.Outcome;
 import dev.lanekeeper.engine.internal.process.Redrives;
@@ -40,7 +39,7 @@ final class RedriveAction implements ItemAction {
     RequestItem item = context.row().item();
     GroupKey key = item.group();
     if (!context.row().isStarted() && hasChanged(item)) {
-      return finish(key, SelectedGroups.CHANGED_SINCE_SELECTION);
+      return finish(key, BlockedGroup.CHANGED_SINCE_SELECTION);
     }
     // If a handler committed by itself, its message is partly applied, and each further attempt
     // needs an operator's approval. A redrive request approves only the state that the group had

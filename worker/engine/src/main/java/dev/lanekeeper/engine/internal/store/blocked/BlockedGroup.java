@@ -33,6 +33,10 @@ public record BlockedGroup(
    */
   public static final String UNFINISHED_REDRIVE = "unfinished redrive";
 
+  /** The result of an action on a group whose {@link #version} has changed. */
+  public static final String CHANGED_SINCE_SELECTION =
+      "left alone, since it changed after it was selected";
+
   /** Identifies a held message, its payload and its latest attempt. Immutable. */
   public record Head(
       long position,

@@ -10,10 +10,10 @@ import dev.lanekeeper.api.RejectedMessageException;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.engine.internal.operate.BlockedGroups;
 import dev.lanekeeper.engine.internal.operate.Operator;
-import dev.lanekeeper.engine.internal.operate.SelectedGroups;
 import dev.lanekeeper.engine.internal.process.OnExhausted;
 import dev.lanekeeper.engine.internal.store.FirstSequence;
 import dev.lanekeeper.engine.internal.store.GroupState;
+import dev.lanekeeper.engine.internal.store.blocked.BlockedGroup;
 import dev.lanekeeper.testing.EachDatabase;
 import dev.lanekeeper.testing.ProcessingFixture;
 import dev.lanekeeper.testing.TestRequests;
@@ -111,8 +111,7 @@ class BulkRedriveTest {
                 done.item().group().name()
                     + " "
                     + (done.outcome().isDone() ? "open" : done.outcome().detail()))
-        .containsExactly(
-            "A " + SelectedGroups.CHANGED_SINCE_SELECTION, "B open", "C open", "D open");
+        .containsExactly("A " + BlockedGroup.CHANGED_SINCE_SELECTION, "B open", "C open", "D open");
     assertThat(parked()).containsExactly("A", "later");
   }
 

@@ -1,4 +1,4 @@
-package dev.lanekeeper.engine.internal.operate;
+package dev.lanekeeper.worker.operate;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -1,12 +1,14 @@
-package dev.lanekeeper.engine.internal.operate;
+package dev.lanekeeper.worker.operate;
 
+import dev.lanekeeper.engine.internal.operate.CommandHints;
+import dev.lanekeeper.engine.internal.operate.GroupOperations;
+import dev.lanekeeper.engine.internal.operate.NotPossibleException;
+import dev.lanekeeper.engine.internal.operate.Operator;
 import dev.lanekeeper.engine.internal.store.GroupKey;
-import dev.lanekeeper.engine.internal.store.MessageGroup;
 import dev.lanekeeper.engine.internal.store.MessageGroups;
 import dev.lanekeeper.engine.internal.store.blocked.BlockedGroup;
 import dev.lanekeeper.engine.internal.store.blocked.GroupHeads;
 import java.util.List;
-import java.util.Optional;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 
@@ -15,8 +17,6 @@ import org.jdbi.v3.core.Jdbi;
  * since the selection is skipped, because a different message may now be blocking it. Thread-safe.
  */
 public final class SelectedGroups {
-  public static final String CHANGED_SINCE_SELECTION =
-      "left alone, since it changed after it was selected";
 
   private static final GroupHeads HEADS = new GroupHeads();
 
@@ -76,15 +76,14 @@ public final class SelectedGroups {
           handle ->
               isUnchanged(handle, group)
                   ? new Result(key, true, change.make(handle, key))
-                  : new Result(key, false, CHANGED_SINCE_SELECTION));
+                  : new Result(key, false, BlockedGroup.CHANGED_SINCE_SELECTION));
     } catch (NotPossibleException notPossible) {
       return new Result(key, false, notPossible.getMessage());
     }
   }
 
   private boolean isUnchanged(Handle handle, BlockedGroup group) {
-    Optional<MessageGroup> known = groups.read(handle, group.key());
-    if (known.isEmpty()) {
+    if (groups.read(handle, group.key()).isEmpty()) {
       return false;
     }
     groups.lock(handle, group.key());

@@ -1,7 +1,14 @@
-package dev.lanekeeper.engine.internal.operate;
+package dev.lanekeeper.worker.operate;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.lanekeeper.engine.internal.operate.BodyText;
+import dev.lanekeeper.engine.internal.operate.CommandHints;
+import dev.lanekeeper.engine.internal.operate.GroupOperations;
+import dev.lanekeeper.engine.internal.operate.NotPossibleException;
+import dev.lanekeeper.engine.internal.operate.Operator;
+import dev.lanekeeper.engine.internal.operate.ParkedGroup;
+import dev.lanekeeper.engine.internal.operate.Payload;
 import dev.lanekeeper.engine.internal.store.GroupKey;
 import dev.lanekeeper.engine.internal.store.HeldMessage;
 import java.util.Optional;

@@ -1,6 +1,10 @@
-package dev.lanekeeper.engine.internal.store;
+package dev.lanekeeper.worker.store;
 
 import dev.lanekeeper.api.DedupKey;
+import dev.lanekeeper.engine.internal.store.Columns;
+import dev.lanekeeper.engine.internal.store.GroupKey;
+import dev.lanekeeper.engine.internal.store.HeldMessages;
+import dev.lanekeeper.engine.internal.store.Reason;
 import java.util.List;
 import java.util.OptionalLong;
 import org.jdbi.v3.core.Handle;

@@ -1,13 +1,21 @@
-package dev.lanekeeper.engine.internal.operate;
+package dev.lanekeeper.worker.operate;
 
 import dev.lanekeeper.api.DedupKey;
+import dev.lanekeeper.engine.internal.operate.Action;
+import dev.lanekeeper.engine.internal.operate.CommandHints;
+import dev.lanekeeper.engine.internal.operate.GroupOperations;
+import dev.lanekeeper.engine.internal.operate.HeadEffectCheck;
+import dev.lanekeeper.engine.internal.operate.NotPossibleException;
+import dev.lanekeeper.engine.internal.operate.Operator;
+import dev.lanekeeper.engine.internal.operate.OperatorActions;
+import dev.lanekeeper.engine.internal.operate.ParkedGroup;
 import dev.lanekeeper.engine.internal.store.GroupAction;
 import dev.lanekeeper.engine.internal.store.GroupKey;
-import dev.lanekeeper.engine.internal.store.HeldConflicts;
-import dev.lanekeeper.engine.internal.store.HeldConflicts.Entry;
 import dev.lanekeeper.engine.internal.store.Inbox;
 import dev.lanekeeper.engine.internal.store.MessageGroup;
 import dev.lanekeeper.engine.internal.store.Reason;
+import dev.lanekeeper.worker.store.HeldConflicts;
+import dev.lanekeeper.worker.store.HeldConflicts.Entry;
 import java.util.List;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
