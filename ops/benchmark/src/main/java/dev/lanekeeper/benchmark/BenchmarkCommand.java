@@ -4,6 +4,7 @@ import dev.lanekeeper.benchmark.consumer.Disturbance;
 import dev.lanekeeper.benchmark.consumer.Subject;
 import dev.lanekeeper.benchmark.environment.BenchmarkEnvironment;
 import dev.lanekeeper.benchmark.environment.CompilerPriority;
+import dev.lanekeeper.benchmark.environment.JavaProcess;
 import dev.lanekeeper.benchmark.throughput.Contender;
 import dev.lanekeeper.benchmark.throughput.ContenderProcess;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
@@ -199,8 +200,7 @@ public final class BenchmarkCommand implements Callable<Integer> {
   private boolean batchAck;
 
   public static void main(String[] arguments) {
-    System.setProperty(
-        "rocketmq.logback.configurationFile", "dev/lanekeeper/program/broker/client-log-off.xml");
+    JavaProcess.QUIET_CLIENTS.forEach(System::setProperty);
     System.exit(commandLine().execute(arguments));
   }
 

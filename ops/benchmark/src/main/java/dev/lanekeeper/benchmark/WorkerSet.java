@@ -14,6 +14,7 @@ import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -102,19 +103,19 @@ final class WorkerSet implements AutoCloseable {
               log,
               workload.workerOptions,
               delaySwitch);
+      List<String> arguments = JavaProcess.consumerOptions(workload.heap);
+      Collections.addAll(
+          arguments,
+          "-cp",
+          System.getProperty("java.class.path"),
+          ConsumerMain.class.getName(),
+          settings.toArgument());
       processes.add(
           JavaProcess.start(
               environment.file(name + "-" + number + ".log"),
               Redirect.DISCARD,
               environment.compilerPriority(),
-              List.of(
-                  "-Xmx" + workload.heap,
-                  "-Drocketmq.logback.configurationFile="
-                      + System.getProperty("rocketmq.logback.configurationFile"),
-                  "-cp",
-                  System.getProperty("java.class.path"),
-                  ConsumerMain.class.getName(),
-                  settings.toArgument())));
+              arguments));
     }
   }
 

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -16,6 +17,20 @@ public record JavaProcess(Process process, Path log) implements AutoCloseable {
   private static final Path JDK_BIN = Path.of(System.getProperty("java.home"), "bin");
 
   private static final int LOG_LINES = 20;
+
+  /** The system properties that turn off the logs of RocketMQ's two clients. */
+  public static final Map<String, String> QUIET_CLIENTS =
+      Map.of(
+          "rocketmq.logback.configurationFile", "dev/lanekeeper/program/broker/client-log-off.xml",
+          "rmq.logback.configurationFile",
+              "dev/lanekeeper/program/broker/classic-client-log-off.xml");
+
+  /** Returns the options of a consumer's JVM. */
+  public static List<String> consumerOptions(String heap) {
+    List<String> options = new ArrayList<>(List.of("-Xmx" + heap));
+    QUIET_CLIENTS.forEach((name, value) -> options.add("-D" + name + "=" + value));
+    return options;
+  }
 
   /**
    * Starts a JVM without passing on Lanekeeper's environment variables.

@@ -10,7 +10,6 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -99,10 +98,7 @@ public final class ContenderProcess implements AutoCloseable {
   }
 
   private List<String> arguments(String url) throws URISyntaxException {
-    String quiet = "rocketmq.logback.configurationFile";
-    List<String> arguments =
-        new ArrayList<>(
-            List.of("-Xmx" + settings.heap(), "-D" + quiet + "=" + System.getProperty(quiet)));
+    List<String> arguments = JavaProcess.consumerOptions(settings.heap());
     String concurrency = Integer.toString(settings.concurrency());
     if (contender == Contender.SPRING) {
       Collections.addAll(

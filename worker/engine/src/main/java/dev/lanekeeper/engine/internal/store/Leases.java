@@ -3,6 +3,7 @@ package dev.lanekeeper.engine.internal.store;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.jdbi.v3.core.Handle;
@@ -59,11 +60,22 @@ public record Leases(String consumerGroup, String owner) {
       String ifFree =
           ofKey + " and (" + (owner.isEmpty() ? "" : owner + " = :owner or ") + expired + ")";
       String status =
-          "select %s, %s as lease_owner, (%s) as expired from %s"
-              .formatted(columns, owner, expired, table);
+          String.format(
+              Locale.ROOT,
+              "select %s, %s as lease_owner, (%s) as expired from %s",
+              columns,
+              owner,
+              expired,
+              table);
       this.insert =
-          "insert into %s (%s, %s, %s) values (%s, :owner, current_timestamp) on conflict do nothing"
-              .formatted(table, columns, owner, time, values);
+          String.format(
+              Locale.ROOT,
+              "insert into %s (%s, %s, %s) values (%s, :owner, current_timestamp) on conflict do nothing",
+              table,
+              columns,
+              owner,
+              time,
+              values);
       this.selectAll = status + ofGroup;
       this.select = status + ofKey;
       this.renew = "update " + table + " set " + setOwner + time + " = current_timestamp" + ifFree;
