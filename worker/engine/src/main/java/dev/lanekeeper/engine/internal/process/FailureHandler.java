@@ -7,6 +7,7 @@ import dev.lanekeeper.engine.internal.process.effect.UnknownEffectException;
 import dev.lanekeeper.engine.internal.process.failure.CircuitBreaker;
 import dev.lanekeeper.engine.internal.process.failure.FailureClassifier;
 import dev.lanekeeper.engine.internal.process.failure.GroupFullException;
+import dev.lanekeeper.engine.internal.process.failure.HandlerTimeoutException;
 import dev.lanekeeper.engine.internal.process.failure.LostConnectionException;
 import dev.lanekeeper.engine.internal.process.failure.RetryPolicy;
 import dev.lanekeeper.engine.internal.process.failure.UnusableTablesException;
@@ -114,8 +115,12 @@ final class FailureHandler {
                 + " once for each kind of failure: {}",
             batch.size(),
             ErrorText.brief(failure));
-    if (classifier.isOutage(failure)) {
-      batch.forEach(Attempt::markAtFault); // Halving would only delay the detection of the outage.
+    boolean hasWaited =
+        failure instanceof HandlerTimeoutException
+            || classifier.classify(failure) == FailureClassifier.Kind.ENVIRONMENT;
+    if (classifier.isOutage(failure)
+        || (hasWaited && batch.stream().noneMatch(Attempt::isAtFault))) {
+      batch.forEach(Attempt::markAtFault); // Each halving would wait for the same timeout.
     }
     return split(batch);
   }

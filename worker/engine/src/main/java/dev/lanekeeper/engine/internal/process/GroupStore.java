@@ -24,12 +24,10 @@ import dev.lanekeeper.engine.internal.store.Reason;
 import dev.lanekeeper.engine.internal.store.SettledOffsets;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import org.jdbi.v3.core.Handle;
 
@@ -211,15 +209,13 @@ public final class GroupStore {
   private boolean advanceGroups(Handle handle, List<Attempt> batch) {
     Map<String, MessageGroup> locked = GROUPS.lockAll(handle, keys(batch));
     Map<GroupKey, MessageGroup> next = new LinkedHashMap<>();
-    Set<GroupKey> stopped = new HashSet<>();
+
     for (Attempt attempt : batch) {
       GroupKey key = attempt.key();
       MessageGroup group = next.getOrDefault(key, locked.get(key.name()));
-      Optional<MessageGroup> advanced = rules.advanceIfNext(group, attempt.message());
-      advanced.ifPresent(row -> next.put(key, row));
-      if (advanced.isEmpty() && stopped.add(key)) {
-        attempt.markAtFault();
-      }
+      rules
+          .advanceIfNext(group, attempt.message())
+          .ifPresentOrElse(row -> next.put(key, row), attempt::markAtFault);
     }
     List<MessageGroups.Row> created = new ArrayList<>();
     List<MessageGroups.Row> changed = new ArrayList<>();
@@ -227,7 +223,8 @@ public final class GroupStore {
         (key, row) ->
             (locked.containsKey(key.name()) ? changed : created)
                 .add(new MessageGroups.Row(key, row)));
-    if (!stopped.isEmpty() || !GROUPS.createAll(handle, dialect, created)) {
+    if (batch.stream().anyMatch(Attempt::isAtFault)
+        || !GROUPS.createAll(handle, dialect, created)) {
       return false;
     }
     GROUPS.advanceAll(handle, dialect, changed);

@@ -12,6 +12,7 @@ import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.engine.internal.message.RawMessage;
 import dev.lanekeeper.engine.internal.process.effect.OnUnknownEffect;
+import dev.lanekeeper.engine.internal.process.failure.HandlerTimeoutException;
 import dev.lanekeeper.engine.internal.store.FirstSequence;
 import dev.lanekeeper.testing.EachDatabase;
 import dev.lanekeeper.testing.ProcessingFixture;
@@ -190,6 +191,23 @@ class SharedTransactionTest {
     fixture.handlerDoes(failing("C"));
     assertThat(excluded(sequenced("A", 1), sequenced("B", 1), sequenced("C", 1)))
         .containsExactly("C");
+  }
+
+  @Test
+  void allMessagesBehindAGapAreExcludedAtOnce() {
+    assertThat(excluded(sequenced("A", 1), sequenced("B", 2), sequenced("B", 3)))
+        .containsExactly("B", "B");
+  }
+
+  @Test
+  void batchThatHasTimedOutIsNotHalved() {
+    fixture.useBatchHandler(
+        (messages, handle) -> {
+          throw new HandlerTimeoutException("too slow", new StackTraceElement[0]);
+        });
+
+    assertThat(excluded(sequenced("A", 1), sequenced("B", 1), sequenced("C", 1)))
+        .containsExactly("A", "B", "C");
   }
 
   @Test

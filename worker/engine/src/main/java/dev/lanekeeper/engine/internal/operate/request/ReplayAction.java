@@ -5,6 +5,7 @@ import dev.lanekeeper.engine.internal.message.ErrorText;
 import dev.lanekeeper.engine.internal.operate.Action;
 import dev.lanekeeper.engine.internal.operate.DeadLetters;
 import dev.lanekeeper.engine.internal.operate.OperatorActions;
+import dev.lanekeeper.engine.internal.process.Outcome;
 import dev.lanekeeper.engine.internal.process.Redrives;
 import dev.lanekeeper.engine.internal.process.effect.ClaimedEffectException;
 import java.time.Duration;
@@ -67,7 +68,8 @@ final class ReplayAction implements ItemAction {
     } catch (JdbiException | ProgramException unavailable) {
       throw unavailable;
     } catch (Exception failure) {
-      return context.isResumed() && failure instanceof ClaimedEffectException
+      return failure instanceof Outcome.TriedElsewhereException
+              || (context.isResumed() && failure instanceof ClaimedEffectException)
           ? new Continue(CLAIM_POLL_INTERVAL)
           : failed("failed: " + ErrorText.brief(failure));
     }
