@@ -5,7 +5,6 @@ import static java.util.stream.Collectors.joining;
 
 import java.math.BigDecimal;
 import java.sql.Connection;
-import java.sql.DatabaseMetaData;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -32,21 +31,12 @@ record MariaDbSessionSetup(SessionSettings settings) implements SessionSetup {
 
   @Override
   public Connection borrow(Connection connection, ConnectionChanges changes) throws SQLException {
+    changes.setReadCommitted();
     Map<String, Object> variables = variables(connection);
-    variables.put(isolationVariable(connection.getMetaData()), "READ-COMMITTED");
     Map<String, Object> before = read(connection, variables.keySet());
     changes.onClose(() -> set(connection, before));
     set(connection, variables);
     return connection;
-  }
-
-  /** Setting the isolation level with the other variables saves two round trips. */
-  private static String isolationVariable(DatabaseMetaData server) throws SQLException {
-    int major = server.getDatabaseMajorVersion();
-    boolean isOldMariaDb =
-        server.getDatabaseProductVersion().contains("MariaDB")
-            && (major < 11 || (major == 11 && server.getDatabaseMinorVersion() == 0));
-    return isOldMariaDb ? "tx_isolation" : "transaction_isolation";
   }
 
   private Map<String, Object> variables(Connection connection) throws SQLException {

@@ -24,7 +24,7 @@ class RoundTripsTest {
     "POSTGRESQL, false, 3",
     "POSTGRESQL, true, 5",
     "MARIADB, false, 5",
-    "MARIADB, true, 10"
+    "MARIADB, true, 12"
   })
   void messageTakesFewRoundTrips(DatabaseProduct product, boolean borrows, int limit) {
     String url = TestDatabases.newUrl(product);
