@@ -277,6 +277,8 @@
                   <!-- japicmp takes a new attribute with a default for an abstract method. -->
                   <exclude>dev.lanekeeper.spring.LaneListener#dataSource()</exclude>
                   <exclude>dev.lanekeeper.spring.LaneListener#transactionManager()</exclude>
+                  <exclude>dev.lanekeeper.spring.LaneListener#messagesPerTransaction()</exclude>
+                  <exclude>dev.lanekeeper.spring.LaneHandler#batch()</exclude>
                 </excludes>
               </parameter>
             </configuration>

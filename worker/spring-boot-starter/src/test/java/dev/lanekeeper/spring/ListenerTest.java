@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.apache.rocketmq.spring.core.RocketMQListener;
 import org.jdbi.v3.core.Handle;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -41,7 +42,7 @@ import org.springframework.validation.annotation.Validated;
 class ListenerTest {
   @AutoClose
   private final ConfigurableApplicationContext context =
-      TestApplications.withoutJpa(Beans.class, Calls.class, Points.class)
+      TestApplications.withoutJpa(Beans.class, Calls.class, Points.class, Migrated.class)
           .properties(
               "shop.topic=shop",
               "lanekeeper.max-attempts=4",
@@ -85,6 +86,21 @@ class ListenerTest {
     void fail(String text) throws IOException {
       calls.add(text);
       throw new IOException(text);
+    }
+  }
+
+  @Transactional
+  @LaneListener(topic = "shop", consumerGroup = "migrated", dedupKey = "message-id")
+  static class Migrated implements RocketMQListener<Purchase> {
+    private final List<String> calls;
+
+    Migrated(Calls calls) {
+      this.calls = calls.list;
+    }
+
+    @Override
+    public void onMessage(Purchase purchase) {
+      calls.add("pays " + purchase.totalCents());
     }
   }
 
@@ -156,6 +172,14 @@ class ListenerTest {
     assertThat(points.deliver(TestMessage.plain(type + body, type, body)))
         .isEqualTo(DeliveryResult.PARKED);
     assertThat(points.failures().stream().skip(before)).singleElement().asString().contains(error);
+  }
+
+  @Test
+  void listenerOfRocketMqSpringNeedsOnlyTheOtherAnnotation() {
+    TestConsumer.of(context.getBean(Lanekeeper.class), "migrated")
+        .deliver(TestMessage.plain("ada", "purchase", "{\"total_cents\": 5}"));
+
+    assertThat(calls).containsExactly("pays 5");
   }
 
   @Test

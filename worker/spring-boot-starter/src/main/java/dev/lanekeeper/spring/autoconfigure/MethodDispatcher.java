@@ -6,15 +6,18 @@ import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.api.RejectedMessageException;
 import dev.lanekeeper.spring.LaneHandler;
 import dev.lanekeeper.spring.PayloadConverter;
+import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jdbi.v3.core.Handle;
 import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.aop.support.AopUtils;
 import org.springframework.core.MethodIntrospector;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.env.Environment;
+import org.springframework.util.ClassUtils;
 
 /** Passes each message to the {@link LaneHandler} method for its type. Thread-safe. */
 sealed class MethodDispatcher implements MessageHandler {
@@ -56,6 +59,12 @@ sealed class MethodDispatcher implements MessageHandler {
                 }
               }
             });
+    if (methods.isEmpty() && !(bean instanceof MessageHandler)) {
+      onMessageOf(beanClass)
+          .ifPresent(
+              method ->
+                  methods.put(OTHER_TYPES, new HandlerMethod(bean, method, false, converter)));
+    }
     if (methods.isEmpty() != (bean instanceof MessageHandler)) {
       throw new SetupException(
           "The listener "
@@ -69,6 +78,25 @@ sealed class MethodDispatcher implements MessageHandler {
     return methods.values().stream().anyMatch(HandlerMethod::takesBatches)
         ? new OfBatches(methods)
         : new MethodDispatcher(methods);
+  }
+
+  /** Returns the method of a listener of rocketmq-spring, which needs no annotation of its own. */
+  private static Optional<Method> onMessageOf(Class<?> beanClass) {
+    return ClassUtils.getAllInterfacesForClassAsSet(beanClass).stream()
+        .filter(type -> type.getName().equals("org.apache.rocketmq.spring.core.RocketMQListener"))
+        .findFirst()
+        .map(type -> ClassUtils.getMethod(type, "onMessage", Object.class))
+        .map(method -> AopUtils.getMostSpecificMethod(method, beanClass))
+        .map(MethodDispatcher::requirePayload);
+  }
+
+  private static Method requirePayload(Method method) {
+    if (method.getParameterTypes()[0].getName().startsWith("org.apache.rocketmq.")) {
+      throw new SetupException(
+          ClassUtils.getQualifiedMethodName(method) + " takes a message of RocketMQ's client.",
+          "Replace it with a @LaneHandler method that takes " + Message.class.getName() + ".");
+    }
+    return method;
   }
 
   boolean knows(String type) {
