@@ -7,26 +7,18 @@ import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 
-/**
- * A service with MyBatis, rocketmq-spring and one {@link Stack}. Its profiles select a test or a
- * benchmark.
- */
+/** A service with MyBatis, rocketmq-spring and one {@link Stack}. Its profiles select a test. */
 @SpringBootApplication(proxyBeanMethods = false)
 public class TestService {
   public static final long PID = ProcessHandle.current().pid();
 
   public static void main(String[] arguments) throws Exception {
     ConfigurableApplicationContext context = SpringApplication.run(TestService.class, arguments);
-    Benchmark benchmark = context.getBeanProvider(Benchmark.class).getIfAvailable();
-    if (benchmark != null) {
-      System.out.println(benchmark.measure());
-    } else {
-      // Use reflection, because HealthIndicator is in different packages in Spring Boot 3 and 4.
-      Object indicator = context.getBean("lanekeeperHealthIndicator");
-      System.out.println(
-          "health: "
-              + indicator.getClass().getInterfaces()[0].getMethod("health").invoke(indicator));
-    }
+
+    // Use reflection, because HealthIndicator is in different packages in Spring Boot 3 and 4.
+    Object indicator = context.getBean("lanekeeperHealthIndicator");
+    System.out.println(
+        "health: " + indicator.getClass().getInterfaces()[0].getMethod("health").invoke(indicator));
   }
 
   /**
