@@ -18,7 +18,11 @@ public final class TestEvents {
   }
 
   public static BrokerEvents broker(MeterRegistry registry, LongSupplier nanoTime) {
-    return new BrokerEvents(registry, "test", new Activity(nanoTime), nanoTime);
+    return broker(registry, "test", nanoTime);
+  }
+
+  public static BrokerEvents broker(MeterRegistry registry, String topic, LongSupplier nanoTime) {
+    return new BrokerEvents(registry, topic, new Activity(nanoTime), nanoTime);
   }
 
   public static ConsumerEvents consumer(MeterRegistry registry) {

@@ -63,7 +63,7 @@ class BacklogIT {
     BacklogReader reader = new BacklogReader(NameServers.parse(broker.nameServer()), NAME, NAME);
     BlockedQueues queues =
         new BlockedQueues(
-            INVISIBLE, () -> now, TestEvents.broker(new SimpleMeterRegistry(), () -> now));
+            INVISIBLE, () -> now, TestEvents.broker(new SimpleMeterRegistry(), NAME, () -> now));
     ListAppender<ILoggingEvent> lines = new ListAppender<>();
     lines.start();
     Logger events = (Logger) LoggerFactory.getLogger("dev.lanekeeper.events");

@@ -57,7 +57,7 @@ class EngineBuilderTest {
                 consumer
                     .set("dedup-key", "nonsense", "@Listener.dedupKey")
                     .set("inbox-retention", Duration.ofHours(1), "INBOX_RETENTION"))
-        .consumer("shop", "points", consumer -> consumer.handler(HANDLER).set("mode", "pull"));
+        .consumer("shop", "points", consumer -> consumer.handler(HANDLER).set("mode", "poll"));
     assertThat(failure(Category.CONFIGURATION, builder::build))
         .contains(
             "shop.maxHeld has to be at least 1",
@@ -65,7 +65,7 @@ class EngineBuilderTest {
             "@Listener.dedupKey",
             "INBOX_RETENTION 1 h is shorter than shop.redelivery-horizon",
             "shop.purge=false",
-            "shop.mode: 'pull' is not one of simple, push",
+            "shop.mode: 'poll' is not one of simple, push, pull",
             "has no handler",
             "has two consumers")
         .containsOnlyOnce("unknown setting shop.concurency; did you mean 'concurrency'?")
