@@ -162,7 +162,7 @@ public final class ProcessingFixture implements AutoCloseable {
     return Processing.of(
         jdbi,
         handlerJdbi,
-        pools.isEmpty() ? Dialect.of(database) : Dialect.of(product),
+        Dialect.of(product),
         new Decoder(CONSUMER_GROUP, keyRules),
         ownHandler.orElseGet(Handler::new),
         new Processing.Rules(

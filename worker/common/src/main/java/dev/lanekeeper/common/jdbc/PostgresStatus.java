@@ -15,16 +15,30 @@ public final class PostgresStatus {
   /**
    * Marks the current transaction. Since version 14, the server reports each change of this
    * setting, and undoes it when the transaction ends. It affects only transactions that begin
-   * meanwhile.
+   * meanwhile. A pooler could mistake the mark for a read-only server, so it is set only if the
+   * parameter {@code process_id}, from {@link #processId}, is the server's own.
    */
-  public static final String MARK = "set_config('default_transaction_read_only', 'on', true)";
+  public static final String MARK =
+      "case when pg_backend_pid() = :process_id"
+          + " then set_config('default_transaction_read_only', 'on', true) end";
 
   private static final List<Class<?>> DRIVER =
       Wrappers.loadable("org.postgresql.core.BaseConnection");
   private static final Optional<Method> PARAMETER = method("getParameterStatus", String.class);
   private static final Optional<Method> STATE = method("getTransactionState");
+  private static final Optional<Method> PROCESS_ID = method("getBackendPID");
 
   private PostgresStatus() {}
+
+  /** Returns the process id that the driver got when it connected, or 0. Poolers invent theirs. */
+  public static int processId(Connection connection) {
+    try {
+      Object driver = Wrappers.unwrap(connection, DRIVER).orElse(null);
+      return driver != null && PROCESS_ID.isPresent() ? (int) PROCESS_ID.get().invoke(driver) : 0;
+    } catch (SQLException | ReflectiveOperationException unknown) {
+      return 0;
+    }
+  }
 
   /**
    * Returns true only if the connection's transaction has the {@link #MARK}, and has not failed.

@@ -10,10 +10,13 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,6 +25,7 @@ import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.TransactionException;
 import org.springframework.transaction.TransactionStatus;
+import org.springframework.transaction.TransactionSystemException;
 import org.springframework.transaction.support.DefaultTransactionDefinition;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -31,6 +35,7 @@ import org.springframework.util.ReflectionUtils;
 final class SpringTransaction
     implements TransactionProvider.Transaction, TransactionSynchronization {
   private static final Logger log = LoggerFactory.getLogger(SpringTransaction.class);
+  private static final String CONNECTION_FAILURE = "08006";
 
   private final PlatformTransactionManager manager;
   private final TransactionStatus status;
@@ -42,12 +47,17 @@ final class SpringTransaction
   private boolean committed;
 
   private SpringTransaction(
-      ListenerDatabase database, Runnable endSelection, TransactionProvider.Callbacks callbacks) {
+      ListenerDatabase database,
+      TransactionDefinition definition,
+      Runnable endSelection,
+      TransactionProvider.Callbacks callbacks) {
     this.manager = database.manager();
     this.endSelection = endSelection;
     this.callbacks = callbacks;
-    this.status = manager.getTransaction(definition());
+    this.status = manager.getTransaction(definition);
     try {
+      TransactionSynchronizationManager.setCurrentTransactionIsolationLevel(
+          TransactionDefinition.ISOLATION_READ_COMMITTED);
       Object holder = TransactionSynchronizationManager.getResource(database.dataSource());
       this.connection = ((ConnectionHolder) requireNonNull(holder)).getConnection();
       this.routing =
@@ -61,10 +71,17 @@ final class SpringTransaction
 
   /** Returns a provider that runs the transactions of handlers in a listener's database. */
   static TransactionProvider provider(ListenerDatabase database) {
+    AtomicReference<@Nullable TransactionDefinition> known = new AtomicReference<>();
     return callbacks -> {
+      TransactionDefinition definition = known.get();
+      if (definition == null) {
+        definition = definitionFor(database.pool());
+        known.set(definition);
+      }
       Runnable endSelection = database.select();
       try {
-        SpringTransaction transaction = new SpringTransaction(database, endSelection, callbacks);
+        SpringTransaction transaction =
+            new SpringTransaction(database, definition, endSelection, callbacks);
         TransactionSynchronizationManager.registerSynchronization(transaction);
         return transaction;
       } catch (RuntimeException failure) {
@@ -74,7 +91,22 @@ final class SpringTransaction
     };
   }
 
-  static TransactionDefinition definition() {
+  /**
+   * Leaves the isolation level to the engine, if the pool of a PostgreSQL database has the right
+   * one anyway. Spring would ask for it with a round trip in each transaction.
+   */
+  private static TransactionDefinition definitionFor(DataSource pool) throws SQLException {
+    DefaultTransactionDefinition definition = definition();
+    try (Connection connection = pool.getConnection()) {
+      if (connection.getMetaData().getDatabaseProductName().equals("PostgreSQL")
+          && connection.getTransactionIsolation() == Connection.TRANSACTION_READ_COMMITTED) {
+        definition.setIsolationLevel(TransactionDefinition.ISOLATION_DEFAULT);
+      }
+    }
+    return definition;
+  }
+
+  static DefaultTransactionDefinition definition() {
     DefaultTransactionDefinition definition =
         new DefaultTransactionDefinition(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
     definition.setName("lanekeeper");
@@ -132,6 +164,10 @@ final class SpringTransaction
     try {
       manager.commit(status);
     } catch (RuntimeException | LinkageError | AssertionError failure) {
+      if (firstFailure == null && hidesLostConnection(failure)) {
+        throw new SQLException(
+            "the connection was lost at the commit", CONNECTION_FAILURE, failure);
+      }
       if (!committed) {
         // Prefer the exception that a beforeCommit callback threw, if any. If the subsequent
         // rollback fails too, Spring reports only the rollback's failure.
@@ -144,6 +180,17 @@ final class SpringTransaction
     if (!committed) {
       throw new IllegalStateException("the transaction manager rolled back instead of committing");
     }
+  }
+
+  /**
+   * After a failed commit, Spring rolls back. If the pool has closed the broken connection by then,
+   * Spring reports only the pool's exception, which has no SQL state.
+   */
+  private boolean hidesLostConnection(Throwable failure) {
+    return !committed
+        && failure instanceof TransactionSystemException
+        && failure.getCause() instanceof SQLException cause
+        && cause.getSQLState() == null;
   }
 
   /**

@@ -65,7 +65,7 @@ public record Pipeline(
         Processing.of(
             jdbi,
             handlerJdbi,
-            Dialect.of(database),
+            Dialect.of(database.product()),
             decoder,
             handler,
             rules,

@@ -1,7 +1,6 @@
 package dev.lanekeeper.engine.internal.store;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
-import dev.lanekeeper.common.jdbc.SqlDatabase;
 import java.sql.SQLException;
 import java.sql.Timestamp;
 import java.time.Instant;
@@ -22,16 +21,9 @@ public interface Dialect {
   static Dialect of(DatabaseProduct product) {
     return switch (product) {
       case H2 -> new H2Dialect();
-      case POSTGRESQL -> new PostgresDialect(false);
+      case POSTGRESQL -> new PostgresDialect();
       case MARIADB -> new MariaDbDialect();
     };
-  }
-
-  /** Returns the dialect for processing messages, which is cheaper on sessions of its own. */
-  static Dialect of(SqlDatabase database) {
-    return database.product() == DatabaseProduct.POSTGRESQL
-        ? new PostgresDialect(!database.sharesSessions())
-        : of(database.product());
   }
 
   /** Returns the dialect of the handle's database. */

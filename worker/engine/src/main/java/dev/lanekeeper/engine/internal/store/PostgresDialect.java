@@ -105,18 +105,9 @@ final class PostgresDialect implements Dialect {
     "lock_timeout", "statement_timeout", "idle_in_transaction_session_timeout"
   };
 
-  private final boolean ownsSessions;
-
-  /**
-   * @param ownsSessions whether no pooler can mistake a marked transaction for a read-only server
-   */
-  PostgresDialect(boolean ownsSessions) {
-    this.ownsSessions = ownsSessions;
-  }
-
   @Override
   public FastPath fastPath(SequencePolicy sequences) {
-    return new PostgresFastPath(sequences, ownsSessions);
+    return new PostgresFastPath(sequences);
   }
 
   @Override

@@ -17,8 +17,6 @@ import org.jdbi.v3.core.statement.Update;
  */
 final class PostgresFastPath implements FastPath {
 
-  private static final String RETURNING = "returning consumer_group, topic, name";
-
   private static final String INSERT_INBOX =
       """
       insert into inbox
@@ -52,7 +50,7 @@ final class PostgresFastPath implements FastPath {
                                  else excluded.changed_at end
          where known.state = 'open'
            and known.held_count = 0 and %1$s
-        returning consumer_group, topic, name
+        returning consumer_group, topic, name, %3$s
       )
       """
           + INSERT_INBOX;
@@ -72,7 +70,7 @@ final class PostgresFastPath implements FastPath {
            and state = 'open'
            and held_count = 0 and %1$s
            and %2$s
-        returning consumer_group, topic, name
+        returning consumer_group, topic, name, %3$s
       )
       """
           + INSERT_INBOX;
@@ -85,7 +83,7 @@ final class PostgresFastPath implements FastPath {
            origin_queue, origin_millis)
         select :consumer_group, :topic, :message_group, :state, 0, 0, 'worker', current_timestamp,
                :origin_queue, :origin_millis
-         where %s
+         where %1$s
         on conflict (consumer_group, topic, name) do update
            set state = excluded.state,
                origin_queue = coalesce(excluded.origin_queue, known.origin_queue),
@@ -93,8 +91,8 @@ final class PostgresFastPath implements FastPath {
                changed_at = case when excluded.state = known.state then known.changed_at
                                  else excluded.changed_at end
          where known.state = 'open'
-           and known.held_count = 0 and %s
-        returning consumer_group, topic, name
+           and known.held_count = 0 and %2$s
+        returning consumer_group, topic, name, %3$s
       )
       """
           + INSERT_INBOX;
@@ -104,26 +102,24 @@ final class PostgresFastPath implements FastPath {
   private final String enterNext;
   private final String enterUnsequenced;
 
-  /**
-   * @param marks whether the statement also sets the {@link PostgresStatus#MARK}
-   */
-  PostgresFastPath(SequencePolicy sequences, boolean marks) {
+  PostgresFastPath(SequencePolicy sequences) {
     this.sequences = sequences;
     String noneAhead = DeferredMessages.NONE_AHEAD;
-    this.enterFirst = sql(ENTER_FIRST, marks, sequences.isNextSql("known."), noneAhead);
-    this.enterNext = sql(ENTER_NEXT, marks, sequences.isNextSql(""), noneAhead);
-    this.enterUnsequenced =
-        sql(ENTER_UNSEQUENCED, marks, noneAhead, Origin.notOvertakenSql("known."));
+    this.enterFirst = sql(ENTER_FIRST, sequences.isNextSql("known."), noneAhead);
+    this.enterNext = sql(ENTER_NEXT, sequences.isNextSql(""), noneAhead);
+    this.enterUnsequenced = sql(ENTER_UNSEQUENCED, noneAhead, Origin.notOvertakenSql("known."));
   }
 
-  private static String sql(String template, boolean marks, String first, String second) {
-    String sql = String.format(Locale.ROOT, template, first, second);
-    return marks ? sql.replace(RETURNING, RETURNING + ", " + PostgresStatus.MARK) : sql;
+  private static String sql(String template, String first, String second) {
+    return String.format(Locale.ROOT, template, first, second, PostgresStatus.MARK);
   }
 
   @Override
   public boolean tryRecord(Handle handle, IncomingMessage incoming, int attempt) {
-    Update statement = handle.createUpdate(sql(incoming));
+    Update statement =
+        handle
+            .createUpdate(sql(incoming))
+            .bind("process_id", PostgresStatus.processId(handle.getConnection()));
     return Columns.bind(statement, incoming, attempt).execute() == 1;
   }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.common.jdbc.PostgresStatus;
 import dev.lanekeeper.engine.internal.schema.Schema;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.testing.PgBouncer;
@@ -11,6 +12,7 @@ import dev.lanekeeper.testing.TestDatabases;
 import java.nio.file.Path;
 import java.util.List;
 import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,6 +46,27 @@ class PoolerTest {
           .extracting(Finding::severity)
           .containsExactly(severity);
     }
+  }
+
+  @Test
+  void transactionsAreMarkedOnlyOnDirectConnections() throws Exception {
+    try (PgBouncer pooler = PgBouncer.start(folder, url, "transaction", 5)) {
+      assertThat(isMarked(url)).isTrue();
+      assertThat(isMarked(pooler.url())).isFalse();
+    }
+  }
+
+  private static boolean isMarked(String url) {
+    return Jdbi.create(url)
+        .inTransaction(
+            handle -> {
+              handle
+                  .createQuery("select " + PostgresStatus.MARK)
+                  .bind("process_id", PostgresStatus.processId(handle.getConnection()))
+                  .mapTo(String.class)
+                  .list();
+              return PostgresStatus.isInMarkedTransaction(handle.getConnection());
+            });
   }
 
   @Test

@@ -22,7 +22,7 @@ class RoundTripsTest {
   @ParameterizedTest
   @CsvSource({
     "POSTGRESQL, false, 3",
-    "POSTGRESQL, true, 5",
+    "POSTGRESQL, true, 4",
     "MARIADB, false, 5",
     "MARIADB, true, 12"
   })
