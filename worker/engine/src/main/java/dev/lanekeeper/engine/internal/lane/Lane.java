@@ -29,6 +29,9 @@ final class Lane {
     SLEEPING
   }
 
+  /** About the time that it takes to store a message as deferred, and to remove it again. */
+  private static final Duration DEFERRAL_COST = Duration.ofNanos(500_000);
+
   private final GroupKey key;
   private final Deque<LaneTask> tasks = new ArrayDeque<>();
   private final Set<DeferredCopy> settledCopies = new HashSet<>();
@@ -40,6 +43,7 @@ final class Lane {
   private boolean mustLoad;
   private boolean takenOver = true;
   private boolean full;
+  private boolean quick;
 
   Lane(GroupKey key, long now) {
     this.key = key;
@@ -84,6 +88,7 @@ final class Lane {
    */
   void sleep(Duration time, boolean isFull, long now) {
     enter(State.SLEEPING, now);
+    quick = false;
     delay = time;
     full = isFull;
   }
@@ -96,6 +101,14 @@ final class Lane {
 
   Duration timeInState(long now) {
     return Duration.ofNanos(now - stateSince);
+  }
+
+  /**
+   * Returns whether the lane applies batches faster than their messages could be deferred, and has
+   * ended the last one within the given time.
+   */
+  boolean outrunsDeferring(Duration limit, long now) {
+    return quick && now - headSince < limit.toNanos();
   }
 
   /** Returns the time until the retry, or zero if the lane is not waiting for one. */
@@ -129,6 +142,10 @@ final class Lane {
     MessageTask message = (MessageTask) head();
     headSince = now;
     full = false;
+    quick =
+        outcome instanceof Outcome.Applied
+            && runningTasks > 1
+            && timeInState(now).compareTo(DEFERRAL_COST.multipliedBy(runningTasks)) < 0;
     if (outcome instanceof Outcome.BehindDeferred) {
       mustLoad = true;
       return remove(MessageTask::isDeferred);

@@ -295,7 +295,8 @@ final class Lanes {
 
   /**
    * Returns the unfinished messages of a received batch in order, or none if they cannot be
-   * deferred now. The caller stores them in the database, and then calls {@link #storeEnded}.
+   * deferred now, or if that would not free their queue sooner. The caller stores them in the
+   * database, and then calls {@link #storeEnded}.
    */
   synchronized Map<MessageTask, Deferrals.Request> toDefer(List<MessageTask> batch) {
     List<MessageTask> unsettled =
@@ -308,6 +309,9 @@ final class Lanes {
                 message -> message.outcome().isDone() || !message.envelope().lease().isValid())
         || !byGroup(unsettled).entrySet().stream()
             .allMatch(group -> lane(group.getKey()).mayDefer(group.getValue()))
+        || unsettled.stream()
+            .allMatch(
+                message -> lane(message.key()).outrunsDeferring(deferAfter, nanoTime.getAsLong()))
         || freeBytes() <= 0) {
       return Map.of();
     }
