@@ -147,6 +147,13 @@ public final class BenchmarkCommand implements Callable<Integer> {
               + " A million rows take about 0.5 GB of disk. Takes --messages, --concurrency.")
   private List<Long> inbox = List.of();
 
+  @Option(
+      names = "--retention",
+      description =
+          "Measures only whether the inbox stops growing in the fastest mode. Takes --databases,"
+              + " and --rounds of two minutes.")
+  private boolean retention;
+
   @Option(names = "--jmh", description = "Measures only single processing steps, with JMH.")
   private boolean jmh;
 
@@ -229,6 +236,9 @@ public final class BenchmarkCommand implements Callable<Integer> {
         report(new InboxSeries(environment, workload, inbox).run());
       } else if (!growth.isEmpty()) {
         report(new GrowthSeries(environment, workload, growth).run());
+      } else if (retention) {
+        report(
+            new RetentionSeries(environment, workload, contenderSettings(), goals).run(databases));
       } else if (producer) {
         report(new ProducerSeries(environment, workload, producerJar).run());
       } else if (measuresDeployments()) {
@@ -258,18 +268,24 @@ public final class BenchmarkCommand implements Callable<Integer> {
     if (baseline != null) {
       selected.add(Contender.BASELINE);
     }
-    ContenderProcess.Settings settings =
-        new ContenderProcess.Settings(
-            this::jarOf,
-            workload.queues,
-            workload.concurrency,
-            workload.heap,
-            workload.workerOptions,
-            Optional.ofNullable(delay).map(Duration::ofMillis));
     report(
         new ThroughputSeries(
-                environment, workload, settings, Duration.ofSeconds(warmUpSeconds), goals)
+                environment,
+                workload,
+                contenderSettings(),
+                Duration.ofSeconds(warmUpSeconds),
+                goals)
             .run(databases, List.copyOf(selected), out));
+  }
+
+  private ContenderProcess.Settings contenderSettings() {
+    return new ContenderProcess.Settings(
+        this::jarOf,
+        workload.queues,
+        workload.concurrency,
+        workload.heap,
+        workload.workerOptions,
+        Optional.ofNullable(delay).map(Duration::ofMillis));
   }
 
   private Path jarOf(Contender contender) {

@@ -47,7 +47,12 @@ public final class ContenderProcess implements AutoCloseable {
       int concurrency,
       String heap,
       List<String> workerOptions,
-      Optional<Duration> delay) {}
+      Optional<Duration> delay) {
+
+    public Settings withWorkerOptions(List<String> options) {
+      return new Settings(jars, queues, concurrency, heap, options, delay);
+    }
+  }
 
   private final BenchmarkEnvironment environment;
   private final Contender contender;
@@ -189,6 +194,10 @@ public final class ContenderProcess implements AutoCloseable {
   /** Returns whether the handler's table has each message once, in the order of its group. */
   public boolean hasAppliedOnceAndInOrder() {
     return query("select count(*) from done") == sent && query(VIOLATIONS) == 0;
+  }
+
+  public long inboxRows() {
+    return query("select count(*) from inbox");
   }
 
   private long query(String sql) {

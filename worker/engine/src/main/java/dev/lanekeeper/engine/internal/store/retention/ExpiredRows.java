@@ -20,53 +20,10 @@ import org.jdbi.v3.core.statement.Query;
 final class ExpiredRows {
 
   /** The maximum number of rows in a batch, which keeps its transaction short. */
-  static final int BATCH_SIZE = 500;
+  static final int BATCH_SIZE = 1000;
 
   /** The maximum number of groups in a batch. Each group takes three statements. */
   private static final int GROUP_BATCH_SIZE = 100;
-
-  /**
-   * Selects expired inbox rows. Keeps a row whose dedup key or sequence number is shared by a held
-   * message or a dead letter, because the row shows the content with which that message conflicts.
-   */
-  static final String FIND_MESSAGES =
-      """
-      select source, event_id
-        from inbox known
-       where consumer_group = :consumer_group
-         and fate = 'applied'
-         and settled_at < :before
-         and not exists (select 1
-                           from held_message held
-                          where held.consumer_group = known.consumer_group
-                            and held.source = known.source
-                            and held.event_id = known.event_id)
-         and not exists (select 1
-                           from held_message held
-                          where held.consumer_group = known.consumer_group
-                            and held.topic = known.topic
-                            and held.message_group = known.message_group
-                            and held.sequence = known.sequence)
-       order by settled_at
-       fetch first :batch rows only
-      """;
-
-  /**
-   * Selects the expired rows of stale messages. Each fate has its own query, so that an index can
-   * return the rows oldest first.
-   */
-  static final String FIND_STALE = FIND_MESSAGES.replace("'applied'", "'stale'");
-
-  static final String FIND_IGNORED = FIND_MESSAGES.replace("'applied'", "'ignored'");
-
-  private static final String DELETE_MESSAGE =
-      """
-      delete from inbox
-       where consumer_group = :consumer_group
-         and source = :source
-         and event_id = :event_id
-         and fate in ('applied', 'stale', 'ignored')
-      """;
 
   /**
    * Selects expired records of external calls. Keeps the records of calls made for held messages
@@ -227,17 +184,6 @@ final class ExpiredRows {
     return purge(handle, consumerGroup, before, FIND_HISTORY, DELETE_HISTORY);
   }
 
-  /** Removes inbox rows of messages that were applied, stale or ignored before the cutoff. */
-  int purgeMessages(Handle handle, String consumerGroup, Instant before) {
-    int removed = 0;
-    for (String find : List.of(FIND_MESSAGES, FIND_STALE, FIND_IGNORED)) {
-      if (removed < BATCH_SIZE) {
-        removed += purge(handle, consumerGroup, before, find, DELETE_MESSAGE);
-      }
-    }
-    return removed;
-  }
-
   /** Deletes the records of external effects that were completed before the cutoff. */
   int purgeEffects(Handle handle, String consumerGroup, Instant before) {
     return purge(handle, consumerGroup, before, FIND_EFFECTS, DELETE_EFFECT);
@@ -293,8 +239,7 @@ final class ExpiredRows {
     return deleted;
   }
 
-  private static Query find(
-      Handle handle, String sql, String consumerGroup, Instant before, int limit) {
+  static Query find(Handle handle, String sql, String consumerGroup, Instant before, int limit) {
     return handle
         .createQuery(sql)
         .bind("consumer_group", consumerGroup)

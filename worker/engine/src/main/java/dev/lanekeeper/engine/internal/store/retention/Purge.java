@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Deletes rows whose retention period has passed according to the database's clock, one small batch
@@ -16,8 +17,8 @@ import org.jdbi.v3.core.Jdbi;
  * detected afterwards (sql/README.md). Thread-safe.
  */
 public final class Purge {
-  /** The pause between two batches, which leaves the database capacity for processing messages. */
-  public static final Duration BATCH_INTERVAL = Duration.ofMillis(100);
+  /** The pause between two batches, in which other transactions get the connection. */
+  public static final Duration BATCH_INTERVAL = Duration.ofMillis(5);
 
   private static final Duration IDLE_INTERVAL = Duration.ofMinutes(1);
 
@@ -28,6 +29,13 @@ public final class Purge {
   private final ExpiredRows expired = new ExpiredRows();
 
   private volatile Duration interval = BATCH_INTERVAL;
+  private @Nullable Pass unfinished;
+
+  /**
+   * The batches that delete what had expired at one time. Without this limit, steady traffic would
+   * keep the purge busy with the inbox, and the other tables would never get their turn.
+   */
+  private record Pass(Instant start, ExpiredMessages messages) {}
 
   /** Creates a purge for the process that {@code holder} uniquely identifies. */
   public Purge(Jdbi jdbi, String consumerGroup, String holder, Retention retention) {
@@ -38,14 +46,22 @@ public final class Purge {
   }
 
   /** Deletes the next batch, unless nothing has expired or another process is purging. */
-  public PurgeResult next() {
+  public synchronized PurgeResult next() {
+    Optional<Pass> previous = Optional.ofNullable(unfinished);
+    unfinished = null;
     interval = IDLE_INTERVAL;
-    PurgeResult result =
-        jdbi.inTransaction(this::takeLease).map(this::next).orElse(PurgeResult.EMPTY);
+    Optional<Pass> pass =
+        jdbi.inTransaction(this::takeLease).map(now -> previous.orElseGet(() -> newPass(now)));
+    PurgeResult result = pass.map(this::next).orElse(PurgeResult.EMPTY);
     if (result.moreMayFollow()) {
+      unfinished = pass.orElseThrow();
       interval = BATCH_INTERVAL;
     }
     return result;
+  }
+
+  private Pass newPass(Instant now) {
+    return new Pass(now, new ExpiredMessages(consumerGroup, now.minus(retention.inbox())));
   }
 
   /** Returns how long to wait before the next batch. */
@@ -60,14 +76,14 @@ public final class Purge {
         : Optional.empty();
   }
 
-  private PurgeResult next(Instant now) {
-    Instant inboxLimit = now.minus(retention.inbox());
+  private PurgeResult next(Pass pass) {
+    Instant inboxLimit = pass.start().minus(retention.inbox());
     int history = batch(inboxLimit, expired::purgeHistory);
-    int rows = batch(inboxLimit, expired::purgeMessages);
+    int rows = jdbi.inTransaction(pass.messages()::purge);
     if (rows > 0) {
       return new PurgeResult(rows, 0, true);
     }
-    int ended = batch(now.minus(retention.groups()), expired::purgeGroups);
+    int ended = batch(pass.start().minus(retention.groups()), expired::purgeGroups);
     if (ended > 0) {
       return new PurgeResult(0, ended, true);
     }

@@ -9,6 +9,7 @@ import dev.lanekeeper.engine.internal.process.OnExhausted;
 import dev.lanekeeper.engine.internal.store.FirstSequence;
 import dev.lanekeeper.engine.internal.store.Leases;
 import dev.lanekeeper.testing.ProcessingFixture;
+import dev.lanekeeper.testing.TestDatabase;
 import dev.lanekeeper.testing.UsualDatabases;
 import java.time.Duration;
 import java.util.List;
@@ -38,9 +39,9 @@ class PurgeBatchesTest {
 
   @Test
   void batchesAreSmallAndEachIsCommitted() {
-    for (int sequence = 1; sequence <= 2 * ExpiredRows.BATCH_SIZE + 1; sequence++) {
-      fixture.process(sequenced("A", sequence));
-    }
+    String numbers =
+        TestDatabase.of(fixture.database().product()).numbersTo(2 * ExpiredRows.BATCH_SIZE + 1);
+    fixture.database().jdbi().useHandle(handle -> OldRows.insert(handle, numbers));
     daysPass(8);
 
     assertThat(purge.next().inboxRows()).isEqualTo(ExpiredRows.BATCH_SIZE);
@@ -48,6 +49,37 @@ class PurgeBatchesTest {
         .containsExactly(String.valueOf(ExpiredRows.BATCH_SIZE + 1));
     assertThat(purge.next().inboxRows()).isEqualTo(ExpiredRows.BATCH_SIZE);
     assertThat(purge.next().inboxRows()).isEqualTo(1);
+  }
+
+  @Test
+  void rowsThatExpireDuringAPassWaitForTheNextOne() {
+    Purge impatient =
+        new Purge(
+            fixture.database().jdbi(),
+            CONSUMER_GROUP,
+            "this",
+            new Retention(Duration.ZERO, Duration.ZERO));
+    fixture.process(sequenced("A", 1));
+    assertThat(impatient.next().inboxRows()).isEqualTo(1);
+
+    fixture.process(sequenced("A", 2));
+
+    assertThat(impatient.next()).isEqualTo(PurgeResult.EMPTY);
+    assertThat(impatient.next().inboxRows()).isEqualTo(1);
+  }
+
+  @Test
+  void rowsOfSeveralSourcesAreDeletedTogether() {
+    fixture.process(sequenced("A", 1));
+    fixture.process(sequenced("B", 1));
+    fixture
+        .database()
+        .jdbi()
+        .useHandle(handle -> handle.execute("update inbox set source = message_group"));
+    daysPass(8);
+
+    assertThat(purge.next().inboxRows()).isEqualTo(2);
+    assertThat(fixture.query("select event_id from inbox")).isEmpty();
   }
 
   @Test

@@ -52,9 +52,9 @@ class PurgePlanTest {
 
   @Test
   void oldInboxRowsAreFoundByIndex() {
-    assertThat(plan(ExpiredRows.FIND_STALE)).containsIgnoringCase("inbox_old");
-    assertThat(plan(ExpiredRows.FIND_IGNORED)).containsIgnoringCase("inbox_old");
-    assertThat(plan(ExpiredRows.FIND_MESSAGES))
+    assertThat(plan(ExpiredMessages.FIND_STALE)).containsIgnoringCase("inbox_old");
+    assertThat(plan(ExpiredMessages.FIND_IGNORED)).containsIgnoringCase("inbox_old");
+    assertThat(plan(ExpiredMessages.FIND_MESSAGES))
         .containsIgnoringCase("inbox_old")
         .doesNotContain("Seq Scan on inbox")
         .doesNotContain("INBOX.tableScan")
@@ -83,6 +83,7 @@ class PurgePlanTest {
     String literal =
         sql.replace(":consumer_group", "'" + CONSUMER_GROUP + "'")
             .replace(":before", "timestamp '2026-01-01 00:00:00'")
+            .replace(":from", "timestamp '1970-01-01 00:00:00'")
             .replace(":batch", "500");
     return database
         .jdbi()
