@@ -238,6 +238,14 @@ groups:
           summary: "{{ $labels.instance }}: {{ $value }} threads wait for a database connection"
           runbook: ops/README.md#threads-wait-for-a-connection
 
+      - alert: LanekeeperOutboxStuck
+        expr: max by (job) (lanekeeper_outbox_oldest_seconds) > 60
+        for: 4m
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $labels.job }}: a message has waited in the outbox for {{ $value | humanizeDuration }}"
+          runbook: ops/README.md#the-outbox-is-stuck
+
       - alert: LanekeeperVersionsDiffer
         expr: count by (job) (count by (job, version) (lanekeeper_build_info)) > 1
         for: 1h

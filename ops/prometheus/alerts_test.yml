@@ -505,6 +505,21 @@ tests:
             exp_annotations:
               summary: "one: 3 threads wait for a database connection"
               runbook: ops/README.md#threads-wait-for-a-connection
+  - name: LanekeeperOutboxStuck
+    interval: 1m
+    input_series:
+      - series: 'lanekeeper_outbox_oldest_seconds{job="lanekeeper", instance="one"}'
+        values: '0+60x10'
+      - series: 'lanekeeper_outbox_oldest_seconds{job="takeover", instance="two"}'
+        values: '0x7 70 0 30'
+    alert_rule_test:
+      - eval_time: 8m
+        alertname: LanekeeperOutboxStuck
+        exp_alerts:
+          - exp_labels: {severity: page, job: lanekeeper}
+            exp_annotations:
+              summary: "lanekeeper: a message has waited in the outbox for 8m 0s"
+              runbook: ops/README.md#the-outbox-is-stuck
   - name: LanekeeperVersionsDiffer
     interval: 1m
     input_series:

@@ -2,12 +2,14 @@
 @import dev.lanekeeper.worker.console.Text
 @import dev.lanekeeper.engine.internal.store.consumer.Condition
 @import dev.lanekeeper.engine.internal.operate.ConsumerStatus
+@import dev.lanekeeper.common.relay.OutboxBacklog
 @import java.util.List
 @param PageLayout layout
 @param List<ConsumerStatus> statuses
-!{ConsumerStatus worst = statuses.get(0);}
+@param List<OutboxBacklog> outbox
+!{ConsumerStatus worst = statuses.get(0); Condition headline = worst.conditions(outbox).get(0);}
 @template.layout(layout = layout, isLive = true, content = @`
-  @template.headline(layout = layout, conditions = List.of(worst.headline()), prefix = worst.headline().kind() == Condition.Kind.OK ? "" : worst.consumerGroup() + ": ")
+  @template.headline(layout = layout, conditions = List.of(headline), prefix = headline.kind() == Condition.Kind.OK || headline.kind() == Condition.Kind.OUTBOX_STUCK ? "" : worst.consumerGroup() + ": ")
   <table class="rows">
     <thead><tr><th scope="col">Consumer group</th><th scope="col">State</th><th scope="col" class="right">Parked groups</th><th scope="col" class="right">Backlog</th><th scope="col" class="right">Deferred</th><th scope="col" class="right">Workers</th></tr></thead>
     <tbody>
@@ -23,4 +25,5 @@
     @endfor
     </tbody>
   </table>
+  @template.outbox(outbox = outbox)
 `)

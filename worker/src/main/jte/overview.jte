@@ -9,6 +9,7 @@
 @import dev.lanekeeper.engine.internal.store.GroupCounts
 @import dev.lanekeeper.engine.internal.store.DeferredGroup
 @import dev.lanekeeper.engine.internal.store.GroupState
+@import dev.lanekeeper.common.relay.OutboxBacklog
 @import java.util.List
 @import java.util.Map
 @param PageLayout layout
@@ -19,8 +20,9 @@
 @param BarChart failed
 @param List<BlockedGroups.Cause> causes
 @param int moreCauses
+@param List<OutboxBacklog> outbox
 @template.layout(layout = layout, isLive = true, content = @`
-  @template.headline(layout = layout, conditions = status.conditions(), prefix = others.isEmpty() ? "" : status.consumerGroup() + ": ")
+  @template.headline(layout = layout, conditions = status.conditions(outbox), prefix = others.isEmpty() ? "" : status.consumerGroup() + ": ")
   @if(!others.isEmpty())
     <p class="elsewhere">Other consumer groups need attention.
       @for(ConsumerStatus other : others)
@@ -45,6 +47,7 @@
       @endif
     </section>
   @endif
+  @template.outbox(outbox = outbox)
   @if(!status.deferred().isEmpty())
     <section>
       <h2>Deferred messages <span class="number">${Text.number(status.deferredMessages())}</span></h2>

@@ -1,5 +1,7 @@
 package dev.lanekeeper.common.relay;
 
+import dev.lanekeeper.common.ProgramException;
+import org.apache.rocketmq.client.java.exception.BadRequestException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -195,5 +197,46 @@ class RelayFailuresTest {
 
     assertThat(sender.sequences()).isEqualTo(Map.of("B", List.of(1L, 2L)));
     assertThat(relay.counts().blockedGroups()).isZero();
+  }
+
+  @Test
+  void failedSendsAreReportedUntilTheWaitingRowsAreSent() throws Exception {
+    fixture.write("A", 2);
+    fixture.write("B", 1);
+    outbox.execute("update outbox set tag = 'a|b' where message_group = 'A'");
+    fixture.relay("r", 10).run();
+    fixture.relay("r", 10).run();
+
+    assertThat(backlog())
+        .returns(2L, OutboxBacklog::unsent)
+        .returns(2L, OutboxBacklog::failedSends)
+        .returns(false, OutboxBacklog::isStuck);
+    assertThat(backlog().describe()).contains("2 failed sends", "group 'A' with sequence 1");
+
+    outbox.execute("update outbox set tag = 'ab'");
+    fixture.relay("r", 10).run();
+    assertThat(OutboxBacklog.read(outbox.jdbi())).isEmpty();
+
+    outbox.execute("update outbox_failure set failed_at = current_timestamp - interval '1' second");
+    fixture.write("A", 1);
+    assertThat(backlog().failedSends()).isZero();
+    sender.fails(1, new BadRequestException(40014, "r", "the type does not match"));
+    assertThatThrownBy(fixture.relay("r", 10)::run).isInstanceOf(ProgramException.class);
+    assertThat(backlog().describe()).contains("1 failed send,", "does not take FIFO messages");
+  }
+
+  @Test
+  void relaySendsWithoutTheTableOfFailedSends() throws Exception {
+    outbox.execute("drop table outbox_failure");
+    fixture.write("A", 1);
+    sender.fails(5);
+
+    fixture.relay("r", 10).run();
+
+    assertThat(outbox.query("select number from outbox where sent_at is null")).isEmpty();
+  }
+
+  private OutboxBacklog backlog() {
+    return OutboxBacklog.read(outbox.jdbi()).get(0);
   }
 }

@@ -70,8 +70,10 @@ final class TestOutbox implements AutoCloseable {
                 jdbi().getConfig(SqlStatements.class).getTemplateEngine()); // For on conflict.
     if (product == DatabaseProduct.MARIADB) {
       run("../sql/mariadb/V12__all_tables.sql");
+      run("../sql/mariadb/V25__failed_sends.sql");
     } else {
       run("../sql/common/V5__outbox.sql");
+      run("../sql/common/V25__failed_sends.sql");
       run("../sql/%s/V5_1__outbox_rows.sql".formatted(product.name().toLowerCase(Locale.ROOT)));
     }
   }

@@ -86,6 +86,14 @@ public interface Lanekeeper extends AutoCloseable {
    */
   Outbox outbox();
 
+  /**
+   * Returns the topics that have unsent messages in the outbox, from memory. The list lags by a few
+   * seconds, and is empty unless this object is started.
+   */
+  default List<OutboxHealth> outboxHealth() {
+    return List.of();
+  }
+
   /** Returns the consumers in the order in which they were added. */
   List<LaneConsumer> consumers();
 

@@ -74,7 +74,7 @@ public final class Console implements AutoCloseable {
                     commands,
                     queries,
                     clients.map(factory -> new BackgroundRequests(factory.apply(name))),
-                    consumers::recentStatuses));
+                    consumers));
     this.server = Javalin.create(this::configure);
     try {
       server.start(settings.host(), settings.port());

@@ -1,5 +1,6 @@
 package dev.lanekeeper.worker.console;
 
+import dev.lanekeeper.common.relay.OutboxBacklog;
 import dev.lanekeeper.engine.internal.operate.BlockedGroups;
 import dev.lanekeeper.engine.internal.operate.ConsumerOperations;
 import dev.lanekeeper.engine.internal.operate.ConsumerStatus;
@@ -23,15 +24,15 @@ final class OverviewPage {
   private static final int MAX_CAUSES = 5;
 
   private final Pages pages;
-  private final Supplier<List<ConsumerStatus>> statuses;
+  private final VisibleConsumers visible;
   private final ConsumerOperations consumers;
   private final QueryCache<GroupCounts> counts;
   private final QueryCache<RecentActivity> activity;
   private final QueryCache<List<BlockedGroups.Cause>> causes;
 
-  OverviewPage(Pages pages, Jdbi jdbi, Executor queries, Supplier<List<ConsumerStatus>> statuses) {
+  OverviewPage(Pages pages, Jdbi jdbi, Executor queries, VisibleConsumers visible) {
     this.pages = pages;
-    this.statuses = statuses;
+    this.visible = visible;
     String group = pages.consumerGroup();
     this.consumers = new ConsumerOperations(jdbi);
     this.counts =
@@ -71,12 +72,14 @@ final class OverviewPage {
             BarChart.of(recent.until(), recent.failed()),
             "causes",
             blockingCauses.stream().limit(MAX_CAUSES).toList(),
+            "outbox",
+            visible.outbox(),
             "moreCauses",
             Math.max(0, blockingCauses.size() - MAX_CAUSES)));
   }
 
   private List<ConsumerStatus> othersWithProblems() {
-    return statuses.get().stream()
+    return visible.recentStatuses().stream()
         .filter(other -> !other.consumerGroup().equals(pages.consumerGroup()))
         .filter(other -> other.headline().isProblem())
         .toList();

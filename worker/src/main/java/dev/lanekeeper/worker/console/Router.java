@@ -87,7 +87,7 @@ final class Router implements AutoCloseable {
         request,
         "consumers",
         renderer.layout(request, "Consumer groups", statuses.get(0).now(), Optional.empty()),
-        Map.of("statuses", statuses));
+        Map.of("statuses", statuses, "outbox", consumers.outbox()));
   }
 
   private void showOverview(Context request) throws Exception {

@@ -33,14 +33,14 @@ final class Routes implements AutoCloseable {
       CommandHints commands,
       Executor queries,
       Optional<BackgroundRequests> background,
-      Supplier<List<ConsumerStatus>> statuses) {
+      VisibleConsumers consumers) {
     this.pages = pages;
     this.background = background;
     addPages(
         database.reading(),
         commands,
         settings.hidesBodies(),
-        new OverviewPage(pages, database.reading(), queries, statuses));
+        new OverviewPage(pages, database.reading(), queries, consumers));
     if (settings.login().isPresent()) {
       addChanges(database.jdbi(), commands);
     }

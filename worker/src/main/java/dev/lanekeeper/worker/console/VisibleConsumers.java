@@ -1,5 +1,6 @@
 package dev.lanekeeper.worker.console;
 
+import dev.lanekeeper.common.relay.OutboxBacklog;
 import dev.lanekeeper.engine.internal.operate.ConsumerOperations;
 import dev.lanekeeper.engine.internal.operate.ConsumerStatus;
 import java.util.List;
@@ -11,11 +12,13 @@ final class VisibleConsumers {
   private final ConsoleSettings settings;
   private final ConsumerOperations consumers;
   private final QueryCache<List<ConsumerStatus>> statuses;
+  private final QueryCache<List<OutboxBacklog>> outbox;
 
   VisibleConsumers(ConsoleSettings settings, Jdbi jdbi, Executor queries) {
     this.settings = settings;
     this.consumers = new ConsumerOperations(jdbi);
     this.statuses = new QueryCache<>(this::statuses, queries, System::nanoTime);
+    this.outbox = new QueryCache<>(() -> OutboxBacklog.read(jdbi), queries, System::nanoTime);
   }
 
   /**
@@ -39,5 +42,10 @@ final class VisibleConsumers {
    */
   List<ConsumerStatus> recentStatuses() {
     return settings.showsAll() ? statuses.get() : List.of();
+  }
+
+  /** Returns the cached backlog of the outbox, which all consumer groups share. */
+  List<OutboxBacklog> outbox() {
+    return outbox.get();
   }
 }

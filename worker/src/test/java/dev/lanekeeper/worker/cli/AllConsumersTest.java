@@ -1,5 +1,6 @@
 package dev.lanekeeper.worker.cli;
 
+import dev.lanekeeper.worker.StuckOutbox;
 import static dev.lanekeeper.testing.Messages.sequenced;
 import static dev.lanekeeper.testing.Messages.unsequenced;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -89,6 +90,22 @@ class AllConsumersTest {
     assertThat(held.path(0).path("attempts").asInt()).isEqualTo(ProcessingFixture.MAX_ATTEMPTS);
     assertThat(CommandRun.onDatabase(fixture, "find", "e-7", "--group", "billing").exitCode())
         .isEqualTo(65);
+  }
+
+  @Test
+  void statusShowsAStuckOutbox() {
+    StuckOutbox.write(fixture.database().jdbi());
+
+    assertThat(CommandRun.onDatabase(fixture, "status", "--group", "billing").out())
+        .containsSubsequence(
+            "The outbox is stuck. Sending to topic mail fails.",
+            "outbox: topic mail has 1 unsent message, the oldest for 10 min",
+            "3 failed sends, the last: " + StuckOutbox.ERROR);
+    JsonNode topic = json("status").path(0).path("outbox").path(0);
+    assertThat(topic.path("unsent").asInt()).isOne();
+    assertThat(topic.path("oldest_seconds").asInt()).isGreaterThanOrEqualTo(600);
+    assertThat(topic.path("failed_sends").asInt()).isEqualTo(3);
+    assertThat(topic.path("last_error").asString()).isEqualTo(StuckOutbox.ERROR);
   }
 
   private JsonNode json(String... command) {

@@ -1,5 +1,6 @@
 package dev.lanekeeper.worker.console;
 
+import dev.lanekeeper.worker.StuckOutbox;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -90,6 +91,20 @@ class ConsoleConsumersTest {
       assertThat(client.get("consumers/tests/groups")).contains("has no consumer group tests");
       assertThat(client.send("consumers/tests/pause-workers", Map.of("reason", "x")).statusCode())
           .isEqualTo(404);
+    }
+  }
+
+  @Test
+  void startPagesShowAStuckOutbox() throws Exception {
+    StuckOutbox.write(shop.fixture().database().jdbi());
+
+    try (Console console = open("tests", true)) {
+      FormClient client = new FormClient(console.url());
+      assertThat(client.get("consumers/tests/")).contains("The outbox is stuck");
+      for (String page : List.of("all", "consumers/tests/")) {
+        assertThat(client.get(page))
+            .containsSubsequence("Unsent messages", "mail", "10 min", "3", "&lt;b&gt;refused");
+      }
     }
   }
 

@@ -23,6 +23,8 @@ import dev.lanekeeper.testing.PlainStream;
 import dev.lanekeeper.testing.Programs;
 import dev.lanekeeper.testing.Sender;
 import dev.lanekeeper.testing.TestBroker;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -327,6 +329,62 @@ class PullModeIT {
 
     assertThat(database.query("select distinct concat(message_group, queue_name) from inbox"))
         .hasSize(20);
+  }
+
+  @Test
+  void normalTopicThatAProxyRefusesIsReportedAndThenRelayedByQueue() throws Exception {
+    String name = "pull-normal";
+    broker.createNormalTopic(name);
+    broker.changeQueues(name, 4);
+    broker.createGroup(name, false);
+    MeterRegistry registry = new SimpleMeterRegistry();
+    ClientConfiguration proxy =
+        ClientConfiguration.newBuilder().setEndpoints(broker.endpoints()).enableSsl(false).build();
+    try (Lanekeeper keeper = library().broker(proxy).meterRegistry(registry).relay().build()) {
+      keeper.start();
+      Jdbi.create(database.url())
+          .useTransaction(
+              handle -> {
+                for (int number = 0; number < 30; number++) {
+                  keeper.outbox().send(handle, name, "order-" + number % 10, "step", "{}");
+                }
+              });
+      await().atMost(TIMEOUT).until(() -> outboxGauge(registry, "failed.sends") > 0);
+      assertThat(outboxGauge(registry, "unsent")).isEqualTo(30);
+      assertThat(keeper.outboxHealth().get(0).lastError().orElseThrow())
+          .contains("does not take FIFO messages", "without a proxy");
+    }
+
+    Map<String, List<Long>> applied = new ConcurrentHashMap<>();
+    MessageHandler handler =
+        (message, handle) -> {
+          applied
+              .computeIfAbsent(message.messageGroup(), group -> new CopyOnWriteArrayList<>())
+              .add(message.sequence().orElseThrow());
+          return Optional.empty();
+        };
+    try (Lanekeeper keeper =
+        library()
+            .set("mode", "pull")
+            .meterRegistry(registry)
+            .relay()
+            .consumer(name, name, consumer -> consumer.handler(handler))
+            .build()) {
+      keeper.start();
+      await()
+          .atMost(TIMEOUT)
+          .until(() -> database.query("select event_id from inbox").size() == 30);
+      await().atMost(TIMEOUT).until(() -> outboxGauge(registry, "unsent") == 0);
+    }
+
+    assertThat(applied.values()).hasSize(10).containsOnly(List.of(1L, 2L, 3L));
+    assertThat(database.query("select distinct concat(message_group, queue_name) from inbox"))
+        .hasSize(10);
+    assertThat(database.query("select distinct queue_name from inbox")).hasSizeGreaterThan(1);
+  }
+
+  private static double outboxGauge(MeterRegistry registry, String name) {
+    return registry.get("lanekeeper.outbox." + name).gauge().value();
   }
 
   @Test

@@ -1,5 +1,6 @@
 package dev.lanekeeper.worker.monitor;
 
+import dev.lanekeeper.engine.internal.telemetry.OutboxGauges;
 import static dev.lanekeeper.testing.Messages.sequenced;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -67,6 +68,7 @@ class MetricsTest {
     ProcessEvents.registerGauges(registry, fixture.processing(), () -> 1, () -> 1);
     broker.registerBacklogGauges(queues, () -> OptionalLong.of(0), () -> false, "group");
     TestEvents.consumer(registry);
+    var unused = new OutboxGauges(registry, List::of);
   }
 
   @AfterEach

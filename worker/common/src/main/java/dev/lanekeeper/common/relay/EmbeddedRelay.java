@@ -1,5 +1,6 @@
 package dev.lanekeeper.common.relay;
 
+import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.StopSignal;
 import dev.lanekeeper.common.broker.ClientStart;
 import dev.lanekeeper.common.jdbc.SqlDatabase;
@@ -31,12 +32,6 @@ public final class EmbeddedRelay implements AutoCloseable {
   private static final Duration RESTART_DELAY = Duration.ofSeconds(10);
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
 
-  private static final String UNSENT_TOPICS =
-      """
-      select distinct topic
-        from outbox
-       where sent_at is null
-      """;
 
   private final SqlDatabase database;
   private final Set<String> topics;
@@ -101,7 +96,7 @@ public final class EmbeddedRelay implements AutoCloseable {
   private void discoverTopics() {
     database
         .reading()
-        .withHandle(handle -> handle.createQuery(UNSENT_TOPICS).mapTo(String.class).list())
+        .withHandle(OutboxBacklog::topics)
         .forEach(this::wake);
   }
 
@@ -113,7 +108,7 @@ public final class EmbeddedRelay implements AutoCloseable {
   }
 
   private void relay(String topic, Semaphore wakeUp) throws InterruptedException {
-    Destination destination = connect.apply(topic);
+    Destination destination = connect(topic);
     try (MessageSender sender = destination.sender()) {
       PageSender pages =
           new PageSender(sender, destination.policy(), sender.maxBodyBytes(), stop::isRequested);
@@ -126,6 +121,17 @@ public final class EmbeddedRelay implements AutoCloseable {
               stop,
               nanoTime)
           .run(wakeUp::tryAcquire);
+    }
+  }
+
+  private Destination connect(String topic) {
+    try {
+      return connect.apply(topic);
+    } catch (ProgramException failure) {
+      if (!stop.isRequested()) {
+        new FailedSends(() -> database, topic).add(1, failure.getMessage());
+      }
+      throw failure;
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.lanekeeper.common.relay;
 
+import java.util.stream.Stream;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.StopSignal;
 import dev.lanekeeper.common.broker.ClientFailure;
@@ -31,6 +32,7 @@ public final class Relay {
   private final Leadership leadership;
   private final OutboxRows rows;
   private final SentRowMarker marks;
+  private final FailedSends failedSends;
   private final BlockedGroups blocked;
   private final OutboxMaintenance maintenance;
   private long sent;
@@ -73,6 +75,7 @@ public final class Relay {
     this.leadership = new Leadership(database, settings, holder, idleTimer);
     this.rows = new OutboxRows(settings.topic());
     this.marks = new SentRowMarker(settings.topic());
+    this.failedSends = new FailedSends(database, settings.topic());
     this.blocked = blocked;
     this.maintenance = new OutboxMaintenance(database, rows, blocked, settings, nanoTime);
   }
@@ -149,6 +152,7 @@ public final class Relay {
           marks.mark(handle, result.confirmed());
           return true;
         });
+    reportFailures(result);
     record(result); // If the lease was lost meanwhile, the next renewal detects it.
     Optional<Throwable> cause = transientFailure(result);
     // Renew the lease before backing off. The failed send attempts have used up part of the lease,
@@ -172,6 +176,18 @@ public final class Relay {
         return readyRows;
       }
       after = page.get(page.size() - 1).number();
+    }
+  }
+
+  private void reportFailures(PageSender.Result result) {
+    List<String> errors =
+        Stream.concat(
+                result.unsendable().stream().map(row -> row.row() + ": " + row.problem()),
+                result.failures().stream().map(row -> start.explain(row.cause()).getMessage()))
+            .toList();
+    // A stopping relay does not retry, so its failures may be harmless.
+    if (!errors.isEmpty() && !stop.isRequested()) {
+      failedSends.add(errors.size(), errors.get(errors.size() - 1));
     }
   }
 

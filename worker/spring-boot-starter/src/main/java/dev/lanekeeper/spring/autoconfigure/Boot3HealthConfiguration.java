@@ -9,7 +9,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** The health indicator for the actuator of Spring Boot 3. */
+/** The health indicators for the actuator of Spring Boot 3. */
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnClass(HealthIndicator.class)
 class Boot3HealthConfiguration {
@@ -17,9 +17,17 @@ class Boot3HealthConfiguration {
   @ConditionalOnMissingBean(name = "lanekeeperHealthIndicator")
   @ConditionalOnEnabledHealthIndicator("lanekeeper")
   HealthIndicator lanekeeperHealthIndicator(Lanekeeper engine) {
-    return () -> {
-      HealthReport report = HealthReport.of(engine);
-      return Health.status(report.status()).withDetails(report.details()).build();
-    };
+    return () -> health(HealthReport.of(engine));
+  }
+
+  @Bean
+  @ConditionalOnMissingBean(name = "lanekeeperOutboxHealthIndicator")
+  @ConditionalOnEnabledHealthIndicator("lanekeeper")
+  HealthIndicator lanekeeperOutboxHealthIndicator(Lanekeeper engine) {
+    return () -> health(OutboxReport.health(engine));
+  }
+
+  private static Health health(HealthReport report) {
+    return Health.status(report.status()).withDetails(report.details()).build();
   }
 }

@@ -1,5 +1,6 @@
 package dev.lanekeeper.worker.cli.consumer;
 
+import dev.lanekeeper.common.relay.OutboxBacklog;
 import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.output.OutputFormat;
@@ -54,11 +55,12 @@ final class ConsumerSelection {
   /** Prints the states of consumer groups. With {@code --all}, JSON output is an array. */
   void print(Database database, List<ConsumerStatus> statuses, OutputFormat format) {
     PrintWriter out = spec.commandLine().getOut();
+    List<OutboxBacklog> outbox = OutboxBacklog.read(database.reading());
     List<StatusView> views =
         statuses.stream()
             .map(
                 status ->
-                    new StatusView(status, new Requests(database, status.consumerGroup()).open()))
+                    new StatusView(status, new Requests(database, status.consumerGroup()).open(), outbox))
             .toList();
     if (views.isEmpty()) {
       spec.commandLine()
@@ -74,6 +76,9 @@ final class ConsumerSelection {
                       .addAll(views.stream().map(StatusView::json).toList())
                   : views.get(0).json());
       case TABLE -> {
+        if (views.isEmpty()) { // The database of a service that only sends.
+          StatusView.printOutbox(outbox, out);
+        }
         for (int i = 0; i < views.size(); i++) {
           if (i > 0) {
             out.println();

@@ -1,5 +1,6 @@
 package dev.lanekeeper.worker.cli.consumer;
 
+import dev.lanekeeper.common.relay.OutboxBacklog;
 import dev.lanekeeper.common.output.CountText;
 import dev.lanekeeper.common.output.OutputFormat;
 import dev.lanekeeper.engine.internal.operate.BodyText;
@@ -23,8 +24,10 @@ import tools.jackson.databind.node.ObjectNode;
 final class StatusView {
   private final ConsumerStatus status;
   private final List<RequestProgress> requests;
+  private final List<OutboxBacklog> outbox;
 
-  StatusView(ConsumerStatus status, List<RequestProgress> requests) {
+  StatusView(ConsumerStatus status, List<RequestProgress> requests, List<OutboxBacklog> outbox) {
+    this.outbox = outbox;
     this.status = status;
     this.requests = requests;
   }
@@ -38,13 +41,14 @@ final class StatusView {
         "consumer group "
             + status.consumerGroup()
             + status.pause().map(StatusView::describe).orElse(" is not paused"));
-    for (Condition condition : status.conditions()) {
+    for (Condition condition : status.conditions(outbox)) {
       out.println(BodyText.escape((condition.summary() + ". " + condition.detail()).strip()));
     }
     status
         .backlog()
         .ifPresent(backlog -> out.println("backlog: " + CountText.of(backlog, "message")));
     printDeferred(out);
+    printOutbox(outbox, out);
     printWorkers(out);
     if (!requests.isEmpty()) {
       out.println();
@@ -109,6 +113,18 @@ final class StatusView {
                 .collect(Collectors.joining(", ")));
   }
 
+  static void printOutbox(List<OutboxBacklog> outbox, PrintWriter out) {
+    outbox.forEach(backlog -> out.println("outbox: " + BodyText.escape(backlog.describe())));
+  }
+
+  private static void putOutbox(ObjectNode row, OutboxBacklog backlog) {
+    row.put("topic", backlog.topic());
+    row.put("unsent", backlog.unsent());
+    row.put("oldest_seconds", backlog.oldestAge().toSeconds());
+    row.put("failed_sends", backlog.failedSends());
+    backlog.lastError().ifPresent(error -> row.put("last_error", error));
+  }
+
   private void printWorkers(PrintWriter out) {
     if (status.workers().isEmpty()) {
       out.println("no worker is running");
@@ -159,9 +175,9 @@ final class StatusView {
               detail.put("since", pause.since().toString());
               pause.until().ifPresent(until -> detail.put("until", until.toString()));
             });
-    json.put("state", status.headline().kind().label());
+    json.put("state", status.conditions(outbox).get(0).kind().label());
     json.putArray("conditions")
-        .addAll(status.conditions().stream().map(Condition::toJson).toList());
+        .addAll(status.conditions(outbox).stream().map(Condition::toJson).toList());
     json.put("parked", status.parked());
     status.backlog().ifPresent(backlog -> json.put("backlog", backlog));
     ArrayNode losses = json.putArray("lost_commits");
@@ -198,6 +214,8 @@ final class StatusView {
     }
     ArrayNode rows = json.putArray("requests");
     requests.forEach(progress -> putRequest(rows.addObject(), progress));
+    ArrayNode topics = json.putArray("outbox");
+    outbox.forEach(backlog -> putOutbox(topics.addObject(), backlog));
     return json;
   }
 }

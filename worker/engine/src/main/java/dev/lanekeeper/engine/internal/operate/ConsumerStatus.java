@@ -1,5 +1,6 @@
 package dev.lanekeeper.engine.internal.operate;
 
+import dev.lanekeeper.common.relay.OutboxBacklog;
 import dev.lanekeeper.common.output.CountText;
 import dev.lanekeeper.engine.internal.store.DeferredGroup;
 import dev.lanekeeper.engine.internal.store.consumer.CommitLoss;
@@ -87,12 +88,18 @@ public record ConsumerStatus(
 
   /** Returns one condition of each kind that applies, the most urgent first. Never empty. */
   public List<Condition> conditions() {
+    return conditions(List.of());
+  }
+
+  /** Returns the conditions, including that of the outbox, which all consumer groups share. */
+  public List<Condition> conditions(List<OutboxBacklog> outbox) {
     Map<Condition.Kind, Condition> byKind = new EnumMap<>(Condition.Kind.class);
     Stream.of(
             workersWithRecentHeartbeat().stream().flatMap(ConsumerStatus::reportedBy),
             losses.stream().map(CommitLoss::condition),
             missingWorkers().stream(),
             parkedGroups().stream(),
+            stuckOutbox(outbox).stream(),
             pause.map(ConsumerStatus::paused).stream())
         .flatMap(Function.identity())
         .forEach(condition -> byKind.putIfAbsent(condition.kind(), condition));
@@ -157,6 +164,20 @@ public record ConsumerStatus(
     return parked == 0
         ? Optional.empty()
         : Optional.of(new Condition(Condition.Kind.PARKED, summary, ""));
+  }
+
+  private static Optional<Condition> stuckOutbox(List<OutboxBacklog> outbox) {
+    return outbox.stream()
+        .filter(OutboxBacklog::isStuck)
+        .findFirst()
+        .map(
+            backlog ->
+                new Condition(
+                    Condition.Kind.OUTBOX_STUCK,
+                    "The outbox is stuck",
+                    backlog.failedSends() > 0
+                        ? "Sending to topic " + backlog.topic() + " fails."
+                        : "Check that a relay runs for topic " + backlog.topic() + "."));
   }
 
   private static Condition paused(ConsumerPause pause) {

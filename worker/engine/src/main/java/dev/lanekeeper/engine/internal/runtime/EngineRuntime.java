@@ -1,5 +1,7 @@
 package dev.lanekeeper.engine.internal.runtime;
 
+import dev.lanekeeper.engine.OutboxHealth;
+import dev.lanekeeper.engine.ConsumerHealth;
 import dev.lanekeeper.api.Outbox;
 import dev.lanekeeper.engine.LaneConsumer;
 import dev.lanekeeper.engine.Lanekeeper;
@@ -57,13 +59,21 @@ public final class EngineRuntime implements Lanekeeper {
               .ifPresentOrElse(postponed::add, () -> prepared.add(consumer));
         }
       }
-      ApiFailures.run(spelling, outboxRuntime::start);
+      ApiFailures.run(spelling, outboxRuntime::startRelay);
       prepared.forEach(consumer -> attempt(consumer, consumer::start).ifPresent(postponed::add));
       postponed.forEach(BackgroundStart::begin);
+      outboxRuntime.startWatch(this::mayUseDatabase);
     } catch (RuntimeException | Error failure) {
       stop();
       throw failure;
     }
+  }
+
+  /** Returns false while worker.jar is paused, because it then closes its connections. */
+  private boolean mayUseDatabase() {
+    return !host.isDedicated()
+        || consumers.stream()
+            .anyMatch(consumer -> consumer.health().state() != ConsumerHealth.State.PAUSED);
   }
 
   /** Runs a step of a consumer's start, and returns a retry if it may wait for the broker. */
@@ -97,6 +107,11 @@ public final class EngineRuntime implements Lanekeeper {
   @Override
   public Outbox outbox() {
     return ApiFailures.call(spelling, outboxRuntime::outbox);
+  }
+
+  @Override
+  public List<OutboxHealth> outboxHealth() {
+    return outboxRuntime.health(spelling);
   }
 
   @Override

@@ -1,5 +1,9 @@
 package dev.lanekeeper.engine.internal.runtime;
 
+import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.function.BooleanSupplier;
+import dev.lanekeeper.engine.OutboxHealth;
 import dev.lanekeeper.api.Outbox;
 import dev.lanekeeper.common.broker.BrokerConnection;
 import dev.lanekeeper.common.broker.ClientStart;
@@ -26,7 +30,9 @@ final class OutboxRuntime {
   private final ConsumerSettings settings;
   private final Optional<Set<String>> relayTopics;
   private volatile Optional<EmbeddedRelay> relay = Optional.empty();
+  private volatile Optional<OutboxWatch> watch = Optional.empty();
   private volatile @Nullable Outbox outbox;
+  private volatile @Nullable SqlDatabase database;
 
   /**
    * Creates an instance without opening a connection.
@@ -45,20 +51,43 @@ final class OutboxRuntime {
     Outbox current = outbox;
     if (current == null) {
       current =
-          new JdbcOutbox(
-              context.host().database(settings),
+          new JdbcOutbox(database(),
               topic -> relay.ifPresent(running -> running.wake(topic)));
       outbox = current;
     }
     return current;
   }
 
-  synchronized void start() {
+  private SqlDatabase database() {
+    SqlDatabase current = database;
+    if (current == null) {
+      current = context.host().database(settings);
+      database = current;
+    }
+    return current;
+  }
+
+  List<OutboxHealth> health(UnaryOperator<String> spelling) {
+    return watch.map(running -> running.health(spelling)).orElse(List.of());
+  }
+
+  /**
+   * Starts to read the outbox's backlog periodically.
+   *
+   * @param mayRead returns false while the database must be left alone
+   */
+  synchronized void startWatch(BooleanSupplier mayRead) {
+    if (watch.isEmpty()) {
+      watch = Optional.of(new OutboxWatch(context, () -> database().reading(), mayRead));
+    }
+  }
+
+  synchronized void startRelay() {
     if (relayTopics.isEmpty() || relay.isPresent()) {
       return;
     }
     BrokerConnection broker = context.requireBroker();
-    SqlDatabase database = context.host().database(settings);
+    SqlDatabase database = database();
     Schema schema = new Schema(database);
     if (settings.migrates(database.isEmbedded())) {
       schema.migrate();
@@ -86,5 +115,7 @@ final class OutboxRuntime {
   synchronized void stop() {
     relay.ifPresent(EmbeddedRelay::close);
     relay = Optional.empty();
+    watch.ifPresent(OutboxWatch::close);
+    watch = Optional.empty();
   }
 }

@@ -170,6 +170,12 @@ public enum Metric {
       Type.COUNTER,
       "results.not.given.back",
       "stored results with which the handler failed when their message came again"),
+  OUTBOX_UNSENT(Type.GAUGE, "outbox.unsent", "unsent messages in the database's outbox"),
+  OUTBOX_OLDEST(Type.SECONDS, "outbox.oldest", "time since the oldest unsent message was written"),
+  OUTBOX_FAILED_SENDS(
+      Type.GAUGE,
+      "outbox.failed.sends",
+      "sends of any relay that failed after their retries; 0 again once the waiting messages are sent"),
   BUILD_INFO(
       Type.GAUGE,
       "build.info",
@@ -247,8 +253,8 @@ public enum Metric {
   }
 
   /** Registers a gauge with the given values of {@link #labels}. */
-  public void gauge(MeterRegistry registry, Supplier<Number> value, String... values) {
-    Gauge.builder(meter, value)
+  public Gauge gauge(MeterRegistry registry, Supplier<Number> value, String... values) {
+    return Gauge.builder(meter, value)
         .description(meaning)
         .baseUnit(type == Type.SECONDS ? "seconds" : null)
         .tags(tags(values))

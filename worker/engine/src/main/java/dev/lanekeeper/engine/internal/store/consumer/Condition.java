@@ -29,6 +29,8 @@ public record Condition(Kind kind, String summary, String detail) {
     UNKNOWN,
     NO_WORKER,
     PARKED,
+    /** A message has waited in the database's outbox for a minute. */
+    OUTBOX_STUCK,
     PAUSED,
     OK;
 

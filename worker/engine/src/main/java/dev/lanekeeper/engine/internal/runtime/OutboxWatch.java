@@ -1,0 +1,94 @@
+package dev.lanekeeper.engine.internal.runtime;
+
+import java.util.function.Supplier;
+import dev.lanekeeper.common.relay.OutboxBacklog;
+import dev.lanekeeper.engine.OutboxHealth;
+import dev.lanekeeper.engine.internal.telemetry.OutboxGauges;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
+import org.jdbi.v3.core.Jdbi;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reads the outbox's backlog periodically, for metrics and health reports. It runs with or without a
+ * relay, because a relay that does not run reports nothing. Thread-safe.
+ */
+final class OutboxWatch implements AutoCloseable {
+  private static final Logger log = LoggerFactory.getLogger(OutboxWatch.class);
+  private static final Duration INTERVAL = Duration.ofSeconds(5);
+  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(1);
+
+  private final ScheduledExecutorService thread =
+      Executors.newSingleThreadScheduledExecutor(new Threads("lanekeeper-").named("outbox"));
+  private final boolean isInterruptible;
+  private final OutboxGauges gauges;
+  private volatile List<OutboxBacklog> latest = List.of();
+
+  /**
+   * Starts reading.
+   *
+   * @param reading returns the database, and may throw while it is unavailable
+   * @param mayRead returns false while the database must be left alone
+   */
+  OutboxWatch(EngineContext context, Supplier<Jdbi> reading, BooleanSupplier mayRead) {
+    // An interrupt would close the file of the embedded database of worker.jar.
+    this.isInterruptible = !context.host().isDedicated();
+    this.gauges = new OutboxGauges(context.registry(), () -> latest);
+    Runnable read =
+        () -> {
+          try {
+            if (mayRead.getAsBoolean()) {
+              latest = OutboxBacklog.read(reading.get());
+            }
+          } catch (RuntimeException unavailable) {
+            log.debug("cannot count the unsent messages of the outbox", unavailable);
+          }
+        };
+    var unused = thread.scheduleWithFixedDelay(read, 0, INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  /** Returns the last successful reading, with the application's names of settings in errors. */
+  List<OutboxHealth> health(UnaryOperator<String> spelling) {
+    return latest.stream()
+        .<OutboxHealth>map(
+            backlog ->
+                new Snapshot(
+                    backlog.topic(),
+                    backlog.unsent(),
+                    backlog.oldestAge(),
+                    backlog.failedSends(),
+                    backlog.lastError().map(spelling),
+                    backlog.isStuck()))
+        .toList();
+  }
+
+  private record Snapshot(
+      String topic,
+      long unsent,
+      Duration oldestAge,
+      long failedSends,
+      Optional<String> lastError,
+      boolean isStuck)
+      implements OutboxHealth {}
+
+  @Override
+  public void close() {
+    gauges.close();
+    thread.shutdown();
+    try {
+      if (!thread.awaitTermination(STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+          && isInterruptible) {
+        thread.shutdownNow();
+      }
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}
