@@ -154,11 +154,12 @@ public final class Doctor {
     return checks;
   }
 
-  private static List<Check> databaseChecks(
+  static List<Check> databaseChecks(
       SqlDatabase database, CheckContext context, BooleanSupplier receivedBefore) {
     List<Check> checks =
         new ArrayList<>(
             List.of(
+                new ServerCheck(database),
                 new SchemaCheck(database, context),
                 new SessionCheck(database),
                 new DurabilityCheck(database),

@@ -1,0 +1,56 @@
+package dev.lanekeeper.engine.internal.doctor;
+
+import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.common.jdbc.SqlDatabase;
+import java.util.List;
+import java.util.Optional;
+import org.jdbi.v3.core.Handle;
+
+/** Warns about servers that use the protocol of a supported database, but are other products. */
+record ServerCheck(SqlDatabase database) implements Check {
+  /** PolarDB for MySQL reports MySQL's version, and differs only in its variables. */
+  private static final String POLARDB_VARIABLE = "show variables like 'polardb_version'";
+
+  @Override
+  public String name() {
+    return "server";
+  }
+
+  @Override
+  public List<Finding> examine() {
+    return database.isEmbedded() ? List.of() : database.reading().withHandle(this::examine);
+  }
+
+  private List<Finding> examine(Handle handle) {
+    String version = handle.select("select version()").mapTo(String.class).one();
+    boolean hasPolarDbVariable =
+        database.product() == DatabaseProduct.MARIADB
+            && handle.select(POLARDB_VARIABLE).mapToMap().findFirst().isPresent();
+    return untestedProduct(version, hasPolarDbVariable).stream()
+        .map(
+            product ->
+                warning(
+                    "the server is " + product + " (" + version + "), which is not tested",
+                    "applying messages once and in order depends on row locks, isolation and error"
+                        + " codes, which may differ there",
+                    "use PostgreSQL, MariaDB or MySQL, or test crashes and concurrent workers on"
+                        + " this server yourself"))
+        .toList();
+  }
+
+  /** Returns the product that a result of {@code version()} belongs to, unless it is supported. */
+  static Optional<String> untestedProduct(String version, boolean hasPolarDbVariable) {
+    if (version.contains("TiDB")) {
+      return Optional.of("TiDB");
+    }
+    if (version.contains("OceanBase")) {
+      return Optional.of("OceanBase");
+    }
+    if (version.matches(".*-(TDDL|PXC|X-Cluster)-.*")) {
+      return Optional.of("PolarDB-X");
+    }
+    return hasPolarDbVariable || version.contains("PolarDB")
+        ? Optional.of("PolarDB")
+        : Optional.empty();
+  }
+}
