@@ -1,11 +1,33 @@
 package dev.lanekeeper.engine;
 
+import java.util.List;
+import java.util.Optional;
+
 /**
- * Operator actions on a consumer group. They affect all its processes, and commit independently of
+ * Operator queries and actions on a consumer group. Actions affect all its processes, and commit independently of
  * the caller's transaction. Each method throws {@link LanekeeperException} if the state does not
  * allow the action, or the database is unavailable. Thread-safe.
  */
 public interface Operations {
+  /**
+   * Reads the parked message groups, those that have waited longest first.
+   *
+   * @param limit the maximum number of groups, at least 1
+   */
+  default List<ParkedGroupDetails> parkedGroups(int limit) {
+    throw new UnsupportedOperationException();
+  }
+
+  /** Reads a message group if it is parked. */
+  default Optional<ParkedGroupDetails> parkedGroup(String messageGroup) {
+    throw new UnsupportedOperationException();
+  }
+
+  /** Reads the body of the message that blocks a group; empty unless the group is parked. */
+  default Optional<byte[]> payload(String messageGroup) {
+    throw new UnsupportedOperationException();
+  }
+
   /** Pauses the consumer group. Returns before the current messages have finished. */
   void pause();
 
@@ -25,9 +47,25 @@ public interface Operations {
   void skipHead(String messageGroup);
 
   /**
+   * Skips like {@link #skipHead(String)}, but only if the expected message blocks the group. A
+   * repeated call therefore cannot skip the next message.
+   *
+   * @param eventId the group's {@link ParkedGroupDetails#eventId}
+   * @return a description of what was skipped
+   */
+  default String skipHead(String messageGroup, String eventId) {
+    throw new UnsupportedOperationException();
+  }
+
+  /**
    * Processes the held messages of a parked group in order, and waits for the result.
    *
    * @return false if the group is still parked
    */
   boolean redrive(String messageGroup) throws InterruptedException;
+
+  /** Redrives like {@link #redrive}, and returns the reason if the group is still parked. */
+  default RedriveResult redriveWithResult(String messageGroup) throws InterruptedException {
+    throw new UnsupportedOperationException();
+  }
 }

@@ -19,6 +19,15 @@ record HealthReport(String status, Map<String, Object> details) {
       ConsumerHealth health = consumer.health();
       down |= !health.isAlive() || health.state() == ConsumerHealth.State.OUTAGE;
       ready &= health.isReady();
+      details.put(consumer.consumerGroup(), details(consumer, health));
+    }
+    if (down) {
+      return new HealthReport("DOWN", details);
+    }
+    return new HealthReport(ready ? "UP" : "UNKNOWN", details);
+  }
+
+  static Map<String, Object> details(LaneConsumer consumer, ConsumerHealth health) {
       Map<String, Object> own =
           new TreeMap<>(
               Map.of(
@@ -33,11 +42,6 @@ record HealthReport(String status, Map<String, Object> details) {
                   "deadLetters",
                   health.deadLetters()));
       health.problem().ifPresent(problem -> own.put("problem", problem));
-      details.put(consumer.consumerGroup(), own);
-    }
-    if (down) {
-      return new HealthReport("DOWN", details);
-    }
-    return new HealthReport(ready ? "UP" : "UNKNOWN", details);
+    return own;
   }
 }

@@ -139,6 +139,22 @@ public final class GroupOperations {
     return jdbi.inTransaction(handle -> skipHead(handle, key, operator));
   }
 
+  /**
+   * Skips like {@link #skipHead(GroupKey, Operator)}, if the head has this event id.
+   *
+   * @throws NotPossibleException if the head is another message
+   */
+  public String skipHead(GroupKey key, String eventId, Operator operator) {
+    return jdbi.inTransaction(
+        handle -> {
+          String head = ParkedGroup.lock(handle, key, commands).head().message().dedupKey().id();
+          NotPossibleException.unless(
+              head.equals(eventId),
+              key + " is blocked by event " + head + ", not by " + eventId + "; nothing was skipped");
+          return skipHead(handle, key, operator);
+        });
+  }
+
   public String skipHead(Handle handle, GroupKey key, Operator operator) {
     ParkedGroup parked = ParkedGroup.lock(handle, key, commands);
     return parked.isForGap()

@@ -1,5 +1,11 @@
 package dev.lanekeeper.engine.internal.runtime;
 
+import java.util.ArrayList;
+import java.util.function.Function;
+import org.jdbi.v3.core.Handle;
+import dev.lanekeeper.engine.ParkedGroupDetails;
+import dev.lanekeeper.engine.RedriveResult;
+import dev.lanekeeper.engine.internal.operate.request.ItemResult;
 import dev.lanekeeper.common.Listeners;
 import dev.lanekeeper.common.jdbc.SqlDatabase;
 import dev.lanekeeper.engine.Operations;
@@ -25,6 +31,24 @@ import org.jdbi.v3.core.Jdbi;
  */
 record EngineOperations(EngineConsumer consumer, Operator operator, UnaryOperator<String> spelling)
     implements Operations {
+  @Override
+  public List<ParkedGroupDetails> parkedGroups(int limit) {
+    if (limit < 1) {
+      throw new IllegalArgumentException("the limit has to be at least 1");
+    }
+    return read(handle -> parked().oldest(handle, limit));
+  }
+
+  @Override
+  public Optional<ParkedGroupDetails> parkedGroup(String messageGroup) {
+    return read(handle -> parked().find(handle, messageGroup));
+  }
+
+  @Override
+  public Optional<byte[]> payload(String messageGroup) {
+    return read(handle -> parked().payload(handle, messageGroup));
+  }
+
   @Override
   public void pause() {
     run(
@@ -54,14 +78,29 @@ record EngineOperations(EngineConsumer consumer, Operator operator, UnaryOperato
   }
 
   @Override
+  public String skipHead(String messageGroup, String eventId) {
+    return ApiFailures.call(
+        spelling,
+        () ->
+            new GroupOperations(consumer.database().jdbi())
+                .skipHead(key(messageGroup), eventId, operator));
+  }
+
+  @Override
   public boolean redrive(String messageGroup) throws InterruptedException {
+    return redriveWithResult(messageGroup).problem().isEmpty();
+  }
+
+  @Override
+  public RedriveResult redriveWithResult(String messageGroup) throws InterruptedException {
     return ApiFailures.call(spelling, () -> redrive(consumer.database(), key(messageGroup)));
   }
 
-  private boolean redrive(SqlDatabase database, GroupKey key) throws InterruptedException {
+  private RedriveResult redrive(SqlDatabase database, GroupKey key) throws InterruptedException {
     BlockedGroups groups = new BlockedGroups(database.reading());
     BlockedGroup group =
         groups.parked(key).orElseThrow(() -> new NotPossibleException(key + " is not parked"));
+    List<ItemResult> results = new ArrayList<>();
     try (RequestClient client =
         new RequestClient(
             database,
@@ -72,9 +111,28 @@ record EngineOperations(EngineConsumer consumer, Operator operator, UnaryOperato
           .submit(
               Request.of(Request.Kind.REDRIVE, operator, Request.Limits.NONE),
               List.of(RequestItem.of(group)))
-          .await(result -> {});
+          .await(results::add);
     }
-    return groups.parked(key).isEmpty();
+    String problem =
+        results.stream()
+            .map(result -> result.outcome().detail())
+            .filter(detail -> !detail.isEmpty())
+            .findFirst()
+            .orElse(results.isEmpty() ? "the redrive was stopped" : "a new message has parked it");
+    return new Redriven(
+        results.stream().mapToInt(ItemResult::processed).sum(),
+        groups.parked(key).map(stillParked -> problem));
+  }
+
+  private record Redriven(int processedMessages, Optional<String> problem)
+      implements RedriveResult {}
+
+  private ParkedGroups parked() {
+    return new ParkedGroups(consumer.consumerGroup(), consumer.topic());
+  }
+
+  private <T> T read(Function<Handle, T> query) {
+    return ApiFailures.call(spelling, () -> consumer.database().reading().withHandle(query::apply));
   }
 
   private void run(Consumer<Jdbi> action) {

@@ -1,0 +1,73 @@
+package dev.lanekeeper.engine.internal.runtime;
+
+import dev.lanekeeper.engine.ParkedGroupDetails;
+import dev.lanekeeper.engine.internal.message.ErrorText;
+import dev.lanekeeper.engine.internal.store.Dialect;
+import dev.lanekeeper.engine.internal.store.GroupKey;
+import dev.lanekeeper.engine.internal.store.GroupState;
+import dev.lanekeeper.engine.internal.store.blocked.BlockedGroup;
+import dev.lanekeeper.engine.internal.store.blocked.BlockedSearch;
+import dev.lanekeeper.engine.internal.store.blocked.GroupHeads;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.jdbi.v3.core.Handle;
+
+/** Reads a consumer's parked groups in the form of the public API. Takes no locks. Thread-safe. */
+record ParkedGroups(String consumerGroup, String topic) {
+  private static final GroupHeads HEADS = new GroupHeads();
+  private static final BlockedSearch.Filter PARKED =
+      new BlockedSearch.Filter(
+          List.of(GroupState.PARKED),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty());
+
+  private record Details(
+      String name,
+      String reason,
+      Optional<String> error,
+      Duration waitingTime,
+      int heldMessages,
+      Optional<String> eventId)
+      implements ParkedGroupDetails {}
+
+  List<ParkedGroupDetails> oldest(Handle handle, int limit) {
+    List<BlockedGroup> groups = new BlockedSearch().find(handle, consumerGroup, PARKED, limit);
+    Instant now = Dialect.of(handle).now(handle);
+    // A consumer group that has moved to a new topic may have parked groups in the old one.
+    return groups.stream()
+        .filter(group -> group.key().topic().equals(topic))
+        .map(group -> details(group, now))
+        .toList();
+  }
+
+  Optional<ParkedGroupDetails> find(Handle handle, String name) {
+    return parked(handle, name).map(group -> details(group, Dialect.of(handle).now(handle)));
+  }
+
+  Optional<byte[]> payload(Handle handle, String name) {
+    return parked(handle, name)
+        .flatMap(group -> HEADS.head(handle, group.key(), group.reason().orElse("")))
+        .map(head -> head.message().raw().body());
+  }
+
+  private Optional<BlockedGroup> parked(Handle handle, String name) {
+    return HEADS
+        .blocked(handle, new GroupKey(consumerGroup, topic, name))
+        .filter(group -> group.state() == GroupState.PARKED);
+  }
+
+  private static ParkedGroupDetails details(BlockedGroup group, Instant now) {
+    return new Details(
+        group.key().name(),
+        group.reason().orElse(""),
+        group.error().map(ErrorText::withoutStackTrace),
+        Duration.between(group.changedAt(), now),
+        group.heldCount(),
+        group.head().map(BlockedGroup.Head::eventId));
+  }
+}

@@ -1,0 +1,21 @@
+package dev.lanekeeper.spring.autoconfigure;
+
+import dev.lanekeeper.engine.Lanekeeper;
+import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.Environment;
+
+/** The endpoint for the actuator of Spring Boot 3 and 4. */
+@Configuration(proxyBeanMethods = false)
+@ConditionalOnClass(ConditionalOnAvailableEndpoint.class)
+@Conditional(EndpointAccess.IsPermitted.class)
+class EndpointConfiguration {
+  @Bean
+  @ConditionalOnAvailableEndpoint
+  LanekeeperEndpoint lanekeeperEndpoint(Lanekeeper engine, Environment environment) {
+    return new LanekeeperEndpoint(engine, EndpointAccess.of(environment));
+  }
+}

@@ -1,0 +1,249 @@
+package dev.lanekeeper.spring.autoconfigure;
+
+import java.util.ArrayList;
+import dev.lanekeeper.engine.LaneConsumer;
+import dev.lanekeeper.engine.Lanekeeper;
+import dev.lanekeeper.engine.LanekeeperException;
+import dev.lanekeeper.engine.Operations;
+import dev.lanekeeper.engine.ParkedGroupDetails;
+import dev.lanekeeper.engine.RedriveResult;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.security.Principal;
+import java.util.Base64;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.springframework.boot.actuate.endpoint.SecurityContext;
+import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
+import org.springframework.boot.actuate.endpoint.annotation.Selector;
+import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
+import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
+import org.springframework.boot.actuate.endpoint.web.annotation.WebEndpoint;
+import org.springframework.lang.Nullable;
+
+/**
+ * Offers the {@link Operations} of all consumers over HTTP. Optional parameters have Spring's {@link
+ * Nullable}, because Spring Boot 3 knows no other annotation for them. Thread-safe.
+ */
+@WebEndpoint(id = "lanekeeper")
+class LanekeeperEndpoint {
+  private static final int DEFAULT_LIMIT = 100;
+  private static final int MAX_LIMIT = 1000;
+  private static final String ANONYMOUS = "anonymous";
+  private static final Map<String, Object> DONE = Map.of("done", true);
+
+  private final Lanekeeper engine;
+  private final EndpointAccess access;
+
+  LanekeeperEndpoint(Lanekeeper engine, EndpointAccess access) {
+    this.engine = engine;
+    this.access = access;
+  }
+
+  /** Returns the consumers and the outbox, from memory. */
+  @ReadOperation
+  Map<String, Object> overview() {
+    Map<String, Object> fields = new LinkedHashMap<>();
+    fields.put("consumers", engine.consumers().stream().map(LanekeeperEndpoint::describe).toList());
+    fields.put("outbox", OutboxReport.health(engine).details());
+    fields.put("actionsAllowed", access == EndpointAccess.UNRESTRICTED);
+    return fields;
+  }
+
+  /** Returns the parked groups of a consumer group, or the one that {@code group} names. */
+  @ReadOperation
+  WebEndpointResponse<Map<String, Object>> parked(
+      @Selector String consumerGroup,
+      @Nullable String topic,
+      @Nullable String group,
+      @Nullable Boolean payload,
+      @Nullable Integer limit) {
+    return respond(
+        () -> {
+          boolean showsPayload = Boolean.TRUE.equals(payload);
+          int max = limit == null ? DEFAULT_LIMIT : limit;
+          Refusal.unless(group != null || !showsPayload, 400, "payload needs the parameter group");
+          Refusal.unless(max >= 1 && max <= MAX_LIMIT, 400, "limit has to be from 1 to " + MAX_LIMIT);
+          List<Map<String, Object>> parked = new ArrayList<>();
+          for (LaneConsumer consumer : consumers(consumerGroup, topic)) {
+            Operations operations = consumer.operations(ANONYMOUS, "");
+            for (ParkedGroupDetails details :
+                group == null
+                    ? operations.parkedGroups(max)
+                    : operations.parkedGroup(group).stream().toList()) {
+              Map<String, Object> fields = describe(consumer, details);
+              if (showsPayload) {
+                operations.payload(details.name()).ifPresent(body -> putPayload(fields, body));
+              }
+              parked.add(fields);
+            }
+          }
+          return Map.of("parked", parked);
+        });
+  }
+
+  /** Runs an action, which is recorded with the user's name and the reason. */
+  @WriteOperation
+  WebEndpointResponse<Map<String, Object>> act(
+      SecurityContext security,
+      @Selector String consumerGroup,
+      @Selector String action,
+      @Nullable String reason,
+      @Nullable String topic,
+      @Nullable String group,
+      @Nullable String eventId) {
+    return respond(
+        () -> {
+          Refusal.unless(
+              access == EndpointAccess.UNRESTRICTED,
+              403,
+              "actions are off; set " + EndpointAccess.PROPERTY + "=unrestricted");
+          String user =
+              Optional.ofNullable(security.getPrincipal()).map(Principal::getName).orElse(ANONYMOUS);
+          List<Operations> topics =
+              consumers(consumerGroup, topic).stream()
+                  .map(consumer -> consumer.operations(user, require(reason, "reason")))
+                  .toList();
+          return switch (action) {
+            case "pause", "resume" -> {
+              Refusal.unless(
+                  group == null,
+                  400,
+                  action + " acts on all groups; for one group, use " + action + "-group");
+              topics.forEach(action.equals("pause") ? Operations::pause : Operations::resume);
+              yield DONE;
+            }
+            case "pause-group" -> {
+              only(topics).pauseGroup(require(group, "group"));
+              yield DONE;
+            }
+            case "resume-group" -> {
+              only(topics).resumeGroup(require(group, "group"));
+              yield DONE;
+            }
+            case "redrive" -> describe(only(topics).redriveWithResult(require(group, "group")));
+            case "skip" ->
+                Map.of(
+                    "done",
+                    true,
+                    "detail",
+                    only(topics).skipHead(require(group, "group"), require(eventId, "eventId")));
+            default ->
+                throw new Refusal(
+                    404, "the actions are pause, resume, pause-group, resume-group, redrive and skip");
+          };
+        });
+  }
+
+  private List<LaneConsumer> consumers(String consumerGroup, @Nullable String topic) {
+    List<LaneConsumer> found =
+        engine.consumers().stream()
+            .filter(consumer -> consumer.consumerGroup().equals(consumerGroup))
+            .filter(consumer -> topic == null || consumer.topic().equals(topic))
+            .toList();
+    Refusal.unless(
+        !found.isEmpty(),
+        404,
+        "no listener has this consumer group and topic; the listeners are "
+            + engine.consumers().stream()
+                .map(consumer -> consumer.consumerGroup() + " on " + consumer.topic())
+                .toList());
+    return found;
+  }
+
+  private static Operations only(List<Operations> topics) {
+    Refusal.unless(
+        topics.size() == 1, 400, "the consumer group has several topics; add the parameter topic");
+    return topics.get(0);
+  }
+
+  private static String require(@Nullable String value, String name) {
+    if (value == null || value.isEmpty()) {
+      throw new Refusal(400, "the parameter " + name + " is missing");
+    }
+    return value;
+  }
+
+  private static Map<String, Object> describe(LaneConsumer consumer) {
+    Map<String, Object> fields = new LinkedHashMap<>();
+    fields.put("consumerGroup", consumer.consumerGroup());
+    fields.putAll(HealthReport.details(consumer, consumer.health()));
+    return fields;
+  }
+
+  private static Map<String, Object> describe(LaneConsumer consumer, ParkedGroupDetails group) {
+    Map<String, Object> fields = new LinkedHashMap<>();
+    fields.put("topic", consumer.topic());
+    fields.put("group", group.name());
+    fields.put("reason", group.reason());
+    group.error().ifPresent(error -> fields.put("error", error));
+    fields.put("waitingSeconds", group.waitingTime().toSeconds());
+    fields.put("heldMessages", group.heldMessages());
+    group.eventId().ifPresent(id -> fields.put("eventId", id));
+    return fields;
+  }
+
+  private static Map<String, Object> describe(RedriveResult result) {
+    Map<String, Object> fields = new LinkedHashMap<>();
+    fields.put("done", result.problem().isEmpty());
+    fields.put("processedMessages", result.processedMessages());
+    result.problem().ifPresent(problem -> fields.put("problem", problem));
+    return fields;
+  }
+
+  private static void putPayload(Map<String, Object> fields, byte[] body) {
+    try {
+      fields.put(
+          "payload", StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(body)).toString());
+    } catch (CharacterCodingException binary) {
+      fields.put("payloadBase64", Base64.getEncoder().encodeToString(body));
+    }
+  }
+
+  private interface Call {
+    Map<String, Object> run() throws InterruptedException;
+  }
+
+  private static WebEndpointResponse<Map<String, Object>> respond(Call call) {
+    try {
+      return new WebEndpointResponse<>(call.run());
+    } catch (Refusal refusal) {
+      return error(refusal.status, refusal.getMessage());
+    } catch (LanekeeperException failure) {
+      return error(
+          switch (failure.category()) {
+            case NOT_POSSIBLE -> 409;
+            case UNAVAILABLE -> 503;
+            case CONFIGURATION -> 500;
+          },
+          failure.getMessage());
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+      return error(503, "the service is stopping; check whether the group is still parked");
+    }
+  }
+
+  private static WebEndpointResponse<Map<String, Object>> error(int status, @Nullable String text) {
+    return new WebEndpointResponse<>(Map.of("error", String.valueOf(text)), status);
+  }
+
+  /** A request that is wrong or not allowed, with its HTTP status. */
+  private static final class Refusal extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+    private final int status;
+
+    Refusal(int status, String message) {
+      super(message);
+      this.status = status;
+    }
+
+    static void unless(boolean condition, int status, String message) {
+      if (!condition) {
+        throw new Refusal(status, message);
+      }
+    }
+  }
+}
