@@ -94,6 +94,11 @@ public interface Lanekeeper extends AutoCloseable {
     return List.of();
   }
 
+  /** Returns whether {@linkplain Builder#localDelivery local delivery} replaces the broker. */
+  default boolean deliversLocally() {
+    return false;
+  }
+
   /** Returns the consumers in the order in which they were added. */
   List<LaneConsumer> consumers();
 
@@ -140,6 +145,16 @@ public interface Lanekeeper extends AutoCloseable {
      * start.
      */
     Builder connectInBackground(boolean enabled);
+
+    /**
+     * Sets whether the outbox delivers to this object's own consumers instead of a broker; by
+     * default it does not. Use this only for development: delivered messages count as sent, and no
+     * other service gets them. Messages of topics without a consumer stay in the outbox. The broker,
+     * the mode and the topics of {@link #relay} are ignored.
+     */
+    default Builder localDelivery(boolean enabled) {
+      throw new UnsupportedOperationException();
+    }
 
     /** Publishes metrics to this registry, with the tag {@code consumer_group}. */
     Builder meterRegistry(MeterRegistry registry);

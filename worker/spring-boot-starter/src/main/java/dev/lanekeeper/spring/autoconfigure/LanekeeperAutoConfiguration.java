@@ -73,7 +73,8 @@ public final class LanekeeperAutoConfiguration {
       ObjectProvider<MeterRegistry> registry,
       ObjectProvider<MessageInterceptor> interceptors,
       ObjectProvider<LanekeeperCustomizer> customizers) {
-    if (!properties.inheritsConnection()) { // Pull mode uses no class of gRPC.
+    boolean isLocal = properties.find("local-delivery", Boolean.class).orElse(false);
+    if (!isLocal && !properties.inheritsConnection()) { // Pull mode uses no class of gRPC.
       SetupChecks.checkClassPath();
     }
     ListenerDatabase primary = databases.primary();
@@ -84,6 +85,7 @@ public final class LanekeeperAutoConfiguration {
         Lanekeeper.builder(dataSource)
             .connectInBackground(
                 properties.find("connect-in-background", Boolean.class).orElse(true))
+            .localDelivery(isLocal)
             .transactions(SpringTransaction.provider(primary))
             .settingNames(name -> LanekeeperProperties.PREFIX + name);
     properties.connect(builder);

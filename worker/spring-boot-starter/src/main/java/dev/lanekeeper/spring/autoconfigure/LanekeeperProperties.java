@@ -45,6 +45,7 @@ final class LanekeeperProperties {
           "auto-startup",
           "connect-in-background",
           "endpoints",
+          "local-delivery",
           "namespace",
           "tls",
           "request-timeout",

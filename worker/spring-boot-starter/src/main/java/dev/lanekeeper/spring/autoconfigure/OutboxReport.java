@@ -23,6 +23,7 @@ final class OutboxReport {
         topics.stream().mapToLong(topic -> topic.oldestAge().toSeconds()).max().orElse(0));
     details.put("failedSends", topics.stream().mapToLong(OutboxHealth::failedSends).sum());
     details.put("topics", topics.stream().map(OutboxReport::describe).toList());
+    details.put("localDelivery", engine.deliversLocally());
     return new HealthReport(
         topics.stream().anyMatch(OutboxHealth::isStuck) ? "UNKNOWN" : "UP", details);
   }

@@ -44,12 +44,16 @@ public final class EngineBuilder extends ConfigurationScope<Lanekeeper.Builder>
     implements Lanekeeper.Builder {
   private static final Logger log = LoggerFactory.getLogger(EngineBuilder.class);
 
+  /** Stands for the broker in local delivery, which opens no connection. */
+  private static final String NO_BROKER = "local-delivery.invalid:8081";
+
   private final Host host;
   private final List<ConsumerScope> consumers = new ArrayList<>();
   private Optional<ClientConfiguration> client = Optional.empty();
   private Optional<ClientConfiguration> relayClient = Optional.empty();
   private Optional<Set<String>> relayTopics = Optional.empty();
   private boolean connectsInBackground;
+  private boolean deliversLocally;
   private MeterRegistry registry = new SimpleMeterRegistry();
   private MessageSpans spans = MessageSpans.OFF;
   private Optional<TransactionProvider> transactions = Optional.empty();
@@ -100,6 +104,12 @@ public final class EngineBuilder extends ConfigurationScope<Lanekeeper.Builder>
   }
 
   @Override
+  public EngineBuilder localDelivery(boolean enabled) {
+    deliversLocally = enabled;
+    return this;
+  }
+
+  @Override
   public EngineBuilder meterRegistry(MeterRegistry registry) {
     this.registry = requireNonNull(registry, "registry");
     return this;
@@ -137,7 +147,7 @@ public final class EngineBuilder extends ConfigurationScope<Lanekeeper.Builder>
   public EngineRuntime build() {
     UnaryOperator<String> spelling = spelling(entries);
     Optional<BrokerConnection> broker =
-        ApiFailures.call(spelling, () -> client.map(BrokerConnection::of));
+        ApiFailures.call(spelling, () -> brokerOrPlaceholder().map(BrokerConnection::of));
     validate(broker.map(BrokerConnection::requestTimeout).orElse(Duration.ZERO));
     Optional<BrokerConnection> relayBroker =
         ApiFailures.call(spelling, () -> relayClient.map(BrokerConnection::of)).or(() -> broker);
@@ -152,7 +162,8 @@ public final class EngineBuilder extends ConfigurationScope<Lanekeeper.Builder>
                 provider,
                 onFatal,
                 pools.computeIfAbsent(place, this::pool),
-                consumers.size());
+                consumers.size(),
+                deliversLocally);
     return new EngineRuntime(
         host,
         settings(entries),
@@ -169,6 +180,12 @@ public final class EngineBuilder extends ConfigurationScope<Lanekeeper.Builder>
                         define(consumer)))
             .toList(),
         connectsInBackground);
+  }
+
+  private Optional<ClientConfiguration> brokerOrPlaceholder() {
+    return deliversLocally
+        ? Optional.of(ClientConfiguration.newBuilder().setEndpoints(NO_BROKER).build())
+        : client;
   }
 
   private Host hostOf(ConsumerScope consumer) {
@@ -192,6 +209,9 @@ public final class EngineBuilder extends ConfigurationScope<Lanekeeper.Builder>
     Set<String> problems = new LinkedHashSet<>(problems(entries, ConsumerSettings::checkTypes));
     relayTopics.ifPresent(
         topics -> problems.addAll(problems(entries, settings -> settings.checkRelay(topics))));
+    if (deliversLocally && relayTopics.isEmpty()) {
+      problems.addAll(problems(entries, settings -> settings.checkRelay(Set.of())));
+    }
     Set<String> groups = new HashSet<>();
     for (ConsumerScope consumer : consumers) {
       problems.addAll(
@@ -252,12 +272,13 @@ public final class EngineBuilder extends ConfigurationScope<Lanekeeper.Builder>
         spelling(given));
   }
 
-  private static ConsumerSettings settings(List<Entry> given) {
+  private ConsumerSettings settings(List<Entry> given) {
     Map<EngineSetting, String> values = new EnumMap<>(EngineSetting.class);
     for (Entry entry : given) {
       EngineSetting.named(entry.name()).ifPresent(setting -> values.put(setting, entry.value()));
     }
-    return new ConsumerSettings(values);
+    ConsumerSettings settings = new ConsumerSettings(values);
+    return deliversLocally ? settings.withoutBroker() : settings;
   }
 
   private UnaryOperator<String> spelling(List<Entry> given) {

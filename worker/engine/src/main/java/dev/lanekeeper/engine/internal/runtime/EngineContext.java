@@ -24,10 +24,11 @@ record EngineContext(
     Optional<TransactionProvider> transactions,
     Consumer<Throwable> onFatal,
     SharedPool pool,
-    int consumerCount) {
+    int consumerCount,
+    boolean deliversLocally) {
   EngineContext withBroker(Optional<BrokerConnection> connection) {
     return new EngineContext(
-        host, connection, registry, spans, transactions, onFatal, pool, consumerCount);
+        host, connection, registry, spans, transactions, onFatal, pool, consumerCount, deliversLocally);
   }
 
   /** Asks a proxy, or in pull mode a NameServer, for the route of a consumer's topic. */

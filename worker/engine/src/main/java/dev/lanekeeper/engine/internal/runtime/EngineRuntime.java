@@ -59,7 +59,7 @@ public final class EngineRuntime implements Lanekeeper {
               .ifPresentOrElse(postponed::add, () -> prepared.add(consumer));
         }
       }
-      ApiFailures.run(spelling, outboxRuntime::startRelay);
+      ApiFailures.run(spelling, () -> outboxRuntime.startRelay(consumers));
       prepared.forEach(consumer -> attempt(consumer, consumer::start).ifPresent(postponed::add));
       postponed.forEach(BackgroundStart::begin);
       outboxRuntime.startWatch(this::mayUseDatabase);
@@ -112,6 +112,11 @@ public final class EngineRuntime implements Lanekeeper {
   @Override
   public List<OutboxHealth> outboxHealth() {
     return outboxRuntime.health(spelling);
+  }
+
+  @Override
+  public boolean deliversLocally() {
+    return outboxRuntime.deliversLocally();
   }
 
   @Override

@@ -1,5 +1,11 @@
 package dev.lanekeeper.engine.internal.runtime;
 
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import static java.util.Objects.requireNonNull;
+import dev.lanekeeper.engine.internal.telemetry.LogEvent;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.function.BooleanSupplier;
@@ -82,10 +88,39 @@ final class OutboxRuntime {
     }
   }
 
-  synchronized void startRelay() {
-    if (relayTopics.isEmpty() || relay.isPresent()) {
+  boolean deliversLocally() {
+    return context.deliversLocally();
+  }
+
+  /** Starts the relay, if there is one. With local delivery, it sends to the given consumers. */
+  synchronized void startRelay(List<EngineConsumer> consumers) {
+    if (relay.isPresent()) {
       return;
     }
+    if (deliversLocally()) {
+      deliverLocally(consumers);
+    } else if (relayTopics.isPresent()) {
+      BrokerConnection broker = context.requireBroker();
+      startRelay(relayTopics.get(), topic -> connect(broker, topic));
+    }
+  }
+
+  private void deliverLocally(List<EngineConsumer> consumers) {
+    Map<String, List<EngineConsumer>> byTopic =
+        consumers.stream().collect(Collectors.groupingBy(EngineConsumer::topic));
+    LogEvent.LOCAL_DELIVERY
+        .line()
+        .log(
+            "LOCAL DELIVERY IS ON. NEVER USE IT IN PRODUCTION. Nothing is sent to RocketMQ or"
+                + " received from it. Outbox messages of the topics {} go only to this process, and"
+                + " then count as sent",
+            new TreeSet<>(byTopic.keySet()));
+    if (!byTopic.isEmpty()) {
+      startRelay(byTopic.keySet(), topic -> new LocalSender(requireNonNull(byTopic.get(topic))));
+    }
+  }
+
+  private void startRelay(Set<String> topics, Function<String, MessageSender> senders) {
     BrokerConnection broker = context.requireBroker();
     SqlDatabase database = database();
     Schema schema = new Schema(database);
@@ -96,20 +131,18 @@ final class OutboxRuntime {
     relay =
         Optional.of(
             new EmbeddedRelay(
-                database, relayTopics.get(), topic -> connect(broker, topic), System::nanoTime));
+                database, topics, topic -> new EmbeddedRelay.Destination(senders.apply(topic), ClientStart.ofProducer(broker, topic), settings.sendPolicy(), settings.relay(topic)), System::nanoTime));
     relay.ifPresent(EmbeddedRelay::start);
   }
 
-  private EmbeddedRelay.Destination connect(BrokerConnection broker, String topic) {
+  private MessageSender connect(BrokerConnection broker, String topic) {
     ClientStart start = ClientStart.ofProducer(broker, topic);
     ClientConfiguration client = broker.clientConfiguration();
-    MessageSender sender =
+    return
         settings.mode() == Mode.PULL
             ? PullClient.load()
                 .sender(settings.nameServers(broker).orElseThrow(), client, start, context.spans())
             : RocketMqSender.start(client, start, context.spans());
-    return new EmbeddedRelay.Destination(
-        sender, start, settings.sendPolicy(), settings.relay(topic));
   }
 
   synchronized void stop() {

@@ -1,5 +1,6 @@
 package dev.lanekeeper.engine.internal.runtime;
 
+import dev.lanekeeper.engine.internal.receive.LocalReceiver;
 import dev.lanekeeper.common.Listeners;
 import dev.lanekeeper.common.broker.BrokerConnection;
 import dev.lanekeeper.common.broker.ClientStart;
@@ -128,7 +129,7 @@ final class WorkerParts {
     ClientConfiguration client = broker.clientConfiguration();
     ReceiveSettings receiveSettings = settings.receiving(topic, group);
     Duration outageThreshold = settings.duration(EngineSetting.OUTAGE_THRESHOLD);
-    String mode = settings.mode().label();
+    String mode = context.deliversLocally() ? "local" : settings.mode().label();
     FaultPoints faults = FaultPoints.ofThisProcess();
     this.database = database;
     this.timer = threads.scheduler("timer", 1);
@@ -227,7 +228,7 @@ final class WorkerParts {
             database.jdbi(),
             group,
             topic,
-            () -> TopicRoute.brokersOf(context.route(consumer)),
+            () -> context.deliversLocally() ? Optional.empty() : TopicRoute.brokersOf(context.route(consumer)),
             consumerEvents);
     LossSettings lossSettings =
         new LossSettings(
@@ -291,7 +292,12 @@ final class WorkerParts {
             pipeline.traces(),
             onFatal);
     this.receiver =
-        switch (settings.mode()) {
+        context.deliversLocally()
+            ? new LocalReceiver(
+                receiverParts,
+                threads.scheduler("local", settings.sendPolicy().inFlight()),
+                Clock.systemUTC()::instant)
+            : switch (settings.mode()) {
           case SIMPLE -> new SimpleReceiver(receiverParts, timer);
           case PUSH -> new PushReceiver(receiverParts, context.host().stopsWhenIdle());
           case PULL ->
@@ -329,7 +335,7 @@ final class WorkerParts {
         new HealthReport(
             outageLog, pause::isPaused, brokers, backlog, processing.watchdog(), advice);
     this.description =
-        mode + " mode, topic " + topic + ", consumer group " + group + ", " + broker.endpoints();
+        mode + " mode, topic " + topic + ", consumer group " + group + ", " + (context.deliversLocally() ? "no broker" : broker.endpoints());
     this.tasks = new WorkerTasks(this, consumer, settings);
     this.housekeeping =
         new Housekeeping(

@@ -80,6 +80,18 @@ public record ConsumerSettings(Map<EngineSetting, String> values) {
     return new ConsumerSettings(copy);
   }
 
+  /** Returns a copy without the settings that make a consumer contact a broker before it receives. */
+  public ConsumerSettings withoutBroker() {
+    Map<EngineSetting, String> copy = new HashMap<>(values);
+    copy.remove(EngineSetting.MODE);
+    copy.remove(EngineSetting.RECEIVE_BATCH);
+    copy.remove(EngineSetting.NAME_SERVER);
+    copy.remove(EngineSetting.ADMIN_ENDPOINT);
+    copy.remove(EngineSetting.ON_LOST_COMMITS);
+    copy.put(EngineSetting.PREFLIGHT, "off");
+    return new ConsumerSettings(copy);
+  }
+
   /** Checks that each value has the type of its setting. */
   public void checkTypes() {
     Problems problems = new Problems();

@@ -11,6 +11,8 @@ import org.slf4j.spi.LoggingEventBuilder;
 /** The named events in a worker's log, as listed in worker/reference.md. Names never change. */
 public enum LogEvent {
   RECEIVING(Level.INFO, "the worker starts to receive messages"),
+  LOCAL_DELIVERY(
+      Level.WARN, "an application's outbox delivers to its own consumers, without a broker"),
   STOPPING(Level.INFO, "the worker was idle for `--until-idle`, and stops"),
   CUT_OFF(Level.WARN, "`--drain-timeout` is over; unfinished messages roll back and come again"),
   GIVEN_UP(

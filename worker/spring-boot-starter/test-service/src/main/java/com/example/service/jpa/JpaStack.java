@@ -7,7 +7,7 @@ import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 import org.springframework.stereotype.Component;
 
-/** JPA and HikariCP, without a web server. */
+/** JPA and HikariCP. */
 @Component
 class JpaStack implements Stack {
   @PersistenceContext private EntityManager entities;

@@ -1,0 +1,142 @@
+package dev.lanekeeper.engine.internal.receive;
+
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.common.send.EventMessage;
+import dev.lanekeeper.engine.internal.lane.Batch;
+import dev.lanekeeper.engine.internal.lane.DeliveredMessage;
+import dev.lanekeeper.engine.internal.message.RawMessage;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+import org.apache.rocketmq.client.apis.consumer.FilterExpression;
+import org.apache.rocketmq.client.apis.consumer.FilterExpressionType;
+
+/**
+ * Takes messages from the relay of the same process, for development without a broker. Thread-safe.
+ */
+public final class LocalReceiver implements Receiver {
+  private static final Duration MAX_WAIT = Duration.ofDays(1);
+
+  private final Parts parts;
+  private final Executor waiting;
+  private final Supplier<Instant> clock;
+  private volatile boolean isActive;
+  private volatile boolean isStopped;
+
+  /**
+   * Creates a receiver that is not started.
+   *
+   * @param waiting has a thread for each message in flight, which defers it if it is slow
+   * @throws ProgramException if the consumer has a filter that only a broker can evaluate
+   */
+  public LocalReceiver(Parts parts, Executor waiting, Supplier<Instant> clock) {
+    if (parts.settings().filter().getFilterExpressionType() != FilterExpressionType.TAG) {
+      throw new ProgramException(
+          ExitCode.CONFIGURATION,
+          "local delivery cannot evaluate an SQL filter; remove the filter, or use a broker");
+    }
+    this.parts = parts;
+    this.waiting = waiting;
+    this.clock = clock;
+  }
+
+  /** Returns whether the receiver is started, and neither paused nor stopped. */
+  public boolean takesMessages() {
+    return isActive && !isStopped;
+  }
+
+  /**
+   * Processes a message, unless its tag is filtered out.
+   *
+   * @return a future of false if the message must be delivered again
+   */
+  public CompletableFuture<Boolean> deliver(EventMessage message, String messageId) {
+    if (!matchesTags(message.tag())) {
+      return CompletableFuture.completedFuture(true);
+    }
+    RawMessage raw =
+        new RawMessage(
+            parts.settings().topic(),
+            message.messageGroup(),
+            message.tag().isEmpty() ? null : message.tag(),
+            message.key(),
+            message.withPrefixedExtensions().properties(),
+            message.body(),
+            messageId,
+            1,
+            clock.get());
+    parts.events().received(1);
+    Batch batch =
+        parts
+            .lanes()
+            .submit(
+                List.of(
+                    new DeliveredMessage(
+                        raw, () -> true, parts.traces().received(raw, parts.traces().now()))));
+    return CompletableFuture.supplyAsync(() -> awaitDurable(batch), waiting);
+  }
+
+  private boolean matchesTags(String tag) {
+    String tags = parts.settings().filter().getExpression();
+    return tags.equals(FilterExpression.SUB_ALL.getExpression())
+        || List.of(tags.split("\\|\\|")).contains(tag);
+  }
+
+  private boolean awaitDurable(Batch batch) {
+    try {
+      batch.await(MAX_WAIT);
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+    }
+    if (batch.durableCount() == 0) {
+      parts.events().handedBack();
+      return false;
+    }
+    parts.events().acknowledged(Acknowledgement.ACCEPTED);
+    return true;
+  }
+
+  @Override
+  public void start() {
+    isActive = true;
+  }
+
+  @Override
+  public boolean isReceiving() {
+    return true;
+  }
+
+  @Override
+  public void checkConnection() {
+    parts.events().received(0);
+  }
+
+  @Override
+  public void pause() {
+    isActive = false;
+  }
+
+  @Override
+  public void resume() {
+    start();
+  }
+
+  @Override
+  public void stopReceiving() {
+    isStopped = true;
+  }
+
+  @Override
+  public boolean close(Duration work, Duration disconnectTimeout) {
+    try {
+      return parts.lanes().awaitIdle(work);
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
+  }
+}
