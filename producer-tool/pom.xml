@@ -22,6 +22,25 @@
       <groupId>dev.lanekeeper</groupId>
       <artifactId>lanekeeper-ledger</artifactId>
     </dependency>
+    <!-- The relay finds the classic client's sender with ServiceLoader. -->
+    <dependency>
+      <groupId>dev.lanekeeper</groupId>
+      <artifactId>lanekeeper-pull</artifactId>
+      <scope>runtime</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>io.netty</groupId>
+          <artifactId>netty-all</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <!-- Replaces the classic client's old netty-all with the parts that it uses. -->
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-handler-proxy</artifactId>
+      <version>${netty.version}</version>
+      <scope>runtime</scope>
+    </dependency>
     <dependency>
       <groupId>org.apache.rocketmq</groupId>
       <artifactId>rocketmq-client-java</artifactId>

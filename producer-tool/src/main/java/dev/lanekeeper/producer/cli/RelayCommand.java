@@ -1,5 +1,8 @@
 package dev.lanekeeper.producer.cli;
 
+import org.apache.rocketmq.client.apis.ClientConfiguration;
+import dev.lanekeeper.common.broker.NameServers;
+import dev.lanekeeper.common.send.ClassicSenders;
 import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.StopSignal;
@@ -59,12 +62,12 @@ final class RelayCommand extends ProgramCommand {
     RelaySettings settings = options.settings();
     StopSignal stop = new StopSignal();
     stop.install();
-    ClientStart start = ClientStart.ofProducer(broker, options.topic());
+    ClientStart start = ClientStart.ofProducer(options.nameServer().map(broker::to).orElse(broker), options.topic());
     RelayCounts counts;
     try (ReconnectingOutbox outbox =
         new ReconnectingOutbox(database.settings(CONNECTIONS, System.getenv()))) {
       outbox.requireOutbox();
-      try (MessageSender sender = TracedSender.start(broker, start)) {
+      try (MessageSender sender = connect(start)) {
         Relay relay =
             new Relay(
                 outbox,
@@ -85,6 +88,17 @@ final class RelayCommand extends ProgramCommand {
     // it may be about to commit.
     requireNothingLeft(counts, stop.isRequested() ? 0 : counts.waitingGroups());
     return ExitCode.OK.code();
+  }
+
+  private MessageSender connect(ClientStart start) {
+    if (options.nameServer().isEmpty()) {
+      return TracedSender.start(broker, start);
+    }
+    ClientConfiguration client = broker.clientConfiguration();
+    NameServers nameServers =
+        new NameServers(start.endpoints(), client.getCredentialsProvider(), client.getNamespace());
+    return TracedSender.start(
+        spans -> ClassicSenders.load().sender(nameServers, client, start, spans));
   }
 
   /**

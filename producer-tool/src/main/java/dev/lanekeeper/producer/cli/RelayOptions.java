@@ -1,5 +1,7 @@
 package dev.lanekeeper.producer.cli;
 
+import dev.lanekeeper.common.broker.Endpoints;
+import dev.lanekeeper.program.broker.EndpointsConverter;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.broker.Names;
 import dev.lanekeeper.common.relay.RelaySettings;
@@ -17,8 +19,16 @@ final class RelayOptions {
       names = "--topic",
       paramLabel = "TOPIC",
       defaultValue = "ledger",
-      description = "The FIFO topic whose outbox rows are sent. Default: ${DEFAULT-VALUE}.")
+      description = "The topic whose outbox rows are sent. Through a proxy, it must be a FIFO topic. Default: ${DEFAULT-VALUE}.")
   private String topic = "ledger";
+
+  @Option(
+      names = "--name-server",
+      paramLabel = "HOST:PORT",
+      converter = EndpointsConverter.Hosts.class,
+      description =
+          "Send without a proxy, to the brokers of this NameServer; --endpoints is then ignored. The connection is encrypted only with --tls. Default: send through the proxy.")
+  private @Nullable Endpoints nameServer;
 
   @Option(
       names = "--in-flight",
@@ -66,6 +76,10 @@ final class RelayOptions {
       description =
           "Exit when there was nothing to send for this time. A relay that waits for another one is not idle. Default: run until stopped.")
   private @Nullable Duration untilIdle;
+
+  Optional<Endpoints> nameServer() {
+    return Optional.ofNullable(nameServer);
+  }
 
   String topic() {
     return topic;

@@ -1,5 +1,7 @@
 package dev.lanekeeper.producer.cli;
 
+import java.util.function.Function;
+import dev.lanekeeper.common.tracing.MessageSpans;
 import dev.lanekeeper.api.Receipt;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.broker.ClientStart;
@@ -36,11 +38,16 @@ final class TracedSender implements MessageSender {
    * @throws ProgramException if the client cannot start
    */
   static MessageSender start(BrokerOptions broker, ClientStart start) {
+    return start(spans -> RocketMqSender.start(broker.clientConfiguration(), start, spans));
+  }
+
+  /** Connects a sender that records its spans with the given instance. */
+  static MessageSender start(Function<MessageSpans, MessageSender> connect) {
     Tracing tracing =
         Tracing.open("lanekeeper-producer-tool", SPAN_EXPORT_TIMEOUT, System.getenv());
     try {
       return new TracedSender(
-          RocketMqSender.start(broker.clientConfiguration(), start, tracing.spans()), tracing);
+          connect.apply(tracing.spans()), tracing);
     } catch (RuntimeException failure) {
       tracing.close();
       throw failure;

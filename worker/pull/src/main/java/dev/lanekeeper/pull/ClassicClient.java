@@ -1,5 +1,6 @@
 package dev.lanekeeper.pull;
 
+import dev.lanekeeper.common.send.ClassicSenders;
 import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.broker.ClassifiedException;
@@ -21,7 +22,7 @@ import org.apache.rocketmq.client.ClientConfig;
 import org.apache.rocketmq.client.apis.ClientConfiguration;
 
 /** Creates receivers and senders on RocketMQ's classic client. Stateless. */
-public final class ClassicClient implements PullClient {
+public final class ClassicClient implements PullClient, ClassicSenders {
 
   /** The client's default is 30 s, which delays a failover more than a proxy does. */
   private static final Duration ROUTE_INTERVAL = Duration.ofSeconds(10);

@@ -1,5 +1,10 @@
 package dev.lanekeeper.worker.it;
 
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import dev.lanekeeper.testing.LocalTestBroker;
+import dev.lanekeeper.testing.ClosedPort;
+import java.util.Map;
+import org.jdbi.v3.core.Jdbi;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -98,6 +103,39 @@ class RelayIT {
     }
     OnceAndInOrder.check(database, ledger);
     assertThat(database.query("select number from outbox where sent_at is null")).isEmpty();
+  }
+
+  @Test
+  void relaySendsToANormalTopicWithoutAProxy(TestBroker broker) throws Exception {
+    assumeTrue(broker instanceof LocalTestBroker, "the relay needs the NameServer's port");
+    String name = "relay-normal";
+    broker.createNormalTopic(name);
+    broker.createGroup(name, true);
+    LedgerDatabase database = new LedgerDatabase(DatabaseProduct.POSTGRESQL, folder);
+    database.migrate();
+    TestLedger ledger = TestLedger.interleaved(5, 5, 3);
+    Jdbi.create(database.url())
+        .useTransaction(
+            handle -> {
+              ledger.entries().forEach(entry -> write(handle, entry));
+              handle.execute("update outbox set topic = ?", name);
+            });
+
+    try (ClosedPort noProxy = new ClosedPort();
+        JavaProcess relay =
+            new Programs(folder, noProxy.address(), name, name, Map.of())
+                .startProducerTool(
+                    "relay",
+                    "--topic=" + name,
+                    "--db=" + database.url(),
+                    "--name-server=" + broker.nameServer(),
+                    "--until-idle=1s");
+        JavaProcess worker = new Programs(folder, broker, name, name).worker(database)) {
+      JavaProcess.Result ended = relay.await(TIMEOUT);
+      assertThat(ended.exitCode()).as(ended.stderr()).isZero();
+      await().atMost(TIMEOUT).until(() -> database.applied() >= ledger.size());
+    }
+    OnceAndInOrder.check(database, ledger);
   }
 
   /** Writes the rows of this writer's orders, one per transaction, as sql/README.md describes. */

@@ -10,7 +10,7 @@ import java.util.ServiceLoader;
 import org.apache.rocketmq.client.apis.ClientConfiguration;
 
 /**
- * Creates the receiver and the sender of pull mode. The optional module {@code lanekeeper-pull}
+ * Creates the receiver of pull mode. The optional module {@code lanekeeper-pull}
  * implements it with RocketMQ's classic client. Implementations are thread-safe.
  */
 public interface PullClient {
@@ -20,17 +20,6 @@ public interface PullClient {
 
   /** Creates a receiver that is not started. */
   Receiver receiver(NameServers nameServers, Receiver.Parts parts, PullDispatcher dispatcher);
-
-  /**
-   * Connects a sender.
-   *
-   * @throws ProgramException if the topic is not available
-   */
-  MessageSender sender(
-      NameServers nameServers,
-      ClientConfiguration configuration,
-      ClientStart start,
-      MessageSpans spans);
 
   /** Returns whether a client id, which has the form {@code IP@INSTANCE}, is that of a worker. */
   static boolean isWorker(String clientId) {

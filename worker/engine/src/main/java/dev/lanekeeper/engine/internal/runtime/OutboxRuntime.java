@@ -1,5 +1,6 @@
 package dev.lanekeeper.engine.internal.runtime;
 
+import dev.lanekeeper.common.send.ClassicSenders;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -140,7 +141,7 @@ final class OutboxRuntime {
     ClientConfiguration client = broker.clientConfiguration();
     return
         settings.mode() == Mode.PULL
-            ? PullClient.load()
+            ? ClassicSenders.load()
                 .sender(settings.nameServers(broker).orElseThrow(), client, start, context.spans())
             : RocketMqSender.start(client, start, context.spans());
   }
