@@ -1,17 +1,16 @@
 package dev.lanekeeper.producer.cli;
 
-import org.apache.rocketmq.client.apis.ClientConfiguration;
-import dev.lanekeeper.common.broker.NameServers;
-import dev.lanekeeper.common.send.ClassicSenders;
 import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.StopSignal;
 import dev.lanekeeper.common.broker.ClientStart;
+import dev.lanekeeper.common.broker.NameServers;
 import dev.lanekeeper.common.output.CountText;
 import dev.lanekeeper.common.relay.PageSender;
 import dev.lanekeeper.common.relay.Relay;
 import dev.lanekeeper.common.relay.RelayCounts;
 import dev.lanekeeper.common.relay.RelaySettings;
+import dev.lanekeeper.common.send.ClassicSenders;
 import dev.lanekeeper.common.send.MessageSender;
 import dev.lanekeeper.common.send.SendPolicy;
 import dev.lanekeeper.program.ProgramCommand;
@@ -23,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
+import org.apache.rocketmq.client.apis.ClientConfiguration;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -62,7 +62,9 @@ final class RelayCommand extends ProgramCommand {
     RelaySettings settings = options.settings();
     StopSignal stop = new StopSignal();
     stop.install();
-    ClientStart start = ClientStart.ofProducer(options.nameServer().map(broker::to).orElse(broker), options.topic());
+    ClientStart start =
+        ClientStart.ofProducer(
+            options.nameServer().map(broker::to).orElse(broker), options.topic());
     RelayCounts counts;
     try (ReconnectingOutbox outbox =
         new ReconnectingOutbox(database.settings(CONNECTIONS, System.getenv()))) {

@@ -1,12 +1,12 @@
 package dev.lanekeeper.producer.cli;
 
-import dev.lanekeeper.common.broker.Endpoints;
-import dev.lanekeeper.program.broker.EndpointsConverter;
 import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.common.broker.Endpoints;
 import dev.lanekeeper.common.broker.Names;
 import dev.lanekeeper.common.relay.RelaySettings;
 import dev.lanekeeper.common.send.SendPolicy;
 import dev.lanekeeper.common.settings.Problems;
+import dev.lanekeeper.program.broker.EndpointsConverter;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +19,8 @@ final class RelayOptions {
       names = "--topic",
       paramLabel = "TOPIC",
       defaultValue = "ledger",
-      description = "The topic whose outbox rows are sent. Through a proxy, it must be a FIFO topic. Default: ${DEFAULT-VALUE}.")
+      description =
+          "The topic whose outbox rows are sent. Through a proxy, it must be a FIFO topic. Default: ${DEFAULT-VALUE}.")
   private String topic = "ledger";
 
   @Option(

@@ -1,17 +1,17 @@
 package dev.lanekeeper.producer.cli;
 
-import java.util.function.Function;
-import dev.lanekeeper.common.tracing.MessageSpans;
 import dev.lanekeeper.api.Receipt;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.broker.ClientStart;
 import dev.lanekeeper.common.send.EventMessage;
 import dev.lanekeeper.common.send.MessageSender;
 import dev.lanekeeper.common.send.RocketMqSender;
+import dev.lanekeeper.common.tracing.MessageSpans;
 import dev.lanekeeper.program.broker.BrokerOptions;
 import dev.lanekeeper.program.tracing.Tracing;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /**
  * A message sender with OpenTelemetry tracing, as configured by environment variables. Not
@@ -46,8 +46,7 @@ final class TracedSender implements MessageSender {
     Tracing tracing =
         Tracing.open("lanekeeper-producer-tool", SPAN_EXPORT_TIMEOUT, System.getenv());
     try {
-      return new TracedSender(
-          connect.apply(tracing.spans()), tracing);
+      return new TracedSender(connect.apply(tracing.spans()), tracing);
     } catch (RuntimeException failure) {
       tracing.close();
       throw failure;

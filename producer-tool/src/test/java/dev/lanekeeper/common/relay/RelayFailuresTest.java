@@ -1,10 +1,9 @@
 package dev.lanekeeper.common.relay;
 
-import dev.lanekeeper.common.ProgramException;
-import org.apache.rocketmq.client.java.exception.BadRequestException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.producer.RecordingSender;
 import java.time.Duration;
@@ -15,6 +14,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.apache.rocketmq.client.java.exception.BadRequestException;
 import org.apache.rocketmq.client.java.exception.NotFoundException;
 import org.jdbi.v3.core.Handle;
 import org.junit.jupiter.api.AutoClose;

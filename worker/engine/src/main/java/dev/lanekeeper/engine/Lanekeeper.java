@@ -149,8 +149,8 @@ public interface Lanekeeper extends AutoCloseable {
     /**
      * Sets whether the outbox delivers to this object's own consumers instead of a broker; by
      * default it does not. Use this only for development: delivered messages count as sent, and no
-     * other service gets them. Messages of topics without a consumer stay in the outbox. The broker,
-     * the mode and the topics of {@link #relay} are ignored.
+     * other service gets them. Messages of topics without a consumer stay in the outbox. The
+     * broker, the mode and the topics of {@link #relay} are ignored.
      */
     default Builder localDelivery(boolean enabled) {
       throw new UnsupportedOperationException();

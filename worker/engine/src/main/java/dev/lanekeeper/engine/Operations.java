@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Operator queries and actions on a consumer group. Actions affect all its processes, and commit independently of
- * the caller's transaction. Each method throws {@link LanekeeperException} if the state does not
- * allow the action, or the database is unavailable. Thread-safe.
+ * Operator queries and actions on a consumer group. Actions affect all its processes, and commit
+ * independently of the caller's transaction. Each method throws {@link LanekeeperException} if the
+ * state does not allow the action, or the database is unavailable. Thread-safe.
  */
 public interface Operations {
   /**

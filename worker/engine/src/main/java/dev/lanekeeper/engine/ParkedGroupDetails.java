@@ -9,14 +9,14 @@ public interface ParkedGroupDetails {
   String name();
 
   /**
-   * Returns why the group is parked, such as {@code attempts}, {@code rejected}, {@code conflict} or
-   * {@code gap}.
+   * Returns why the group is parked, such as {@code attempts}, {@code rejected}, {@code conflict}
+   * or {@code gap}.
    */
   String reason();
 
   /**
-   * Returns the last error of the message that blocks the group, without a stack trace. It may quote
-   * the payload.
+   * Returns the last error of the message that blocks the group, without a stack trace. It may
+   * quote the payload.
    */
   Optional<String> error();
 

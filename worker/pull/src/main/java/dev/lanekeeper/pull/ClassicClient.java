@@ -1,6 +1,5 @@
 package dev.lanekeeper.pull;
 
-import dev.lanekeeper.common.send.ClassicSenders;
 import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.broker.ClassifiedException;
@@ -8,6 +7,7 @@ import dev.lanekeeper.common.broker.ClientStart;
 import dev.lanekeeper.common.broker.NameServers;
 import dev.lanekeeper.common.broker.ProbeResult;
 import dev.lanekeeper.common.broker.TopicRoute;
+import dev.lanekeeper.common.send.ClassicSenders;
 import dev.lanekeeper.common.send.MessageSender;
 import dev.lanekeeper.common.tracing.MessageSpans;
 import dev.lanekeeper.engine.internal.backlog.ClusterReader;

@@ -1,9 +1,9 @@
 package dev.lanekeeper.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.util.ClassUtils;
 
 /** The class path of this test has every dependency of the starter, the engine and the test kit. */
 class DependenciesTest {

@@ -45,7 +45,7 @@ public final class TestApplications {
     return "jdbc:h2:mem:" + newName() + ";MODE=PostgreSQL";
   }
 
-  static String newPostgresUrl() {
+  public static String newPostgresUrl() {
     return POSTGRES.get().create(newName(), "template1");
   }
 

@@ -1,6 +1,5 @@
 package dev.lanekeeper.worker.console;
 
-import dev.lanekeeper.common.relay.OutboxBacklog;
 import dev.lanekeeper.engine.internal.operate.BlockedGroups;
 import dev.lanekeeper.engine.internal.operate.ConsumerOperations;
 import dev.lanekeeper.engine.internal.operate.ConsumerStatus;
@@ -13,7 +12,6 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
-import java.util.function.Supplier;
 import org.jdbi.v3.core.Jdbi;
 
 /**

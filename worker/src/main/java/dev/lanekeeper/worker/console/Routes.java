@@ -1,16 +1,13 @@
 package dev.lanekeeper.worker.console;
 
 import dev.lanekeeper.engine.internal.operate.CommandHints;
-import dev.lanekeeper.engine.internal.operate.ConsumerStatus;
 import dev.lanekeeper.program.database.Database;
 import io.javalin.http.Handler;
 import io.javalin.http.HandlerType;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jdbi.v3.core.Jdbi;
 

@@ -1,6 +1,5 @@
 package dev.lanekeeper.worker.cli;
 
-import dev.lanekeeper.worker.StuckOutbox;
 import static dev.lanekeeper.testing.Messages.sequenced;
 import static dev.lanekeeper.testing.Messages.unsequenced;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -13,6 +12,7 @@ import dev.lanekeeper.engine.internal.store.FirstSequence;
 import dev.lanekeeper.engine.internal.store.GroupKey;
 import dev.lanekeeper.testing.EachDatabase;
 import dev.lanekeeper.testing.ProcessingFixture;
+import dev.lanekeeper.worker.StuckOutbox;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;

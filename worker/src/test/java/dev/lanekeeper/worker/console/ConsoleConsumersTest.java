@@ -1,12 +1,12 @@
 package dev.lanekeeper.worker.console;
 
-import dev.lanekeeper.worker.StuckOutbox;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Page;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.engine.internal.operate.CommandHints;
+import dev.lanekeeper.worker.StuckOutbox;
 import dev.lanekeeper.worker.config.Login;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -1,8 +1,9 @@
 package dev.lanekeeper.worker.it;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.testing.Jars;
 import dev.lanekeeper.testing.JavaProcess;
@@ -93,7 +94,9 @@ class EndpointIT {
         .atMost(SpringService.TIMEOUT)
         .untilAsserted(
             () ->
-                assertThat(query("select concat(customer, ':', step) from step_row order by customer, id"))
+                assertThat(
+                        query(
+                            "select concat(customer, ':', step) from step_row order by customer, id"))
                     .containsExactly("c0:1", "c0:3", "c1:1", "c1:2", "c1:3"));
 
     act(user, "pause", Map.of("reason", "update"));
@@ -103,7 +106,10 @@ class EndpointIT {
     act(user, "resume", Map.of("reason", "updated"));
     assertThat(query("select concat(action, ' ', reason) from operator_action order by number"))
         .containsExactly(
-            "skip-head broken", "redrive fixed", "pause-consumer update", "resume-consumer updated");
+            "skip-head broken",
+            "redrive fixed",
+            "pause-consumer update",
+            "resume-consumer updated");
     assertThat(query("select author from operator_action")).containsOnly(author);
     assertThat(get(user, "health").path("components").path("lanekeeperOutbox").toString())
         .contains("\"unsent\"", "\"localDelivery\":true");
@@ -130,7 +136,8 @@ class EndpointIT {
     arguments.addAll(List.of(properties));
     JavaProcess service = JavaProcess.start(folder, Map.of(), arguments);
     try {
-      String port = SpringService.awaitOutput(service, "(?s)started on port (\\d+).*health: UP").group(1);
+      String port =
+          SpringService.awaitOutput(service, "(?s)started on port (\\d+).*health: UP").group(1);
       actuator = "http://127.0.0.1:" + port + "/actuator/";
       return service;
     } catch (RuntimeException | AssertionError failure) {

@@ -1,19 +1,17 @@
 package dev.lanekeeper.worker.it;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-import dev.lanekeeper.testing.LocalTestBroker;
-import dev.lanekeeper.testing.ClosedPort;
-import java.util.Map;
-import org.jdbi.v3.core.Jdbi;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.testing.BrokerExtension;
+import dev.lanekeeper.testing.ClosedPort;
 import dev.lanekeeper.testing.JavaProcess;
 import dev.lanekeeper.testing.LedgerDatabase;
+import dev.lanekeeper.testing.LocalTestBroker;
 import dev.lanekeeper.testing.OnceAndInOrder;
 import dev.lanekeeper.testing.Programs;
 import dev.lanekeeper.testing.TestBroker;
@@ -23,11 +21,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;

@@ -1,6 +1,5 @@
 package dev.lanekeeper.worker.monitor;
 
-import dev.lanekeeper.engine.internal.telemetry.OutboxGauges;
 import static dev.lanekeeper.testing.Messages.sequenced;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -20,6 +19,7 @@ import dev.lanekeeper.engine.internal.telemetry.Activity;
 import dev.lanekeeper.engine.internal.telemetry.BrokerEvents;
 import dev.lanekeeper.engine.internal.telemetry.Metric;
 import dev.lanekeeper.engine.internal.telemetry.OutageLog;
+import dev.lanekeeper.engine.internal.telemetry.OutboxGauges;
 import dev.lanekeeper.engine.internal.telemetry.ProcessEvents;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.testing.ProcessingFixture;

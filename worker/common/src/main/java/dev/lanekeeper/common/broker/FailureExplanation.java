@@ -56,7 +56,7 @@ record FailureExplanation(ClientStart start) {
                   Locale.ROOT,
                   "topic '%s' does not take FIFO messages. Changing its type would lock out its other"
                       + " producers, so send to a new topic: %s. A relay without a proxy can also send"
- + " to this one; see worker/docs/outbox.md#normal-topics",
+                      + " to this one; see worker/docs/outbox.md#normal-topics",
                   start.topic(),
                   Mqadmin.createTopic("NEW_TOPIC")),
               failure);

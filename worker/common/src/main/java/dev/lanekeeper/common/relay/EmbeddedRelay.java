@@ -32,7 +32,6 @@ public final class EmbeddedRelay implements AutoCloseable {
   private static final Duration RESTART_DELAY = Duration.ofSeconds(10);
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
 
-
   private final SqlDatabase database;
   private final Set<String> topics;
   private final Function<String, Destination> connect;
@@ -94,10 +93,7 @@ public final class EmbeddedRelay implements AutoCloseable {
    * an earlier run wrote.
    */
   private void discoverTopics() {
-    database
-        .reading()
-        .withHandle(OutboxBacklog::topics)
-        .forEach(this::wake);
+    database.reading().withHandle(OutboxBacklog::topics).forEach(this::wake);
   }
 
   private Semaphore startRelay(String topic) {

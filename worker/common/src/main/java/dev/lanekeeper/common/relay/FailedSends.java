@@ -1,7 +1,7 @@
 package dev.lanekeeper.common.relay;
 
-import java.sql.Timestamp;
 import dev.lanekeeper.common.ProgramException;
+import java.sql.Timestamp;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.JdbiException;
 import org.slf4j.Logger;

@@ -69,7 +69,8 @@ public record OutboxBacklog(
         handle ->
             topics(handle).stream()
                 .sorted()
-                .flatMap(topic -> oldest(handle, topic).map(row -> read(handle, topic, row)).stream())
+                .flatMap(
+                    topic -> oldest(handle, topic).map(row -> read(handle, topic, row)).stream())
                 .toList());
   }
 

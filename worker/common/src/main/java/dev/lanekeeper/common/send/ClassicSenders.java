@@ -9,8 +9,8 @@ import java.util.ServiceLoader;
 import org.apache.rocketmq.client.apis.ClientConfiguration;
 
 /**
- * Creates senders that need no proxy. The optional module {@code lanekeeper-pull} implements it with
- * RocketMQ's classic client. Implementations are thread-safe.
+ * Creates senders that need no proxy. The optional module {@code lanekeeper-pull} implements it
+ * with RocketMQ's classic client. Implementations are thread-safe.
  */
 public interface ClassicSenders {
   /**

@@ -28,20 +28,20 @@ record HealthReport(String status, Map<String, Object> details) {
   }
 
   static Map<String, Object> details(LaneConsumer consumer, ConsumerHealth health) {
-      Map<String, Object> own =
-          new TreeMap<>(
-              Map.of(
-                  "topic",
-                  consumer.topic(),
-                  "state",
-                  health.state(),
-                  "parkedGroups",
-                  health.parkedGroups(),
-                  "heldMessages",
-                  health.heldMessages(),
-                  "deadLetters",
-                  health.deadLetters()));
-      health.problem().ifPresent(problem -> own.put("problem", problem));
+    Map<String, Object> own =
+        new TreeMap<>(
+            Map.of(
+                "topic",
+                consumer.topic(),
+                "state",
+                health.state(),
+                "parkedGroups",
+                health.parkedGroups(),
+                "heldMessages",
+                health.heldMessages(),
+                "deadLetters",
+                health.deadLetters()));
+    health.problem().ifPresent(problem -> own.put("problem", problem));
     return own;
   }
 }

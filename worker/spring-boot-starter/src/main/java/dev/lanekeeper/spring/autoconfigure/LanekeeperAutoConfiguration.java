@@ -28,7 +28,11 @@ import org.springframework.context.annotation.Import;
  */
 @AutoConfiguration
 @ConditionalOnProperty(name = "lanekeeper.enabled", matchIfMissing = true)
-@Import({Boot3HealthConfiguration.class, Boot4HealthConfiguration.class, EndpointConfiguration.class})
+@Import({
+  Boot3HealthConfiguration.class,
+  Boot4HealthConfiguration.class,
+  EndpointConfiguration.class
+})
 public final class LanekeeperAutoConfiguration {
   private static final Logger log = LoggerFactory.getLogger(LanekeeperAutoConfiguration.class);
 

@@ -1,6 +1,5 @@
 package dev.lanekeeper.spring.autoconfigure;
 
-import java.util.ArrayList;
 import dev.lanekeeper.engine.LaneConsumer;
 import dev.lanekeeper.engine.Lanekeeper;
 import dev.lanekeeper.engine.LanekeeperException;
@@ -11,11 +10,13 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.security.Principal;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.springframework.boot.actuate.endpoint.SecurityContext;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.boot.actuate.endpoint.annotation.Selector;
@@ -25,8 +26,8 @@ import org.springframework.boot.actuate.endpoint.web.annotation.WebEndpoint;
 import org.springframework.lang.Nullable;
 
 /**
- * Offers the {@link Operations} of all consumers over HTTP. Optional parameters have Spring's {@link
- * Nullable}, because Spring Boot 3 knows no other annotation for them. Thread-safe.
+ * Offers the {@link Operations} of all consumers over HTTP. Optional parameters have Spring's
+ * {@link Nullable}, because Spring Boot 3 knows no other annotation for them. Thread-safe.
  */
 @WebEndpoint(id = "lanekeeper")
 class LanekeeperEndpoint {
@@ -66,7 +67,8 @@ class LanekeeperEndpoint {
           boolean showsPayload = Boolean.TRUE.equals(payload);
           int max = limit == null ? DEFAULT_LIMIT : limit;
           Refusal.unless(group != null || !showsPayload, 400, "payload needs the parameter group");
-          Refusal.unless(max >= 1 && max <= MAX_LIMIT, 400, "limit has to be from 1 to " + MAX_LIMIT);
+          Refusal.unless(
+              max >= 1 && max <= MAX_LIMIT, 400, "limit has to be from 1 to " + MAX_LIMIT);
           List<Map<String, Object>> parked = new ArrayList<>();
           for (LaneConsumer consumer : consumers(consumerGroup, topic)) {
             Operations operations = consumer.operations(ANONYMOUS, "");
@@ -102,7 +104,9 @@ class LanekeeperEndpoint {
               403,
               "actions are off; set " + EndpointAccess.PROPERTY + "=unrestricted");
           String user =
-              Optional.ofNullable(security.getPrincipal()).map(Principal::getName).orElse(ANONYMOUS);
+              Optional.ofNullable(security.getPrincipal())
+                  .map(Principal::getName)
+                  .orElse(ANONYMOUS);
           List<Operations> topics =
               consumers(consumerGroup, topic).stream()
                   .map(consumer -> consumer.operations(user, require(reason, "reason")))
@@ -113,8 +117,7 @@ class LanekeeperEndpoint {
                   group == null,
                   400,
                   action + " acts on all groups; for one group, use " + action + "-group");
-              topics.forEach(action.equals("pause") ? Operations::pause : Operations::resume);
-              yield DONE;
+              yield onEach(topics, action.equals("pause") ? Operations::pause : Operations::resume);
             }
             case "pause-group" -> {
               only(topics).pauseGroup(require(group, "group"));
@@ -133,7 +136,8 @@ class LanekeeperEndpoint {
                     only(topics).skipHead(require(group, "group"), require(eventId, "eventId")));
             default ->
                 throw new Refusal(
-                    404, "the actions are pause, resume, pause-group, resume-group, redrive and skip");
+                    404,
+                    "the actions are pause, resume, pause-group, resume-group, redrive and skip");
           };
         });
   }
@@ -152,6 +156,24 @@ class LanekeeperEndpoint {
                 .map(consumer -> consumer.consumerGroup() + " on " + consumer.topic())
                 .toList());
     return found;
+  }
+
+  /** Runs an action on each topic, even if the state of an earlier one does not allow it. */
+  private static Map<String, Object> onEach(List<Operations> topics, Consumer<Operations> action) {
+    List<String> refusals = new ArrayList<>();
+    for (Operations topic : topics) {
+      try {
+        action.accept(topic);
+      } catch (LanekeeperException failure) {
+        if (failure.category() != LanekeeperException.Category.NOT_POSSIBLE) {
+          throw failure;
+        }
+        refusals.add(String.valueOf(failure.getMessage()));
+      }
+    }
+    String problem = String.join("; ", refusals);
+    Refusal.unless(refusals.size() < topics.size(), 409, problem);
+    return refusals.isEmpty() ? DONE : Map.of("done", false, "problem", problem);
   }
 
   private static Operations only(List<Operations> topics) {

@@ -1,29 +1,29 @@
 package dev.lanekeeper.spring.autoconfigure;
 
-import java.util.Optional;
-import dev.lanekeeper.engine.Operations;
-import dev.lanekeeper.engine.ParkedGroupDetails;
+import static dev.lanekeeper.spring.autoconfigure.ShopService.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static dev.lanekeeper.spring.autoconfigure.ShopService.TIMEOUT;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.TestInstance;
+
 import dev.lanekeeper.engine.Lanekeeper;
-import dev.lanekeeper.engine.ConsumerHealth;
-import java.util.Map;
-import java.util.List;
-import org.springframework.context.ConfigurableApplicationContext;
+import dev.lanekeeper.engine.Operations;
+import dev.lanekeeper.engine.ParkedGroupDetails;
 import dev.lanekeeper.spring.TestApplications;
 import java.security.Principal;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.actuate.endpoint.SecurityContext;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
-import org.springframework.core.env.StandardEnvironment;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.MapPropertySource;
-import java.util.HashMap;
+import org.springframework.core.env.StandardEnvironment;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /** The endpoint's methods. {@code EndpointIT} calls them over HTTP. */
@@ -106,7 +106,8 @@ class LanekeeperEndpointTest {
         .doesNotContain("second,", "secret");
     assertThat(endpoint.parked("points", null, "first", true, null).getBody().toString())
         .contains("payload={\"secret\":\"invalid\"}");
-    assertRefused(endpoint.parked("points", null, null, true, null), 400, "needs the parameter group");
+    assertRefused(
+        endpoint.parked("points", null, null, true, null), 400, "needs the parameter group");
   }
 
   @Test
@@ -144,7 +145,11 @@ class LanekeeperEndpointTest {
     service.send("shop", "eve", "purchase");
     await()
         .atMost(TIMEOUT)
-        .until(() -> !service.query("select why from held_message where message_group = 'eve'").isEmpty());
+        .until(
+            () ->
+                !service
+                    .query("select why from held_message where message_group = 'eve'")
+                    .isEmpty());
     act("resume-group", "eve", null);
 
     service.awaitSteps("points", "eve", "1");
@@ -161,7 +166,8 @@ class LanekeeperEndpointTest {
     assertRefused(act("skip", "zoe", null), 400, "eventId is missing");
     assertRefused(act("delete", "zoe", null), 404, "the actions are");
     assertRefused(endpoint.act(nobody, "points", "pause", null, null, null, null), 400, "reason");
-    assertRefused(endpoint.act(nobody, "typo", "pause", "x", null, null, null), 404, "points on shop");
+    assertRefused(
+        endpoint.act(nobody, "typo", "pause", "x", null, null, null), 404, "points on shop");
     assertRefused(endpoint.parked("points", null, null, null, 0), 400, "from 1 to 1000");
     assertThat(actions("")).isEmpty();
     assertThat(actions("zoe")).isEmpty();
@@ -178,7 +184,8 @@ class LanekeeperEndpointTest {
     return await()
         .atMost(TIMEOUT)
         .until(
-            () -> points.parkedGroup(customer).filter(group -> group.heldMessages() == heldMessages),
+            () ->
+                points.parkedGroup(customer).filter(group -> group.heldMessages() == heldMessages),
             Optional::isPresent)
         .flatMap(ParkedGroupDetails::eventId)
         .orElseThrow();

@@ -1,26 +1,26 @@
 package dev.lanekeeper.spring.autoconfigure;
 
+import static dev.lanekeeper.spring.autoconfigure.ShopService.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static dev.lanekeeper.spring.autoconfigure.ShopService.TIMEOUT;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.TestInstance;
-import dev.lanekeeper.engine.Lanekeeper;
+
 import dev.lanekeeper.engine.ConsumerHealth;
-import java.util.Map;
-import java.util.List;
-import org.springframework.context.ConfigurableApplicationContext;
 import dev.lanekeeper.engine.LaneConsumer;
+import dev.lanekeeper.engine.Lanekeeper;
+import dev.lanekeeper.spring.OutboxTemplate;
 import dev.lanekeeper.spring.RecordedLog;
 import dev.lanekeeper.spring.TestApplications;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.springframework.boot.actuate.health.Health;
 import org.springframework.boot.actuate.health.HealthIndicator;
 import org.springframework.boot.actuate.health.Status;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.support.TransactionTemplate;
-import dev.lanekeeper.spring.OutboxTemplate;
 
 /** A service without a broker, whose settings are otherwise those of production. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -33,6 +33,8 @@ class LocalDeliveryTest {
           ShopService.application()
               .initializers(initialized -> log.attach())
               .properties(
+                  "spring.datasource.url=" + TestApplications.newPostgresUrl(),
+                  "lanekeeper.migrate=true",
                   "lanekeeper.mode=pull",
                   "lanekeeper.name-server=rocketmq.invalid:9876",
                   "lanekeeper.on-lost-commits=rewind"));
@@ -76,7 +78,8 @@ class LocalDeliveryTest {
 
     assertThat(service.steps("points", "ada")).containsExactly("1", "2", "3");
     assertThat(service.steps("mail", "ada")).containsExactly("1", "2");
-    assertThat(service.query("select status from held_message where message_group = 'ada'")).isEmpty();
+    assertThat(service.query("select status from held_message where message_group = 'ada'"))
+        .isEmpty();
     assertThat(service.steps("points", "undone")).isEmpty();
   }
 
@@ -113,7 +116,8 @@ class LocalDeliveryTest {
   void messageWithoutAListenerStaysInTheOutboxAndIsReported() {
     JdbcTemplate jdbc = service.bean(JdbcTemplate.class);
     service.send("billing", "eve", "invoice");
-    jdbc.update("update outbox set written_at = written_at - interval '2' minute where topic = 'billing'");
+    jdbc.update(
+        "update outbox set written_at = written_at - interval '2' minute where topic = 'billing'");
     try {
       await().atMost(TIMEOUT).until(() -> outboxHealth().getStatus().equals(Status.UNKNOWN));
 

@@ -1,6 +1,8 @@
 package dev.lanekeeper.spring.autoconfigure;
 
-import java.util.Map;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
 import dev.lanekeeper.api.Message;
 import dev.lanekeeper.api.RejectedMessageException;
 import dev.lanekeeper.spring.LaneHandler;
@@ -9,6 +11,7 @@ import dev.lanekeeper.spring.OutboxTemplate;
 import dev.lanekeeper.spring.TestApplications;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
@@ -16,8 +19,6 @@ import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.support.TransactionTemplate;
-import static org.awaitility.Awaitility.await;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** A running service with local delivery, whose listeners write to a table. Not thread-safe. */
 final class ShopService implements AutoCloseable {

@@ -23,7 +23,10 @@ class LocalStepListener implements ApplicationRunner {
   private final TransactionTemplate transaction;
 
   LocalStepListener(
-      StepMapper mapper, JdbcTemplate jdbc, OutboxTemplate outbox, TransactionTemplate transaction) {
+      StepMapper mapper,
+      JdbcTemplate jdbc,
+      OutboxTemplate outbox,
+      TransactionTemplate transaction) {
     this.mapper = mapper;
     this.jdbc = jdbc;
     this.outbox = outbox;
@@ -43,8 +46,9 @@ class LocalStepListener implements ApplicationRunner {
   void on(Step step) {
     mapper.insert("mybatis", step, TestService.PID);
     if (step.number() == 2
-        && !"".equals(
-            jdbc.queryForObject("select rejected_customer from test_control", String.class))) {
+        && !""
+            .equals(
+                jdbc.queryForObject("select rejected_customer from test_control", String.class))) {
       throw new RejectedMessageException("the step is rejected");
     }
   }

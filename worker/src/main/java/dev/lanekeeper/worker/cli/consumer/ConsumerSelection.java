@@ -1,9 +1,9 @@
 package dev.lanekeeper.worker.cli.consumer;
 
-import dev.lanekeeper.common.relay.OutboxBacklog;
 import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.output.OutputFormat;
+import dev.lanekeeper.common.relay.OutboxBacklog;
 import dev.lanekeeper.engine.internal.operate.ConsumerOperations;
 import dev.lanekeeper.engine.internal.operate.ConsumerStatus;
 import dev.lanekeeper.engine.internal.operate.request.Requests;
@@ -60,7 +60,8 @@ final class ConsumerSelection {
         statuses.stream()
             .map(
                 status ->
-                    new StatusView(status, new Requests(database, status.consumerGroup()).open(), outbox))
+                    new StatusView(
+                        status, new Requests(database, status.consumerGroup()).open(), outbox))
             .toList();
     if (views.isEmpty()) {
       spec.commandLine()

@@ -1,8 +1,8 @@
 package dev.lanekeeper.worker.cli.consumer;
 
-import dev.lanekeeper.common.relay.OutboxBacklog;
 import dev.lanekeeper.common.output.CountText;
 import dev.lanekeeper.common.output.OutputFormat;
+import dev.lanekeeper.common.relay.OutboxBacklog;
 import dev.lanekeeper.engine.internal.operate.BodyText;
 import dev.lanekeeper.engine.internal.operate.ConsumerStatus;
 import dev.lanekeeper.engine.internal.operate.request.Request;

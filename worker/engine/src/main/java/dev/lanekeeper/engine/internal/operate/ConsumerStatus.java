@@ -1,7 +1,7 @@
 package dev.lanekeeper.engine.internal.operate;
 
-import dev.lanekeeper.common.relay.OutboxBacklog;
 import dev.lanekeeper.common.output.CountText;
+import dev.lanekeeper.common.relay.OutboxBacklog;
 import dev.lanekeeper.engine.internal.store.DeferredGroup;
 import dev.lanekeeper.engine.internal.store.consumer.CommitLoss;
 import dev.lanekeeper.engine.internal.store.consumer.Condition;

@@ -150,7 +150,12 @@ public final class GroupOperations {
           String head = ParkedGroup.lock(handle, key, commands).head().message().dedupKey().id();
           NotPossibleException.unless(
               head.equals(eventId),
-              key + " is blocked by event " + head + ", not by " + eventId + "; nothing was skipped");
+              key
+                  + " is blocked by event "
+                  + head
+                  + ", not by "
+                  + eventId
+                  + "; nothing was skipped");
           return skipHead(handle, key, operator);
         });
   }

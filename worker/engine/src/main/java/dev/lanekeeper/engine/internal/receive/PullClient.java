@@ -2,16 +2,12 @@ package dev.lanekeeper.engine.internal.receive;
 
 import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.ProgramException;
-import dev.lanekeeper.common.broker.ClientStart;
 import dev.lanekeeper.common.broker.NameServers;
-import dev.lanekeeper.common.send.MessageSender;
-import dev.lanekeeper.common.tracing.MessageSpans;
 import java.util.ServiceLoader;
-import org.apache.rocketmq.client.apis.ClientConfiguration;
 
 /**
- * Creates the receiver of pull mode. The optional module {@code lanekeeper-pull}
- * implements it with RocketMQ's classic client. Implementations are thread-safe.
+ * Creates the receiver of pull mode. The optional module {@code lanekeeper-pull} implements it with
+ * RocketMQ's classic client. Implementations are thread-safe.
  */
 public interface PullClient {
 

@@ -28,7 +28,15 @@ record EngineContext(
     boolean deliversLocally) {
   EngineContext withBroker(Optional<BrokerConnection> connection) {
     return new EngineContext(
-        host, connection, registry, spans, transactions, onFatal, pool, consumerCount, deliversLocally);
+        host,
+        connection,
+        registry,
+        spans,
+        transactions,
+        onFatal,
+        pool,
+        consumerCount,
+        deliversLocally);
   }
 
   /** Asks a proxy, or in pull mode a NameServer, for the route of a consumer's topic. */

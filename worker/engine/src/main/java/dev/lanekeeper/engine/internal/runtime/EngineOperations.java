@@ -1,28 +1,28 @@
 package dev.lanekeeper.engine.internal.runtime;
 
-import java.util.ArrayList;
-import java.util.function.Function;
-import org.jdbi.v3.core.Handle;
-import dev.lanekeeper.engine.ParkedGroupDetails;
-import dev.lanekeeper.engine.RedriveResult;
-import dev.lanekeeper.engine.internal.operate.request.ItemResult;
 import dev.lanekeeper.common.Listeners;
 import dev.lanekeeper.common.jdbc.SqlDatabase;
 import dev.lanekeeper.engine.Operations;
+import dev.lanekeeper.engine.ParkedGroupDetails;
+import dev.lanekeeper.engine.RedriveResult;
 import dev.lanekeeper.engine.internal.operate.BlockedGroups;
 import dev.lanekeeper.engine.internal.operate.ConsumerOperations;
 import dev.lanekeeper.engine.internal.operate.GroupOperations;
 import dev.lanekeeper.engine.internal.operate.NotPossibleException;
 import dev.lanekeeper.engine.internal.operate.Operator;
+import dev.lanekeeper.engine.internal.operate.request.ItemResult;
 import dev.lanekeeper.engine.internal.operate.request.Request;
 import dev.lanekeeper.engine.internal.operate.request.RequestClient;
 import dev.lanekeeper.engine.internal.operate.request.RequestItem;
 import dev.lanekeeper.engine.internal.store.GroupKey;
 import dev.lanekeeper.engine.internal.store.blocked.BlockedGroup;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 
 /**

@@ -1,11 +1,11 @@
 package dev.lanekeeper.engine.internal.runtime;
 
-import dev.lanekeeper.engine.OutboxHealth;
-import dev.lanekeeper.engine.ConsumerHealth;
 import dev.lanekeeper.api.Outbox;
+import dev.lanekeeper.engine.ConsumerHealth;
 import dev.lanekeeper.engine.LaneConsumer;
 import dev.lanekeeper.engine.Lanekeeper;
 import dev.lanekeeper.engine.LanekeeperException;
+import dev.lanekeeper.engine.OutboxHealth;
 import dev.lanekeeper.engine.internal.schema.Schema;
 import dev.lanekeeper.engine.internal.settings.ConsumerSettings;
 import java.util.ArrayList;

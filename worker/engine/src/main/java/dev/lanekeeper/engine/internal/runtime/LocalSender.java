@@ -1,6 +1,5 @@
 package dev.lanekeeper.engine.internal.runtime;
 
-import java.util.concurrent.RejectedExecutionException;
 import dev.lanekeeper.api.Receipt;
 import dev.lanekeeper.common.broker.ClassifiedException;
 import dev.lanekeeper.common.broker.ClientFailure;
@@ -11,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
 
 /**
  * Passes a topic's messages to the engine's own consumers instead of a broker. A message is
@@ -54,6 +54,8 @@ record LocalSender(List<EngineConsumer> consumers) implements MessageSender {
 
   private static ClassifiedException notReceiving(String subject) {
     return new ClassifiedException(
-        ClientFailure.NO_QUEUE, "local delivery waits, because " + subject + " is not receiving", null);
+        ClientFailure.NO_QUEUE,
+        "local delivery waits, because " + subject + " is not receiving",
+        null);
   }
 }

@@ -1,30 +1,30 @@
 package dev.lanekeeper.engine.internal.runtime;
 
-import dev.lanekeeper.common.send.ClassicSenders;
-import java.util.Map;
-import java.util.TreeSet;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 import static java.util.Objects.requireNonNull;
-import dev.lanekeeper.engine.internal.telemetry.LogEvent;
-import java.util.List;
-import java.util.function.UnaryOperator;
-import java.util.function.BooleanSupplier;
-import dev.lanekeeper.engine.OutboxHealth;
+
 import dev.lanekeeper.api.Outbox;
 import dev.lanekeeper.common.broker.BrokerConnection;
 import dev.lanekeeper.common.broker.ClientStart;
 import dev.lanekeeper.common.jdbc.SqlDatabase;
 import dev.lanekeeper.common.relay.EmbeddedRelay;
 import dev.lanekeeper.common.relay.JdbcOutbox;
+import dev.lanekeeper.common.send.ClassicSenders;
 import dev.lanekeeper.common.send.MessageSender;
 import dev.lanekeeper.common.send.RocketMqSender;
+import dev.lanekeeper.engine.OutboxHealth;
 import dev.lanekeeper.engine.internal.receive.Mode;
-import dev.lanekeeper.engine.internal.receive.PullClient;
 import dev.lanekeeper.engine.internal.schema.Schema;
 import dev.lanekeeper.engine.internal.settings.ConsumerSettings;
+import dev.lanekeeper.engine.internal.telemetry.LogEvent;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.apache.rocketmq.client.apis.ClientConfiguration;
 import org.jspecify.annotations.Nullable;
 
@@ -58,8 +58,7 @@ final class OutboxRuntime {
     Outbox current = outbox;
     if (current == null) {
       current =
-          new JdbcOutbox(database(),
-              topic -> relay.ifPresent(running -> running.wake(topic)));
+          new JdbcOutbox(database(), topic -> relay.ifPresent(running -> running.wake(topic)));
       outbox = current;
     }
     return current;
@@ -132,18 +131,25 @@ final class OutboxRuntime {
     relay =
         Optional.of(
             new EmbeddedRelay(
-                database, topics, topic -> new EmbeddedRelay.Destination(senders.apply(topic), ClientStart.ofProducer(broker, topic), settings.sendPolicy(), settings.relay(topic)), System::nanoTime));
+                database,
+                topics,
+                topic ->
+                    new EmbeddedRelay.Destination(
+                        senders.apply(topic),
+                        ClientStart.ofProducer(broker, topic),
+                        settings.sendPolicy(),
+                        settings.relay(topic)),
+                System::nanoTime));
     relay.ifPresent(EmbeddedRelay::start);
   }
 
   private MessageSender connect(BrokerConnection broker, String topic) {
     ClientStart start = ClientStart.ofProducer(broker, topic);
     ClientConfiguration client = broker.clientConfiguration();
-    return
-        settings.mode() == Mode.PULL
-            ? ClassicSenders.load()
-                .sender(settings.nameServers(broker).orElseThrow(), client, start, context.spans())
-            : RocketMqSender.start(client, start, context.spans());
+    return settings.mode() == Mode.PULL
+        ? ClassicSenders.load()
+            .sender(settings.nameServers(broker).orElseThrow(), client, start, context.spans())
+        : RocketMqSender.start(client, start, context.spans());
   }
 
   synchronized void stop() {

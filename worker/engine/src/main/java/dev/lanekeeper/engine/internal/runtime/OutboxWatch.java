@@ -1,6 +1,5 @@
 package dev.lanekeeper.engine.internal.runtime;
 
-import java.util.function.Supplier;
 import dev.lanekeeper.common.relay.OutboxBacklog;
 import dev.lanekeeper.engine.OutboxHealth;
 import dev.lanekeeper.engine.internal.telemetry.OutboxGauges;
@@ -11,14 +10,15 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jdbi.v3.core.Jdbi;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads the outbox's backlog periodically, for metrics and health reports. It runs with or without a
- * relay, because a relay that does not run reports nothing. Thread-safe.
+ * Reads the outbox's backlog periodically, for metrics and health reports. It runs with or without
+ * a relay, because a relay that does not run reports nothing. Thread-safe.
  */
 final class OutboxWatch implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(OutboxWatch.class);

@@ -1,6 +1,5 @@
 package dev.lanekeeper.engine.internal.runtime;
 
-import dev.lanekeeper.engine.internal.receive.LocalReceiver;
 import dev.lanekeeper.common.Listeners;
 import dev.lanekeeper.common.broker.BrokerConnection;
 import dev.lanekeeper.common.broker.ClientStart;
@@ -23,6 +22,7 @@ import dev.lanekeeper.engine.internal.process.CrashDetection;
 import dev.lanekeeper.engine.internal.process.Processing;
 import dev.lanekeeper.engine.internal.process.failure.CircuitBreaker;
 import dev.lanekeeper.engine.internal.receive.IdleTimer;
+import dev.lanekeeper.engine.internal.receive.LocalReceiver;
 import dev.lanekeeper.engine.internal.receive.OrderFilter;
 import dev.lanekeeper.engine.internal.receive.PauseWatch;
 import dev.lanekeeper.engine.internal.receive.PositionReporter;
@@ -228,7 +228,10 @@ final class WorkerParts {
             database.jdbi(),
             group,
             topic,
-            () -> context.deliversLocally() ? Optional.empty() : TopicRoute.brokersOf(context.route(consumer)),
+            () ->
+                context.deliversLocally()
+                    ? Optional.empty()
+                    : TopicRoute.brokersOf(context.route(consumer)),
             consumerEvents);
     LossSettings lossSettings =
         new LossSettings(
@@ -298,15 +301,15 @@ final class WorkerParts {
                 threads.scheduler("local", settings.sendPolicy().inFlight()),
                 Clock.systemUTC()::instant)
             : switch (settings.mode()) {
-          case SIMPLE -> new SimpleReceiver(receiverParts, timer);
-          case PUSH -> new PushReceiver(receiverParts, context.host().stopsWhenIdle());
-          case PULL ->
-              PullClient.load()
-                  .receiver(
-                      nameServers.orElseThrow(),
-                      receiverParts,
-                      new PullDispatcher(receiverParts, order, lossGuard));
-        };
+              case SIMPLE -> new SimpleReceiver(receiverParts, timer);
+              case PUSH -> new PushReceiver(receiverParts, context.host().stopsWhenIdle());
+              case PULL ->
+                  PullClient.load()
+                      .receiver(
+                          nameServers.orElseThrow(),
+                          receiverParts,
+                          new PullDispatcher(receiverParts, order, lossGuard));
+            };
     this.recovery =
         new Recovery(
             processingBreaker,
@@ -335,7 +338,13 @@ final class WorkerParts {
         new HealthReport(
             outageLog, pause::isPaused, brokers, backlog, processing.watchdog(), advice);
     this.description =
-        mode + " mode, topic " + topic + ", consumer group " + group + ", " + (context.deliversLocally() ? "no broker" : broker.endpoints());
+        mode
+            + " mode, topic "
+            + topic
+            + ", consumer group "
+            + group
+            + ", "
+            + (context.deliversLocally() ? "no broker" : broker.endpoints());
     this.tasks = new WorkerTasks(this, consumer, settings);
     this.housekeeping =
         new Housekeeping(

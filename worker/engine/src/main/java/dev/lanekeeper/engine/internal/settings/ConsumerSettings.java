@@ -80,7 +80,9 @@ public record ConsumerSettings(Map<EngineSetting, String> values) {
     return new ConsumerSettings(copy);
   }
 
-  /** Returns a copy without the settings that make a consumer contact a broker before it receives. */
+  /**
+   * Returns a copy without the settings that make a consumer contact a broker before it receives.
+   */
   public ConsumerSettings withoutBroker() {
     Map<EngineSetting, String> copy = new HashMap<>(values);
     copy.remove(EngineSetting.MODE);

@@ -1,6 +1,7 @@
 package dev.lanekeeper.engine.internal.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.testing.EachDatabase;
@@ -35,11 +36,11 @@ class ServerCheckTest {
     }
   }
 
-  /** MariaDB can report any version. */
+  /** MariaDB can report any version. Its own name selects the settings of the session. */
   @Test
   void doctorWarnsAboutAServerThatReportsTiDb() throws Exception {
     MariaDbProcess server =
-        MariaDbProcess.launch("--version=8.0.11-TiDB-v8.5.0", "--innodb-log-file-size=16M");
+        MariaDbProcess.launch("--version=11.4.5-MariaDB-TiDB-v8.5.0", "--innodb-log-file-size=16M");
     String url = server.url("shop") + "&createDatabaseIfNotExist=true";
     try (Database database = Database.open(TestDatabases.settings(url))) {
       assertThat(Doctor.databaseChecks(database, DoctorTest.NEEDS, () -> false))
@@ -47,7 +48,9 @@ class ServerCheckTest {
           .flatMap(Check::examine)
           .singleElement()
           .returns(Severity.WARNING, Finding::severity)
-          .returns("the server is TiDB (8.0.11-TiDB-v8.5.0), which is not tested", Finding::what);
+          .returns(
+              "the server is TiDB (11.4.5-MariaDB-TiDB-v8.5.0), which is not tested",
+              Finding::what);
     } finally {
       server.kill();
     }
