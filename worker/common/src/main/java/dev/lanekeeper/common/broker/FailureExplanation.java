@@ -55,8 +55,8 @@ record FailureExplanation(ClientStart start) {
               String.format(
                   Locale.ROOT,
                   "topic '%s' does not take FIFO messages. Changing its type would lock out its other"
-                      + " producers, so send to a new topic: %s. A relay without a proxy can also send"
-                      + " to this one; see worker/docs/outbox.md#normal-topics",
+                      + " producers. A relay without a proxy can send to it; see"
+                      + " worker/docs/outbox.md#normal-topics. Otherwise send to a new topic: %s",
                   start.topic(),
                   Mqadmin.createTopic("NEW_TOPIC")),
               failure);
