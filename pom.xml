@@ -4,12 +4,13 @@
 
   <groupId>dev.lanekeeper</groupId>
   <artifactId>lanekeeper-parent</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>0.4.0</version>
   <packaging>pom</packaging>
   <name>Lanekeeper</name>
   <description>Every event of an order applied once and in order, over RocketMQ 5 FIFO topics.</description>
 
   <modules>
+    <module>worker/bom</module>
     <module>worker/api</module>
     <module>worker/common</module>
     <module>worker/program</module>
@@ -38,6 +39,11 @@
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-30T00:00:00Z</project.build.outputTimestamp>
+
+    <!-- A module that ops/release publishes overrides the first two. -->
+    <maven.deploy.skip>true</maven.deploy.skip>
+    <module.name>dev.lanekeeper.unpublished</module.name>
+    <published.dependencies>flatten</published.dependencies>
 
     <!-- Tests end before the C2 compiler and a parallel collector pay off. These flags halve the CPU time. -->
     <jvm.of-short-life>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</jvm.of-short-life>
@@ -470,6 +476,71 @@
         <maven.test.skip>true</maven.test.skip>
       </properties>
     </profile>
+    <!-- Adds sources and Javadoc, and publishes poms without parent, build and test dependencies. -->
+    <profile>
+      <id>release</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-source-plugin</artifactId>
+            <version>3.4.0</version>
+            <configuration>
+              <skipSource>${maven.deploy.skip}</skipSource>
+              <forceCreation>true</forceCreation>
+            </configuration>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>jar-no-fork</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-javadoc-plugin</artifactId>
+            <version>3.12.0</version>
+            <configuration>
+              <skip>${maven.deploy.skip}</skip>
+              <doclint>none</doclint>
+              <excludePackageNames>*.internal,*.internal.*,*.console.page</excludePackageNames>
+              <legacyMode>true</legacyMode>
+              <notimestamp>true</notimestamp>
+              <quiet>true</quiet>
+            </configuration>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>jar</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>flatten-maven-plugin</artifactId>
+            <version>1.7.3</version>
+            <configuration>
+              <flattenMode>ossrh</flattenMode>
+              <outputDirectory>${project.build.directory}</outputDirectory>
+              <pomElements>
+                <dependencies>${published.dependencies}</dependencies>
+                <profiles>remove</profiles>
+              </pomElements>
+            </configuration>
+            <executions>
+              <execution>
+                <phase>verify</phase>
+                <goals>
+                  <goal>flatten</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <id>checks</id>
       <activation>
@@ -637,6 +708,7 @@
           <configuration>
             <archive>
               <manifestEntries>
+                <Automatic-Module-Name>${module.name}</Automatic-Module-Name>
                 <Implementation-Title>${project.name}</Implementation-Title>
                 <Implementation-Version>${project.version}</Implementation-Version>
               </manifestEntries>

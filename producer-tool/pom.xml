@@ -4,11 +4,18 @@
   <parent>
     <groupId>dev.lanekeeper</groupId>
     <artifactId>lanekeeper-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.4.0</version>
   </parent>
   <artifactId>lanekeeper-producer-tool</artifactId>
   <name>Lanekeeper producer tool</name>
   <description>Ledger files to FIFO messages, one message group per order.</description>
+  <properties>
+    <module.name>dev.lanekeeper.producer</module.name>
+    <maven.deploy.skip>false</maven.deploy.skip>
+    <!-- The jar contains its dependencies. -->
+    <published.dependencies>remove</published.dependencies>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.lanekeeper</groupId>

@@ -4,12 +4,16 @@
   <parent>
     <groupId>dev.lanekeeper</groupId>
     <artifactId>lanekeeper-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.4.0</version>
   </parent>
   <artifactId>lanekeeper-worker</artifactId>
   <name>Lanekeeper worker</name>
   <description>Receives, processes and acknowledges one message at a time per message group.</description>
   <properties>
+    <module.name>dev.lanekeeper.worker</module.name>
+    <maven.deploy.skip>false</maven.deploy.skip>
+    <!-- The jar contains its dependencies. -->
+    <published.dependencies>remove</published.dependencies>
     <lanekeeper.image.rocketmq>apache/rocketmq:${rocketmq.server.version}</lanekeeper.image.rocketmq>
   </properties>
   <dependencies>

@@ -4,13 +4,15 @@
   <parent>
     <groupId>dev.lanekeeper</groupId>
     <artifactId>lanekeeper-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.4.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>lanekeeper-api</artifactId>
   <name>Lanekeeper API</name>
   <description>What handlers and producers build against: message attributes, fingerprint, Message, MessageHandler.</description>
   <properties>
+    <module.name>dev.lanekeeper.api</module.name>
+    <maven.deploy.skip>false</maven.deploy.skip>
     <jackson.version>${jackson.libraries.version}</jackson.version>
   </properties>
 
@@ -51,19 +53,6 @@
       </activation>
       <build>
         <plugins>
-          <!-- Attaches the sources, so that an IDE can show them to authors of handlers. -->
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-source-plugin</artifactId>
-            <version>3.4.0</version>
-            <executions>
-              <execution>
-                <goals>
-                  <goal>jar-no-fork</goal>
-                </goals>
-              </execution>
-            </executions>
-          </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-javadoc-plugin</artifactId>

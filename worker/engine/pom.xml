@@ -4,7 +4,7 @@
   <parent>
     <groupId>dev.lanekeeper</groupId>
     <artifactId>lanekeeper-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.4.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>lanekeeper-engine</artifactId>
@@ -12,6 +12,8 @@
   <description>The library that applies RocketMQ messages once and in order inside an application.</description>
 
   <properties>
+    <module.name>dev.lanekeeper.engine</module.name>
+    <maven.deploy.skip>false</maven.deploy.skip>
     <jackson.version>${jackson.libraries.version}</jackson.version>
   </properties>
 
@@ -169,18 +171,6 @@
                     </bannedDependencies>
                   </rules>
                 </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-source-plugin</artifactId>
-            <version>3.4.0</version>
-            <executions>
-              <execution>
-                <goals>
-                  <goal>jar-no-fork</goal>
-                </goals>
               </execution>
             </executions>
           </plugin>

@@ -4,7 +4,7 @@
   <parent>
     <groupId>dev.lanekeeper</groupId>
     <artifactId>lanekeeper-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.4.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>lanekeeper-pull</artifactId>
@@ -12,6 +12,8 @@
   <description>Receives and sends with RocketMQ's classic client, without a proxy.</description>
 
   <properties>
+    <module.name>dev.lanekeeper.pull</module.name>
+    <maven.deploy.skip>false</maven.deploy.skip>
     <jackson.version>${jackson.libraries.version}</jackson.version>
   </properties>
 

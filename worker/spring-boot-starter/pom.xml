@@ -4,13 +4,16 @@
   <parent>
     <groupId>dev.lanekeeper</groupId>
     <artifactId>lanekeeper-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.4.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>lanekeeper-spring-boot-starter</artifactId>
   <name>Lanekeeper Spring Boot starter</name>
+  <description>Applies RocketMQ messages once and in order, in the transactions of a Spring Boot service.</description>
 
   <properties>
+    <module.name>dev.lanekeeper.spring</module.name>
+    <maven.deploy.skip>false</maven.deploy.skip>
     <!-- The starter is compiled against the oldest supported version. -->
     <spring-boot.version>3.2.0</spring-boot.version>
     <spring-boot4.version>4.2.0</spring-boot4.version>

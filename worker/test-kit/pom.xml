@@ -4,7 +4,7 @@
   <parent>
     <groupId>dev.lanekeeper</groupId>
     <artifactId>lanekeeper-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.4.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>lanekeeper-test-kit</artifactId>
@@ -12,6 +12,8 @@
   <description>Runs handlers in the real engine without a broker, threads or pauses.</description>
 
   <properties>
+    <module.name>dev.lanekeeper.testkit</module.name>
+    <maven.deploy.skip>false</maven.deploy.skip>
     <jackson.version>${jackson.libraries.version}</jackson.version>
     <!-- Applications manage this version, so the engine must work with any. The tests run without it. -->
     <maven.test.dependency.excludes>com.fasterxml.jackson.core:jackson-annotations</maven.test.dependency.excludes>

@@ -4,7 +4,7 @@
   <parent>
     <groupId>dev.lanekeeper</groupId>
     <artifactId>lanekeeper-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.4.0</version>
     <relativePath>../../../pom.xml</relativePath>
   </parent>
   <artifactId>lanekeeper-pull-spring-boot-starter</artifactId>
@@ -12,6 +12,8 @@
   <description>The Spring Boot starter and pull mode as one dependency. It has no code.</description>
 
   <properties>
+    <module.name>dev.lanekeeper.pull.spring</module.name>
+    <maven.deploy.skip>false</maven.deploy.skip>
     <jackson.version>${jackson.libraries.version}</jackson.version>
     <!-- Both dependencies are checked in their own modules, and the application manages the versions. -->
     <enforcer.skip>true</enforcer.skip>
@@ -28,4 +30,30 @@
       <artifactId>lanekeeper-pull</artifactId>
     </dependency>
   </dependencies>
+
+  <profiles>
+    <!-- Maven Central requires a Javadoc jar, even for a module without code. -->
+    <profile>
+      <id>release</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-jar-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>empty-javadoc</id>
+                <goals>
+                  <goal>jar</goal>
+                </goals>
+                <configuration>
+                  <classifier>javadoc</classifier>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -10,13 +10,24 @@
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-30T00:00:00Z</project.build.outputTimestamp>
-    <lanekeeper.version>0.1.0-SNAPSHOT</lanekeeper.version>
+    <lanekeeper.version>0.4.0</lanekeeper.version>
   </properties>
+  <dependencyManagement>
+    <dependencies>
+      <dependency>
+        <groupId>dev.lanekeeper</groupId>
+        <artifactId>lanekeeper-bom</artifactId>
+        <version>${lanekeeper.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
+
   <dependencies>
     <dependency>
       <groupId>dev.lanekeeper</groupId>
       <artifactId>lanekeeper-engine</artifactId>
-      <version>${lanekeeper.version}</version>
     </dependency>
     <dependency>
       <groupId>org.postgresql</groupId>

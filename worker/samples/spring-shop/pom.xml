@@ -12,14 +12,25 @@
   <version>1.0.0-SNAPSHOT</version>
   <name>Sample: Spring Boot shop</name>
   <properties>
-    <lanekeeper.version>0.1.0-SNAPSHOT</lanekeeper.version>
+    <lanekeeper.version>0.4.0</lanekeeper.version>
     <project.build.outputTimestamp>2026-11-30T00:00:00Z</project.build.outputTimestamp>
   </properties>
+  <dependencyManagement>
+    <dependencies>
+      <dependency>
+        <groupId>dev.lanekeeper</groupId>
+        <artifactId>lanekeeper-bom</artifactId>
+        <version>${lanekeeper.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
+
   <dependencies>
     <dependency>
       <groupId>dev.lanekeeper</groupId>
       <artifactId>lanekeeper-spring-boot-starter</artifactId>
-      <version>${lanekeeper.version}</version>
     </dependency>
     <dependency>
       <groupId>org.mybatis.spring.boot</groupId>
@@ -34,7 +45,6 @@
     <dependency>
       <groupId>dev.lanekeeper</groupId>
       <artifactId>lanekeeper-test-kit</artifactId>
-      <version>${lanekeeper.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -1,4 +1,5 @@
 @import dev.lanekeeper.common.output.CountText
+@import dev.lanekeeper.engine.internal.runtime.ProcessInfo
 @import dev.lanekeeper.worker.console.PageLayout
 @import dev.lanekeeper.worker.console.Links
 @import dev.lanekeeper.worker.console.Text
@@ -78,6 +79,7 @@
 </main>
 <footer>
   <span id="clock">@if(layout.now().isAfter(Instant.EPOCH))${Text.time(layout.now())} UTC@endif</span>
+  <span id="version">Lanekeeper ${ProcessInfo.version()}</span>
   <button type="button" class="quiet" id="keys">Keys <kbd>?</kbd></button>
 </footer>
 <dialog id="help" aria-labelledby="help-title">

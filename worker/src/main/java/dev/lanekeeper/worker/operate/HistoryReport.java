@@ -36,7 +36,8 @@ public final class HistoryReport {
    * Returns the latest events of a group.
    *
    * @param topic may be empty if only one topic has a group of this name
-   * @throws NotPossibleException if the group is unknown or ambiguous
+   * @throws dev.lanekeeper.engine.internal.operate.NotPossibleException if the group is unknown or
+   *     ambiguous
    */
   public History of(String consumerGroup, Optional<String> topic, String name, int limit) {
     return of(known.find(consumerGroup, topic, name), limit);

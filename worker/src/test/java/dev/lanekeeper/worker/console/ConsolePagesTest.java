@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.engine.internal.operate.CommandHints;
+import dev.lanekeeper.engine.internal.runtime.ProcessInfo;
 import dev.lanekeeper.engine.internal.store.consumer.ReceivingPeriods;
 import dev.lanekeeper.testing.EachDatabase;
 import dev.lanekeeper.testing.ProcessingFixture;
@@ -60,6 +61,11 @@ class ConsolePagesTest {
     assertThat(get("groups?age=1h")).contains("No group matches.");
     assertThat(get("groups?age=0s&state=waiting")).contains(">late<");
     assertThat(get("groups?name=order-3")).contains(">order-3<", ">order-30<", ">order-300<");
+  }
+
+  @Test
+  void overviewShowsTheVersionsOfConsoleAndWorkers() throws Exception {
+    assertThat(get("")).contains("\"Version\">1.0<", "Lanekeeper " + ProcessInfo.version() + "<");
   }
 
   @Test
