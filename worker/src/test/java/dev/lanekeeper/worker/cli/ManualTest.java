@@ -1,0 +1,104 @@
+package dev.lanekeeper.worker.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lanekeeper.testing.Checkout;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** The pages of the manual agree with each other. */
+class ManualTest {
+  private static final Path README = Checkout.ROOT.resolve("README.md");
+  private static final Path CHINESE = Checkout.ROOT.resolve("worker/docs/README.zh-CN.md");
+  private static final Pattern LINK =
+      Pattern.compile("\\]\\((?!https?:)([^)#\\s]*)(?:#([^)]+))?\\)");
+  private static final Pattern CODE =
+      Pattern.compile("(?ms)^```(?!mermaid|$).*?^```$|^ {4,}[a-z-][^\\n]*|`[^`\\n]+`");
+  private static final Pattern DIAGRAM = Pattern.compile("(?ms)^```mermaid.*?^```$");
+
+  @Test
+  void chinesePageHasTheCommandsAndCodeOfTheReadme() throws IOException {
+    assertThat(code(Files.readString(CHINESE)))
+        .hasSizeGreaterThan(20)
+        .containsExactlyInAnyOrderElementsOf(code(readmeUpToItsLimits()));
+  }
+
+  @Test
+  void chinesePageHasTheSectionsAndLinksOfTheReadme() throws IOException {
+    String chinese = Files.readString(CHINESE);
+    String english = readmeUpToItsLimits();
+
+    assertThat(chinese.lines().filter(line -> line.startsWith("## ")))
+        .hasSameSizeAs(english.lines().filter(line -> line.startsWith("## ")).toList());
+    assertThat(targets(CHINESE, chinese).filter(target -> !target.equals(README)))
+        .containsExactlyInAnyOrderElementsOf(
+            targets(README, english).filter(target -> !target.equals(CHINESE)).toList());
+  }
+
+  @Test
+  void linksLeadToFilesAndSections() throws IOException {
+    List<String> broken = new ArrayList<>();
+    for (Path page : Checkout.files(".md")) {
+      for (MatchResult link : LINK.matcher(Files.readString(page)).results().toList()) {
+        Path target = target(page, link);
+        if (!Files.exists(target)
+            || (link.group(2) != null && !anchors(target).contains(link.group(2)))) {
+          broken.add(Checkout.ROOT.relativize(page) + ": " + link.group());
+        }
+      }
+    }
+    assertThat(broken).isEmpty();
+  }
+
+  @Test
+  void onlyThePageOnUpgradesNamesSchemas() throws IOException {
+    for (Path page : Checkout.files(".md")) {
+      if (!page.endsWith("upgrades.md")) {
+        assertThat(Files.readString(page).lines())
+            .as("%s names versions, not schemas", page)
+            .noneMatch(Pattern.compile("[Ss]chema \\d|SNAPSHOT").asPredicate());
+      }
+    }
+  }
+
+  private static String readmeUpToItsLimits() throws IOException {
+    String readme = Files.readString(README);
+    return readme.substring(0, readme.indexOf("## Manual"));
+  }
+
+  /** Returns blocks, commands and inline code. Diagrams and shell comments are translated. */
+  private static List<String> code(String page) {
+    return CODE.matcher(DIAGRAM.matcher(page).replaceAll(""))
+        .results()
+        .map(code -> code.group().replaceAll(" +# .*", ""))
+        .toList();
+  }
+
+  private static Stream<Path> targets(Path page, String text) {
+    return LINK.matcher(text).results().map(link -> target(page, link));
+  }
+
+  private static Path target(Path page, MatchResult link) {
+    return link.group(1).isEmpty() ? page : page.resolveSibling(link.group(1)).normalize();
+  }
+
+  private static List<String> anchors(Path page) throws IOException {
+    return Pattern.compile("(?m)^#+ (.+)$|<a id=\"(.+?)\"")
+        .matcher(Files.readString(page))
+        .results()
+        .map(found -> found.group(1) == null ? found.group(2) : anchor(found.group(1)))
+        .toList();
+  }
+
+  private static String anchor(String heading) {
+    return heading.toLowerCase(Locale.ROOT).replaceAll("[^\\p{L}\\d _-]", "").replace(' ', '-');
+  }
+}
