@@ -417,6 +417,40 @@
       <build>
         <plugins>
           <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <!-- The version that rocketmq-spring 2.3.0 brings, for OldestClassicClientIT. -->
+              <execution>
+                <id>oldest-classic-client</id>
+                <phase>pre-integration-test</phase>
+                <goals>
+                  <goal>copy</goal>
+                </goals>
+                <configuration>
+                  <outputDirectory>${project.build.directory}/oldest-classic-client</outputDirectory>
+                  <artifactItems>
+                    <artifactItem>
+                      <groupId>org.apache.rocketmq</groupId>
+                      <artifactId>rocketmq-client</artifactId>
+                      <version>5.2.0</version>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>org.apache.rocketmq</groupId>
+                      <artifactId>rocketmq-common</artifactId>
+                      <version>5.2.0</version>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>org.apache.rocketmq</groupId>
+                      <artifactId>rocketmq-remoting</artifactId>
+                      <version>5.2.0</version>
+                    </artifactItem>
+                  </artifactItems>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
             <groupId>org.cyclonedx</groupId>
             <artifactId>cyclonedx-maven-plugin</artifactId>
             <executions>
