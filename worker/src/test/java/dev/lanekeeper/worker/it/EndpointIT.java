@@ -39,6 +39,8 @@ class EndpointIT {
   private String url = "";
   private String actuator = "";
 
+  /** In the default build, {@link SpringServiceIT} uses the endpoint of this service. */
+  @Tag("long")
   @Test
   void groupsAreRepairedWithoutSpringSecurity() throws Exception {
     try (JavaProcess service = start(3, ACTIONS)) {

@@ -12,6 +12,11 @@ import dev.lanekeeper.testing.TestBroker;
 import dev.lanekeeper.testing.TestDatabases;
 import dev.lanekeeper.testing.TestOptions;
 import dev.lanekeeper.worker.console.FormClient;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -97,7 +102,11 @@ class SpringServiceIT {
           .contains(
               combination.hasReportDatabase() ? "meant for the data source 'report'" : "rejected");
       database.execute("update test_control set rejected_customer = ''");
-      redriveInConsole(service.topic(), url);
+      if (combination.bootVersion() == 3) {
+        redriveAtTheEndpoint(service, url);
+      } else {
+        redriveInConsole(service.topic(), url);
+      }
 
       awaitNumber(
           database,
@@ -172,6 +181,8 @@ class SpringServiceIT {
                 "spring.datasource.hikari.maximum-pool-size=16",
                 "spring.datasource.connection-fetch=lazy",
                 "report.url=" + reportUrl,
+                "management.endpoints.web.exposure.include=lanekeeper",
+                "management.endpoint.lanekeeper.access=unrestricted",
                 "lanekeeper.invisible-time=10s",
                 "lanekeeper.relay-lease=5s"));
     properties.addAll(List.of(more));
@@ -194,6 +205,26 @@ class SpringServiceIT {
         .atMost(SpringService.TIMEOUT)
         .until(() -> database.select(query).mapTo(Long.class).findFirst(), Optional::isPresent)
         .orElseThrow();
+  }
+
+  /** The service has a web server, and no Spring Security. */
+  private static void redriveAtTheEndpoint(SpringService service, String url) throws Exception {
+    String port =
+        SpringService.awaitOutput(service.running().get(0), "started on port (\\d+)").group(1);
+    String consumer = "http://127.0.0.1:" + port + "/actuator/lanekeeper/" + service.topic();
+    HttpClient client = HttpClient.newHttpClient();
+    HttpRequest parked = HttpRequest.newBuilder(URI.create(consumer)).build();
+    HttpRequest redrive =
+        HttpRequest.newBuilder(URI.create(consumer + "/redrive"))
+            .header("Content-Type", "application/json")
+            .POST(BodyPublishers.ofString("{\"group\": \"c0\", \"reason\": \"fixed\"}"))
+            .build();
+
+    assertThat(client.send(parked, BodyHandlers.ofString()).body())
+        .contains("\"group\":\"c0\"", "meant for the data source 'report'");
+    assertThat(client.send(redrive, BodyHandlers.ofString()).body()).contains("\"done\":true");
+    assertThat(TestDatabases.query(Jdbi.create(url), "select author from operator_action"))
+        .containsExactly("anonymous");
   }
 
   private void redriveInConsole(String topic, String url) throws Exception {
