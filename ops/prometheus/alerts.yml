@@ -37,7 +37,7 @@ groups:
           runbook: ops/README.md#the-database-was-restored
 
       - alert: LanekeeperNotReceiving
-        expr: lanekeeper_receive_idle_seconds > 120 unless on (job, instance) (lanekeeper_outage == 1 or lanekeeper_paused == 1 or lanekeeper_lanes_busy > 0)
+        expr: lanekeeper_receive_idle_seconds > 120 unless on (job, instance, consumer_group, topic) (lanekeeper_outage == 1 or lanekeeper_paused == 1 or lanekeeper_lanes_busy > 0)
         for: 1m
         labels: {severity: page}
         annotations:

@@ -29,7 +29,7 @@
 <header class="top">
   <div class="brand"><a href="${layout.links().root()}">Lanekeeper</a>
     @if(layout.scope().isPresent())
-      <span class="consumer" title="Consumer group">${layout.scope().get().consumerGroup()}</span>
+      <span class="consumer" title="Consumer group">${layout.scope().get().label()}</span>
       @if(layout.links().showsAll())<a class="switch" href="${layout.links().root()}all" aria-label="Switch the consumer group">Switch</a>@endif
     @endif
   </div>

@@ -22,7 +22,7 @@
 @param int moreCauses
 @param List<OutboxBacklog> outbox
 @template.layout(layout = layout, isLive = true, content = @`
-  @template.headline(layout = layout, conditions = status.conditions(outbox), prefix = others.isEmpty() ? "" : status.consumerGroup() + ": ")
+  @template.headline(layout = layout, conditions = status.conditions(outbox), prefix = others.isEmpty() ? "" : layout.scope().get().label() + ": ")
   @if(!others.isEmpty())
     <p class="elsewhere">Other consumer groups need attention.
       @for(ConsumerStatus other : others)
@@ -98,7 +98,7 @@
     @endif
     @if(layout.user().mayChange() && layout.pause().isEmpty())
       <div class="changes">
-        @template.change(layout = layout, route = "pause-workers", about = Map.of(), label = "Pause all workers", button = "Pause them", content = @`
+        @template.change(layout = layout, route = "pause-workers", about = Map.of(), label = layout.scope().get().topic().map(topic -> "Pause all workers of topic " + topic).orElse("Pause all workers"), button = "Pause them", content = @`
           <p>They finish the messages that they are processing. Then they close their connections to the database, so that you can stop it.</p>
           <label>Continue after (optional) <input name="for" value="${layout.user().submittedValue("pause-workers", "for")}" placeholder="10m" autocomplete="off"></label>
         `)

@@ -48,6 +48,7 @@ class LibraryTest {
           "BlockedQueues.hasReading",
           "BlockedQueues.oldest",
           "BrokerWatch.missing",
+          "ConsumerNames.groupOf",
           "Deferrals.backlog",
           "HandlerWatchdog.hanging",
           "Processing.deferrals",

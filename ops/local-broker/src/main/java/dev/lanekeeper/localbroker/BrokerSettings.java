@@ -29,6 +29,7 @@ final class BrokerSettings {
     config.setNamesrvAddr(ports.namesrvAddress());
     config.setAutoCreateTopicEnable(false);
     config.setAutoCreateSubscriptionGroup(false);
+    config.setEnablePropertyFilter(true);
     config.setRegisterNameServerPeriod((int) TimeUnit.SECONDS.toMillis(10));
     // The time without a heartbeat after which a client is considered dead. The broker needs this
     // setting because it tracks the connected clients if RocketMQ's proxy runs in LOCAL mode.

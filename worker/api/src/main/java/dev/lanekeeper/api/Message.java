@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  * this record.
  *
  * @param consumerGroup the consumer group that processes it. If several consumer groups share your
- *     tables, use this name to keep their rows apart
+ *     tables, use this name to keep their rows apart. If the group has several topics, only one of
+ *     them has this name, and the others have {@code GROUP@TOPIC}
  * @param topic the topic that it came from
  * @param messageGroup the ordering key. Messages of one group are handled one after the other
  * @param dedupKey identifies the event, also when it is sent or delivered again

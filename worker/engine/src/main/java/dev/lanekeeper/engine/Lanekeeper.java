@@ -105,9 +105,24 @@ public interface Lanekeeper extends AutoCloseable {
   /**
    * Returns the consumer of a consumer group.
    *
-   * @throws IllegalArgumentException if there is none
+   * @throws IllegalArgumentException if there is none, or the group has several topics
    */
   LaneConsumer consumer(String consumerGroup);
+
+  /**
+   * Returns the consumer of one of a consumer group's topics.
+   *
+   * @throws IllegalArgumentException if there is none
+   */
+  default LaneConsumer consumer(String topic, String consumerGroup) {
+    return consumers().stream()
+        .filter(each -> each.topic().equals(topic) && each.consumerGroup().equals(consumerGroup))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new IllegalArgumentException(
+                    "consumer group " + consumerGroup + " has no topic " + topic));
+  }
 
   /**
    * Configures a {@link Lanekeeper}. Its settings and interceptors apply to all consumers. Not
@@ -127,7 +142,10 @@ public interface Lanekeeper extends AutoCloseable {
      */
     Builder relayBroker(ClientConfiguration configuration);
 
-    /** Adds a consumer. Each one needs a handler and a consumer group of its own. */
+    /**
+     * Adds a consumer. Each one needs a handler. Consumers of different topics may have the same
+     * consumer group; their messages, rules and pauses are separate.
+     */
     Builder consumer(String topic, String consumerGroup, Consumer<ConsumerBuilder> configuration);
 
     /**
@@ -156,7 +174,10 @@ public interface Lanekeeper extends AutoCloseable {
       throw new UnsupportedOperationException();
     }
 
-    /** Publishes metrics to this registry, with the tag {@code consumer_group}. */
+    /**
+     * Publishes metrics to this registry, with the tag {@code consumer_group}. If a consumer group
+     * has several topics, the metrics of all consumers also have the tag {@code topic}.
+     */
     Builder meterRegistry(MeterRegistry registry);
 
     /** Records spans for each message. Traced messages do not share transactions. */

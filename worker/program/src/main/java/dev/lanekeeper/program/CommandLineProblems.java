@@ -75,7 +75,7 @@ record CommandLineProblems(
   private static String check(ParseResult parsed, Settings settings) {
     if (parsed.commandSpec().userObject() instanceof ValidatingCommand command) {
       Problems problems = new Problems();
-      command.check(problems, settings.environment());
+      command.check(problems, settings);
       try {
         problems.throwIfAny();
       } catch (ProgramException found) {

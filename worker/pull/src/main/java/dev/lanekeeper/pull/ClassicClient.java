@@ -15,11 +15,13 @@ import dev.lanekeeper.engine.internal.receive.PullClient;
 import dev.lanekeeper.engine.internal.receive.PullDispatcher;
 import dev.lanekeeper.engine.internal.receive.Receiver;
 import java.time.Duration;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.apache.rocketmq.client.ClientConfig;
 import org.apache.rocketmq.client.apis.ClientConfiguration;
+import org.apache.rocketmq.client.apis.consumer.FilterExpression;
 
 /** Creates receivers and senders on RocketMQ's classic client. Stateless. */
 public final class ClassicClient implements PullClient, ClassicSenders {
@@ -29,8 +31,11 @@ public final class ClassicClient implements PullClient, ClassicSenders {
 
   @Override
   public Receiver receiver(
-      NameServers nameServers, Receiver.Parts parts, PullDispatcher dispatcher) {
-    return new PullReceiver(nameServers, parts, dispatcher);
+      NameServers nameServers,
+      Map<String, FilterExpression> subscriptions,
+      Receiver.Parts parts,
+      PullDispatcher dispatcher) {
+    return new PullReceiver(nameServers, subscriptions, parts, dispatcher);
   }
 
   @Override
@@ -75,10 +80,13 @@ public final class ClassicClient implements PullClient, ClassicSenders {
 
   /** Applies the settings that consumers and producers share. */
   static void configure(
-      ClientConfig client, NameServers nameServers, ClientConfiguration configuration) {
+      ClientConfig client,
+      NameServers nameServers,
+      ClientConfiguration configuration,
+      String topic) {
     client.setNamesrvAddr(nameServers.endpoints().toString());
     // Clients with the same instance name would share their connections, hooks and queue locks.
-    client.setInstanceName(INSTANCE_PREFIX + UUID.randomUUID());
+    client.setInstanceName(PullClient.instancePrefix(topic) + UUID.randomUUID());
     client.setUseTLS(configuration.isSslEnabled());
     client.setVipChannelEnabled(false);
     client.setMqClientApiTimeout((int) configuration.getRequestTimeout().toMillis());

@@ -47,7 +47,7 @@ final class ClassicSender implements MessageSender {
     this.tracer = new SendTracer(spans, topic);
     this.producer =
         new DefaultMQProducer(nameServers.qualify(PRODUCER_GROUP), new RequestSigner(nameServers));
-    ClassicClient.configure(producer, nameServers, configuration);
+    ClassicClient.configure(producer, nameServers, configuration, topic);
     producer.setSendMsgTimeout((int) configuration.getRequestTimeout().toMillis());
     // A late retry of the client could arrive after the next message, and break the order.
     producer.setRetryTimesWhenSendAsyncFailed(0);

@@ -16,7 +16,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.apache.rocketmq.client.apis.consumer.FilterExpression;
+import org.apache.rocketmq.client.apis.consumer.FilterExpressionType;
 import org.apache.rocketmq.client.consumer.DefaultMQPushConsumer;
+import org.apache.rocketmq.client.consumer.MessageSelector;
 import org.apache.rocketmq.client.consumer.listener.ConsumeOrderlyContext;
 import org.apache.rocketmq.client.consumer.listener.ConsumeOrderlyStatus;
 import org.apache.rocketmq.client.consumer.listener.MessageListenerOrderly;
@@ -59,7 +62,7 @@ final class OrderedConsumer implements MessageListenerOrderly, AutoCloseable {
   private final PullDispatcher dispatcher;
   private final ResponseWatch responses;
   private final DefaultMQPushConsumer consumer;
-  private final String qualifiedTopic;
+  private final NameServers nameServers;
   private final Set<Thread> listenerThreads = new HashSet<>();
   private boolean closing;
   private volatile boolean abandoned;
@@ -68,7 +71,8 @@ final class OrderedConsumer implements MessageListenerOrderly, AutoCloseable {
   OrderedConsumer(NameServers nameServers, Receiver.Parts parts, PullDispatcher dispatcher) {
     this.parts = parts;
     this.dispatcher = dispatcher;
-    this.qualifiedTopic = nameServers.qualify(parts.settings().topic());
+    this.nameServers = nameServers;
+    String topic = parts.settings().topic();
     this.responses =
         new ResponseWatch(
             new RequestSigner(nameServers), parts.client().getRequestTimeout(), parts.nanoTime());
@@ -76,8 +80,9 @@ final class OrderedConsumer implements MessageListenerOrderly, AutoCloseable {
         new DefaultMQPushConsumer(
             nameServers.qualify(parts.settings().consumerGroup()),
             responses,
-            new QueueAllocation(this::isLocked, this::allocated));
-    ClassicClient.configure(consumer, nameServers, parts.client());
+            new QueueAllocation(
+                topic, nameServers.qualify(topic), this::isLocked, this::allocated));
+    ClassicClient.configure(consumer, nameServers, parts.client(), topic);
     configureDelivery();
     configureBatches();
   }
@@ -109,10 +114,17 @@ final class OrderedConsumer implements MessageListenerOrderly, AutoCloseable {
     consumer.setConsumeThreadMax(MAX_THREADS);
   }
 
-  /** Connects, and begins to receive in the background. */
-  void start() {
+  /**
+   * Connects, and begins to receive in the background.
+   *
+   * @param subscriptions all topics of the group, although this client receives only one. A broker
+   *     replaces a group's subscriptions with those of each heartbeat
+   */
+  void start(Map<String, FilterExpression> subscriptions) {
     try {
-      consumer.subscribe(qualifiedTopic, parts.settings().filter().getExpression());
+      for (Map.Entry<String, FilterExpression> subscription : subscriptions.entrySet()) {
+        subscribe(nameServers.qualify(subscription.getKey()), subscription.getValue());
+      }
       consumer.registerMessageListener(this);
       consumer.start();
     } catch (MQClientException | IllegalStateException failure) {
@@ -123,6 +135,14 @@ final class OrderedConsumer implements MessageListenerOrderly, AutoCloseable {
           "the classic client cannot start: "
               + String.valueOf(failure.getMessage()).lines().findFirst().orElse(""),
           failure);
+    }
+  }
+
+  private void subscribe(String topic, FilterExpression filter) throws MQClientException {
+    if (filter.getFilterExpressionType() == FilterExpressionType.SQL92) {
+      consumer.subscribe(topic, MessageSelector.bySql(filter.getExpression()));
+    } else {
+      consumer.subscribe(topic, filter.getExpression());
     }
   }
 

@@ -7,8 +7,10 @@ import dev.lanekeeper.engine.internal.receive.Receiver;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import org.apache.rocketmq.client.apis.consumer.FilterExpression;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +26,7 @@ final class PullReceiver implements Receiver {
   private static final Duration FIRST_PULL_DELAY = Duration.ofSeconds(2);
 
   private final NameServers nameServers;
+  private final Map<String, FilterExpression> subscriptions;
   private final Parts parts;
   private final PullDispatcher dispatcher;
   private final Set<OrderedConsumer> closing = new HashSet<>();
@@ -31,8 +34,13 @@ final class PullReceiver implements Receiver {
   private boolean stopping;
   private long checkedAt;
 
-  PullReceiver(NameServers nameServers, Parts parts, PullDispatcher dispatcher) {
+  PullReceiver(
+      NameServers nameServers,
+      Map<String, FilterExpression> subscriptions,
+      Parts parts,
+      PullDispatcher dispatcher) {
     this.nameServers = nameServers;
+    this.subscriptions = subscriptions;
     this.parts = parts;
     this.dispatcher = dispatcher;
     this.checkedAt = parts.nanoTime().getAsLong();
@@ -46,7 +54,7 @@ final class PullReceiver implements Receiver {
   private OrderedConsumer connect() {
 
     OrderedConsumer consumer = new OrderedConsumer(nameServers, parts, dispatcher);
-    consumer.start();
+    consumer.start(subscriptions);
     return consumer;
   }
 

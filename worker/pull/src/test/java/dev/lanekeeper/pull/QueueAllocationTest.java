@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Test;
 
 class QueueAllocationTest {
 
-  private static final String WORKER = "10.0.0.1@lanekeeper-a";
-  private static final String SECOND_WORKER = "10.0.0.2@lanekeeper-b";
+  private static final String WORKER = "10.0.0.1@lanekeeper-orders#a";
+  private static final String SECOND_WORKER = "10.0.0.2@lanekeeper-orders#b";
   private static final String OLD_INSTANCE = "10.0.0.3@17#4711";
   private static final List<String> ALL = List.of(WORKER, SECOND_WORKER, OLD_INSTANCE);
   private static final List<MessageQueue> QUEUES =
@@ -35,6 +35,27 @@ class QueueAllocationTest {
   }
 
   @Test
+  void clientsOfOtherTopicsGetNoQueue() {
+    List<String> clients = List.of("10.0.0.1@lanekeeper-orders-v2#c", WORKER, SECOND_WORKER);
+    List<MessageQueue> otherTopic = List.of(new MessageQueue("orders-v2", "a", 0));
+
+    assertThat(allocation(queue -> false).allocate("g", WORKER, QUEUES, clients))
+        .extracting(MessageQueue::getQueueId)
+        .containsExactly(0, 1, 2);
+    assertThat(otherConsumers).isZero();
+    assertThat(allocation(queue -> false).allocate("g", WORKER, otherTopic, clients)).isEmpty();
+  }
+
+  @Test
+  void workerTakesWhatOtherConsumersLeaveToClientsOfOtherTopics() {
+    List<String> clients = List.of("10.0.0.1@lanekeeper-bills#c", WORKER, OLD_INSTANCE);
+
+    assertThat(allocation(queue -> false).allocate("g", WORKER, QUEUES, clients))
+        .extracting(MessageQueue::getQueueId)
+        .containsExactly(0, 1, 2, 3);
+  }
+
+  @Test
   void retryTopicIsNotConsumed() {
     List<MessageQueue> retries = List.of(new MessageQueue("%RETRY%g", "a", 0));
 
@@ -42,6 +63,7 @@ class QueueAllocationTest {
   }
 
   private QueueAllocation allocation(Predicate<MessageQueue> isLocked) {
-    return new QueueAllocation(isLocked, (queues, others) -> otherConsumers = others);
+    return new QueueAllocation(
+        "orders", "orders", isLocked, (queues, others) -> otherConsumers = others);
   }
 }

@@ -14,7 +14,8 @@ import org.springframework.stereotype.Component;
  * implements {@link MessageHandler} or {@link EffectHandler}. It must be thread-safe.
  *
  * <p>All attributes accept {@code ${...}} placeholders. They override {@code lanekeeper.*}, and are
- * overridden by {@code lanekeeper.consumers.GROUP.*}. An empty attribute sets nothing.
+ * overridden by {@code lanekeeper.consumers.GROUP.*} and {@code
+ * lanekeeper.consumers.GROUP.topics.TOPIC.*}. An empty attribute sets nothing.
  */
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
@@ -24,7 +25,7 @@ public @interface LaneListener {
   /** The topic to receive from. */
   String topic();
 
-  /** An ordered RocketMQ consumer group that no other listener uses. */
+  /** An ordered RocketMQ consumer group. Listeners of other topics may have the same one. */
   String consumerGroup();
 
   /** The message field that contains the message group, such as {@code json:/customer}. */
@@ -47,6 +48,12 @@ public @interface LaneListener {
 
   /** The tags to receive, such as {@code purchase || refund}. The default is all tags. */
   String tags() default "";
+
+  /**
+   * An SQL92 condition on the properties of the messages to receive, such as {@code region = 'eu'}.
+   * It replaces {@link #tags}. The brokers need {@code enablePropertyFilter=true}.
+   */
+  String sqlFilter() default "";
 
   /**
    * The most messages that share a transaction, such as {@code 32}. This is much faster under load,

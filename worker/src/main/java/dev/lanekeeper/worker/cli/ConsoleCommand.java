@@ -5,6 +5,7 @@ import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.StopSignal;
 import dev.lanekeeper.engine.internal.operate.request.RequestClient;
+import dev.lanekeeper.engine.internal.store.consumer.ConsumerNames;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.help.InSection;
 import dev.lanekeeper.program.help.Section;
@@ -119,7 +120,8 @@ final class ConsoleCommand extends ConsumerGroupCommand {
    * given on its command line may be wrong for the others.
    */
   private RequestClient newClient(LocalHandler handler, Database database, String consumerGroup) {
-    if (consumerGroup.equals(consumerGroup())) {
+    if (consumerGroup.equals(consumerGroup())
+        || ConsumerNames.groupOf(consumerGroup).equals(consumerGroup())) {
       return handler.newClient(database, consumerGroup);
     }
     return new RequestClient(

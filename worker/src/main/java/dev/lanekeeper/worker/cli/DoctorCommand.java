@@ -8,7 +8,7 @@ import dev.lanekeeper.engine.internal.doctor.Diagnosis;
 import dev.lanekeeper.engine.internal.doctor.Doctor;
 import dev.lanekeeper.engine.internal.doctor.Finding;
 import dev.lanekeeper.engine.internal.doctor.Severity;
-import dev.lanekeeper.engine.internal.settings.ConsumerSettings;
+import dev.lanekeeper.engine.internal.store.consumer.ConsumerNames;
 import dev.lanekeeper.program.ProgramCommand;
 import dev.lanekeeper.program.broker.BrokerOptions;
 import dev.lanekeeper.program.database.Database;
@@ -20,10 +20,15 @@ import dev.lanekeeper.worker.config.HandlerOptions;
 import dev.lanekeeper.worker.config.LifecycleOptions;
 import dev.lanekeeper.worker.config.ProcessOptions;
 import dev.lanekeeper.worker.config.ReceiveOptions;
+import dev.lanekeeper.worker.config.TopicSettings;
 import dev.lanekeeper.worker.handler.Handlers;
 import java.io.PrintWriter;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.jdbi.v3.core.JdbiException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -67,21 +72,31 @@ final class DoctorCommand extends ProgramCommand {
 
   @Override
   public Integer call() {
-    ConsumerSettings settings = EngineOptions.settings(spec);
-    settings.checkProcessing();
-    settings.lanes(1);
-    List<Finding> findings =
-        new ArrayList<>(
-            examine(
-                    settings.checkContext(
-                        receive.topic(),
-                        receive.group(),
-                        broker,
-                        database.isEmbedded(),
-                        database.flags()))
-                .findings());
-    findings.add(handlers());
-    Diagnosis diagnosis = new Diagnosis(findings);
+    List<TopicSettings> topics =
+        receive.topics(EngineOptions.settings(spec), handling, TopicSettings.sourceOf(spec));
+    List<String> names = topics.stream().map(TopicSettings::topic).toList();
+    Map<Finding, List<String>> topicsByFinding = new LinkedHashMap<>();
+    for (TopicSettings topic : topics) {
+      topic.settings().checkTypes();
+      topic.settings().checkProcessing();
+      topic.settings().lanes(1);
+      List<Finding> findings = new ArrayList<>(examine(topic, names).findings());
+      findings.add(handlers(topic));
+      findings.forEach(
+          finding ->
+              topicsByFinding
+                  .computeIfAbsent(finding, first -> new ArrayList<>())
+                  .add(topic.topic()));
+    }
+    Diagnosis diagnosis =
+        new Diagnosis(
+            topicsByFinding.entrySet().stream()
+                .map(
+                    found ->
+                        found.getValue().containsAll(names)
+                            ? found.getKey()
+                            : withTopics(found.getKey(), found.getValue()))
+                .toList());
     PrintWriter out = out();
     switch (output.format()) {
       case JSON -> detailedTable(diagnosis).print(out, OutputFormat.JSON);
@@ -95,21 +110,47 @@ final class DoctorCommand extends ProgramCommand {
     return diagnosis.exitCode().code();
   }
 
-  private Diagnosis examine(CheckContext checkContext) {
+  /** Names the topics of a finding that does not apply to all of them. */
+  private static Finding withTopics(Finding finding, List<String> topics) {
+    return new Finding(
+        finding.check(),
+        finding.severity(),
+        String.join(", ", topics) + ": " + finding.what(),
+        finding.why(),
+        finding.remedy());
+  }
+
+  private Diagnosis examine(TopicSettings topic, List<String> allTopics) {
+    Function<String, CheckContext> contextOf =
+        name ->
+            topic
+                .settings()
+                .checkContext(topic.topic(), name, broker, database.isEmbedded(), database.flags());
+    CheckContext withoutDatabase = contextOf.apply(receive.group());
     if (Database.isMissingEmbeddedFile(database.url())) {
-      return Doctor.examineWithoutDatabase(broker, checkContext);
+      return Doctor.examineWithoutDatabase(broker, withoutDatabase);
     }
     try (Database open = Database.openShared(database.settings(CONNECTIONS, System.getenv()))) {
-      return Doctor.examine(broker, open, checkContext);
+      return Doctor.examine(
+          broker, open, contextOf.apply(storedName(open, topic.topic(), allTopics)));
     } catch (ProgramException failure) {
-      return Doctor.examine(broker, failure, checkContext);
+      return Doctor.examine(broker, failure, withoutDatabase);
+    }
+  }
+
+  private String storedName(Database open, String topic, List<String> allTopics) {
+    try {
+      return open.reading()
+          .withHandle(handle -> new ConsumerNames(receive.group()).find(handle, topic, allTopics));
+    } catch (JdbiException unreadable) {
+      return receive.group(); // The check of the schema reports the reason.
     }
   }
 
   /** Creates the handlers, as a worker would, and closes them again. */
-  private Finding handlers() {
+  private Finding handlers(TopicSettings topic) {
     try (Handlers handlers =
-        new Handlers(handling.builtIn(builtIn), handling.paths(), handling.names())) {
+        new Handlers(handling.builtIn(builtIn), handling.paths(), topic.handlerNames())) {
       return new Finding(HANDLERS, Severity.OK, handlers.description(), "", "");
     } catch (ProgramException failure) {
       return new Finding(

@@ -1,6 +1,7 @@
 package dev.lanekeeper.worker.cli;
 
 import dev.lanekeeper.api.HandlerProvider;
+import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.settings.Problems;
 import dev.lanekeeper.engine.internal.runtime.EngineBuilder;
 import dev.lanekeeper.engine.internal.settings.ConsumerSettings;
@@ -13,6 +14,7 @@ import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.database.DatabaseOptions;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.output.Table;
+import dev.lanekeeper.program.settings.Settings;
 import dev.lanekeeper.program.settings.ValidatingCommand;
 import dev.lanekeeper.program.tracing.Tracing;
 import dev.lanekeeper.worker.config.EngineOptions;
@@ -22,7 +24,8 @@ import dev.lanekeeper.worker.config.LogFormat;
 import dev.lanekeeper.worker.config.LogOptions;
 import dev.lanekeeper.worker.config.ProcessOptions;
 import dev.lanekeeper.worker.config.ReceiveOptions;
-import dev.lanekeeper.worker.handler.Handlers;
+import dev.lanekeeper.worker.config.TopicSettings;
+import dev.lanekeeper.worker.handler.TopicHandlers;
 import dev.lanekeeper.worker.monitor.Logs;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -30,6 +33,7 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -75,48 +79,93 @@ final class RunCommand extends ProgramCommand implements ValidatingCommand {
 
   @Override
   public Integer call() throws InterruptedException {
+    Optional<Settings> source = TopicSettings.sourceOf(spec);
     Problems problems = new Problems();
-    check(problems, System.getenv());
+    check(problems, System.getenv(), source);
     problems.throwIfAny();
+    List<TopicSettings> topics = topics(source);
     if (logging.format() == LogFormat.JSON) {
-      Logs.asJson(Map.of("topic", receive.topic(), "consumer_group", receive.group()));
+      Logs.asJson(
+          topics.size() == 1
+              ? Map.of("topic", topics.get(0).topic(), "consumer_group", receive.group())
+              : Map.of("consumer_group", receive.group()));
     }
     try (Tracing tracing = Tracing.open("lanekeeper-worker", SPAN_EXPORT_TIMEOUT, System.getenv());
-        Handlers handlers =
-            new Handlers(handling.builtIn(builtIn), handling.paths(), handling.names())) {
-      return run(handlers, tracing);
+        TopicHandlers handlers = new TopicHandlers(handling.builtIn(builtIn), handling.paths())) {
+      topics.forEach(topic -> handlers.load(topic.handlerNames()));
+      return run(topics, handlers, tracing);
     }
+  }
+
+  private List<TopicSettings> topics(Optional<Settings> source) {
+    return receive.topics(EngineOptions.settings(spec), handling, source);
   }
 
   @Override
   public void check(Problems problems, Map<String, String> environment) {
+    check(problems, environment, Optional.empty());
+  }
+
+  @Override
+  public void check(Problems problems, Settings settings) {
+    check(problems, settings.environment(), Optional.of(settings));
+  }
+
+  private void check(
+      Problems problems, Map<String, String> environment, Optional<Settings> source) {
     problems
-        .collect(
-            () ->
-                EngineOptions.settings(spec)
-                    .check(receive.topic(), receive.group(), broker.requestTimeout()))
-        .collect(handling::check)
+        .collect(() -> checkTopics(topics(source)))
         .collect(() -> database.settings(1, environment))
         .collect(() -> BrokerOptions.checkCredentials(environment));
   }
 
-  private int run(Handlers handlers, Tracing tracing) throws InterruptedException {
+  /** Reports the problems of the first topic that has any, because most settings are common. */
+  private void checkTopics(List<TopicSettings> topics) {
+    for (TopicSettings topic : topics) {
+      try {
+        new Problems()
+            .collect(
+                () ->
+                    topic.settings().check(topic.topic(), receive.group(), broker.requestTimeout()))
+            .collect(() -> handling.check(topic.handlerNames()))
+            .throwIfAny();
+      } catch (ProgramException invalid) {
+        throw topics.size() == 1
+            ? invalid
+            : new ProgramException(
+                invalid.exitCode(),
+                "topic " + topic.topic() + ": " + invalid.getMessage(),
+                invalid);
+      }
+    }
+  }
+
+  private int run(List<TopicSettings> topics, TopicHandlers handlers, Tracing tracing)
+      throws InterruptedException {
     ConsumerSettings settings = EngineOptions.settings(spec);
-    try (Database open =
-        Database.open(database.settings(PoolSizes.of(settings), System.getenv()))) {
+    int connections =
+        settings
+            .poolSize()
+            .orElse(topics.stream().map(TopicSettings::settings).mapToInt(PoolSizes::of).sum());
+    try (Database open = Database.open(database.settings(connections, System.getenv()))) {
       WorkerProcess host = new WorkerProcess(open, database.flags(), lifecycle, settings.mode());
       EngineBuilder builder =
-          host.builder()
-              .broker(broker.clientConfiguration())
-              .spans(tracing.spans())
-              .consumer(
-                  receive.topic(),
-                  receive.group(),
-                  consumer ->
-                      consumer.handler(String.join(",", handling.names()), handlers.handler()));
+          host.builder().broker(broker.clientConfiguration()).spans(tracing.spans());
       settings.values().forEach((setting, value) -> builder.set(setting.key(), value));
-      WorkerProcess.Result result =
-          host.run(builder.build(), receive.group(), handlers.description());
+      for (TopicSettings topic : topics) {
+        builder.consumer(
+            topic.topic(),
+            receive.group(),
+            consumer -> {
+              List<String> names = topic.handlerNames();
+              consumer.handler(String.join(",", names), handlers.load(names).handler());
+              topic
+                  .settings()
+                  .values()
+                  .forEach((setting, value) -> consumer.set(setting.key(), value));
+            });
+      }
+      WorkerProcess.Result result = host.run(builder.build(), handlers.description());
       summary(result.summary()).print(out(), output.format());
       return result.exitCode().code();
     }

@@ -2,6 +2,7 @@ package dev.lanekeeper.worker.cli;
 
 import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.engine.internal.store.consumer.TopicConsumer;
 import dev.lanekeeper.program.DistinctFiles;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.output.OutputOptions;
@@ -108,8 +109,8 @@ final class VerifyCommand extends ConsumerGroupCommand {
   }
 
   private VerificationTotals compare(Database database, ReceiptsFile file, VerifyReport report) {
-    return new Verification(
-            database.reading(), consumerGroup(), groupOptions.topic(), report::onFinding)
+    TopicConsumer topic = groupOptions.onlyTopic(database.reading());
+    return new Verification(database.reading(), topic.name(), topic.topic(), report::onFinding)
         .compare(file::next);
   }
 }

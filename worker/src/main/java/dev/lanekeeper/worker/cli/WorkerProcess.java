@@ -15,6 +15,7 @@ import dev.lanekeeper.engine.internal.runtime.Host;
 import dev.lanekeeper.engine.internal.runtime.ProcessInfo;
 import dev.lanekeeper.engine.internal.runtime.WorkerRuntime;
 import dev.lanekeeper.engine.internal.settings.ConsumerSettings;
+import dev.lanekeeper.engine.internal.telemetry.HeadOfLine;
 import dev.lanekeeper.engine.internal.telemetry.LogEvent;
 import dev.lanekeeper.engine.internal.telemetry.Summary;
 import dev.lanekeeper.program.database.Database;
@@ -24,6 +25,7 @@ import dev.lanekeeper.worker.monitor.HttpEndpoints;
 import dev.lanekeeper.worker.monitor.Registry;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -62,14 +64,16 @@ final class WorkerProcess implements Host {
   }
 
   /** Runs the engine until it is stopped or idle, and closes the database. */
-  Result run(EngineRuntime engine, String consumerGroup, String handlers)
-      throws InterruptedException {
+  Result run(EngineRuntime engine, String handlers) throws InterruptedException {
     try {
-      WorkerRuntime worker = engine.consumer(consumerGroup).prepare();
+      List<WorkerRuntime> workers = engine.prepare();
       log.info("handlers: {}", handlers);
       Optional<EmbeddedServer> server = database.startServer();
       try {
-        return new Result(serve(engine, worker), worker.summary());
+        ExitCode exitCode = serve(engine, workers);
+        return new Result(
+            exitCode,
+            workers.stream().map(WorkerRuntime::summary).reduce(Summary::plus).orElseThrow());
       } finally {
         server.ifPresent(EmbeddedServer::close);
       }
@@ -93,21 +97,26 @@ final class WorkerProcess implements Host {
    * Runs the engine and the monitoring endpoints. The endpoints close after the database, so that
    * health probes are answered throughout the shutdown.
    */
-  private ExitCode serve(EngineRuntime engine, WorkerRuntime worker) throws InterruptedException {
+  private ExitCode serve(EngineRuntime engine, List<WorkerRuntime> workers)
+      throws InterruptedException {
     stopSignal.install();
     try (HttpEndpoints http =
         HttpEndpoints.open(
             lifecycle.httpHost(),
             lifecycle.httpPort(),
             registry::scrape,
-            worker.health(),
-            worker::slowest)) {
+            workers.stream().map(WorkerRuntime::health).toList(),
+            () ->
+                HeadOfLine.longest(
+                    workers.stream().flatMap(worker -> worker.slowest().heads().stream())))) {
       engine.start();
-      LogEvent.RECEIVING
-          .line()
-          .log("receiving: {}; metrics at {}/metrics", worker.description(), http.url());
-      awaitEnd(worker);
-      Deadline deadline = worker.beginStop();
+      for (WorkerRuntime worker : workers) {
+        LogEvent.RECEIVING
+            .line()
+            .log("receiving: {}; metrics at {}/metrics", worker.description(), http.url());
+      }
+      awaitEnd(workers);
+      Deadline deadline = workers.get(0).beginStop();
       boolean drained = engine.stop();
       new DatabaseShutdown(database).close(drained, deadline.remainingMinus(Duration.ZERO));
       log.info("the database is closed; closing the port {}", http.port());
@@ -118,10 +127,10 @@ final class WorkerProcess implements Host {
     }
   }
 
-  private void awaitEnd(WorkerRuntime worker) throws InterruptedException {
+  private void awaitEnd(List<WorkerRuntime> workers) throws InterruptedException {
     Optional<Duration> untilIdle = lifecycle.untilIdle();
     while (!stopSignal.await(StallDetector.CHECK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
-      if (untilIdle.isPresent() && worker.isIdleFor(untilIdle.get())) {
+      if (untilIdle.isPresent() && areIdleFor(workers, untilIdle.get())) {
         LogEvent.STOPPING
             .line()
             .log("no message for {}: stopping", DurationText.of(untilIdle.get()));
@@ -130,9 +139,17 @@ final class WorkerProcess implements Host {
     }
   }
 
+  private static boolean areIdleFor(List<WorkerRuntime> workers, Duration time) {
+    boolean areIdle = true;
+    for (WorkerRuntime worker : workers) {
+      areIdle &= worker.isIdleFor(time); // Each worker must be asked in every interval.
+    }
+    return areIdle;
+  }
+
   @Override
   public SqlDatabase database(ConsumerSettings settings) {
-    return database;
+    return database.withOwnJdbi();
   }
 
   @Override

@@ -60,6 +60,9 @@ public final class EngineOptions {
         option(EngineSetting.TAGS, "TAGS", Section.RARE)
             .description(
                 "The tags that the broker delivers, separated by commas. Other messages leave gaps in consecutive sequences, so use --ignore-types for those. Default: all tags."),
+        option(EngineSetting.SQL_FILTER, "CONDITION", Section.RARE)
+            .description(
+                "An SQL92 condition on the properties of the messages that the broker delivers, such as \"region = 'eu'\". It replaces --tags, and leaves the same gaps. The brokers need enablePropertyFilter=true. Default: no filter."),
         option(EngineSetting.RECEIVE_LOOPS, "N", Section.RARE)
             .description(
                 "The most receive loops to run in simple mode. A worker runs at most one loop per queue. Default: the value of --concurrency, at most 32."),
@@ -138,7 +141,7 @@ public final class EngineOptions {
     return mixin(
         option(EngineSetting.DB_POOL_SIZE, "N", Section.RARE)
             .description(
-                "The maximum number of database connections, at least 2. With fewer than --concurrency + 1, one transaction less than this number runs at the same time. Calls to other services need no connection. Default: --concurrency + 3."),
+                "The maximum number of database connections, at least 2. With fewer than --concurrency + 1, one transaction less than this number runs at the same time. Calls to other services need no connection. With several topics, their defaults are added up. Default: --concurrency + 3."),
         flag(EngineSetting.PURGE, Section.RARE)
             .description("Delete records whose retention time is over. Default: on."),
         option(EngineSetting.INBOX_RETENTION, "DURATION", Section.DATABASE)

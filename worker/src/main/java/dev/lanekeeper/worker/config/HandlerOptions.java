@@ -42,12 +42,12 @@ public final class HandlerOptions {
   }
 
   /**
-   * Validates the options of the HTTP handler, if it is selected.
+   * Validates the options of the HTTP handler, if it is among the selected ones.
    *
    * @throws dev.lanekeeper.common.ProgramException if an option is missing or invalid
    */
-  public void check() {
-    if (names.contains(HttpProvider.NAME)) {
+  public void check(List<String> selected) {
+    if (selected.contains(HttpProvider.NAME)) {
       http.settings();
     }
   }

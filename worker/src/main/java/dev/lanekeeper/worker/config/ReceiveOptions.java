@@ -1,7 +1,15 @@
 package dev.lanekeeper.worker.config;
 
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.engine.internal.settings.ConsumerSettings;
 import dev.lanekeeper.program.help.InSection;
 import dev.lanekeeper.program.help.Section;
+import dev.lanekeeper.program.settings.Setting;
+import dev.lanekeeper.program.settings.Settings;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -15,7 +23,8 @@ public final class ReceiveOptions {
       names = "--topic",
       paramLabel = "NAME",
       defaultValue = "ledger",
-      description = "The FIFO or NORMAL topic to receive messages from. Default: ${DEFAULT-VALUE}.")
+      description =
+          "The FIFO or NORMAL topic to receive messages from, or several separated by commas. In the settings file, keys such as topics.NAME.handler give a topic its own handler, key rules and filter. Default: ${DEFAULT-VALUE}.")
   private String topic = "ledger";
 
   @Option(
@@ -28,8 +37,38 @@ public final class ReceiveOptions {
 
   @Mixin private CommandSpec engine = EngineOptions.receiving();
 
-  public String topic() {
-    return topic;
+  /** Returns the names in a value of {@code --topic}. */
+  public static List<String> split(String topics) {
+    return Stream.of(topics.split(",", -1)).map(String::strip).distinct().toList();
+  }
+
+  /**
+   * Returns the settings of each topic.
+   *
+   * @throws ProgramException if the settings file has keys of an unknown topic
+   */
+  public List<TopicSettings> topics(
+      ConsumerSettings common, HandlerOptions handling, Optional<Settings> source) {
+    source.ifPresent(this::requireKnownTopics);
+    return split(topic).stream()
+        .map(name -> new TopicSettings(name, handling.names(), common).overriddenBy(source))
+        .toList();
+  }
+
+  /** A misspelled topic would silently get the common handler and rules. */
+  private void requireKnownTopics(Settings source) {
+    List<String> known =
+        split(topic + source.find("topic").map(setting -> "," + setting.value()).orElse(""));
+    for (Setting setting : source.ofTopics()) {
+      if (known.stream().noneMatch(name -> setting.name().startsWith("topics." + name + "."))) {
+        throw new ProgramException(
+            ExitCode.CONFIGURATION,
+            setting.origin()
+                + " belongs to none of the topics "
+                + String.join(", ", known)
+                + "; correct its name, or add the topic to --topic");
+      }
+    }
   }
 
   public String group() {

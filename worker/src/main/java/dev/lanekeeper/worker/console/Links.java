@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * proxy, and lead to pages of the current consumer group. Immutable.
  *
  * @param root the URL of the console's root, relative to the current page
- * @param showsAll whether the console shows all consumer groups
+ * @param showsAll whether the page may link to other consumer groups or topics
  */
 public record Links(String css, String script, String htmx, String root, boolean showsAll) {
   private static final String OVERVIEW = "./";

@@ -30,9 +30,16 @@ public record PageLayout(
    */
   public record Scope(
       String consumerGroup,
+      Optional<String> topic,
       Section section,
       Optional<ConsumerPause> pause,
-      Optional<RequestProgress> redrive) {}
+      Optional<RequestProgress> redrive) {
+
+    /** Returns the consumer group, with the topic if the group has several. */
+    public String label() {
+      return VisibleConsumers.label(consumerGroup, topic);
+    }
+  }
 
   /** The entries of the navigation menu. */
   public enum Section {

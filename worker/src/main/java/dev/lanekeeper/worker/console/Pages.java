@@ -6,6 +6,7 @@ import dev.lanekeeper.engine.internal.operate.request.Request;
 import dev.lanekeeper.engine.internal.operate.request.RequestProgress;
 import dev.lanekeeper.engine.internal.operate.request.Requests;
 import dev.lanekeeper.engine.internal.store.Dialect;
+import dev.lanekeeper.engine.internal.store.consumer.ConsumerNames;
 import dev.lanekeeper.engine.internal.store.consumer.ConsumerPauses;
 import dev.lanekeeper.program.database.Database;
 import io.javalin.http.Context;
@@ -67,7 +68,11 @@ final class Pages {
                 Dialect.of(handle).now(handle),
                 Optional.of(
                     new PageLayout.Scope(
-                        consumerGroup, section, pauses.current(handle, consumerGroup), redrive))));
+                        consumerGroup,
+                        ConsumerNames.distinguishingTopic(handle, consumerGroup),
+                        section,
+                        pauses.current(handle, consumerGroup),
+                        redrive))));
   }
 
   /** Renders a template as the response. */

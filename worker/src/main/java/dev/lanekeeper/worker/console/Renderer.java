@@ -43,7 +43,10 @@ final class Renderer {
         title,
         now,
         scope,
-        Links.of(assets, request, settings.showsAll()),
+        Links.of(
+            assets,
+            request,
+            settings.showsAll() || scope.map(own -> own.topic().isPresent()).orElse(true)),
         userSessions.of(request),
         settings.hidesBodies());
   }

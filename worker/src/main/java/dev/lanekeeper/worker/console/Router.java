@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * Passes each HTTP request to the pages of its consumer group, which are under {@code
@@ -83,11 +84,15 @@ final class Router implements AutoCloseable {
 
   private void showAll(Context request) {
     List<ConsumerStatus> statuses = consumers.statuses();
+    Map<String, String> labels =
+        statuses.stream()
+            .map(ConsumerStatus::consumerGroup)
+            .collect(Collectors.toMap(name -> name, consumers::label));
     renderer.show(
         request,
         "consumers",
         renderer.layout(request, "Consumer groups", statuses.get(0).now(), Optional.empty()),
-        Map.of("statuses", statuses, "outbox", consumers.outbox()));
+        Map.of("statuses", statuses, "outbox", consumers.outbox(), "labels", labels));
   }
 
   private void showOverview(Context request) throws Exception {

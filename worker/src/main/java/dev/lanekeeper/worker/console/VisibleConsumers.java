@@ -3,19 +3,25 @@ package dev.lanekeeper.worker.console;
 import dev.lanekeeper.common.relay.OutboxBacklog;
 import dev.lanekeeper.engine.internal.operate.ConsumerOperations;
 import dev.lanekeeper.engine.internal.operate.ConsumerStatus;
+import dev.lanekeeper.engine.internal.store.consumer.ConsumerNames;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import org.jdbi.v3.core.Jdbi;
 
-/** The consumer groups that a console shows. Thread-safe. */
+/**
+ * The consumer groups that a console shows, with one name for each of their topics. Thread-safe.
+ */
 final class VisibleConsumers {
   private final ConsoleSettings settings;
+  private final Jdbi jdbi;
   private final ConsumerOperations consumers;
   private final QueryCache<List<ConsumerStatus>> statuses;
   private final QueryCache<List<OutboxBacklog>> outbox;
 
   VisibleConsumers(ConsoleSettings settings, Jdbi jdbi, Executor queries) {
     this.settings = settings;
+    this.jdbi = jdbi;
     this.consumers = new ConsumerOperations(jdbi);
     this.statuses = new QueryCache<>(this::statuses, queries, System::nanoTime);
     this.outbox = new QueryCache<>(() -> OutboxBacklog.read(jdbi), queries, System::nanoTime);
@@ -26,8 +32,20 @@ final class VisibleConsumers {
    * the database has none.
    */
   List<String> names() {
-    List<String> names = settings.showsAll() ? consumers.names() : List.of();
+    List<String> names =
+        settings.showsAll()
+            ? consumers.names()
+            : jdbi.withHandle(new ConsumerNames(settings.consumerGroup())::names);
     return names.isEmpty() ? List.of(settings.consumerGroup()) : names;
+  }
+
+  /** Returns {@code GROUP@TOPIC} if the consumer group has several topics, and else its name. */
+  String label(String name) {
+    return label(name, jdbi.withHandle(handle -> ConsumerNames.distinguishingTopic(handle, name)));
+  }
+
+  static String label(String name, Optional<String> topic) {
+    return topic.map(own -> ConsumerNames.qualified(ConsumerNames.groupOf(name), own)).orElse(name);
   }
 
   /** Reads the current statuses of the consumer groups, the most severe first. */
@@ -38,10 +56,10 @@ final class VisibleConsumers {
   /**
    * Returns the cached statuses of the consumer groups, which an overview page uses to point out
    * problems of other consumer groups. Returns an empty list if the console is restricted to one
-   * consumer group.
+   * name.
    */
   List<ConsumerStatus> recentStatuses() {
-    return settings.showsAll() ? statuses.get() : List.of();
+    return settings.showsAll() || names().size() > 1 ? statuses.get() : List.of();
   }
 
   /** Returns the cached backlog of the outbox, which all consumer groups share. */

@@ -12,11 +12,13 @@ import java.io.IOException;
 import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -82,13 +84,14 @@ public final class HttpEndpoints implements AutoCloseable {
    *
    * @param port the port, or 0 for any free one
    * @param scrape supplies the metrics in Prometheus's text format
+   * @param health the health of the worker of each topic; a probe passes if all of them pass it
    * @throws ProgramException when the port is taken
    */
   public static HttpEndpoints open(
       String host,
       int port,
       Supplier<String> scrape,
-      Health health,
+      List<Health> health,
       Supplier<HeadOfLine> headOfLine) {
     return open(host, port, scrape, health, headOfLine, defaultRateLimiter());
   }
@@ -97,7 +100,7 @@ public final class HttpEndpoints implements AutoCloseable {
       String host,
       int port,
       Supplier<String> scrape,
-      Health health,
+      List<Health> health,
       Supplier<HeadOfLine> headOfLine,
       RateLimiter rateLimiter) {
     try {
@@ -107,9 +110,9 @@ public final class HttpEndpoints implements AutoCloseable {
               server,
               Map.of(
                   "/metrics", () -> MonitoringResponse.metrics(scrape.get()),
-                  "/livez", () -> MonitoringResponse.probe(health.isAlive(), health.json()),
-                  "/readyz", () -> MonitoringResponse.probe(health.isReady(), health.json()),
-                  "/startupz", () -> MonitoringResponse.probe(health.isStarted(), health.json()),
+                  "/livez", () -> probe(health, Health::isAlive),
+                  "/readyz", () -> probe(health, Health::isReady),
+                  "/startupz", () -> probe(health, Health::isStarted),
                   "/api/groups/slowest", () -> MonitoringResponse.json(headOfLine.get().json())),
               rateLimiter);
       server.setExecutor(endpoints.threads);
@@ -132,6 +135,19 @@ public final class HttpEndpoints implements AutoCloseable {
           "cannot listen on " + host + ":" + port + " (" + failure.getMessage() + ")",
           failure);
     }
+  }
+
+  /**
+   * Answers a probe with the details of the worker that fails it, or else of one that is paused.
+   */
+  private static MonitoringResponse probe(List<Health> workers, Predicate<Health> passes) {
+    Health worst =
+        workers.stream()
+            .filter(passes.negate())
+            .findFirst()
+            .or(() -> workers.stream().filter(health -> !health.isTakingMessages()).findFirst())
+            .orElse(workers.get(0));
+    return MonitoringResponse.probe(passes.test(worst), worst.json());
   }
 
   private void handle(HttpExchange exchange) throws IOException {

@@ -3,6 +3,7 @@ package dev.lanekeeper.worker.operate;
 import dev.lanekeeper.engine.internal.operate.NotPossibleException;
 import dev.lanekeeper.engine.internal.store.ConsumerGroups;
 import dev.lanekeeper.engine.internal.store.GroupKey;
+import dev.lanekeeper.engine.internal.store.consumer.ConsumerNames;
 import dev.lanekeeper.worker.store.ReportQueries;
 import java.util.List;
 import java.util.Optional;
@@ -19,7 +20,8 @@ public record KnownGroups(Jdbi jdbi) {
   /** Returns a warning if no worker of the consumer group has used this database. */
   public Optional<String> unknownConsumerGroupWarning(String consumerGroup) {
     List<String> used = jdbi.withHandle(new ConsumerGroups()::used);
-    if (used.contains(consumerGroup)) {
+    if (used.contains(consumerGroup)
+        || used.stream().map(ConsumerNames::groupOf).anyMatch(consumerGroup::equals)) {
       return Optional.empty();
     }
     String advice =
@@ -33,7 +35,8 @@ public record KnownGroups(Jdbi jdbi) {
 
   /** Returns a note that lists other consumer groups, if this one has no message groups. */
   public Optional<String> noGroupsHint(String consumerGroup) {
-    if (new ReportQueries(jdbi, consumerGroup).hasGroups()) {
+    if (jdbi.withHandle(new ConsumerNames(consumerGroup)::names).stream()
+        .anyMatch(name -> new ReportQueries(jdbi, name).hasGroups())) {
       return Optional.empty();
     }
     List<String> others =

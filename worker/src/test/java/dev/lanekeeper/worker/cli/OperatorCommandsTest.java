@@ -412,7 +412,8 @@ class OperatorCommandsTest {
   @Test
   void redriveInTheWrongTopicNamesTheRightOne() {
     CommandRun run =
-        CommandRun.onDatabase(fixture, "groups", "redrive", "A", "--group=tests", "--reason=fixed");
+        CommandRun.onDatabase(
+            fixture, "groups", "redrive", "A", "--group=tests", "--topic=ledger", "--reason=fixed");
 
     assertThat(run.exitCode()).isEqualTo(65);
     assertThat(run.err()).contains("of topic ledger is not parked", "with --topic test");

@@ -11,6 +11,7 @@ import dev.lanekeeper.engine.internal.settings.DrainTime;
 import dev.lanekeeper.engine.internal.settings.EngineSetting;
 import dev.lanekeeper.program.settings.DurationConverter;
 import java.time.Duration;
+import java.util.Optional;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -94,8 +95,9 @@ class BoundsTest {
   private static ReceiveSettings receive(String... arguments) {
     ReceiveOptions options = new ReceiveOptions();
     ConsumerSettings settings = parse(options, arguments);
-    settings.check(options.topic(), options.group(), REQUEST_TIMEOUT);
-    return settings.receiving(options.topic(), options.group());
+    String topic = options.topics(settings, new HandlerOptions(), Optional.empty()).get(0).topic();
+    settings.check(topic, options.group(), REQUEST_TIMEOUT);
+    return settings.receiving(topic, options.group());
   }
 
   static ConsumerSettings parse(Object options, String... arguments) {

@@ -29,7 +29,8 @@ class HttpOptionsTest {
 
   @Test
   void nothingIsNeededWithoutTheHandler() {
-    assertThatCode(() -> parse("--handler=ledger").check()).doesNotThrowAnyException();
+    assertThatCode(() -> parse("--handler=ledger").check(List.of("ledger")))
+        .doesNotThrowAnyException();
   }
 
   @ParameterizedTest
@@ -58,7 +59,7 @@ class HttpOptionsTest {
     Path file = Files.writeString(folder.resolve("secret"), "hunter2\n");
     HandlerOptions options = parse("--handler=http", URL, "--http-secret-file=" + file);
     assertRefused(options, "it has 7 bytes; at least 24 are needed");
-    assertThatThrownBy(options::check).hasMessageNotContaining("hunter2");
+    assertThatThrownBy(() -> options.check(options.names())).hasMessageNotContaining("hunter2");
   }
 
   @ParameterizedTest
@@ -94,7 +95,9 @@ class HttpOptionsTest {
     Path file = Files.writeString(folder.resolve("secret"), "whsec_hunter2-hunter2-hunter2\n");
     HandlerOptions options = parse("--handler=http", URL, "--http-secret-file=" + file);
     assertRefused(options, "the text after whsec_ is not base64");
-    assertThatThrownBy(options::check).hasMessageNotContaining("hunter2").hasNoCause();
+    assertThatThrownBy(() -> options.check(options.names()))
+        .hasMessageNotContaining("hunter2")
+        .hasNoCause();
   }
 
   @Test
@@ -105,7 +108,7 @@ class HttpOptionsTest {
   }
 
   private static void assertRefused(HandlerOptions options, String message) {
-    assertThatThrownBy(options::check)
+    assertThatThrownBy(() -> options.check(options.names()))
         .isInstanceOfSatisfying(
             ProgramException.class,
             failure -> assertThat(failure.exitCode()).isEqualTo(ExitCode.CONFIGURATION))

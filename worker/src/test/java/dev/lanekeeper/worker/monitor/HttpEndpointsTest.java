@@ -60,7 +60,8 @@ class HttpEndpointsTest {
   private final AtomicLong now = new AtomicLong();
   private final Health health = new Health(paused::get, settling::get, () -> false, now::get);
   private final HttpEndpoints endpoints =
-      HttpEndpoints.open("127.0.0.1", 0, registry::scrape, health, HttpEndpointsTest::headOfLine);
+      HttpEndpoints.open(
+          "127.0.0.1", 0, registry::scrape, List.of(health), HttpEndpointsTest::headOfLine);
 
   @AfterEach
   void close() {
@@ -179,7 +180,12 @@ class HttpEndpointsTest {
                 .build());
     try (HttpEndpoints limited =
         HttpEndpoints.open(
-            "127.0.0.1", 0, registry::scrape, health, HttpEndpointsTest::headOfLine, limiter)) {
+            "127.0.0.1",
+            0,
+            registry::scrape,
+            List.of(health),
+            HttpEndpointsTest::headOfLine,
+            limiter)) {
       assertThat(get(limited, "/metrics").statusCode()).isEqualTo(200);
       assertThat(get(limited, "/api/groups/slowest").statusCode()).isEqualTo(200);
       HttpResponse<String> throttled = get(limited, "/metrics");
@@ -318,7 +324,7 @@ class HttpEndpointsTest {
                     "127.0.0.1",
                     endpoints.port(),
                     registry::scrape,
-                    health,
+                    List.of(health),
                     HttpEndpointsTest::headOfLine))
         .isInstanceOfSatisfying(
             ProgramException.class,

@@ -8,6 +8,7 @@ import dev.lanekeeper.api.EnvironmentException;
 import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.common.Listeners;
 import dev.lanekeeper.common.jdbc.Proxies;
+import dev.lanekeeper.engine.LaneConsumer;
 import dev.lanekeeper.engine.Lanekeeper;
 import dev.lanekeeper.engine.internal.message.RawMessage;
 import dev.lanekeeper.engine.internal.process.Envelope;
@@ -93,7 +94,20 @@ public final class TestConsumer {
    * @param keeper an instance that is not started
    */
   public static TestConsumer of(Lanekeeper keeper, String consumerGroup) {
-    EngineConsumer consumer = (EngineConsumer) keeper.consumer(consumerGroup);
+    return of(keeper.consumer(consumerGroup));
+  }
+
+  /**
+   * Like {@link #of(Lanekeeper, String)}, for one topic of a consumer group that has several.
+   *
+   * @param keeper an instance that is not started
+   */
+  public static TestConsumer of(Lanekeeper keeper, String topic, String consumerGroup) {
+    return of(keeper.consumer(topic, consumerGroup));
+  }
+
+  private static TestConsumer of(LaneConsumer found) {
+    EngineConsumer consumer = (EngineConsumer) found;
     consumer.migrate();
     return new TestConsumer(consumer);
   }
@@ -167,7 +181,7 @@ public final class TestConsumer {
     if (!parkedGroups().contains(messageGroup)) {
       throw new IllegalStateException("message group " + messageGroup + " is not parked");
     }
-    GroupKey key = new GroupKey(consumer.consumerGroup(), consumer.topic(), messageGroup);
+    GroupKey key = new GroupKey(consumer.storedName(), consumer.topic(), messageGroup);
     Outcome outcome;
     do {
       outcome = retry(last -> processing.redrives().redriveNext(key, DEFAULT_NAME));
@@ -229,7 +243,7 @@ public final class TestConsumer {
 
   private Envelope takeEnvelope(TestMessage message) {
     RawMessage raw = processing.processor().decoder().grouped(message.toRaw(consumer.topic()));
-    GroupKey key = new GroupKey(consumer.consumerGroup(), raw.topic(), raw.messageGroup());
+    GroupKey key = new GroupKey(consumer.storedName(), raw.topic(), raw.messageGroup());
     return requireNonNullElse(
         rolledBack.remove(message), Envelope.of(key, raw, MessageLease.unlimited(), false));
   }

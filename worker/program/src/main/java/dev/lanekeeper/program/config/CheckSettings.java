@@ -37,10 +37,15 @@ final class CheckSettings extends ProgramCommand implements ValidatingCommand {
   }
 
   @Override
+  public void check(Problems problems, Settings settings) {
+    owner.check(problems, settings);
+  }
+
+  @Override
   public Integer call() {
     if (spec.defaultValueProvider() instanceof Settings settings) {
       Problems problems = new Problems();
-      check(problems, settings.environment());
+      check(problems, settings);
       problems.throwIfAny();
     }
     return succeed("the settings are valid");

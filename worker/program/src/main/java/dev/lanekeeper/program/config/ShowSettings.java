@@ -45,6 +45,7 @@ final class ShowSettings extends ProgramCommand {
         add(table, effectiveSetting(option));
       }
     }
+    settings().ifPresent(it -> it.ofTopics().forEach(setting -> add(table, setting)));
     settings().ifPresent(it -> it.secrets().forEach(secret -> add(table, secret)));
     return succeed(table, output);
   }

@@ -182,6 +182,14 @@ public final class Database extends SqlDatabase implements AutoCloseable {
     pool.getHikariConfigMXBean().setMinimumIdle(pool.getMaximumPoolSize());
   }
 
+  /**
+   * Returns an instance with the same pool and its own Jdbi configuration. Closing either closes
+   * both.
+   */
+  public Database withOwnJdbi() {
+    return new Database(product(), pool, sessionSettings(), transactions);
+  }
+
   /** Closes the database immediately, rolling back open transactions. */
   public void abort() {
     Connector.of(product()).abortTransactions(pool);

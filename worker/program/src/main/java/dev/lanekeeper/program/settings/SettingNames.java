@@ -16,6 +16,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -35,6 +37,24 @@ public final class SettingNames {
   private static final String KUBERNETES_VARIABLE = "(.*-)?(service-host|service-port|port)(-.*)?";
 
   private static final String KUBERNETES_ADDRESS = "(tcp|udp|sctp)://.*";
+
+  /** Matches {@code topics.TOPIC.NAME}, a setting of one topic. */
+  static final Pattern TOPIC_KEY = Pattern.compile("topics\\.([^.]+)\\.([^.]+)");
+
+  private static final List<String> NAMES_PER_TOPIC =
+      List.of(
+          "handler",
+          "tags",
+          "sql-filter",
+          "group-key",
+          "dedup-key",
+          "dedup-compare",
+          "type-key",
+          "sequence-key",
+          "sequence-rule",
+          "first-sequence",
+          "ignore-types",
+          "concurrency");
 
   private SettingNames() {}
 
@@ -65,6 +85,16 @@ public final class SettingNames {
   static Optional<String> problemOfKey(String key, Collection<String> known) {
     if (known.contains(key)) {
       return Optional.empty();
+    }
+    Matcher ofTopic = TOPIC_KEY.matcher(key);
+    if (ofTopic.matches() && known.contains("handler")) {
+      return NAMES_PER_TOPIC.contains(ofTopic.group(2))
+          ? Optional.empty()
+          : Optional.of(
+              "unknown setting '"
+                  + key
+                  + "'; a topic has only "
+                  + String.join(", ", NAMES_PER_TOPIC));
     }
     for (Secret secret : Secret.values()) {
       if (key.equals(secret.settingName())) {

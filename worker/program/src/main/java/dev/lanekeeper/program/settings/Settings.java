@@ -13,7 +13,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.IDefaultValueProvider;
@@ -29,7 +31,8 @@ import picocli.CommandLine.Model.OptionSpec;
  * <p>{@code --max-attempts} is {@code LANEKEEPER_MAX_ATTEMPTS} in the environment and {@code
  * max-attempts} in the file; the values of a repeatable option are separated by its picocli {@code
  * split} pattern. An empty value counts as not set. An unknown key in the file is reported as a
- * problem, and so is a variable that looks like a misspelled setting of this program.
+ * problem, and so is a variable that looks like a misspelled setting of this program. Only the file
+ * has settings of one topic, such as {@code topics.orders.handler}.
  */
 public final class Settings implements IDefaultValueProvider {
   public static final String CONFIG_OPTION = "--config";
@@ -39,16 +42,19 @@ public final class Settings implements IDefaultValueProvider {
 
   private final SmallRyeConfig config;
   private final Optional<Path> file;
+  private final Map<String, String> content;
   private final Map<String, String> environment;
   private final List<String> problems;
 
   private Settings(
       SmallRyeConfig config,
       Optional<Path> file,
+      Map<String, String> content,
       Map<String, String> environment,
       List<String> problems) {
     this.config = config;
     this.file = file;
+    this.content = new TreeMap<>(content);
     this.environment = Map.copyOf(environment);
     this.problems = List.copyOf(problems);
   }
@@ -69,17 +75,18 @@ public final class Settings implements IDefaultValueProvider {
             .withSources(new EnvConfigSource(environment, ENVIRONMENT_ORDINAL));
     List<String> problems = new ArrayList<>(SettingNames.problemsOfVariables(environment, known));
     Optional<Path> file = Optional.empty();
+    Map<String, String> content = Map.of();
     try {
       file = SettingsFile.named(environment, arguments);
       if (file.isPresent()) {
-        Map<String, String> content = SettingsFile.read(file.get());
+        content = SettingsFile.read(file.get());
         problems.addAll(problemsOf(file.get(), content, known.get()));
         builder.withSources(source(file.get(), content));
       }
     } catch (ProgramException unreadable) {
       problems.add(unreadable.getMessage());
     }
-    return new Settings(builder.build(), file, environment, problems);
+    return new Settings(builder.build(), file, content, environment, problems);
   }
 
   private static List<String> problemsOf(
@@ -106,6 +113,25 @@ public final class Settings implements IDefaultValueProvider {
     return Stream.of(Secret.values()).flatMap(it -> it.masked(environment).stream()).toList();
   }
 
+  /** Returns the file's settings of single topics, sorted by their full keys. */
+  public List<Setting> ofTopics() {
+    return content.entrySet().stream()
+        .filter(entry -> SettingNames.TOPIC_KEY.matcher(entry.getKey()).matches())
+        .map(
+            entry ->
+                new Setting(entry.getKey(), entry.getValue().strip(), fileOrigin(entry.getKey())))
+        .toList();
+  }
+
+  /** Returns the file's values for one topic by option name. A value may be empty. */
+  public Map<String, String> ofTopic(String topic) {
+    String prefix = "topics." + topic + ".";
+    return ofTopics().stream()
+        .filter(setting -> setting.name().startsWith(prefix))
+        .collect(
+            Collectors.toMap(setting -> setting.name().substring(prefix.length()), Setting::value));
+  }
+
   /** Returns the environment that was read. */
   public Map<String, String> environment() {
     return environment;
@@ -116,7 +142,8 @@ public final class Settings implements IDefaultValueProvider {
     return SettableOptions.nameOf(option).flatMap(this::find);
   }
 
-  private Optional<Setting> find(String name) {
+  /** Returns a value from the environment or the file by the name of its option. */
+  public Optional<Setting> find(String name) {
     ConfigValue found = config.getConfigValue(PREFIX + name);
     String value = found.getValue();
     return value == null || value.isBlank()
@@ -127,7 +154,11 @@ public final class Settings implements IDefaultValueProvider {
   private String origin(String name, ConfigValue found) {
     return found.getConfigSourceOrdinal() == ENVIRONMENT_ORDINAL
         ? SettingNames.variable(name) + " in the environment"
-        : name + " in " + file.map(Path::toString).orElse("the file");
+        : fileOrigin(name);
+  }
+
+  private String fileOrigin(String name) {
+    return name + " in " + file.map(Path::toString).orElse("the file");
   }
 
   @Override

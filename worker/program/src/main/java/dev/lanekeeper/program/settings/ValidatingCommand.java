@@ -13,4 +13,9 @@ public interface ValidatingCommand {
    * @param environment the environment variables, which provide the secrets
    */
   void check(Problems problems, Map<String, String> environment);
+
+  /** Like {@link #check(Problems, Map)}, for a command that also reads the settings of topics. */
+  default void check(Problems problems, Settings settings) {
+    check(problems, settings.environment());
+  }
 }

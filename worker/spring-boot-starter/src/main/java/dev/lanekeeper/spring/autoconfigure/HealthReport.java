@@ -19,12 +19,20 @@ record HealthReport(String status, Map<String, Object> details) {
       ConsumerHealth health = consumer.health();
       down |= !health.isAlive() || health.state() == ConsumerHealth.State.OUTAGE;
       ready &= health.isReady();
-      details.put(consumer.consumerGroup(), details(consumer, health));
+      details.put(key(engine, consumer), details(consumer, health));
     }
     if (down) {
       return new HealthReport("DOWN", details);
     }
     return new HealthReport(ready ? "UP" : "UNKNOWN", details);
+  }
+
+  /** Returns the consumer group, or {@code GROUP@TOPIC} if it has several topics. */
+  private static String key(Lanekeeper engine, LaneConsumer consumer) {
+    String group = consumer.consumerGroup();
+    long topics =
+        engine.consumers().stream().filter(other -> other.consumerGroup().equals(group)).count();
+    return topics == 1 ? group : group + "@" + consumer.topic();
   }
 
   static Map<String, Object> details(LaneConsumer consumer, ConsumerHealth health) {

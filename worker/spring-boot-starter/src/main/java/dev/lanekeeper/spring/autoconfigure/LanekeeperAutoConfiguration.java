@@ -131,7 +131,7 @@ public final class LanekeeperAutoConfiguration {
                         consumer
                             .dataSource(own.pool())
                             .transactions(SpringTransaction.provider(own)));
-            properties.configure(consumer, listener.consumerGroup());
+            properties.configure(consumer, listener.consumerGroup(), listener.topic());
             consumer.interceptor(new SpringTransaction.Flush());
           });
     }
@@ -140,6 +140,17 @@ public final class LanekeeperAutoConfiguration {
     List<String> groups = listeners.stream().map(ListenerBean::consumerGroup).toList();
     for (String property : properties.ofOtherConsumers(groups)) {
       log.warn("{} has no effect, because the listeners' consumer groups are {}", property, groups);
+    }
+    for (String group : Set.copyOf(groups)) {
+      List<String> topics =
+          listeners.stream()
+              .filter(listener -> listener.consumerGroup().equals(group))
+              .map(ListenerBean::topic)
+              .toList();
+      for (String property : properties.ofOtherTopics(group, topics)) {
+        log.warn(
+            "{} has no effect, because the topics of its consumer group are {}", property, topics);
+      }
     }
   }
 

@@ -14,6 +14,7 @@ import org.apache.rocketmq.client.apis.ClientConfigurationBuilder;
 import org.apache.rocketmq.client.apis.StaticSessionCredentialsProvider;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.boot.context.properties.bind.BindResult;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
@@ -63,6 +64,8 @@ final class LanekeeperProperties {
 
   private static final ConfigurationPropertyName ROOT = ConfigurationPropertyName.of("lanekeeper");
   private static final ConfigurationPropertyName CONSUMERS = ROOT.append("consumers");
+
+  private static final String TOPICS = "topics";
 
   private final Binder binder;
   private final Iterable<ConfigurationPropertySource> sources;
@@ -177,9 +180,20 @@ final class LanekeeperProperties {
     apply(builder, ROOT, Stream.concat(STARTER_NAMES.stream(), Stream.of("consumers")));
   }
 
-  /** Applies {@code lanekeeper.consumers.GROUP.*}. */
-  void configure(Lanekeeper.ConsumerBuilder consumer, String consumerGroup) {
-    apply(consumer, scopeOf(consumerGroup), Stream.empty());
+  /** Applies {@code lanekeeper.consumers.GROUP.*}, and then {@code topics.TOPIC.*} below it. */
+  void configure(Lanekeeper.ConsumerBuilder consumer, String consumerGroup, String topic) {
+    apply(consumer, scopeOf(consumerGroup), Stream.of(TOPICS));
+    apply(consumer, scopeOf(consumerGroup, topic), Stream.empty());
+  }
+
+  /** Returns the names of a consumer group's properties that belong to none of the given topics. */
+  List<String> ofOtherTopics(String consumerGroup, List<String> topics) {
+    return unknown(
+            scopeOf(consumerGroup).append(TOPICS),
+            topics.stream().map(topic -> scopeOf(consumerGroup, topic)).toList())
+        .stream()
+        .map(this::spelling)
+        .toList();
   }
 
   /**
@@ -193,6 +207,10 @@ final class LanekeeperProperties {
         .toList();
   }
 
+  private static ConfigurationPropertyName scopeOf(String consumerGroup, String topic) {
+    return scopeOf(consumerGroup + "." + TOPICS + "." + topic);
+  }
+
   private static ConfigurationPropertyName scopeOf(String consumerGroup) {
     return ConfigurationPropertyName.adapt(CONSUMERS + "." + consumerGroup.replace('_', '-'), '.');
   }
@@ -202,10 +220,14 @@ final class LanekeeperProperties {
     Set<String> settings = Lanekeeper.settings().keySet();
     for (String setting : settings) {
       ConfigurationPropertyName name = scope.append(setting);
-      binder
-          .bind(name, Bindable.listOf(String.class))
-          .map(values -> String.join(",", values))
-          .map(value -> NAMES_WITH_OFF.contains(setting) && value.equals("false") ? "off" : value)
+      // A list would lose the spaces after the commas in an SQL literal.
+      BindResult<String> text =
+          setting.equals("sql-filter")
+              ? binder.bind(name, Bindable.of(String.class))
+              : binder
+                  .bind(name, Bindable.listOf(String.class))
+                  .map(values -> String.join(",", values));
+      text.map(value -> NAMES_WITH_OFF.contains(setting) && value.equals("false") ? "off" : value)
           .ifBound(value -> target.set(setting, value, spelling(name)));
     }
     // Pass unknown property names to the engine too. It reports them, and suggests the most

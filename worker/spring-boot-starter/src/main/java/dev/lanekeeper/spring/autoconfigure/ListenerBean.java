@@ -56,6 +56,7 @@ record ListenerBean(String name, Object bean, LaneListener annotation, Environme
     set(consumer, "sequenceKey", annotation.sequenceKey());
     set(consumer, "typeKey", annotation.typeKey());
     set(consumer, "tags", annotation.tags());
+    set(consumer, "sqlFilter", annotation.sqlFilter());
     set(consumer, "messagesPerTransaction", annotation.messagesPerTransaction());
   }
 

@@ -2,6 +2,7 @@ package dev.lanekeeper.worker.cli.consumer;
 
 import dev.lanekeeper.engine.internal.operate.Operator;
 import dev.lanekeeper.engine.internal.store.consumer.KnownBroker;
+import dev.lanekeeper.engine.internal.store.consumer.TopicConsumer;
 import dev.lanekeeper.program.ParentCommand;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.output.Table;
@@ -10,6 +11,7 @@ import dev.lanekeeper.worker.cli.groups.OperatorOptions;
 import dev.lanekeeper.worker.operate.BrokerOperations;
 import java.time.Instant;
 import java.util.List;
+import org.jdbi.v3.core.Jdbi;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -56,7 +58,7 @@ public final class BrokersCommand extends ParentCommand {
 
     @Override
     public Integer call() throws Exception {
-      List<KnownBroker> brokers = read(jdbi -> new BrokerOperations(jdbi, consumerGroup()).list());
+      List<KnownBroker> brokers = readEach((jdbi, name) -> new BrokerOperations(jdbi, name).list());
       return succeed(table(brokers), output);
     }
   }
@@ -85,10 +87,19 @@ public final class BrokersCommand extends ParentCommand {
       Operator author = operator.operatorWithReason();
       return change(
           jdbi -> {
-            BrokerOperations brokers = new BrokerOperations(jdbi, consumerGroup());
-            brokers.retire(groupOptions.topic(), broker, author);
+            TopicConsumer topic =
+                groupOptions.topicWith(jdbi, "a broker " + broker, each -> knows(jdbi, each));
+            BrokerOperations brokers = new BrokerOperations(jdbi, topic.name());
+            brokers.retire(topic.topic(), broker, author);
             return succeed(table(brokers.list()), output);
           });
+    }
+
+    private boolean knows(Jdbi jdbi, TopicConsumer topic) {
+      return new BrokerOperations(jdbi, topic.name())
+          .list().stream()
+              .anyMatch(
+                  known -> known.topic().equals(topic.topic()) && known.name().equals(broker));
     }
   }
 }

@@ -7,10 +7,12 @@ import dev.lanekeeper.common.relay.OutboxBacklog;
 import dev.lanekeeper.engine.internal.operate.ConsumerOperations;
 import dev.lanekeeper.engine.internal.operate.ConsumerStatus;
 import dev.lanekeeper.engine.internal.operate.request.Requests;
+import dev.lanekeeper.engine.internal.store.consumer.ConsumerNames;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.worker.cli.groups.ConsumerGroupOptions;
 import java.io.PrintWriter;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -48,11 +50,23 @@ final class ConsumerSelection {
     return isAll() ? groupOptions.runForAll(callback) : groupOptions.read(spec, callback);
   }
 
-  List<String> names(ConsumerOperations consumers) {
-    return isAll() ? consumers.names() : List.of(groupOptions.consumerGroup());
+  /** Returns the names under which the selected consumer groups and topics are stored. */
+  List<String> names(Database database) {
+    return isAll()
+        ? new ConsumerOperations(database.reading()).names()
+        : groupOptions.names(database.reading());
   }
 
-  /** Prints the states of consumer groups. With {@code --all}, JSON output is an array. */
+  private static Optional<String> topicOf(Database database, ConsumerStatus status) {
+    return database
+        .reading()
+        .withHandle(handle -> ConsumerNames.distinguishingTopic(handle, status.consumerGroup()));
+  }
+
+  /**
+   * Prints the states of consumer groups. With {@code --all} or several topics, JSON output is an
+   * array.
+   */
   void print(Database database, List<ConsumerStatus> statuses, OutputFormat format) {
     PrintWriter out = spec.commandLine().getOut();
     List<OutboxBacklog> outbox = OutboxBacklog.read(database.reading());
@@ -61,7 +75,10 @@ final class ConsumerSelection {
             .map(
                 status ->
                     new StatusView(
-                        status, new Requests(database, status.consumerGroup()).open(), outbox))
+                        status,
+                        topicOf(database, status),
+                        new Requests(database, status.consumerGroup()).open(),
+                        outbox))
             .toList();
     if (views.isEmpty()) {
       spec.commandLine()
@@ -71,7 +88,7 @@ final class ConsumerSelection {
     switch (format) {
       case JSON ->
           out.println(
-              isAll()
+              isAll() || views.size() > 1
                   ? JsonNodeFactory.instance
                       .arrayNode()
                       .addAll(views.stream().map(StatusView::json).toList())

@@ -91,7 +91,7 @@ public final class PauseConsumer extends ProgramCommand {
     return selection.run(
         database -> {
           ConsumerOperations consumers = new ConsumerOperations(database.jdbi());
-          List<String> names = selection.names(consumers);
+          List<String> names = selection.names(database);
           names.forEach(name -> consumers.pause(name, author, until));
           List<ConsumerStatus> statuses = awaitIdle(consumers, names);
           selection.print(database, statuses, output.format());

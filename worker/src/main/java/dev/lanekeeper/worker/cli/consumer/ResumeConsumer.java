@@ -49,9 +49,13 @@ public final class ResumeConsumer extends ProgramCommand {
     return selection.run(
         database -> {
           ConsumerOperations consumers = new ConsumerOperations(database.jdbi());
-          List<String> names = selection.names(consumers);
-          for (ConsumerStatus status : consumers.statuses(names)) {
-            if (!selection.isAll() || status.pause().isPresent()) {
+          List<String> names = selection.names(database);
+          List<ConsumerStatus> statuses = consumers.statuses(names);
+          // If none of a group's topics is paused, resuming the first one reports that.
+          boolean mustResume =
+              !selection.isAll() && statuses.stream().allMatch(status -> status.pause().isEmpty());
+          for (ConsumerStatus status : statuses) {
+            if (mustResume || status.pause().isPresent()) {
               consumers.resume(status.consumerGroup(), author, decision);
             }
           }

@@ -4,16 +4,20 @@ import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.broker.NameServers;
 import dev.lanekeeper.engine.internal.operate.Rewind;
+import dev.lanekeeper.engine.internal.store.consumer.TopicConsumer;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.output.OutputOptions;
-import dev.lanekeeper.program.output.Table;
 import dev.lanekeeper.worker.cli.groups.ConsumerGroupCommand;
 import dev.lanekeeper.worker.cli.groups.OperatorOptions;
+import dev.lanekeeper.worker.cli.groups.TopicTable;
 import dev.lanekeeper.worker.config.NameServerOptions;
 import dev.lanekeeper.worker.config.PointInTime;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.ZonedDateTime;
+import java.util.ArrayList;
+import java.util.List;
+import org.jdbi.v3.core.Jdbi;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -94,19 +98,34 @@ public final class RewindConsumer extends ConsumerGroupCommand {
     return groupOptions.run(database -> rewind(database, nameServers)).code();
   }
 
+  /** The planned rewind of one topic. */
+  private record Part(String topic, Rewind rewind, Rewind.Plan plan) {}
+
   private ExitCode rewind(Database database, NameServers nameServers) {
-    Rewind rewind = new Rewind(database.jdbi(), nameServers, groupOptions.topic(), consumerGroup());
     try {
-      Rewind.Plan plan =
-          target.time == null
-              ? rewind.planToCheckpoints()
-              : rewind.planToTime(target.time.before(ZonedDateTime.now()));
-      if (!dryRun) {
-        rewind.run(plan, operator.operatorWithReason(), force);
+      // Plan all topics first, so that none is changed if another cannot be read.
+      List<Part> parts = new ArrayList<>();
+      for (TopicConsumer topic : topics(database.reading())) {
+        Rewind rewind = new Rewind(database.jdbi(), nameServers, topic.topic(), topic.name());
+        parts.add(
+            new Part(
+                topic.topic(),
+                rewind,
+                target.time == null
+                    ? rewind.planToCheckpoints()
+                    : rewind.planToTime(target.time.before(ZonedDateTime.now()))));
       }
-      boolean lossRemains = !dryRun && rewind.hasOpenLoss();
-      print(plan, lossRemains);
-      return plan.deleted() > 0 || lossRemains ? ExitCode.DATA : ExitCode.OK;
+      boolean lossRemains = false;
+      if (!dryRun) {
+        for (Part part : parts) {
+          part.rewind().run(part.plan(), operator.operatorWithReason(), force);
+          lossRemains |= part.rewind().hasOpenLoss();
+        }
+      }
+      long deleted = parts.stream().mapToLong(part -> part.plan().deleted()).sum();
+      table(parts).print(out(), output.format());
+      printNotes(parts, deleted, lossRemains);
+      return deleted > 0 || lossRemains ? ExitCode.DATA : ExitCode.OK;
     } catch (IOException unavailable) {
       throw new ProgramException(
           ExitCode.UNAVAILABLE,
@@ -115,25 +134,44 @@ public final class RewindConsumer extends ConsumerGroupCommand {
     }
   }
 
-  private void print(Rewind.Plan plan, boolean lossRemains) {
-    Table table = new Table("queue", "next", "target", "again", "deleted");
-    plan.steps()
-        .forEach(
-            step ->
-                table.row(
-                    step.queue(), step.next(), step.target(), step.redeliveries(), step.deleted()));
-    table.print(out(), output.format());
+  /** Of the topics that have shared an inbox, only one is still received, so it must be named. */
+  private List<TopicConsumer> topics(Jdbi jdbi) {
+    List<TopicConsumer> topics = groupOptions.topics(jdbi);
+    return topics.size() == groupOptions.names(jdbi).size()
+        ? topics
+        : List.of(groupOptions.onlyTopic(jdbi));
+  }
+
+  private static TopicTable table(List<Part> parts) {
+    TopicTable table = new TopicTable(parts.size(), "queue", "next", "target", "again", "deleted");
+    for (Part part : parts) {
+      for (Rewind.Step step : part.plan().steps()) {
+        table.row(
+            part.topic(),
+            step.queue(),
+            step.next(),
+            step.target(),
+            step.redeliveries(),
+            step.deleted());
+      }
+    }
+    return table;
+  }
+
+  private void printNotes(List<Part> parts, long deleted, boolean lossRemains) {
     PrintWriter err = err();
     if (dryRun) {
       CONSEQUENCES.lines().forEach(err::println);
     }
-    plan.retentionWarning()
-        .ifPresent(
+    parts.stream()
+        .flatMap(part -> part.plan().retentionWarning().stream())
+        .distinct()
+        .forEach(
             warning -> err.println("warning: " + warning + (force ? "" : "; this needs --force")));
-    if (plan.deleted() > 0) {
+    if (deleted > 0) {
       err.println(
           "The broker has already deleted "
-              + plan.deleted()
+              + deleted
               + " of these messages. Send them again from their source.");
     }
     if (lossRemains) {

@@ -29,8 +29,7 @@ public final class StatusCommand extends ProgramCommand {
     return selection.read(
         database -> {
           ConsumerOperations consumers = new ConsumerOperations(database.reading());
-          selection.print(
-              database, consumers.statuses(selection.names(consumers)), output.format());
+          selection.print(database, consumers.statuses(selection.names(database)), output.format());
           return ExitCode.OK.code();
         });
   }

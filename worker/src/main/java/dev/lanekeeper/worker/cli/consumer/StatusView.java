@@ -10,11 +10,13 @@ import dev.lanekeeper.engine.internal.operate.request.RequestProgress;
 import dev.lanekeeper.engine.internal.store.DeferredGroup;
 import dev.lanekeeper.engine.internal.store.consumer.CommitLoss;
 import dev.lanekeeper.engine.internal.store.consumer.Condition;
+import dev.lanekeeper.engine.internal.store.consumer.ConsumerNames;
 import dev.lanekeeper.engine.internal.store.consumer.ConsumerPause;
 import dev.lanekeeper.engine.internal.store.consumer.WorkerRow;
 import dev.lanekeeper.program.output.Table;
 import java.io.PrintWriter;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -23,12 +25,21 @@ import tools.jackson.databind.node.ObjectNode;
 /** Prints the status of a consumer group as text or JSON. */
 final class StatusView {
   private final ConsumerStatus status;
+  private final Optional<String> topic;
   private final List<RequestProgress> requests;
   private final List<OutboxBacklog> outbox;
 
-  StatusView(ConsumerStatus status, List<RequestProgress> requests, List<OutboxBacklog> outbox) {
+  /**
+   * @param topic the topic of the status, if its consumer group has several
+   */
+  StatusView(
+      ConsumerStatus status,
+      Optional<String> topic,
+      List<RequestProgress> requests,
+      List<OutboxBacklog> outbox) {
     this.outbox = outbox;
     this.status = status;
+    this.topic = topic;
     this.requests = requests;
   }
 
@@ -39,7 +50,8 @@ final class StatusView {
   void print(PrintWriter out) {
     out.println(
         "consumer group "
-            + status.consumerGroup()
+            + ConsumerNames.groupOf(status.consumerGroup())
+            + topic.map(name -> " in topic " + name).orElse("")
             + status.pause().map(StatusView::describe).orElse(" is not paused"));
     for (Condition condition : status.conditions(outbox)) {
       out.println(BodyText.escape((condition.summary() + ". " + condition.detail()).strip()));
@@ -163,7 +175,8 @@ final class StatusView {
 
   ObjectNode json() {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
-    json.put("consumer_group", status.consumerGroup());
+    json.put("consumer_group", ConsumerNames.groupOf(status.consumerGroup()));
+    topic.ifPresent(name -> json.put("topic", name));
     json.put("paused", status.pause().isPresent());
     status
         .pause()

@@ -28,7 +28,13 @@ public final class StopRequest extends ConsumerGroupCommand {
     boolean isOpen =
         groupOptions.run(
             database -> {
-              Requests requests = new Requests(database, consumerGroup());
+              Requests requests =
+                  new Requests(
+                      database,
+                      groupOptions.names(database.reading()).stream()
+                          .filter(name -> new Requests(database, name).find(id).isPresent())
+                          .findFirst()
+                          .orElse(consumerGroup()));
               requests.stop(id);
               return requests.find(id).filter(RequestProgress::isOpen).isPresent();
             });

@@ -1,9 +1,7 @@
 package dev.lanekeeper.worker.cli.groups;
 
-import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.output.CountText;
 import dev.lanekeeper.worker.operate.ConflictResolution;
-import java.io.PrintWriter;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -35,21 +33,19 @@ final class AcceptHead extends MessageGroupCommand {
 
   @Override
   public Integer call() throws Exception {
-    ConflictResolution.Result result =
-        change(
-            jdbi ->
-                new ConflictResolution(jdbi, hints())
-                    .accept(key(), allConflicts, operator.operatorWithReason()));
-    PrintWriter out = out();
-    result.accepted().forEach(message -> out.println(message + " has its new content"));
-    out.println(
-        result.conflicts() == 0
-            ? key() + " continues; the workers process its held messages in order"
-            : key()
-                + " stays parked: "
-                + CountText.of(result.conflicts(), "message")
-                + " in conflict with messages that were settled before; see: "
-                + hints().group("groups explain", key()));
-    return ExitCode.OK.code();
+    return changeGroup(
+        (jdbi, key) -> {
+          ConflictResolution.Result result =
+              new ConflictResolution(jdbi, hints())
+                  .accept(key, allConflicts, operator.operatorWithReason());
+          result.accepted().forEach(message -> out().println(message + " has its new content"));
+          return result.conflicts() == 0
+              ? key + " continues; the workers process its held messages in order"
+              : key
+                  + " stays parked: "
+                  + CountText.of(result.conflicts(), "message")
+                  + " in conflict with messages that were settled before; see: "
+                  + hints().group("groups explain", key);
+        });
   }
 }

@@ -1,9 +1,20 @@
 package dev.lanekeeper.worker.cli.groups;
 
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.engine.internal.operate.CommandHints;
+import dev.lanekeeper.engine.internal.operate.DeadLetters;
+import dev.lanekeeper.engine.internal.operate.EffectOperations;
+import dev.lanekeeper.engine.internal.store.EffectRow;
+import dev.lanekeeper.engine.internal.store.GroupKey;
+import dev.lanekeeper.engine.internal.store.MessageQueries;
+import dev.lanekeeper.engine.internal.store.consumer.TopicConsumer;
 import dev.lanekeeper.program.ProgramCommand;
-import java.util.function.Consumer;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jdbi.v3.core.Jdbi;
 import picocli.CommandLine.Mixin;
 
@@ -30,12 +41,43 @@ public abstract class ConsumerGroupCommand extends ProgramCommand {
     return groupOptions.run(database -> change.apply(database.jdbi()));
   }
 
-  /** Changes the database, and prints the given result. */
-  protected final int change(Consumer<Jdbi> change, String result) throws Exception {
-    return change(
-        jdbi -> {
-          change.accept(jdbi);
-          return succeed(result);
-        });
+  /** Runs a query for each name under which the selected topics are stored, and joins the rows. */
+  protected final <T> List<T> readEach(BiFunction<Jdbi, String, List<T>> query) throws Exception {
+    return read(
+        jdbi ->
+            groupOptions.names(jdbi).stream()
+                .flatMap(name -> query.apply(jdbi, name).stream())
+                .toList());
+  }
+
+  /** Returns the dead letter of the given name, in the selected topic that has one. */
+  final Optional<DeadLetters.DeadLetter> findDeadLetter(Jdbi jdbi, String name) {
+    Function<TopicConsumer, Optional<DeadLetters.DeadLetter>> find =
+        topic -> new DeadLetters(jdbi).find(topic.name(), topic.topic(), name);
+    return find.apply(
+        groupOptions.topicWith(
+            jdbi, "a dead letter " + name, topic -> find.apply(topic).isPresent()));
+  }
+
+  final ProgramException unknownDeadLetter(Jdbi jdbi, String name) {
+    List<TopicConsumer> topics = groupOptions.topics(jdbi);
+    String allTopics = topics.stream().map(TopicConsumer::topic).collect(Collectors.joining(","));
+    GroupKey key = new GroupKey(topics.get(0).name(), allTopics, "");
+    return new ProgramException(
+        ExitCode.DATA,
+        "no dead letter \"" + name + "\"; see: " + hints().topic("dead-letters list", key));
+  }
+
+  /** Returns the effect whose idempotency key has the given prefix, in any selected topic. */
+  final EffectRow findEffect(Jdbi jdbi, String prefix) {
+    TopicConsumer topic =
+        groupOptions.topicWith(
+            jdbi,
+            "an effect whose key begins with " + prefix,
+            each ->
+                new MessageQueries(jdbi, each.name())
+                    .effectsByKey(prefix).stream()
+                        .anyMatch(effect -> effect.group().topic().equals(each.topic())));
+    return new EffectOperations(jdbi).find(topic.name(), prefix);
   }
 }

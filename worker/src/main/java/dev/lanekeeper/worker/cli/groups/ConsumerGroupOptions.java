@@ -7,14 +7,22 @@ import dev.lanekeeper.engine.internal.operate.CommandHints;
 import dev.lanekeeper.engine.internal.operate.NotPossibleException;
 import dev.lanekeeper.engine.internal.schema.Schema;
 import dev.lanekeeper.engine.internal.store.GroupKey;
+import dev.lanekeeper.engine.internal.store.consumer.ConsumerNames;
+import dev.lanekeeper.engine.internal.store.consumer.TopicConsumer;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.database.DatabaseOptions;
 import dev.lanekeeper.program.help.InSection;
 import dev.lanekeeper.program.help.Section;
 import dev.lanekeeper.program.settings.Settings;
+import dev.lanekeeper.worker.config.ReceiveOptions;
 import dev.lanekeeper.worker.operate.KnownGroups;
+import dev.lanekeeper.worker.store.ReportQueries;
 import java.io.PrintWriter;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jdbi.v3.core.Jdbi;
 import org.jdbi.v3.core.JdbiException;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -26,6 +34,7 @@ import picocli.CommandLine.Spec;
 @InSection(Section.CONSUMER_GROUP)
 public final class ConsumerGroupOptions {
   private static final int CONNECTIONS = 3;
+  private static final String DEFAULT_TOPIC = "ledger";
 
   @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private DatabaseOptions database = new DatabaseOptions();
@@ -40,9 +49,10 @@ public final class ConsumerGroupOptions {
   @Option(
       names = "--topic",
       paramLabel = "NAME",
-      defaultValue = "ledger",
-      description = "The topic. Default: ${DEFAULT-VALUE}.")
-  private String topic = "ledger";
+      defaultValue = DEFAULT_TOPIC,
+      description =
+          "The topic, or several separated by commas. Default: all topics of the consumer group, or ${DEFAULT-VALUE} if it has none yet.")
+  private String topic = DEFAULT_TOPIC;
 
   /** A callback that uses the open database. */
   public interface DatabaseCallback<T> {
@@ -53,8 +63,78 @@ public final class ConsumerGroupOptions {
     return consumerGroup;
   }
 
-  public String topic() {
-    return topic;
+  /** Returns the selected topics of the consumer group; at least one. */
+  public List<TopicConsumer> topics(Jdbi jdbi) {
+    String group = ConsumerNames.groupOf(consumerGroup);
+    List<TopicConsumer> known = jdbi.withHandle(new ConsumerNames(group)::topics);
+    if (!group.equals(consumerGroup)) {
+      List<TopicConsumer> named =
+          known.stream().filter(each -> each.name().equals(consumerGroup)).toList();
+      NotPossibleException.unless(
+          !named.isEmpty(),
+          "the database does not know " + consumerGroup + "; see 'worker.jar status --all'");
+      return named;
+    }
+    if (hasExplicitTopic()) {
+      return ReceiveOptions.split(topic).stream().map(name -> named(name, known)).toList();
+    }
+    // Earlier versions have selected the default topic, also if the group has moved to another.
+    TopicConsumer standard = new TopicConsumer(group, DEFAULT_TOPIC);
+    return known.isEmpty() || (known.contains(standard) && hasOneName(known))
+        ? List.of(standard)
+        : known;
+  }
+
+  private TopicConsumer named(String name, List<TopicConsumer> known) {
+    // A topic that has left the group's own name has its current rows under its further name.
+    Optional<TopicConsumer> found =
+        known.stream().filter(each -> each.topic().equals(name)).reduce((earlier, later) -> later);
+    NotPossibleException.unless(
+        found.isPresent() || hasOneName(known),
+        "consumer group "
+            + consumerGroup
+            + " has no topic "
+            + name
+            + "; choose one with --topic "
+            + choices(known));
+    return found.orElse(new TopicConsumer(consumerGroup, name));
+  }
+
+  private boolean hasOneName(List<TopicConsumer> known) {
+    return known.stream().allMatch(each -> each.name().equals(consumerGroup));
+  }
+
+  private static String choices(List<TopicConsumer> topics) {
+    return topics.stream().map(TopicConsumer::topic).collect(Collectors.joining(" or "));
+  }
+
+  /** Returns the names under which the selected topics are stored; at least one. */
+  public List<String> names(Jdbi jdbi) {
+    return topics(jdbi).stream().map(TopicConsumer::name).distinct().toList();
+  }
+
+  /**
+   * Returns the only selected topic that has something, or the first topic if none has it.
+   *
+   * @param what the thing that the operator has named, such as "a group order-17"
+   * @throws NotPossibleException if several topics have it
+   */
+  public TopicConsumer topicWith(Jdbi jdbi, String what, Predicate<TopicConsumer> has) {
+    List<TopicConsumer> all = topics(jdbi);
+    List<TopicConsumer> found = all.size() == 1 ? all : all.stream().filter(has).toList();
+    NotPossibleException.unless(
+        found.size() <= 1,
+        "several topics have " + what + "; choose one with --topic " + choices(found));
+    return found.isEmpty() ? all.get(0) : found.get(0);
+  }
+
+  /**
+   * Returns the only selected topic.
+   *
+   * @throws NotPossibleException if there are several
+   */
+  public TopicConsumer onlyTopic(Jdbi jdbi) {
+    return topicWith(jdbi, "the consumer group " + consumerGroup, any -> true);
   }
 
   /** Returns whether the consumer group was set explicitly. */
@@ -62,9 +142,9 @@ public final class ConsumerGroupOptions {
     return isSet(command, "--group");
   }
 
-  /** Returns the topic if it was set explicitly. */
-  Optional<String> explicitTopic(CommandSpec command) {
-    return isSet(command, "--topic") ? Optional.of(topic) : Optional.empty();
+  /** Returns whether a topic was set. */
+  boolean hasExplicitTopic() {
+    return isSet(spec.commandLine().getCommandSpec(), "--topic");
   }
 
   /**
@@ -78,9 +158,13 @@ public final class ConsumerGroupOptions {
             && settings.find(option).isPresent());
   }
 
-  /** Returns the key of a message group in the selected consumer group and topic. */
-  GroupKey key(String name) {
-    return new GroupKey(consumerGroup, topic, name);
+  /** Returns the key of a message group, in the selected topic that has a group of this name. */
+  GroupKey key(Jdbi jdbi, String name) {
+    return topicWith(
+            jdbi,
+            "a group " + name,
+            each -> new ReportQueries(jdbi, each.name()).topicsOf(name).contains(each.topic()))
+        .key(name);
   }
 
   /**

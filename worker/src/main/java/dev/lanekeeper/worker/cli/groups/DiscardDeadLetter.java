@@ -35,12 +35,10 @@ final class DiscardDeadLetter extends ConsumerGroupCommand {
     Operator author = operator.operatorWithReason();
     change(
         jdbi -> {
-          DeadLetters letters = new DeadLetters(jdbi);
-          letters.discard(
-              letters
-                  .find(consumerGroup(), groupOptions.topic(), name)
-                  .orElseThrow(() -> ShowDeadLetter.unknown(name, groupOptions, spec)),
-              author);
+          new DeadLetters(jdbi)
+              .discard(
+                  findDeadLetter(jdbi, name).orElseThrow(() -> unknownDeadLetter(jdbi, name)),
+                  author);
           return true;
         });
     PrintWriter out = out();

@@ -16,7 +16,7 @@ final class ExportDeadLetters extends ConsumerGroupCommand {
 
   @Override
   public Integer call() throws Exception {
-    read(jdbi -> new DeadLetters(jdbi).list(consumerGroup()))
+    readEach((jdbi, name) -> new DeadLetters(jdbi).list(name))
         .forEach(letter -> out().println(DeadLetterJson.of(letter)));
     return ExitCode.OK.code();
   }

@@ -9,6 +9,7 @@ import dev.lanekeeper.engine.internal.operate.BodyText;
 import dev.lanekeeper.engine.internal.operate.ConsumerOperations;
 import dev.lanekeeper.engine.internal.operate.IdText;
 import dev.lanekeeper.engine.internal.store.Dialect;
+import dev.lanekeeper.engine.internal.store.consumer.ConsumerNames;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.worker.config.PointInTime;
@@ -82,7 +83,8 @@ public final class FindCommand extends ConsumerGroupCommand {
           ExitCode.USAGE, "--limit has to be 1 or more, and at most " + MAX_LIMIT);
     }
     return groupOptions.hasExplicitConsumerGroup(spec)
-        ? groupOptions.read(spec, database -> find(database, List.of(consumerGroup())))
+        ? groupOptions.read(
+            spec, database -> find(database, groupOptions.names(database.reading())))
         : groupOptions.runForAll(
             database -> find(database, new ConsumerOperations(database.reading()).names()));
   }
@@ -135,7 +137,7 @@ public final class FindCommand extends ConsumerGroupCommand {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     json.put("id", message.dedupKey().toString());
     json.put("state", message.state());
-    json.put("consumer_group", message.group().consumerGroup());
+    json.put("consumer_group", ConsumerNames.groupOf(message.group().consumerGroup()));
     json.put("topic", message.group().topic());
     json.put("group", message.group().name());
     message.sequence().ifPresent(sequence -> json.put("sequence", sequence));

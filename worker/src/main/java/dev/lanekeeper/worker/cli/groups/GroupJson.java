@@ -3,6 +3,7 @@ package dev.lanekeeper.worker.cli.groups;
 import dev.lanekeeper.engine.internal.operate.BodyText;
 import dev.lanekeeper.engine.internal.operate.OperatorActions;
 import dev.lanekeeper.engine.internal.store.HeldMessage;
+import dev.lanekeeper.engine.internal.store.consumer.ConsumerNames;
 import dev.lanekeeper.worker.operate.GroupReport;
 import dev.lanekeeper.worker.store.HeldSummary;
 import dev.lanekeeper.worker.store.ReportQueries;
@@ -21,7 +22,7 @@ final class GroupJson {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     json.put("group", group.key().name());
     json.put("topic", group.key().topic());
-    json.put("consumer_group", group.key().consumerGroup());
+    json.put("consumer_group", ConsumerNames.groupOf(group.key().consumerGroup()));
     json.put("state", group.state().label());
     group.reason().ifPresent(reason -> json.put("reason", reason));
     json.put("since", group.changedAt().toString());

@@ -3,11 +3,13 @@ package dev.lanekeeper.worker.cli.groups;
 import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.output.OutputFormat;
+import dev.lanekeeper.engine.internal.store.GroupKey;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.output.Table;
 import dev.lanekeeper.worker.operate.HistoryReport;
 import dev.lanekeeper.worker.store.Timeline;
 import java.time.Duration;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -75,9 +77,14 @@ public final class HistoryCommand extends ConsumerGroupCommand {
   private Table history(String group) throws Exception {
     HistoryReport.History history =
         read(
-            jdbi ->
-                new HistoryReport(jdbi)
-                    .of(consumerGroup(), groupOptions.explicitTopic(spec), group, limit));
+            jdbi -> {
+              GroupKey key = groupOptions.key(jdbi, group);
+              // Without --topic, the report also finds a group in a topic that the consumer group
+              // has left.
+              Optional<String> topic =
+                  Optional.of(key.topic()).filter(found -> groupOptions.hasExplicitTopic());
+              return new HistoryReport(jdbi).of(key.consumerGroup(), topic, group, limit);
+            });
     if (!history.isComplete()) {
       err().println("only the newest " + limit + " events are shown; --limit N shows more");
     }
@@ -89,7 +96,7 @@ public final class HistoryCommand extends ConsumerGroupCommand {
   private Table repeats() throws Exception {
     Table table = new Table("group", "topic", "duplicates", "conflicts", "retries", "last");
     for (Timeline.Repeats group :
-        read(jdbi -> new HistoryReport(jdbi).repeats(consumerGroup(), since, limit))) {
+        readEach((jdbi, stored) -> new HistoryReport(jdbi).repeats(stored, since, limit))) {
       table.row(
           group.key().name(),
           group.key().topic(),

@@ -23,7 +23,7 @@ final class ListDeadLetters extends ConsumerGroupCommand {
   @Override
   public Integer call() throws Exception {
     List<DeadLetters.DeadLetter> letters =
-        read(jdbi -> new DeadLetters(jdbi).list(consumerGroup()));
+        readEach((jdbi, name) -> new DeadLetters(jdbi).list(name));
     Table table = new Table("name", "topic", "id", "why", "attempts", "error");
     for (DeadLetters.DeadLetter letter : letters) {
       table.row(

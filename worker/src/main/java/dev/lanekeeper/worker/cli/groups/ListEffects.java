@@ -46,7 +46,7 @@ final class ListEffects extends ConsumerGroupCommand {
   public Integer call() throws Exception {
     Set<EffectState> wanted = states.isEmpty() ? OPEN : EnumSet.copyOf(states);
     List<EffectRow> effects =
-        read(jdbi -> new MessageQueries(jdbi, consumerGroup()).effects(wanted));
+        readEach((jdbi, name) -> new MessageQueries(jdbi, name).effects(wanted));
     Table table = new Table("key", "state", "topic", "group", "id", "owner", "since");
     for (EffectRow effect : effects) {
       table.row(

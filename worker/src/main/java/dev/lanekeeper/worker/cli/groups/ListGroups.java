@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
     description = {
       "List the message groups that are waiting, parked or paused.",
       "",
-      "The group whose last change is oldest comes first."
+      "In each topic, the group whose last change is oldest comes first."
     },
     footer = {
       "  java -jar worker.jar groups list",
@@ -55,7 +55,7 @@ final class ListGroups extends ConsumerGroupCommand {
 
   private Table byError(Set<GroupState> wanted) throws Exception {
     List<BlockedGroups.Cause> causes =
-        read(jdbi -> new BlockedGroups(jdbi).causes(consumerGroup(), wanted));
+        readEach((jdbi, name) -> new BlockedGroups(jdbi).causes(name, wanted));
     Table table = new Table("groups", "state", "reason", "error", "oldest", "example", "topic");
     for (BlockedGroups.Cause cause : causes) {
       table.row(
@@ -72,7 +72,7 @@ final class ListGroups extends ConsumerGroupCommand {
 
   private Table all(Set<GroupState> wanted) throws Exception {
     List<ReportQueries.Group> groups =
-        read(jdbi -> new ReportQueries(jdbi, consumerGroup()).groups(wanted));
+        readEach((jdbi, name) -> new ReportQueries(jdbi, name).groups(wanted));
     Table table =
         new Table(
             "group", "topic", "state", "reason", "last_sequence", "held", "since", "by", "missing");

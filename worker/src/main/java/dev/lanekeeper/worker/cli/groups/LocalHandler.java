@@ -16,20 +16,20 @@ import dev.lanekeeper.engine.internal.process.failure.CircuitBreaker;
 import dev.lanekeeper.engine.internal.settings.ConsumerSettings;
 import dev.lanekeeper.engine.internal.settings.EngineSetting;
 import dev.lanekeeper.engine.internal.store.Dialect;
+import dev.lanekeeper.engine.internal.store.consumer.ConsumerNames;
 import dev.lanekeeper.engine.internal.store.consumer.ConsumerRules;
 import dev.lanekeeper.engine.internal.store.consumer.RecordedRules;
 import dev.lanekeeper.engine.internal.telemetry.OutageLog;
 import dev.lanekeeper.engine.internal.telemetry.ProcessEvents;
 import dev.lanekeeper.engine.internal.trace.MessageTraces;
 import dev.lanekeeper.program.database.Database;
-import dev.lanekeeper.worker.config.HandlerOptions;
-import dev.lanekeeper.worker.handler.Handlers;
+import dev.lanekeeper.worker.config.TopicSettings;
+import dev.lanekeeper.worker.handler.TopicHandlers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**
@@ -43,8 +43,7 @@ public final class LocalHandler implements AutoCloseable {
 
   private final CommandSpec command;
   private final LocalHandlerOptions options;
-  private final List<HandlerProvider> builtIn;
-  private @Nullable Handlers handlers;
+  private final TopicHandlers handlers;
 
   /**
    * @throws ProgramException if an option is invalid, or names a handler that cannot be loaded
@@ -53,10 +52,11 @@ public final class LocalHandler implements AutoCloseable {
       CommandSpec command, LocalHandlerOptions options, List<HandlerProvider> builtIn) {
     this.command = command;
     this.options = options;
-    this.builtIn = builtIn;
+    this.handlers =
+        new TopicHandlers(options.handling().builtIn(builtIn), options.handling().paths());
     options.process().settings();
     if (options.areOnCommandLine(command)) {
-      load();
+      handlers.load(options.handling().names());
     }
   }
 
@@ -77,11 +77,12 @@ public final class LocalHandler implements AutoCloseable {
    */
   private RequestActions actions(Database database, String consumerGroup) {
     WorkerSettings workers = new WorkerSettings(database.reading(), consumerGroup);
+    TopicSettings topic = settingsOf(database, consumerGroup);
     if (!options.isForced()) {
-      requireHandlerOf(workers, consumerGroup);
+      requireHandlerOf(workers, consumerGroup, topic.handlerNames());
     }
-    MessageHandler handler = load();
-    ConsumerSettings settings = options.process().settings();
+    MessageHandler handler = handlers.load(topic.handlerNames()).handler();
+    ConsumerSettings settings = topic.settings();
     ConsumerRules consumerRules =
         settings
             .keyRules()
@@ -112,12 +113,19 @@ public final class LocalHandler implements AutoCloseable {
     return new RequestActions(database.jdbi(), processing, decoder, handler);
   }
 
+  /** Returns the settings that a worker with the same options and file would use. */
+  private TopicSettings settingsOf(Database database, String name) {
+    String topic =
+        database.reading().withHandle(handle -> ConsumerNames.topicOf(handle, name)).orElse("");
+    return new TopicSettings(topic, options.handling().names(), options.process().settings())
+        .overriddenBy(TopicSettings.sourceOf(command));
+  }
+
   /**
    * Verifies that this process uses only handlers that the consumer group's workers use. Another
    * handler would process messages differently, and they would still be recorded as applied.
    */
-  private void requireHandlerOf(WorkerSettings workers, String consumerGroup) {
-    List<String> names = options.handling().names();
+  private void requireHandlerOf(WorkerSettings workers, String consumerGroup, List<String> names) {
     // An explicit --handler may name any handler that workers have ever used. The default handler
     // is checked more strictly, against the current workers if there are any, because the operator
     // may have forgotten the option.
@@ -143,18 +151,8 @@ public final class LocalHandler implements AutoCloseable {
     }
   }
 
-  private synchronized MessageHandler load() {
-    if (handlers == null) {
-      HandlerOptions handling = options.handling();
-      handlers = new Handlers(handling.builtIn(builtIn), handling.paths(), handling.names());
-    }
-    return handlers.handler();
-  }
-
   @Override
-  public synchronized void close() {
-    if (handlers != null) {
-      handlers.close();
-    }
+  public void close() {
+    handlers.close();
   }
 }

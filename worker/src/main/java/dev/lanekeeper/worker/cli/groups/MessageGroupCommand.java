@@ -3,6 +3,8 @@ package dev.lanekeeper.worker.cli.groups;
 import dev.lanekeeper.engine.internal.store.GroupKey;
 import dev.lanekeeper.worker.operate.GroupReport;
 import dev.lanekeeper.worker.operate.KnownGroups;
+import java.util.function.BiFunction;
+import org.jdbi.v3.core.Jdbi;
 import picocli.CommandLine.Parameters;
 
 /** A command whose argument is one message group. */
@@ -12,15 +14,20 @@ abstract class MessageGroupCommand extends ConsumerGroupCommand {
       description = "The message group. For a ledger, this is the order ID.")
   private String name = "";
 
-  final GroupKey key() {
-    return groupOptions.key(name);
+  /** Changes the group, and prints the result that the change returns. */
+  final int changeGroup(BiFunction<Jdbi, GroupKey, String> change) throws Exception {
+    return succeed(
+        groupOptions.run(
+            database -> change.apply(database.jdbi(), groupOptions.key(database.reading(), name))));
   }
 
   final GroupReport.Detail detail() throws Exception {
     return read(
-        jdbi ->
-            new GroupReport(jdbi)
-                .show(key())
-                .orElseThrow(() -> new KnownGroups(jdbi).unknown(key())));
+        jdbi -> {
+          GroupKey key = groupOptions.key(jdbi, name);
+          return new GroupReport(jdbi)
+              .show(key)
+              .orElseThrow(() -> new KnownGroups(jdbi).unknown(key));
+        });
   }
 }

@@ -2,18 +2,20 @@ package dev.lanekeeper.worker.cli.groups;
 
 import dev.lanekeeper.api.HandlerProvider;
 import dev.lanekeeper.common.ExitCode;
-import dev.lanekeeper.engine.internal.operate.EffectOperations;
 import dev.lanekeeper.engine.internal.operate.request.ItemResult;
 import dev.lanekeeper.engine.internal.operate.request.Request;
 import dev.lanekeeper.engine.internal.operate.request.RequestItem;
 import dev.lanekeeper.engine.internal.store.EffectRow;
 import dev.lanekeeper.engine.internal.store.MessageQueries;
+import dev.lanekeeper.engine.internal.store.consumer.TopicConsumer;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.output.Table;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jdbi.v3.core.Jdbi;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -53,30 +55,28 @@ final class ReconcileEffects extends RequestCommand {
   @Override
   Integer run(Database database, LocalHandler handler) throws InterruptedException {
     List<RequestItem> items = effects(database.reading()).stream().map(RequestItem::of).toList();
-    Request request = Request.of(Request.Kind.RECONCILE, operator.operator(), Request.Limits.NONE);
+    Supplier<Request> request =
+        () -> Request.of(Request.Kind.RECONCILE, operator.operator(), Request.Limits.NONE);
     Table table = new Table("key", "group", "found");
     Consumer<ItemResult> addRow =
         result ->
             table.row(
                 result.item().target(), result.item().group().name(), result.outcome().detail());
-    try (ForegroundRequest foreground =
-        new ForegroundRequest(handler.newClient(database, consumerGroup()), request)) {
-      ExitCode exitCode =
-          items.isEmpty() ? ExitCode.OK : ForegroundRequest.exitCode(foreground.run(items, addRow));
-      table.print(out(), output.format());
-      out().flush();
-      return exitCode.code();
-    }
+    ExitCode exitCode = exitCode(submit(database, handler, request, items, addRow));
+    table.print(out(), output.format());
+    out().flush();
+    return exitCode.code();
   }
 
   private List<EffectRow> effects(Jdbi jdbi) {
-    String consumerGroup = consumerGroup();
     return keys.isEmpty()
-        ? new MessageQueries(jdbi, consumerGroup)
-            .effects(ListEffects.OPEN).stream()
-                .filter(effect -> effect.group().topic().equals(groupOptions.topic()))
-                .filter(effect -> !effect.isClaimed())
-                .toList()
-        : keys.stream().map(key -> new EffectOperations(jdbi).find(consumerGroup, key)).toList();
+        ? groupOptions.topics(jdbi).stream().flatMap(topic -> unclaimed(jdbi, topic)).toList()
+        : keys.stream().map(key -> findEffect(jdbi, key)).toList();
+  }
+
+  private static Stream<EffectRow> unclaimed(Jdbi jdbi, TopicConsumer topic) {
+    return new MessageQueries(jdbi, topic.name())
+        .effects(ListEffects.OPEN).stream()
+            .filter(effect -> effect.group().topic().equals(topic.topic()) && !effect.isClaimed());
   }
 }

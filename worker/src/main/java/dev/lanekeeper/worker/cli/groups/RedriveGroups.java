@@ -11,13 +11,14 @@ import dev.lanekeeper.engine.internal.operate.request.RequestItem;
 import dev.lanekeeper.engine.internal.operate.request.RequestProgress;
 import dev.lanekeeper.engine.internal.store.GroupQueries;
 import dev.lanekeeper.engine.internal.store.blocked.BlockedGroup;
+import dev.lanekeeper.engine.internal.store.consumer.TopicConsumer;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.output.OutputOptions;
-import dev.lanekeeper.program.output.Table;
 import dev.lanekeeper.worker.operate.KnownGroups;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.jdbi.v3.core.Jdbi;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -51,7 +52,7 @@ final class RedriveGroups extends RequestCommand {
   @Option(
       names = "--all-parked",
       fallbackValue = "true",
-      description = "Process all parked groups of the topic instead of the groups that you name.")
+      description = "Process all parked groups instead of the groups that you name.")
   private boolean allParked;
 
   @Option(
@@ -108,11 +109,19 @@ final class RedriveGroups extends RequestCommand {
   @Override
   Integer run(Database database, LocalHandler handler) throws InterruptedException {
     List<BlockedGroup> groups = selected(database);
-    Table table = new Table("group", "processed", "left", "state", "error");
+    TopicTable table =
+        new TopicTable(
+            groupOptions.topics(database.reading()).size(),
+            "group",
+            "processed",
+            "left",
+            "state",
+            "error");
     if (dryRun || groups.isEmpty()) {
       groups.forEach(
           group ->
               table.row(
+                  group.key().topic(),
                   group.key().name(),
                   0,
                   String.valueOf(group.heldCount()),
@@ -120,28 +129,29 @@ final class RedriveGroups extends RequestCommand {
                   ""));
       return print(table, ExitCode.OK);
     }
-    Request request =
-        Request.of(
-            Request.Kind.REDRIVE,
-            operator.operator(),
-            new Request.Limits(Optional.ofNullable(canary), Optional.ofNullable(rate)));
-    try (ForegroundRequest foreground =
-        new ForegroundRequest(handler.newClient(database, consumerGroup()), request)) {
-      List<ItemResult> results = new ArrayList<>();
-      RequestProgress end =
-          foreground.run(groups.stream().map(RequestItem::of).toList(), results::add);
-      results.forEach(result -> addRow(table, result));
-      if (end.state() == RequestProgress.State.CANARY_FAILED) {
-        table.row("the others", 0, "", "not begun", "a canary stopped");
-      } else if (end.state() == RequestProgress.State.STOPPED && results.size() < groups.size()) {
-        table.row("the others", 0, "", "not begun", "the redrive was stopped");
-      }
-      return print(table, ForegroundRequest.exitCode(end));
+    Request.Limits limits =
+        new Request.Limits(Optional.ofNullable(canary), Optional.ofNullable(rate));
+    List<ItemResult> results = new ArrayList<>();
+    List<RequestProgress> ends =
+        submit(
+            database,
+            handler,
+            () -> Request.of(Request.Kind.REDRIVE, operator.operator(), limits),
+            groups.stream().map(RequestItem::of).toList(),
+            results::add);
+    results.forEach(result -> addRow(table, result));
+    RequestProgress.State last = ends.get(ends.size() - 1).state();
+    if (last == RequestProgress.State.CANARY_FAILED) {
+      table.row("", "the others", 0, "", "not begun", "a canary stopped");
+    } else if (last == RequestProgress.State.STOPPED && results.size() < groups.size()) {
+      table.row("", "the others", 0, "", "not begun", "the redrive was stopped");
     }
+    return print(table, exitCode(ends));
   }
 
-  private static void addRow(Table table, ItemResult result) {
+  private static void addRow(TopicTable table, ItemResult result) {
     table.row(
+        result.item().group().topic(),
         result.item().group().name(),
         result.processed(),
         String.valueOf(result.heldCount()),
@@ -149,42 +159,49 @@ final class RedriveGroups extends RequestCommand {
         result.outcome().detail());
   }
 
-  private Integer print(Table table, ExitCode exitCode) {
+  private Integer print(TopicTable table, ExitCode exitCode) {
     table.print(out(), output.format());
     out().flush();
     return exitCode.code();
   }
 
   private List<BlockedGroup> selected(Database database) {
-    BlockedGroups groups = new BlockedGroups(database.reading());
+    Jdbi jdbi = database.reading();
     if (allParked) {
-      List<BlockedGroup> selected =
-          new ArrayList<>(
-              groups.parked(
-                  consumerGroup(),
-                  groupOptions.topic(),
-                  Optional.ofNullable(reasonIs),
-                  Optional.ofNullable(errorLike)));
-      if (reasonIs != null
-          && errorLike == null
-          && !reasonIs.equals(BlockedGroup.UNFINISHED_REDRIVE)) {
-        // A group whose redrive was interrupted no longer has its original parking reason, so
-        // --reason-is misses it. Add such groups, so that repeating the command finishes them.
-        new GroupQueries(database.reading(), consumerGroup())
-            .unfinishedRedrives(groupOptions.topic(), reasonIs)
-            .forEach(key -> groups.parked(key).ifPresent(selected::add));
-      }
-      return selected;
+      return groupOptions.topics(jdbi).stream()
+          .flatMap(topic -> parked(jdbi, topic).stream())
+          .toList();
     }
     return names.stream()
-        .map(groupOptions::key)
+        .map(name -> groupOptions.key(jdbi, name))
         .map(
             key ->
-                groups
+                new BlockedGroups(jdbi)
                     .parked(key)
-                    .orElseThrow(() -> new KnownGroups(database.reading()).notParked(key)))
+                    .orElseThrow(() -> new KnownGroups(jdbi).notParked(key)))
         .map(this::requireReason)
         .toList();
+  }
+
+  private List<BlockedGroup> parked(Jdbi jdbi, TopicConsumer topic) {
+    BlockedGroups groups = new BlockedGroups(jdbi);
+    List<BlockedGroup> selected =
+        new ArrayList<>(
+            groups.parked(
+                topic.name(),
+                topic.topic(),
+                Optional.ofNullable(reasonIs),
+                Optional.ofNullable(errorLike)));
+    if (reasonIs != null
+        && errorLike == null
+        && !reasonIs.equals(BlockedGroup.UNFINISHED_REDRIVE)) {
+      // A group whose redrive was interrupted no longer has its original parking reason, so
+      // --reason-is misses it. Add such groups, so that repeating the command finishes them.
+      new GroupQueries(jdbi, topic.name())
+          .unfinishedRedrives(topic.topic(), reasonIs)
+          .forEach(key -> groups.parked(key).ifPresent(selected::add));
+    }
+    return selected;
   }
 
   /** Refuses a named group that {@code --reason-is} excludes, unless its redrive is unfinished. */

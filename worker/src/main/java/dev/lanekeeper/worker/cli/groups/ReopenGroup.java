@@ -17,8 +17,10 @@ final class ReopenGroup extends MessageGroupCommand {
 
   @Override
   public Integer call() throws Exception {
-    return change(
-        jdbi -> new GroupOperations(jdbi).reopen(key(), operator.operator()),
-        key() + " is open again");
+    return changeGroup(
+        (jdbi, key) -> {
+          new GroupOperations(jdbi).reopen(key, operator.operator());
+          return key + " is open again";
+        });
   }
 }

@@ -39,24 +39,20 @@ final class ReplaceHead extends MessageGroupCommand {
   public Integer call() throws Exception {
     Payload payload = new Payload(read());
     CommandHints hints = hints();
-    HeldMessage before =
-        groupOptions.run(
-            database ->
-                new GroupOperations(database.jdbi(), hints)
-                    .replaceHead(key(), payload, operator.operatorWithReason()));
-    payload
-        .jsonProblem(before)
-        .ifPresent(
-            problem ->
-                err()
-                    .println(
-                        "warning: "
-                            + file
-                            + " "
-                            + problem
-                            + ". Correct it, and repeat this command"));
-    return succeed(
-        key() + " has a corrected head; continue with: " + hints.group("groups redrive", key()));
+    return changeGroup(
+        (jdbi, key) -> {
+          HeldMessage before =
+              new GroupOperations(jdbi, hints)
+                  .replaceHead(key, payload, operator.operatorWithReason());
+          payload.jsonProblem(before).ifPresent(this::warn);
+          return key
+              + " has a corrected head; continue with: "
+              + hints.group("groups redrive", key);
+        });
+  }
+
+  private void warn(String problem) {
+    err().println("warning: " + file + " " + problem + ". Correct it, and repeat this command");
   }
 
   private byte[] read() {

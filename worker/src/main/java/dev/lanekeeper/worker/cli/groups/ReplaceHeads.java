@@ -5,6 +5,7 @@ import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.output.OutputFormat;
 import dev.lanekeeper.engine.internal.operate.BlockedGroups;
 import dev.lanekeeper.engine.internal.operate.Operator;
+import dev.lanekeeper.engine.internal.store.consumer.TopicConsumer;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.output.Table;
@@ -61,10 +62,11 @@ final class ReplaceHeads extends ConsumerGroupCommand {
   }
 
   private Integer replace(Database database, Operator author) {
+    TopicConsumer topic = groupOptions.onlyTopic(database.reading());
     HeadReplacements heads = new HeadReplacements(database.jdbi(), hints());
     List<HeadReplacements.Replacement> replacements;
     try {
-      replacements = heads.check(consumerGroup(), groupOptions.topic(), file);
+      replacements = heads.check(topic.name(), topic.topic(), file);
     } catch (IOException failure) {
       throw new ProgramException(ExitCode.IO, "cannot read " + file, failure);
     }
@@ -77,13 +79,15 @@ final class ReplaceHeads extends ConsumerGroupCommand {
                 .map(head -> new SelectedGroups.Result(head.group().key(), true, "checked"))
                 .toList()
             : heads.replace(replacements, author);
-    print(replacements, results);
+    print(topic, replacements, results);
     boolean isDone = results.stream().allMatch(SelectedGroups.Result::isDone);
     return (isDone ? ExitCode.OK : ExitCode.DATA).code();
   }
 
   private void print(
-      List<HeadReplacements.Replacement> replacements, List<SelectedGroups.Result> results) {
+      TopicConsumer topic,
+      List<HeadReplacements.Replacement> replacements,
+      List<SelectedGroups.Result> results) {
     Table table = new Table("line", "id", "old", "new", "result");
     for (int i = 0; i < results.size(); i++) {
       HeadReplacements.Replacement head = replacements.get(i);
@@ -100,7 +104,7 @@ final class ReplaceHeads extends ConsumerGroupCommand {
           .println(
               "\nTo process them:\n  "
                   + hints()
-                      .topic("groups redrive", groupOptions.key(""))
+                      .topic("groups redrive", topic.key(""))
                       .flags("--all-parked")
                       .option("--error-like", BlockedGroups.CORRECTED));
     }

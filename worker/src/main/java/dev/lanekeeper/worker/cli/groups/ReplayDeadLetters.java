@@ -2,7 +2,7 @@ package dev.lanekeeper.worker.cli.groups;
 
 import dev.lanekeeper.api.HandlerProvider;
 import dev.lanekeeper.common.ExitCode;
-import dev.lanekeeper.engine.internal.operate.DeadLetters;
+import dev.lanekeeper.engine.internal.operate.Operator;
 import dev.lanekeeper.engine.internal.operate.request.ItemResult;
 import dev.lanekeeper.engine.internal.operate.request.Request;
 import dev.lanekeeper.engine.internal.operate.request.RequestItem;
@@ -48,24 +48,23 @@ final class ReplayDeadLetters extends RequestCommand {
    */
   @Override
   Integer run(Database database, LocalHandler handler) throws InterruptedException {
-    Request request =
-        Request.of(Request.Kind.REPLAY, operator.operatorWithReason(), Request.Limits.NONE);
-    DeadLetters letters = new DeadLetters(database.reading());
+    Operator author = operator.operatorWithReason();
     List<RequestItem> items =
         names.stream()
-            .map(name -> letters.find(consumerGroup(), groupOptions.topic(), name))
+            .map(name -> findDeadLetter(database.reading(), name))
             .takeWhile(Optional::isPresent)
             .map(letter -> RequestItem.of(letter.orElseThrow()))
             .toList();
-    ExitCode exitCode = ExitCode.OK;
-    if (!items.isEmpty()) {
-      try (ForegroundRequest foreground =
-          new ForegroundRequest(handler.newClient(database, consumerGroup()), request)) {
-        exitCode = ForegroundRequest.exitCode(foreground.run(items, this::print));
-      }
-    }
+    ExitCode exitCode =
+        exitCode(
+            submit(
+                database,
+                handler,
+                () -> Request.of(Request.Kind.REPLAY, author, Request.Limits.NONE),
+                items,
+                this::print));
     if (items.size() < names.size() && exitCode != ExitCode.TEMPORARY) {
-      throw ShowDeadLetter.unknown(names.get(items.size()), groupOptions, spec);
+      throw unknownDeadLetter(database.reading(), names.get(items.size()));
     }
     return exitCode.code();
   }

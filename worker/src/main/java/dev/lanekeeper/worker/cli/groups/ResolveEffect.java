@@ -69,8 +69,7 @@ final class ResolveEffect extends ConsumerGroupCommand {
     EffectRow effect =
         groupOptions.run(
             database -> {
-              EffectRow unresolved =
-                  new EffectOperations(database.reading()).find(consumerGroup(), key);
+              EffectRow unresolved = findEffect(database.reading(), key);
               new EffectOperations(database.jdbi()).resolve(unresolved, decision, author);
               return unresolved;
             });

@@ -25,11 +25,13 @@ final class RestartGroup extends MessageGroupCommand {
   @Override
   public Integer call() throws Exception {
     Operator author = operator.operatorWithReason();
-    int kept = change(jdbi -> new GroupOperations(jdbi, hints()).restart(key(), author));
-    return succeed(
-        key()
-            + " starts again; the workers process its "
-            + CountText.of(kept, "held message")
-            + " in order");
+    return changeGroup(
+        (jdbi, key) -> {
+          int kept = new GroupOperations(jdbi, hints()).restart(key, author);
+          return key
+              + " starts again; the workers process its "
+              + CountText.of(kept, "held message")
+              + " in order";
+        });
   }
 }

@@ -17,8 +17,10 @@ final class ResumeGroup extends MessageGroupCommand {
 
   @Override
   public Integer call() throws Exception {
-    return change(
-        jdbi -> new GroupOperations(jdbi).resume(key(), operator.operator()),
-        key() + " continues; the workers process its held messages in order");
+    return changeGroup(
+        (jdbi, key) -> {
+          new GroupOperations(jdbi).resume(key, operator.operator());
+          return key + " continues; the workers process its held messages in order";
+        });
   }
 }

@@ -23,8 +23,10 @@ final class RevertHead extends MessageGroupCommand {
   @Override
   public Integer call() throws Exception {
     Operator author = operator.operatorWithReason();
-    return change(
-        jdbi -> new GroupOperations(jdbi, hints()).revertHead(key(), author),
-        "the head of " + key() + " has its original payload again");
+    return changeGroup(
+        (jdbi, key) -> {
+          new GroupOperations(jdbi, hints()).revertHead(key, author);
+          return "the head of " + key + " has its original payload again";
+        });
   }
 }

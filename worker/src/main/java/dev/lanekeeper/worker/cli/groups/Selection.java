@@ -6,9 +6,9 @@ import dev.lanekeeper.common.output.OutputFormat;
 import dev.lanekeeper.engine.internal.operate.BlockedGroups;
 import dev.lanekeeper.engine.internal.store.GroupKey;
 import dev.lanekeeper.engine.internal.store.blocked.BlockedGroup;
+import dev.lanekeeper.engine.internal.store.consumer.TopicConsumer;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.output.OutputOptions;
-import dev.lanekeeper.program.output.Table;
 import dev.lanekeeper.worker.operate.SelectedGroups;
 import java.util.List;
 import java.util.Optional;
@@ -33,7 +33,7 @@ final class Selection {
       names = "--error-like",
       paramLabel = "TEXT",
       description =
-          "Select all parked groups of the topic with this error instead of one group. Use a text from 'groups list --by-error', or a part of the error.")
+          "Select all parked groups with this error instead of one group. Use a text from 'groups list --by-error', or a part of the error.")
   private @Nullable String errorLike;
 
   @Option(
@@ -70,27 +70,40 @@ final class Selection {
     if (dryRun) {
       throw new ProgramException(ExitCode.USAGE, "--dry-run needs --error-like TEXT");
     }
-    GroupKey key = groupOptions.key(name);
-    String done = groupOptions.run(database -> singleChange.change(database, key));
+    String group = name;
+    SelectedGroups.Result done =
+        groupOptions.run(
+            database -> {
+              GroupKey key = groupOptions.key(database.reading(), group);
+              return new SelectedGroups.Result(key, true, singleChange.change(database, key));
+            });
     if (output.format() == OutputFormat.JSON) {
-      print(command, List.of(new SelectedGroups.Result(key, true, done)));
+      print(command, 1, List.of(done));
     } else {
-      command.commandLine().getOut().println(done);
+      command.commandLine().getOut().println(done.text());
     }
     return ExitCode.OK.code();
   }
 
   private Integer changeMany(CommandSpec command, Database database, BulkChange bulkChange) {
+    BlockedGroups groups = new BlockedGroups(database.reading());
+    List<TopicConsumer> topics = groupOptions.topics(database.reading());
     List<BlockedGroup> selected =
-        new BlockedGroups(database.reading())
-            .parked(
-                groupOptions.consumerGroup(),
-                groupOptions.topic(),
-                Optional.empty(),
-                Optional.ofNullable(errorLike));
+        topics.stream()
+            .flatMap(
+                topic ->
+                    groups
+                        .parked(
+                            topic.name(),
+                            topic.topic(),
+                            Optional.empty(),
+                            Optional.ofNullable(errorLike))
+                        .stream())
+            .toList();
     if (dryRun) {
       print(
           command,
+          topics.size(),
           selected.stream()
               .map(group -> new SelectedGroups.Result(group.key(), true, "selected"))
               .toList());
@@ -99,15 +112,15 @@ final class Selection {
     List<SelectedGroups.Result> results =
         bulkChange.change(
             new SelectedGroups(database.jdbi(), groupOptions.hints(command)), selected);
-    print(command, results);
+    print(command, topics.size(), results);
     return results.stream().allMatch(SelectedGroups.Result::isDone)
         ? ExitCode.OK.code()
         : ExitCode.DATA.code();
   }
 
-  private void print(CommandSpec command, List<SelectedGroups.Result> results) {
-    Table table = new Table("group", "result");
-    results.forEach(result -> table.row(result.key().name(), result.text()));
+  private void print(CommandSpec command, int topics, List<SelectedGroups.Result> results) {
+    TopicTable table = new TopicTable(topics, "group", "result");
+    results.forEach(result -> table.row(result.key().topic(), result.key().name(), result.text()));
     table.print(command.commandLine().getOut(), output.format());
   }
 }

@@ -3,12 +3,10 @@ package dev.lanekeeper.worker.cli.groups;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.lanekeeper.common.ExitCode;
-import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.engine.internal.operate.BodyText;
 import dev.lanekeeper.engine.internal.operate.DeadLetters;
 import java.io.PrintWriter;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 
 /** Shows one dead letter. */
@@ -27,21 +25,10 @@ final class ShowDeadLetter extends ConsumerGroupCommand {
   @Override
   public Integer call() throws Exception {
     DeadLetters.DeadLetter letter =
-        read(jdbi -> new DeadLetters(jdbi).find(consumerGroup(), groupOptions.topic(), name))
-            .orElseThrow(() -> unknown(name, groupOptions, spec));
+        read(jdbi -> findDeadLetter(jdbi, name).orElseThrow(() -> unknownDeadLetter(jdbi, name)));
     PrintWriter out = out();
     out.println(BodyText.escapeControls(DeadLetterJson.of(letter).toPrettyString()));
     out.println(BodyText.escapeControls(new String(letter.message().raw().body(), UTF_8)));
     return ExitCode.OK.code();
-  }
-
-  static ProgramException unknown(
-      String name, ConsumerGroupOptions groupOptions, CommandSpec command) {
-    return new ProgramException(
-        ExitCode.DATA,
-        "no dead letter \""
-            + name
-            + "\"; see: "
-            + groupOptions.hints(command).topic("dead-letters list", groupOptions.key("")));
   }
 }

@@ -1,7 +1,6 @@
 package dev.lanekeeper.worker.cli.groups;
 
 import dev.lanekeeper.common.ExitCode;
-import dev.lanekeeper.engine.internal.operate.EffectOperations;
 import dev.lanekeeper.engine.internal.operate.IdText;
 import dev.lanekeeper.engine.internal.store.EffectRow;
 import dev.lanekeeper.engine.internal.store.MessageQueries;
@@ -32,9 +31,10 @@ final class ShowEffect extends ConsumerGroupCommand {
   }
 
   private Integer show(Jdbi jdbi) {
-    EffectRow effect = new EffectOperations(jdbi).find(consumerGroup(), key);
+    EffectRow effect = findEffect(jdbi, key);
     PrintWriter out = out();
-    boolean mayCallAgain = new MessageQueries(jdbi, consumerGroup()).mayCallAgain(effect);
+    boolean mayCallAgain =
+        new MessageQueries(jdbi, effect.group().consumerGroup()).mayCallAgain(effect);
     out.println("key            " + effect.idempotencyKey());
     out.println("message        " + IdText.readable(effect.key().dedupKey().toString()));
     out.println("group          " + effect.group().name());

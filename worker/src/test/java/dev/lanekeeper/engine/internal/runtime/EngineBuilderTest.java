@@ -57,7 +57,8 @@ class EngineBuilderTest {
                 consumer
                     .set("dedup-key", "nonsense", "@Listener.dedupKey")
                     .set("inbox-retention", Duration.ofHours(1), "INBOX_RETENTION"))
-        .consumer("shop", "points", consumer -> consumer.handler(HANDLER).set("mode", "poll"));
+        .consumer("shop", "points", consumer -> consumer.handler(HANDLER).set("mode", "poll"))
+        .consumer("shop", "points", consumer -> consumer.handler(HANDLER));
     assertThat(failure(Category.CONFIGURATION, builder::build))
         .contains(
             "shop.maxHeld has to be at least 1",
@@ -70,6 +71,16 @@ class EngineBuilderTest {
             "has two consumers")
         .containsOnlyOnce("unknown setting shop.concurency; did you mean 'concurrency'?")
         .doesNotContain("--");
+  }
+
+  @Test
+  void topicsOfAConsumerGroupAllPullOrNone() {
+    builder
+        .set("name-server", "127.0.0.1:9876")
+        .consumer("orders", "shop", consumer -> consumer.handler(HANDLER))
+        .consumer("bills", "shop", consumer -> consumer.handler(HANDLER).set("mode", "pull"));
+
+    assertThat(failure(Category.CONFIGURATION, builder::build)).contains("use it for all or none");
   }
 
   @Test

@@ -16,13 +16,15 @@ import java.util.Properties;
  * @param authorizes whether the broker checks the rights of users itself
  * @param resetsOffsets whether the broker resets offsets itself, instead of asking its clients to
  * @param createsGroups whether the broker creates a missing consumer group when it is first used
+ * @param allowsSqlFilters whether consumers may filter with SQL92
  */
 public record BrokerConfig(
     String version,
     Duration retention,
     boolean authorizes,
     boolean resetsOffsets,
-    boolean createsGroups) {
+    boolean createsGroups,
+    boolean allowsSqlFilters) {
   private static final int GET_BROKER_CONFIG = 26;
   private static final int ORDINAL_OF_5_0_0 = 413;
 
@@ -36,7 +38,8 @@ public record BrokerConfig(
         retention(settings),
         Boolean.parseBoolean(settings.getProperty("authorizationEnabled")),
         Boolean.parseBoolean(settings.getProperty("useServerSideResetOffset")),
-        Boolean.parseBoolean(settings.getProperty("autoCreateSubscriptionGroup")));
+        Boolean.parseBoolean(settings.getProperty("autoCreateSubscriptionGroup")),
+        Boolean.parseBoolean(settings.getProperty("enablePropertyFilter")));
   }
 
   /** Throws if the broker cannot reset the offsets of gRPC clients. */

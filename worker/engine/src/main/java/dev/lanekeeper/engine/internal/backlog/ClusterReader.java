@@ -67,6 +67,17 @@ public final class ClusterReader {
     return brokers.queuesByMaster();
   }
 
+  /**
+   * Returns the names of the topic's brokers that do not allow SQL92 filters.
+   *
+   * @throws IOException if a broker is unreachable or refuses the request
+   */
+  public List<String> withoutSqlFilters() throws IOException {
+    return brokers.request(
+        (broker, queues, connection) ->
+            BrokerConfig.read(connection).allowsSqlFilters() ? List.of() : List.of(broker));
+  }
+
   /** Returns the topic's route. Asks only the NameServer. */
   public ProbeResult<TopicRoute> route() {
     return brokers.probeRoute();

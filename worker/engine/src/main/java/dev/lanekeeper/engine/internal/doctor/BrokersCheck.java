@@ -36,7 +36,7 @@ record BrokersCheck(
             .withHandle(
                 handle ->
                     new KnownBrokers()
-                        .list(handle, checkContext.consumerGroup(), checkContext.topic()));
+                        .list(handle, checkContext.consumerName(), checkContext.topic()));
   }
 
   @Override

@@ -2,15 +2,17 @@ package dev.lanekeeper.engine.internal.doctor;
 
 import dev.lanekeeper.common.broker.NameServers;
 import dev.lanekeeper.engine.internal.receive.Mode;
+import dev.lanekeeper.engine.internal.store.consumer.ConsumerNames;
 import java.time.Duration;
 import java.util.Optional;
+import org.apache.rocketmq.client.apis.consumer.FilterExpression;
 
 /**
  * The worker settings that are checked against the environment and each other. Immutable.
  *
  * @param topic the topic to receive from
- * @param consumerGroup the consumer group
- * @param filtersTags whether the worker receives only some tags
+ * @param consumerName the name under which the topic is stored; see {@link ConsumerNames}
+ * @param filter the filter by which the broker selects messages
  * @param mode how the worker receives messages
  * @param concurrency the maximum number of concurrent handlers
  * @param poolSize the maximum number of database connections
@@ -26,8 +28,8 @@ import java.util.Optional;
  */
 public record CheckContext(
     String topic,
-    String consumerGroup,
-    boolean filtersTags,
+    String consumerName,
+    FilterExpression filter,
     Mode mode,
     int concurrency,
     int poolSize,
@@ -38,4 +40,19 @@ public record CheckContext(
     boolean migrates,
     String databaseFlags,
     Optional<Duration> redeliveryHorizon,
-    Optional<NameServers> nameServers) {}
+    Optional<NameServers> nameServers) {
+
+  /** Returns the consumer group, as RocketMQ knows it. */
+  public String consumerGroup() {
+    return ConsumerNames.groupOf(consumerName);
+  }
+
+  boolean isFiltered() {
+    return !filter.getExpression().equals(FilterExpression.SUB_ALL.getExpression());
+  }
+
+  /** Returns whether the topic is not the consumer group's first one. */
+  boolean isFurtherTopic() {
+    return !consumerName.equals(consumerGroup());
+  }
+}

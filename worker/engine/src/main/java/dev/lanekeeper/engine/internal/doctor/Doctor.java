@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import org.apache.rocketmq.client.apis.consumer.FilterExpressionType;
 
 /**
  * Checks everything that a worker depends on. A check that throws becomes a finding, and the
@@ -62,7 +63,7 @@ public final class Doctor {
     checks.add(new LostCommitsCheck(database, context, starting));
     if (!starting) {
       checks.add(new RulesCheck(database, context));
-      checks.add(new SpeedCheck(database, context.consumerGroup()));
+      checks.add(new SpeedCheck(database, context.consumerName()));
     }
     checks.addAll(settingChecks(context));
     return new Doctor(checks).examine();
@@ -177,17 +178,21 @@ public final class Doctor {
   }
 
   private static List<Check> settingChecks(CheckContext context) {
+    List<Check> checks = new ArrayList<>();
     if (context.mode() == Mode.PULL) {
-      return List.of(new RetentionCheck(context), new RetryTopicCheck(context));
+      checks.add(new RetentionCheck(context));
+    } else {
+      checks.addAll(
+          List.of(
+              new InvisibleTimeCheck(context), new RetentionCheck(context), new VersionsCheck()));
+      context
+          .nameServers()
+          .ifPresent(nameServers -> checks.add(new SkippedMessagesCheck(nameServers, context)));
     }
-    List<Check> checks =
-        new ArrayList<>(
-            List.of(
-                new InvisibleTimeCheck(context), new RetentionCheck(context), new VersionsCheck()));
-    context
-        .nameServers()
-        .ifPresent(nameServers -> checks.add(new SkippedMessagesCheck(nameServers, context)));
     checks.add(new RetryTopicCheck(context));
+    if (context.filter().getFilterExpressionType() == FilterExpressionType.SQL92) {
+      checks.add(new SqlFilterCheck(context));
+    }
     return checks;
   }
 

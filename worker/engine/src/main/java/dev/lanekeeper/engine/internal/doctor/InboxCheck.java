@@ -18,7 +18,7 @@ record InboxCheck(SqlDatabase database, CheckContext context) implements Check {
     if (new Schema(database).pending() > 0) {
       return List.of(ok("nothing yet"));
     }
-    InboxSize size = InboxSize.read(database.reading(), context.consumerGroup());
+    InboxSize size = InboxSize.read(database.reading(), context.consumerName());
     return List.of(ok(text(size)));
   }
 

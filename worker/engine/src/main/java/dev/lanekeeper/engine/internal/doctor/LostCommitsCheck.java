@@ -29,7 +29,7 @@ record LostCommitsCheck(SqlDatabase database, CheckContext context, boolean star
   }
 
   private List<Finding> examine(Handle handle) {
-    List<CommitLoss> losses = new CommitLosses(context.consumerGroup()).list(handle);
+    List<CommitLoss> losses = new CommitLosses(context.consumerName()).list(handle);
     if (!losses.isEmpty()) {
       Severity severity = starting ? Severity.WARNING : Severity.ERROR;
       return losses.stream()
@@ -43,17 +43,17 @@ record LostCommitsCheck(SqlDatabase database, CheckContext context, boolean star
                       loss.remedy()))
           .toList();
     }
-    Checkpoints checkpoints = new Checkpoints(context.consumerGroup(), context.topic());
+    Checkpoints checkpoints = new Checkpoints(context.consumerName(), context.topic());
     return List.of(
         coverage(checkpoints.state(handle).filter(Checkpoints.TopicState::hasGaps).isPresent()));
   }
 
   private Finding coverage(boolean hasGaps) {
-    if (hasGaps || context.filtersTags()) {
+    if (hasGaps || context.isFiltered()) {
       return note(
-          "with --tags, an older worker or unordered deliveries, only a running worker notices the loss of its own commits",
+          "with a filter, an older worker or unordered deliveries, only a running worker notices the loss of its own commits",
           "offsets have gaps, so a restore while the workers are stopped is not detected",
-          "run 'worker.jar rewind --to-restore' after a restore, before workers start; or replace --tags with --ignore-types");
+          "run 'worker.jar rewind --to-restore' after a restore, before workers start; or replace the filter with --ignore-types");
     }
     return ok(
         "none recorded; workers check after each reconnect, or within 3 s if a pooler hides it");

@@ -14,6 +14,6 @@ public record ReceiveHistory(SqlDatabase database, CheckContext context)
   @Override
   public boolean getAsBoolean() {
     return new Schema(database).pending() == 0
-        && new GroupQueries(database.reading(), context.consumerGroup()).hasTopic(context.topic());
+        && new GroupQueries(database.reading(), context.consumerName()).hasTopic(context.topic());
   }
 }

@@ -23,7 +23,7 @@ record RulesCheck(SqlDatabase database, CheckContext context) implements Check {
     List<Finding> waiting =
         database
             .reading()
-            .withHandle(handle -> new WorkerRows().list(handle, context.consumerGroup()))
+            .withHandle(handle -> new WorkerRows().list(handle, context.consumerName()))
             .stream()
             .filter(WorkerRow::isAlive)
             .flatMap(worker -> worker.health().flatMap(WorkerHealth::differentRules).stream())

@@ -24,8 +24,11 @@ record StartOffsetCheck(BooleanSupplier receivedBefore, CheckContext context) im
       return List.of(
           ok(String.format(Locale.ROOT, "'%s' has received before", context.consumerGroup())));
     }
+    // A topic that is added to a consumer group usually has messages already.
     return List.of(
-        note(
+        new Finding(
+            name(),
+            context.isFurtherTopic() ? Severity.WARNING : Severity.NOTE,
             String.format(
                 Locale.ROOT,
                 "nothing of topic '%s' is recorded for consumer group '%s'",

@@ -2,6 +2,7 @@ package dev.lanekeeper.engine.internal.operate;
 
 import dev.lanekeeper.common.output.ShellCommand;
 import dev.lanekeeper.engine.internal.store.GroupKey;
+import dev.lanekeeper.engine.internal.store.consumer.ConsumerNames;
 
 /**
  * Builds the shell commands that explanations and error messages suggest. Each command names the
@@ -23,7 +24,7 @@ public record CommandHints(String program, String settings) {
   public ShellCommand topic(String command, GroupKey group) {
     return ShellCommand.of(program + " " + command)
         .flags(settings)
-        .option("--group", group.consumerGroup())
+        .option("--group", ConsumerNames.groupOf(group.consumerGroup()))
         .option("--topic", group.topic());
   }
 }

@@ -6,6 +6,7 @@ import dev.lanekeeper.engine.internal.restore.Checkpoints;
 import dev.lanekeeper.engine.internal.store.Dialect;
 import dev.lanekeeper.engine.internal.store.GroupKey;
 import dev.lanekeeper.engine.internal.store.consumer.CommitLosses;
+import dev.lanekeeper.engine.internal.store.consumer.ConsumerNames;
 import dev.lanekeeper.engine.internal.store.consumer.KnownBroker;
 import dev.lanekeeper.engine.internal.store.consumer.KnownBrokers;
 import dev.lanekeeper.engine.internal.store.consumer.WorkerRow;
@@ -48,7 +49,10 @@ public final class Rewind {
             .orElse(!nameServers.namespace().isEmpty());
     // Only the classic client writes the namespace into the names.
     this.broker =
-        new OffsetReset(pulls ? nameServers : nameServers.withNamespace(""), topic, consumerGroup);
+        new OffsetReset(
+            pulls ? nameServers : nameServers.withNamespace(""),
+            topic,
+            ConsumerNames.groupOf(consumerGroup));
     this.topic = topic;
     this.consumerGroup = consumerGroup;
     this.checkpoints = new Checkpoints(consumerGroup, topic);

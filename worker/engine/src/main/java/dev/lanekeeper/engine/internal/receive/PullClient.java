@@ -3,7 +3,9 @@ package dev.lanekeeper.engine.internal.receive;
 import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.broker.NameServers;
+import java.util.Map;
 import java.util.ServiceLoader;
+import org.apache.rocketmq.client.apis.consumer.FilterExpression;
 
 /**
  * Creates the receiver of pull mode. The optional module {@code lanekeeper-pull} implements it with
@@ -14,12 +16,30 @@ public interface PullClient {
   /** The prefix of the instance name, by which workers recognize each other at the broker. */
   String INSTANCE_PREFIX = "lanekeeper-";
 
-  /** Creates a receiver that is not started. */
-  Receiver receiver(NameServers nameServers, Receiver.Parts parts, PullDispatcher dispatcher);
+  /**
+   * Creates a receiver of one topic that is not started.
+   *
+   * @param subscriptions the filters of all topics that this process receives with the group
+   */
+  Receiver receiver(
+      NameServers nameServers,
+      Map<String, FilterExpression> subscriptions,
+      Receiver.Parts parts,
+      PullDispatcher dispatcher);
 
   /** Returns whether a client id, which has the form {@code IP@INSTANCE}, is that of a worker. */
   static boolean isWorker(String clientId) {
     return clientId.contains("@" + INSTANCE_PREFIX);
+  }
+
+  /** Returns the prefix of the instance name of the clients that receive or send a topic. */
+  static String instancePrefix(String topic) {
+    return INSTANCE_PREFIX + topic + "#";
+  }
+
+  /** Returns whether a client id is that of a worker that receives the topic. */
+  static boolean isWorkerOf(String clientId, String topic) {
+    return clientId.contains("@" + instancePrefix(topic));
   }
 
   /**

@@ -386,7 +386,7 @@ final class Audit {
    * offsets, which the worker must report to the other workers.
    */
   boolean hasUnreportedGaps() {
-    return settings.filtersTags() || expected.hadOtherConsumers() || foundOlderWorker;
+    return settings.isFiltered() || expected.hadOtherConsumers() || foundOlderWorker;
   }
 
   /** Returns a queue's first offset that has no record, or -1 if the queue has no checkpoint. */

@@ -7,16 +7,16 @@ import java.util.Optional;
 /**
  * The settings of a worker that matter for detecting lost commits. Immutable.
  *
+ * @param consumerGroup the name under which the topic is stored
  * @param workerId the ID of this worker's row
- * @param filtersTags whether the worker subscribes to only some tags, which leaves gaps in the
- *     delivered offsets
+ * @param isFiltered whether the broker filters messages, which leaves gaps in the delivered offsets
  * @param inboxRetention how long inbox rows are kept; empty if they are never deleted
  */
 public record LossSettings(
     String consumerGroup,
     String topic,
     String workerId,
-    boolean filtersTags,
+    boolean isFiltered,
     Optional<Duration> inboxRetention) {
 
   Checkpoints checkpoints() {

@@ -28,7 +28,7 @@ final class BackgroundStart {
 
   BackgroundStart(EngineConsumer consumer, LanekeeperException outage) {
     this.consumer = consumer;
-    this.thread = new Thread(this::run, "lanekeeper-" + consumer.consumerGroup() + "-connect");
+    this.thread = new Thread(this::run, "lanekeeper-" + consumer.label() + "-connect");
     thread.setDaemon(true);
     report(State.STARTING, String.valueOf(outage.getMessage()));
   }
@@ -97,7 +97,7 @@ final class BackgroundStart {
     if (!health.flatMap(ConsumerHealth::problem).equals(Optional.of(problem))) {
       log.warn(
           "consumer group {} cannot start yet, and tries again in the background: {}",
-          consumer.consumerGroup(),
+          consumer.label(),
           problem);
     }
     health = Optional.of(HealthSnapshot.connecting(state, problem));

@@ -12,17 +12,18 @@ import dev.lanekeeper.engine.Lanekeeper;
 import dev.lanekeeper.engine.LanekeeperException;
 import dev.lanekeeper.engine.TransactionProvider;
 import dev.lanekeeper.engine.internal.operate.request.KnownTypes;
+import dev.lanekeeper.engine.internal.receive.Mode;
 import dev.lanekeeper.engine.internal.settings.ConsumerSettings;
 import dev.lanekeeper.engine.internal.settings.EngineSetting;
 import dev.lanekeeper.engine.internal.store.UnorderedMessages.Entry;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.opentelemetry.api.OpenTelemetry;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +33,7 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.apache.rocketmq.client.apis.ClientConfiguration;
@@ -201,7 +203,7 @@ public final class EngineBuilder extends ConfigurationScope<Lanekeeper.Builder>
     return new SharedPool(
         consumers.stream()
             .filter(consumer -> hostOf(consumer).equals(place))
-            .map(consumer -> settings(concat(entries, consumer.entries)))
+            .map(this::settingsOf)
             .toList());
   }
 
@@ -212,7 +214,7 @@ public final class EngineBuilder extends ConfigurationScope<Lanekeeper.Builder>
     if (deliversLocally && relayTopics.isEmpty()) {
       problems.addAll(problems(entries, settings -> settings.checkRelay(Set.of())));
     }
-    Set<String> groups = new HashSet<>();
+
     for (ConsumerScope consumer : consumers) {
       problems.addAll(
           problems(
@@ -221,15 +223,51 @@ public final class EngineBuilder extends ConfigurationScope<Lanekeeper.Builder>
       if (consumer.handler == null) {
         problems.add("consumer group " + consumer.group + " has no handler; call handler(...)");
       }
-      if (!groups.add(consumer.group)) {
+      if (groupOf(consumer).filter(other -> other.topic.equals(consumer.topic)).count() > 1) {
         problems.add(
-            "consumer group " + consumer.group + " has two consumers; give each its own group");
+            "consumer group "
+                + consumer.group
+                + " has two consumers of topic "
+                + consumer.topic
+                + "; give each its own group");
+      }
+    }
+    if (problems.isEmpty()) {
+      for (ConsumerScope consumer : consumers) {
+        if (groupOf(consumer).anyMatch(other -> pulls(other) != pulls(consumer))) {
+          problems.add(
+              "consumer group "
+                  + consumer.group
+                  + " has pull mode for some of its topics; use it for all or none");
+        }
       }
     }
     if (!problems.isEmpty()) {
       throw new LanekeeperException(
           LanekeeperException.Category.CONFIGURATION, String.join("\n", problems), null);
     }
+  }
+
+  /** Returns the consumers that have the same consumer group, including the given one. */
+  private Stream<ConsumerScope> groupOf(ConsumerScope consumer) {
+    return consumers.stream().filter(other -> other.group.equals(consumer.group));
+  }
+
+  private boolean pulls(ConsumerScope consumer) {
+    return settingsOf(consumer).mode() == Mode.PULL;
+  }
+
+  private ConsumerSettings settingsOf(ConsumerScope consumer) {
+    return settings(concat(entries, consumer.entries));
+  }
+
+  /** Prometheus requires that all meters of one name have the same tag keys. */
+  private Tags meterTags(ConsumerScope consumer) {
+    Tags group = Tags.of("consumer_group", consumer.group);
+    if (consumers.stream().anyMatch(any -> groupOf(any).count() > 1)) {
+      return group.and("topic", consumer.topic);
+    }
+    return group;
   }
 
   private List<String> problems(List<Entry> given, Consumer<ConsumerSettings> check) {
@@ -264,6 +302,11 @@ public final class EngineBuilder extends ConfigurationScope<Lanekeeper.Builder>
     return new ConsumerDefinition(
         consumer.topic,
         consumer.group,
+        groupOf(consumer)
+            .collect(
+                Collectors.toUnmodifiableMap(
+                    each -> each.topic, each -> settingsOf(each).filter())),
+        meterTags(consumer),
         handler,
         List.of(consumer.handlerName.split(",", -1)),
         consumer.knownTypes.map(

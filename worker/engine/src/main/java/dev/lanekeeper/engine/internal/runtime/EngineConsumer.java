@@ -30,6 +30,7 @@ import dev.lanekeeper.engine.internal.settings.ConsumerSettings;
 import dev.lanekeeper.engine.internal.settings.EngineSetting;
 import dev.lanekeeper.engine.internal.settings.PoolSizes;
 import dev.lanekeeper.engine.internal.store.GroupQueries;
+import dev.lanekeeper.engine.internal.store.consumer.ConsumerNames;
 import dev.lanekeeper.engine.internal.store.consumer.KnownBrokers;
 import dev.lanekeeper.engine.internal.telemetry.LogEvent;
 import java.io.IOException;
@@ -49,6 +50,8 @@ public final class EngineConsumer implements LaneConsumer {
   private volatile Optional<WorkerRuntime> worker = Optional.empty();
   private volatile Optional<BackgroundStart> backgroundStart = Optional.empty();
 
+  private volatile Optional<String> storedName = Optional.empty();
+
   EngineConsumer(EngineContext context, ConsumerDefinition definition) {
     this.context = context.withBroker(definition.settings().connection(context.broker()));
     this.definition = definition;
@@ -62,6 +65,24 @@ public final class EngineConsumer implements LaneConsumer {
   @Override
   public String consumerGroup() {
     return definition.consumerGroup();
+  }
+
+  /**
+   * Returns the name under which this consumer's rows are stored; see {@link ConsumerNames}. The
+   * first call needs the database.
+   */
+  public String storedName() {
+    if (storedName.isEmpty()) {
+      storedName =
+          Optional.of(
+              new ConsumerNames(consumerGroup())
+                  .register(database().jdbi(), topic(), definition.subscriptions().keySet()));
+    }
+    return storedName.orElseThrow();
+  }
+
+  String label() {
+    return definition.label();
   }
 
   @Override
@@ -78,7 +99,7 @@ public final class EngineConsumer implements LaneConsumer {
         definition.spelling(),
         () ->
             new BlockedGroups(database().reading())
-                .parked(consumerGroup(), topic(), Optional.empty(), Optional.empty()).stream()
+                .parked(storedName(), topic(), Optional.empty(), Optional.empty()).stream()
                     .map(group -> group.key().name())
                     .toList());
   }
@@ -104,20 +125,18 @@ public final class EngineConsumer implements LaneConsumer {
     BrokerConnection broker = context.requireBroker();
     SqlDatabase database = database();
     ConsumerSettings settings = settingsFor(database);
-    CheckContext checkContext =
-        settings.checkContext(
-            topic(),
-            consumerGroup(),
-            broker,
-            database.isEmbedded(),
-            context.host().databaseFlags());
+
     Schema schema = new Schema(database);
-    if (checkContext.migrates()) {
+    if (settings.migrates(database.isEmbedded())) {
       schema.migrate();
     }
     schema.requireCurrent();
+    String name = storedName();
+    CheckContext checkContext =
+        settings.checkContext(
+            topic(), name, broker, database.isEmbedded(), context.host().databaseFlags());
     if (!context.host().isDedicated()) {
-      TrialTransaction.run(database, context.transactions(), consumerGroup(), topic());
+      TrialTransaction.run(database, context.transactions(), name, topic());
     }
     new PreflightCheck(settings.preflight(), definition.spelling())
         .run(() -> Doctor.examineForStart(broker, database, checkContext));
@@ -126,11 +145,11 @@ public final class EngineConsumer implements LaneConsumer {
         // Pull mode starts at the first message by itself.
         .filter(nameServers -> settings.mode() != Mode.PULL)
         .ifPresent(nameServers -> storeStartOffsets(nameServers, database, checkContext));
-    warnOfSecondTopic(database, consumerGroup(), topic());
+    warnOfSecondTopic(database, name, topic());
     if (!context.host().isDedicated()) {
       context.pool().logConcurrency(definition, settings, database);
     }
-    return new WorkerRuntime(context, definition, settings, database);
+    return new WorkerRuntime(context, definition, name, settings, database);
   }
 
   /** Adds the defaults that depend on the application's pool and transactions. */
@@ -151,9 +170,8 @@ public final class EngineConsumer implements LaneConsumer {
 
   /**
    * Logs a warning if a consumer group starts on a topic after it has processed another one. This
-   * is expected if the events have moved to a new topic. Two topics that are consumed at the same
-   * time need different CloudEvents sources, because the inbox identifies a message by source and
-   * id, regardless of its topic.
+   * is expected if the events have moved to a new topic. Both topics then share an inbox, which
+   * identifies a message by source and id.
    */
   static void warnOfSecondTopic(SqlDatabase database, String consumerGroup, String topic) {
     new GroupQueries(database.reading(), consumerGroup)
@@ -167,7 +185,7 @@ public final class EngineConsumer implements LaneConsumer {
                     .log(
                         "consumer group {} has processed topic {} before, and receives from {} now."
                             + " Events with the same source and id count as duplicates across both."
-                            + " Use a consumer group for each topic unless the events moved",
+                            + " Unless the events moved, use another consumer group",
                         consumerGroup,
                         other,
                         topic));
@@ -207,7 +225,7 @@ public final class EngineConsumer implements LaneConsumer {
   private boolean hasKnownBrokers() {
     return !database()
         .reading()
-        .withHandle(handle -> new KnownBrokers().list(handle, consumerGroup(), topic()))
+        .withHandle(handle -> new KnownBrokers().list(handle, storedName(), topic()))
         .isEmpty();
   }
 
@@ -266,6 +284,7 @@ public final class EngineConsumer implements LaneConsumer {
         Pipeline.create(
             context,
             definition,
+            storedName(),
             decorator.apply(definition.handler()),
             definition.settings(),
             database(),
@@ -273,8 +292,7 @@ public final class EngineConsumer implements LaneConsumer {
             CircuitBreaker.neverOpen(),
             FaultPoints.NONE,
             UUID.randomUUID().toString());
-    WorkerRules.record(
-        database().jdbi(), consumerGroup(), pipeline.keyRules(), definition.spelling());
+    WorkerRules.record(database().jdbi(), storedName(), pipeline.keyRules(), definition.spelling());
     return pipeline;
   }
 }

@@ -19,8 +19,8 @@ import dev.lanekeeper.engine.internal.store.blocked.BlockedGroup;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
@@ -36,30 +36,29 @@ record EngineOperations(EngineConsumer consumer, Operator operator, UnaryOperato
     if (limit < 1) {
       throw new IllegalArgumentException("the limit has to be at least 1");
     }
-    return read(handle -> parked().oldest(handle, limit));
+    return read((parked, handle) -> parked.oldest(handle, limit));
   }
 
   @Override
   public Optional<ParkedGroupDetails> parkedGroup(String messageGroup) {
-    return read(handle -> parked().find(handle, messageGroup));
+    return read((parked, handle) -> parked.find(handle, messageGroup));
   }
 
   @Override
   public Optional<byte[]> payload(String messageGroup) {
-    return read(handle -> parked().payload(handle, messageGroup));
+    return read((parked, handle) -> parked.payload(handle, messageGroup));
   }
 
   @Override
   public void pause() {
     run(
         jdbi ->
-            new ConsumerOperations(jdbi)
-                .pause(consumer.consumerGroup(), operator, Optional.empty()));
+            new ConsumerOperations(jdbi).pause(consumer.storedName(), operator, Optional.empty()));
   }
 
   @Override
   public void resume() {
-    run(jdbi -> new ConsumerOperations(jdbi).resume(consumer.consumerGroup(), operator));
+    run(jdbi -> new ConsumerOperations(jdbi).resume(consumer.storedName(), operator));
   }
 
   @Override
@@ -127,12 +126,13 @@ record EngineOperations(EngineConsumer consumer, Operator operator, UnaryOperato
   private record Redriven(int processedMessages, Optional<String> problem)
       implements RedriveResult {}
 
-  private ParkedGroups parked() {
-    return new ParkedGroups(consumer.consumerGroup(), consumer.topic());
-  }
-
-  private <T> T read(Function<Handle, T> query) {
-    return ApiFailures.call(spelling, () -> consumer.database().reading().withHandle(query::apply));
+  private <T> T read(BiFunction<ParkedGroups, Handle, T> query) {
+    return ApiFailures.call(
+        spelling,
+        () -> {
+          ParkedGroups parked = new ParkedGroups(consumer.storedName(), consumer.topic());
+          return consumer.database().reading().withHandle(handle -> query.apply(parked, handle));
+        });
   }
 
   private void run(Consumer<Jdbi> action) {
@@ -140,6 +140,6 @@ record EngineOperations(EngineConsumer consumer, Operator operator, UnaryOperato
   }
 
   private GroupKey key(String messageGroup) {
-    return new GroupKey(consumer.consumerGroup(), consumer.topic(), messageGroup);
+    return new GroupKey(consumer.storedName(), consumer.topic(), messageGroup);
   }
 }

@@ -124,6 +124,11 @@ public final class EngineRuntime implements Lanekeeper {
     stop();
   }
 
+  /** Runs the startup checks of all consumers, and returns their workers without starting them. */
+  public List<WorkerRuntime> prepare() {
+    return consumers.stream().map(EngineConsumer::prepare).toList();
+  }
+
   @Override
   public List<LaneConsumer> consumers() {
     return List.copyOf(consumers);
@@ -131,15 +136,35 @@ public final class EngineRuntime implements Lanekeeper {
 
   @Override
   public EngineConsumer consumer(String consumerGroup) {
-    return consumers.stream()
-        .filter(consumer -> consumer.consumerGroup().equals(consumerGroup))
-        .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "no consumer has the group "
-                        + consumerGroup
-                        + "; the groups are "
-                        + consumers.stream().map(EngineConsumer::consumerGroup).toList()));
+    List<EngineConsumer> found = consumersOf(consumerGroup);
+    if (found.size() > 1) {
+      throw new IllegalArgumentException(
+          "consumer group "
+              + consumerGroup
+              + " has the topics "
+              + found.stream().map(EngineConsumer::topic).toList()
+              + "; name one of them");
+    }
+    return found.get(0);
+  }
+
+  @Override
+  public EngineConsumer consumer(String topic, String consumerGroup) {
+    return (EngineConsumer) Lanekeeper.super.consumer(topic, consumerGroup);
+  }
+
+  private List<EngineConsumer> consumersOf(String consumerGroup) {
+    List<EngineConsumer> found =
+        consumers.stream()
+            .filter(consumer -> consumer.consumerGroup().equals(consumerGroup))
+            .toList();
+    if (found.isEmpty()) {
+      throw new IllegalArgumentException(
+          "no consumer has the group "
+              + consumerGroup
+              + "; the groups are "
+              + consumers.stream().map(EngineConsumer::consumerGroup).distinct().toList());
+    }
+    return found;
   }
 }

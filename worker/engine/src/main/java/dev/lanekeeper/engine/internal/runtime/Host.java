@@ -21,10 +21,10 @@ public interface Host {
   String databaseFlags();
 
   /**
-   * Returns whether the process exists only for one consumer. If so, the engine runs the handler
-   * without interceptors or the application's context class loader, and names settings by their
-   * command-line options. It also omits the consumer group from metrics and thread names, and does
-   * not wait for its threads to end when it stops.
+   * Returns whether the process exists only for one consumer group. If so, the engine runs the
+   * handler without interceptors or the application's context class loader, and names settings by
+   * their command-line options. With one topic, it omits the consumer group from metrics and thread
+   * names. It does not wait for its threads to end when it stops.
    */
   boolean isDedicated();
 

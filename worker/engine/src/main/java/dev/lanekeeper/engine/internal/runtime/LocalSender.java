@@ -27,7 +27,7 @@ record LocalSender(List<EngineConsumer> consumers) implements MessageSender {
               .worker()
               .map(worker -> (LocalReceiver) worker.parts.receiver)
               .filter(LocalReceiver::takesMessages)
-              .orElseThrow(() -> notReceiving("consumer group " + consumer.consumerGroup())));
+              .orElseThrow(() -> notReceiving("consumer group " + consumer.label())));
     }
     String messageId = UUID.randomUUID().toString();
     CompletableFuture<Boolean> isDurable = CompletableFuture.completedFuture(true);

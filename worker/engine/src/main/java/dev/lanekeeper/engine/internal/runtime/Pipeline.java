@@ -34,10 +34,13 @@ public record Pipeline(
   /**
    * Creates the components, with the rules that the database has recorded for the consumer group as
    * defaults.
+   *
+   * @param name the name under which the consumer's rows are stored
    */
   static Pipeline create(
       EngineContext context,
       ConsumerDefinition consumer,
+      String name,
       MessageHandler handler,
       ConsumerSettings settings,
       SqlDatabase database,
@@ -45,7 +48,7 @@ public record Pipeline(
       CircuitBreaker breaker,
       FaultPoints faults,
       String workerId) {
-    String consumerGroup = consumer.consumerGroup();
+
     Jdbi jdbi = database.jdbi();
     Jdbi handlerJdbi =
         context
@@ -55,12 +58,12 @@ public record Pipeline(
     ConsumerRules keyRules =
         WorkerRules.resolve(
             jdbi,
-            consumerGroup,
-            settings.keyRules().with(Rule.TAGS, String.join(",", settings.tags())),
+            name,
+            settings.keyRules().with(Rule.TAGS, settings.filterRule()),
             consumer.spelling());
-    Decoder decoder = new Decoder(consumerGroup, keyRules.keys());
-    Processing.Rules rules = settings.processing(consumerGroup, handler, keyRules.sequences());
-    MessageTraces traces = new MessageTraces(context.spans(), consumerGroup);
+    Decoder decoder = new Decoder(name, keyRules.keys());
+    Processing.Rules rules = settings.processing(name, handler, keyRules.sequences());
+    MessageTraces traces = new MessageTraces(context.spans(), consumer.consumerGroup());
     Processing processing =
         Processing.of(
             jdbi,

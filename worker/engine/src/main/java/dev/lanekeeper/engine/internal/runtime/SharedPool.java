@@ -6,7 +6,9 @@ import dev.lanekeeper.engine.internal.settings.ConsumerSettings;
 import dev.lanekeeper.engine.internal.settings.EngineSetting;
 import dev.lanekeeper.engine.internal.settings.PoolSizes;
 import dev.lanekeeper.engine.internal.store.Dialect;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,6 +22,7 @@ final class SharedPool {
 
   private final ConnectionBudget budget = new ConnectionBudget();
   private final List<ConsumerSettings> consumers;
+  private final Set<String> paused = new HashSet<>();
 
   /** Creates an instance for consumers with the settings that the user has given. */
   SharedPool(List<ConsumerSettings> consumers) {
@@ -47,6 +50,16 @@ final class SharedPool {
     return Math.min(Math.max(half, wanted), PoolSizes.forHandlers(poolSize));
   }
 
+  /** Records whether a consumer is paused, and returns whether all of them are. */
+  synchronized boolean areAllPaused(ConsumerDefinition consumer, boolean isPaused) {
+    if (isPaused) {
+      paused.add(consumer.label());
+    } else {
+      paused.remove(consumer.label());
+    }
+    return paused.size() == consumers.size();
+  }
+
   /** Logs how many messages a consumer handles at once, as a warning if groups are not isolated. */
   void logConcurrency(
       ConsumerDefinition consumer, ConsumerSettings settings, SqlDatabase database) {
@@ -54,7 +67,7 @@ final class SharedPool {
     int handlers = PoolSizes.handlers(database.product(), settings.concurrency(), poolSize);
     log.info(
         "consumer group {} has a concurrency of {}; the handlers on its pool share {} of {} connections",
-        consumer.consumerGroup(),
+        consumer.label(),
         handlers,
         budgetFor(poolSize),
         poolSize);
@@ -64,7 +77,7 @@ final class SharedPool {
               .spelling()
               .apply(
                   "consumer group {} handles one message at a time, so a slow message delays all groups; use a pool of 4 or more connections, and a --concurrency of 2 or more"),
-          consumer.consumerGroup());
+          consumer.label());
     }
   }
 }

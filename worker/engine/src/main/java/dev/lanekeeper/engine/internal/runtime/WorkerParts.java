@@ -48,6 +48,7 @@ import dev.lanekeeper.engine.internal.settings.PoolSizes;
 import dev.lanekeeper.engine.internal.store.Inbox;
 import dev.lanekeeper.engine.internal.store.consumer.Admission;
 import dev.lanekeeper.engine.internal.store.consumer.BrokerWatch;
+import dev.lanekeeper.engine.internal.store.consumer.ConsumerNames;
 import dev.lanekeeper.engine.internal.store.consumer.ConsumerPauses;
 import dev.lanekeeper.engine.internal.store.consumer.WorkerHealth;
 import dev.lanekeeper.engine.internal.store.consumer.WorkerRow;
@@ -83,6 +84,10 @@ import org.slf4j.LoggerFactory;
 final class WorkerParts {
   private static final Logger log = LoggerFactory.getLogger(WorkerParts.class);
 
+  /** The name under which the consumer's rows are stored. */
+  final String name;
+
+  final SharedPool pool;
   final Health health;
   final ScheduledExecutorService timer;
 
@@ -118,6 +123,7 @@ final class WorkerParts {
   WorkerParts(
       EngineContext context,
       ConsumerDefinition consumer,
+      String name,
       ConsumerSettings settings,
       SqlDatabase database,
       MeterRegistry registry,
@@ -131,6 +137,8 @@ final class WorkerParts {
     Duration outageThreshold = settings.duration(EngineSetting.OUTAGE_THRESHOLD);
     String mode = context.deliversLocally() ? "local" : settings.mode().label();
     FaultPoints faults = FaultPoints.ofThisProcess();
+    this.name = name;
+    this.pool = context.pool();
     this.database = database;
     this.timer = threads.scheduler("timer", 1);
     SharingAdvice advice = new SharingAdvice(consumer.spelling(), System::nanoTime);
@@ -148,9 +156,7 @@ final class WorkerParts {
     this.pause =
         new PauseWatch(
             () ->
-                database
-                    .reading()
-                    .withHandle(handle -> new ConsumerPauses().current(handle, group)),
+                database.reading().withHandle(handle -> new ConsumerPauses().current(handle, name)),
             consumerEvents);
     this.health =
         new Health(
@@ -165,6 +171,7 @@ final class WorkerParts {
         Pipeline.create(
             context,
             consumer,
+            name,
             consumer.handler(),
             settings,
             database,
@@ -176,7 +183,7 @@ final class WorkerParts {
     this.actions = pipeline.actions();
     WorkerRow.Identity identity =
         new WorkerRow.Identity(
-            group,
+            name,
             topic,
             ProcessInfo.host(),
             ProcessHandle.current().pid(),
@@ -189,7 +196,7 @@ final class WorkerParts {
             pipeline.keyRules(),
             consumer.spelling(),
             () -> {
-              WorkerRules.record(database.jdbi(), group, pipeline.keyRules(), consumer.spelling());
+              WorkerRules.record(database.jdbi(), name, pipeline.keyRules(), consumer.spelling());
               pipeline.processing().waiting().regroupParkedQueues();
             },
             consumerEvents);
@@ -206,12 +213,12 @@ final class WorkerParts {
             settings.duration(EngineSetting.CAUTIOUS_START));
     this.lanes =
         new LaneScheduler(
-            group,
+            name,
             settings
                 .lanes(
                     PoolSizes.handlers(
                         database.product(), settings.concurrency(), PoolSizes.of(settings)))
-                .withBudget(context.pool().share(settings)),
+                .withBudget(pool.share(settings)),
             processing,
             new CrashDetection(System::nanoTime, heartbeat::mayHaveCrashed),
             threads.handlers(settings.concurrency()),
@@ -219,14 +226,14 @@ final class WorkerParts {
             System::nanoTime,
             onFatal);
     ProcessEvents.registerGauges(registry, processing, lanes::lanes, lanes::busy);
-    new WorkerSettings(database.jdbi(), group)
+    new WorkerSettings(database.jdbi(), name)
         .record(consumer.handlerNames(), pipeline.rules().onUnknownEffect());
-    this.requests = new RequestRunner(database, group, workerId, this::isPaused);
+    this.requests = new RequestRunner(database, name, workerId, this::isPaused);
 
     this.brokers =
         new BrokerWatch(
             database.jdbi(),
-            group,
+            name,
             topic,
             () ->
                 context.deliversLocally()
@@ -235,10 +242,10 @@ final class WorkerParts {
             consumerEvents);
     LossSettings lossSettings =
         new LossSettings(
-            group,
+            name,
             topic,
             workerId,
-            !settings.tags().isEmpty(),
+            !settings.filterRule().isEmpty(),
             settings.retention().map(Retention::inbox));
     Optional<NameServers> nameServers = settings.nameServers(broker);
     this.lossGuard = new LossGuard(lossSettings, System::nanoTime);
@@ -259,7 +266,7 @@ final class WorkerParts {
     if (context.transactions().isPresent()) {
       lossGuard.installIn(pipeline.handlerJdbi());
     }
-    this.order = new QueueOrder(database, group, topic, brokerEvents);
+    this.order = new QueueOrder(database, name, topic, brokerEvents);
     this.replay =
         new UnorderedReplay(
             workerId,
@@ -307,6 +314,7 @@ final class WorkerParts {
                   PullClient.load()
                       .receiver(
                           nameServers.orElseThrow(),
+                          consumer.subscriptions(),
                           receiverParts,
                           new PullDispatcher(receiverParts, order, lossGuard));
             };
@@ -320,7 +328,7 @@ final class WorkerParts {
             time ->
                 database
                     .reading()
-                    .withHandle(handle -> new Inbox().hasAppliedWithin(handle, group, time)),
+                    .withHandle(handle -> new Inbox().hasAppliedWithin(handle, name, time)),
             System::nanoTime,
             onFatal);
     this.backlog =
@@ -397,7 +405,9 @@ final class WorkerParts {
 
   private static Map<String, Long> firstOffsets(NameServers servers, LossSettings settings) {
     try {
-      return new OffsetReset(servers, settings.topic(), settings.consumerGroup()).firstOffsets();
+      return new OffsetReset(
+              servers, settings.topic(), ConsumerNames.groupOf(settings.consumerGroup()))
+          .firstOffsets();
     } catch (IOException | RuntimeException unavailable) {
       log.debug("cannot read whether the broker still has the missing messages", unavailable);
       return Map.of();

@@ -42,8 +42,9 @@ public final class WorkerRules {
           .line()
           .log(
               spelling.apply(
-                  "--tags filters at the broker. If messages have consecutive sequence numbers, the"
-                      + " other tags leave gaps that park their groups: use --ignore-types instead. If"
+                  (rules.get(Rule.TAGS).startsWith(Rule.SQL_PREFIX) ? "--sql-filter" : "--tags")
+                      + " filters at the broker. If messages have consecutive sequence numbers, the"
+                      + " other messages leave gaps that park their groups: use --ignore-types instead. If"
                       + " they have none, --sequence-rule none turns off this warning"));
     }
     return rules;

@@ -15,6 +15,7 @@ import dev.lanekeeper.engine.internal.telemetry.LogEvent;
 import dev.lanekeeper.engine.internal.telemetry.Summary;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import java.time.Duration;
 import java.util.Optional;
@@ -47,27 +48,28 @@ public final class WorkerRuntime {
   WorkerRuntime(
       EngineContext context,
       ConsumerDefinition consumer,
+      String name,
       ConsumerSettings settings,
       SqlDatabase database) {
-    boolean isDedicated = context.host().isDedicated();
+    boolean isAlone = context.host().isDedicated() && context.consumerCount() == 1;
     this.context = context;
     this.spelling = consumer.spelling();
     this.drainTime = settings.drainTime(context.requireBroker().requestTimeout());
-    this.threads = new Threads(isDedicated ? "" : "lanekeeper-" + consumer.consumerGroup() + "-");
-    this.registry =
-        isDedicated ? context.registry() : tagged(context.registry(), consumer.consumerGroup());
+    this.threads = new Threads(isAlone ? "" : "lanekeeper-" + consumer.label() + "-");
+    this.registry = isAlone ? context.registry() : tagged(context.registry(), consumer.meterTags());
     try {
       this.parts =
-          new WorkerParts(context, consumer, settings, database, registry, threads, this::fail);
+          new WorkerParts(
+              context, consumer, name, settings, database, registry, threads, this::fail);
     } catch (RuntimeException failure) {
       release(Deadline.after(Duration.ZERO, System::nanoTime));
       throw failure;
     }
   }
 
-  private static MeterRegistry tagged(MeterRegistry target, String consumerGroup) {
+  private static MeterRegistry tagged(MeterRegistry target, Tags tags) {
     CompositeMeterRegistry view = new CompositeMeterRegistry(target.config().clock());
-    view.config().commonTags("consumer_group", consumerGroup);
+    view.config().commonTags(tags);
     return view.add(target);
   }
 

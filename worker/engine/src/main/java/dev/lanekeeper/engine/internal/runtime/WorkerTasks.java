@@ -61,7 +61,7 @@ final class WorkerTasks {
     this.consumer = consumer;
     this.settings = settings;
     this.database = parts.database;
-    this.consumerGroup = consumer.consumerGroup();
+    this.consumerGroup = parts.name;
     this.processing = parts.processing;
     this.work = new PendingWork(database.reading(), consumerGroup);
     this.redrives =
@@ -170,7 +170,7 @@ final class WorkerTasks {
     if (wasPaused || work.has(Kind.PAUSE)) {
       parts.pause.run();
     }
-    if (parts.pause.isPaused()) {
+    if (parts.pool.areAllPaused(consumer, parts.pause.isPaused())) {
       database.closeIdleConnections();
     } else if (wasPaused) {
       database.keepConnections();

@@ -30,6 +30,7 @@ import dev.lanekeeper.engine.internal.receive.SimpleReceiver;
 import dev.lanekeeper.engine.internal.restore.OnLostCommits;
 import dev.lanekeeper.engine.internal.store.InboxBody;
 import dev.lanekeeper.engine.internal.store.SequencePolicy;
+import dev.lanekeeper.engine.internal.store.consumer.ConsumerNames;
 import dev.lanekeeper.engine.internal.store.consumer.ConsumerRules;
 import dev.lanekeeper.engine.internal.store.consumer.Rule;
 import dev.lanekeeper.engine.internal.store.retention.Retention;
@@ -48,6 +49,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.apache.rocketmq.client.apis.ClientConfiguration;
 import org.apache.rocketmq.client.apis.consumer.FilterExpression;
+import org.apache.rocketmq.client.apis.consumer.FilterExpressionType;
 
 /**
  * The settings of one consumer. Builds the settings object of each of the engine's components.
@@ -144,13 +146,12 @@ public record ConsumerSettings(Map<EngineSetting, String> values) {
         .require(
             tags().stream().noneMatch(tag -> tag.isEmpty() || tag.equals("*") || tag.contains("|")),
             "--tags has to be a list such as paid,shipped")
+        .require(tags().isEmpty() || sqlFilter().isEmpty(), "use either --tags or --sql-filter")
         .throwIfAny();
     return new ReceiveSettings(
         topic,
         consumerGroup,
-        tags().isEmpty()
-            ? FilterExpression.SUB_ALL
-            : new FilterExpression(String.join("||", tags())),
+        filter(),
         find(EngineSetting.RECEIVE_LOOPS, Integer.class)
             .orElse(Math.min(concurrency(), MAX_DEFAULT_LOOPS)),
         find(EngineSetting.RECEIVE_BATCH, Integer.class)
@@ -158,6 +159,25 @@ public record ConsumerSettings(Map<EngineSetting, String> values) {
             .orElse(OptionalInt.empty()),
         invisibleTime,
         duration(EngineSetting.WATCHDOG));
+  }
+
+  /** Returns the filter by which the broker selects messages. */
+  public FilterExpression filter() {
+    if (!sqlFilter().isEmpty()) {
+      return new FilterExpression(sqlFilter(), FilterExpressionType.SQL92);
+    }
+    return tags().isEmpty()
+        ? FilterExpression.SUB_ALL
+        : new FilterExpression(String.join("||", tags()));
+  }
+
+  /** Returns the filter as a value of {@link Rule#TAGS}, which is empty without a filter. */
+  public String filterRule() {
+    return sqlFilter().isEmpty() ? String.join(",", tags()) : Rule.SQL_PREFIX + sqlFilter();
+  }
+
+  private String sqlFilter() {
+    return values.getOrDefault(EngineSetting.SQL_FILTER, "").strip();
   }
 
   /**
@@ -436,23 +456,24 @@ public record ConsumerSettings(Map<EngineSetting, String> values) {
    * Returns the configuration that the {@code doctor} command checks against the broker and the
    * database.
    *
+   * @param name the name under which the topic is stored; see {@link ConsumerNames}
    * @param databaseFlags the flags that select the database in suggested commands
    */
   public CheckContext checkContext(
       String topic,
-      String consumerGroup,
+      String name,
       BrokerConnection broker,
       boolean isEmbedded,
       String databaseFlags) {
     return new CheckContext(
         topic,
-        consumerGroup,
-        !tags().isEmpty(),
+        name,
+        filter(),
         mode(),
         concurrency(),
         PoolSizes.of(this),
         maxAttempts(),
-        receiving(topic, consumerGroup).invisibleTime(),
+        receiving(topic, ConsumerNames.groupOf(name)).invisibleTime(),
         duration(EngineSetting.LOCK_TIMEOUT),
         duration(EngineSetting.STATEMENT_TIMEOUT),
         migrates(isEmbedded),

@@ -35,6 +35,7 @@ public enum EngineSetting {
   RECEIVE_LOOPS(Integer.class, null),
   WATCHDOG(Duration.class, "45s"),
   TAGS(String.class, null),
+  SQL_FILTER(String.class, null),
   NAME_SERVER(Endpoints.class, null),
   /** The earlier name of {@link #NAME_SERVER}. */
   ADMIN_ENDPOINT(Endpoints.class, null),

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -129,11 +130,13 @@ public record HeadOfLine(List<Head> heads) {
     lanes.forEach(lane -> heads.put(lane.key(), Head.ofLane(lane)));
     held.forEach(group -> heads.put(group.key(), Head.held(group)));
     deferred.forEach(group -> heads.merge(group.key(), Head.ofDeferred(group), Head::withDeferred));
+    return longest(heads.values().stream());
+  }
+
+  /** Returns the groups that have waited longest among the given ones. */
+  public static HeadOfLine longest(Stream<Head> heads) {
     return new HeadOfLine(
-        heads.values().stream()
-            .sorted(Comparator.comparing(Head::waited).reversed())
-            .limit(MAX_GROUPS)
-            .toList());
+        heads.sorted(Comparator.comparing(Head::waited).reversed()).limit(MAX_GROUPS).toList());
   }
 
   /** Parses the output of {@link #json}. */

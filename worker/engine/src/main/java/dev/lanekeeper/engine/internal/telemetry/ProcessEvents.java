@@ -15,6 +15,7 @@ import dev.lanekeeper.engine.internal.store.Fate;
 import dev.lanekeeper.engine.internal.store.GroupKey;
 import dev.lanekeeper.engine.internal.store.GroupState;
 import dev.lanekeeper.engine.internal.store.Reason;
+import dev.lanekeeper.engine.internal.store.consumer.ConsumerNames;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
@@ -207,7 +208,7 @@ public final class ProcessEvents implements ProcessListener {
   }
 
   private static LoggingEventBuilder group(LoggingEventBuilder line, GroupKey key) {
-    return line.addKeyValue("consumer_group", key.consumerGroup())
+    return line.addKeyValue("consumer_group", ConsumerNames.groupOf(key.consumerGroup()))
         .addKeyValue("topic", key.topic())
         .addKeyValue("message_group", key.name());
   }

@@ -2,6 +2,7 @@ package dev.lanekeeper.engine.internal.telemetry;
 
 import dev.lanekeeper.engine.internal.store.Fate;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 
 /**
@@ -15,6 +16,14 @@ public record Summary(Map<Fate, Long> fates, long attempts, Duration busy) {
 
   public Summary {
     fates = Map.copyOf(fates);
+  }
+
+  /** Returns the totals of this worker and another that ran at the same time. */
+  public Summary plus(Summary other) {
+    Map<Fate, Long> sums = new HashMap<>(fates);
+    other.fates.forEach((fate, count) -> sums.merge(fate, count, Long::sum));
+    return new Summary(
+        sums, attempts + other.attempts, busy.compareTo(other.busy) > 0 ? busy : other.busy);
   }
 
   /** Returns the number of settled messages, that is, those whose outcome is committed. */

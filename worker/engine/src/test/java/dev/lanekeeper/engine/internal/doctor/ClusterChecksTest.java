@@ -22,7 +22,7 @@ class ClusterChecksTest {
   private static final GroupSettings ORDERED = new GroupSettings(true, 1000);
   private static final GroupSettings UNORDERED = new GroupSettings(false, 16);
   private static final BrokerConfig CURRENT =
-      new BrokerConfig("5.5.0", Duration.ZERO, true, true, false);
+      new BrokerConfig("5.5.0", Duration.ZERO, true, true, false, false);
 
   @Test
   void missingBrokerIsNamedButAllowsAStart() {
@@ -69,7 +69,7 @@ class ClusterChecksTest {
   void knownBugsOfOlderServersAreReported(
       String version, boolean authorizes, boolean resetsOffsets, Severity severity, String text) {
     BrokerConfig config =
-        new BrokerConfig(version, Duration.ZERO, authorizes, resetsOffsets, false);
+        new BrokerConfig(version, Duration.ZERO, authorizes, resetsOffsets, false, false);
 
     assertShows(cluster(new Member("a", true, config, Optional.of(ORDERED))), severity, text);
   }

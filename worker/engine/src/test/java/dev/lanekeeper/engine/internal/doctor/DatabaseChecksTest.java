@@ -213,8 +213,8 @@ class DatabaseChecksTest {
     CheckContext defaults = DoctorTest.NEEDS;
     return new CheckContext(
         defaults.topic(),
-        defaults.consumerGroup(),
-        false,
+        defaults.consumerName(),
+        defaults.filter(),
         defaults.mode(),
         16,
         poolSize,

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.common.broker.BrokerConnection;
 import dev.lanekeeper.common.broker.ClientFailure;
 import dev.lanekeeper.common.broker.GroupSettings;
 import dev.lanekeeper.common.broker.NameServers;
@@ -11,6 +12,7 @@ import dev.lanekeeper.common.broker.ProbeResult;
 import dev.lanekeeper.common.broker.TopicRoute;
 import dev.lanekeeper.engine.internal.backlog.TopicReader.BrokerRetention;
 import dev.lanekeeper.engine.internal.receive.Mode;
+import dev.lanekeeper.engine.internal.settings.ConsumerSettings;
 import dev.lanekeeper.engine.internal.store.consumer.KnownBroker;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,6 +20,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.apache.rocketmq.client.apis.ClientConfiguration;
+import org.apache.rocketmq.client.apis.consumer.FilterExpression;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -27,7 +31,7 @@ class DoctorTest {
       new CheckContext(
           "topic",
           "group",
-          false,
+          FilterExpression.SUB_ALL,
           Mode.SIMPLE,
           16,
           19,
@@ -240,7 +244,7 @@ class DoctorTest {
         new CheckContext(
             "topic",
             "group",
-            false,
+            FilterExpression.SUB_ALL,
             Mode.SIMPLE,
             16,
             19,
@@ -297,5 +301,36 @@ class DoctorTest {
     public List<Finding> examine() {
       throw failure;
     }
+  }
+
+  @Test
+  void brokerWithoutSqlFiltersStopsOnlyPullMode() {
+    List<String> brokers = List.of("broker-b");
+
+    assertThat(SqlFilterCheck.evaluate(brokers, Mode.PULL).severity()).isEqualTo(Severity.ERROR);
+    assertThat(SqlFilterCheck.evaluate(brokers, Mode.PUSH).severity()).isEqualTo(Severity.WARNING);
+    assertThat(SqlFilterCheck.evaluate(brokers, Mode.PUSH).line())
+        .contains("broker-b", "enablePropertyFilter=true");
+  }
+
+  @Test
+  void newTopicOfAConsumerGroupWarnsOfSkippedMessages() {
+    CheckContext further =
+        new ConsumerSettings(Map.of())
+            .checkContext(
+                "bills",
+                "shop@bills",
+                BrokerConnection.of(
+                    ClientConfiguration.newBuilder().setEndpoints("127.0.0.1:8081").build()),
+                false,
+                "");
+
+    assertThat(new StartOffsetCheck(() -> false, further).examine())
+        .singleElement()
+        .satisfies(
+            finding -> {
+              assertThat(finding.severity()).isEqualTo(Severity.WARNING);
+              assertThat(finding.remedy()).contains("--name-server", "-g shop -t bills");
+            });
   }
 }

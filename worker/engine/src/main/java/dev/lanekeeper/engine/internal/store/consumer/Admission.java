@@ -123,7 +123,21 @@ public final class Admission {
         return Optional.of(condition(worker, differences));
       }
     }
-    return Optional.empty();
+    return findOtherInbox(handle);
+  }
+
+  /** Finds a worker of an earlier version that stores this topic under the group's own name. */
+  private Optional<Condition> findOtherInbox(Handle handle) {
+    String group = ConsumerNames.groupOf(consumerGroup);
+    if (group.equals(consumerGroup)) {
+      return Optional.empty();
+    }
+    return new WorkerRows()
+        .list(handle, group).stream()
+            .filter(worker -> worker.isAlive() && !isWaiting(worker))
+            .filter(worker -> worker.identity().topic().equals(own.topic()))
+            .findFirst()
+            .map(worker -> condition(worker, List.of(difference("inbox", consumerGroup, group))));
   }
 
   private static boolean isWaiting(WorkerRow worker) {

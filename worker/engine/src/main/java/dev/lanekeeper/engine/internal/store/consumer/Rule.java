@@ -38,6 +38,7 @@ public enum Rule {
   FIRST_SEQUENCE("1", "Groups whose sequence has started keep their position"),
   IGNORE_TYPES(
       "", "Known messages stay applied or ignored. The new list also applies to held messages"),
+  /** The tags, or an SQL92 filter. As one rule, earlier versions compare both kinds. */
   TAGS(
       "",
       "The broker does not deliver messages that the old filter has skipped, unless you rewind"),
@@ -50,6 +51,9 @@ public enum Rule {
 
   /** The value of {@link #KEY_ORDER} for consumer groups that earlier versions have used. */
   public static final String KEYS_AS_SENT = "as-sent";
+
+  /** Precedes an SQL92 filter in a value of {@link #TAGS}. */
+  public static final String SQL_PREFIX = "SQL92: ";
 
   private final String defaultValue;
   private final String effectOfChange;
@@ -75,7 +79,7 @@ public enum Rule {
 
   /** Returns whether two values have the same effect. The order within a list does not matter. */
   boolean isSame(String value, String other) {
-    return (this == TAGS || this == IGNORE_TYPES)
+    return ((this == TAGS && !value.startsWith(SQL_PREFIX)) || this == IGNORE_TYPES)
         ? elements(value).equals(elements(other))
         : value.equals(other);
   }

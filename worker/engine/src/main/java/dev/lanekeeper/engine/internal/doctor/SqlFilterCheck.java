@@ -1,0 +1,55 @@
+package dev.lanekeeper.engine.internal.doctor;
+
+import dev.lanekeeper.engine.internal.backlog.ClusterReader;
+import dev.lanekeeper.engine.internal.receive.Mode;
+import java.io.IOException;
+import java.util.List;
+
+/**
+ * Checks that the topic's brokers allow SQL92 filters. A broker refuses only pulls without that
+ * setting (see {@code PullMessageProcessor} in RocketMQ 5.5.0), so other modes get a warning.
+ */
+record SqlFilterCheck(CheckContext context) implements Check {
+  private static final String NAME = "SQL filter";
+  private static final String REMEDY =
+      "set enablePropertyFilter=true at every broker of the topic, or use --tags";
+
+  @Override
+  public String name() {
+    return NAME;
+  }
+
+  @Override
+  public List<Finding> examine() {
+    if (context.nameServers().isEmpty()) {
+      return List.of(unknown("only a NameServer leads to the brokers' settings", "--name-server"));
+    }
+    try {
+      List<String> refusing =
+          new ClusterReader(context.nameServers().get(), context.topic(), context.consumerGroup())
+              .withoutSqlFilters();
+      return List.of(evaluate(refusing, context.mode()));
+    } catch (IOException failure) {
+      return List.of(
+          unknown(
+              String.valueOf(failure.getMessage()),
+              "run doctor as a user who may read the brokers' settings"));
+    }
+  }
+
+  /** Returns the finding for the brokers that do not allow SQL92 filters. */
+  static Finding evaluate(List<String> brokers, Mode mode) {
+    if (brokers.isEmpty()) {
+      return Finding.ok(NAME, "the brokers allow it");
+    }
+    String what = "SQL92 filters are not enabled on broker " + String.join(" and broker ", brokers);
+    return mode == Mode.PULL
+        ? Finding.error(NAME, what, "nothing can be received from such a broker", REMEDY)
+        : Finding.warning(
+            NAME, what, "RocketMQ supports --sql-filter only with this setting", REMEDY);
+  }
+
+  private Finding unknown(String reason, String remedy) {
+    return note("not known: " + reason, "the brokers need enablePropertyFilter=true", remedy);
+  }
+}

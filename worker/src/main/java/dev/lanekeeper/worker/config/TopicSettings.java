@@ -1,0 +1,39 @@
+package dev.lanekeeper.worker.config;
+
+import dev.lanekeeper.engine.internal.settings.ConsumerSettings;
+import dev.lanekeeper.engine.internal.settings.EngineSetting;
+import dev.lanekeeper.program.settings.Settings;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import picocli.CommandLine.Model.CommandSpec;
+
+/**
+ * The handlers and settings of one topic: the options of a command, overridden by the topic's own
+ * keys in the settings file. Immutable.
+ */
+public record TopicSettings(String topic, List<String> handlerNames, ConsumerSettings settings) {
+  private static final String HANDLER = "handler";
+
+  /** Returns the settings file and the environment of a running command, if it has them. */
+  public static Optional<Settings> sourceOf(CommandSpec command) {
+    return command.defaultValueProvider() instanceof Settings settings
+        ? Optional.of(settings)
+        : Optional.empty();
+  }
+
+  /** Returns a copy with the values that the settings file has for the topic. */
+  public TopicSettings overriddenBy(Optional<Settings> source) {
+    Map<String, String> own = source.map(file -> file.ofTopic(topic)).orElse(Map.of());
+    Map<EngineSetting, String> values = new HashMap<>(settings.values());
+    own.forEach(
+        (name, value) -> EngineSetting.named(name).ifPresent(known -> values.put(known, value)));
+    List<String> names =
+        own.getOrDefault(HANDLER, "").isEmpty()
+            ? handlerNames
+            : Stream.of(own.getOrDefault(HANDLER, "").split(",", -1)).map(String::strip).toList();
+    return new TopicSettings(topic, names, new ConsumerSettings(values));
+  }
+}
