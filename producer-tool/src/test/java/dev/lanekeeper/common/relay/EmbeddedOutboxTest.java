@@ -4,10 +4,13 @@ import static dev.lanekeeper.common.relay.TestOutbox.TOPIC;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.api.Outbox;
 import dev.lanekeeper.api.OutboxMessage;
 import dev.lanekeeper.api.Receipt;
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.broker.ClientStart;
 import dev.lanekeeper.common.broker.Endpoints;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
@@ -142,6 +145,28 @@ class EmbeddedOutboxTest {
             });
 
     assertThat(tables.query("select topic from outbox_group")).isEmpty();
+  }
+
+  @Test
+  void relayThatCannotConnectRecordsItsError() throws Exception {
+    send(withoutRelay());
+
+    try (EmbeddedRelay relay =
+        new EmbeddedRelay(
+            tables.database(),
+            Set.of(),
+            topic -> {
+              throw new ProgramException(ExitCode.UNAVAILABLE, "no such topic");
+            },
+            System::nanoTime)) {
+      relay.start();
+      await()
+          .atMost(Duration.ofSeconds(30))
+          .untilAsserted(
+              () ->
+                  assertThat(OutboxBacklog.read(tables.jdbi()).get(0).lastError())
+                      .contains("no such topic"));
+    }
   }
 
   private Outbox withoutRelay() {

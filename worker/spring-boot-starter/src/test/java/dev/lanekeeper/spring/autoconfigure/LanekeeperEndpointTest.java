@@ -4,9 +4,12 @@ import static dev.lanekeeper.spring.autoconfigure.ShopService.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.lanekeeper.api.RejectedMessageException;
 import dev.lanekeeper.engine.Lanekeeper;
 import dev.lanekeeper.engine.Operations;
 import dev.lanekeeper.engine.ParkedGroupDetails;
+import dev.lanekeeper.spring.LaneHandler;
+import dev.lanekeeper.spring.LaneListener;
 import dev.lanekeeper.spring.TestApplications;
 import java.security.Principal;
 import java.util.HashMap;
@@ -171,6 +174,51 @@ class LanekeeperEndpointTest {
     assertRefused(endpoint.parked("points", null, null, null, 0), 400, "from 1 to 1000");
     assertThat(actions("")).isEmpty();
     assertThat(actions("zoe")).isEmpty();
+  }
+
+  @LaneListener(topic = "returns", consumerGroup = "points")
+  static class Returns {
+    @LaneHandler
+    void on() {
+      throw new RejectedMessageException("no such order");
+    }
+  }
+
+  @Test
+  void topicsOfOneConsumerGroupAreShownAndChangedSeparately() {
+    try (ShopService both =
+        new ShopService(
+            ShopService.application()
+                .sources(Returns.class)
+                .properties(EXPOSED, EndpointAccess.PROPERTY + "=unrestricted"))) {
+      LanekeeperEndpoint topics = both.bean(LanekeeperEndpoint.class);
+      SecurityContext nobody = SecurityContext.NONE;
+      both.send("shop", "ada", "invalid");
+      both.send("returns", "ada", "return");
+      await().atMost(TIMEOUT).until(() -> both.query("select why from held_message").size() == 2);
+
+      assertThat(topics.overview().toString()).contains("topic=shop", "topic=returns");
+      assertThat(topics.parked("points", null, null, null, null).getBody().toString())
+          .contains(
+              "topic=shop, group=ada, reason=rejected, error=no price list",
+              "topic=returns, group=ada, reason=rejected, error=no such order");
+      assertRefused(
+          topics.act(nobody, "points", "redrive", "x", null, "ada", null), 400, "parameter topic");
+      both.bean(ShopService.Points.class).acceptedGroups.add("ada");
+      assertThat(topics.act(nobody, "points", "redrive", "x", "returns", "ada", null).getBody())
+          .containsEntry("problem", "no such order");
+      assertThat(both.steps("points", "ada")).isEmpty();
+      topics.act(nobody, "points", "redrive", "x", "shop", "ada", null);
+      assertThat(both.steps("points", "ada")).containsExactly("1");
+
+      topics.act(nobody, "points", "pause", "x", null, null, null);
+      assertThat(both.query("select reason from consumer_pause")).hasSize(2);
+      topics.act(nobody, "points", "resume", "x", "shop", null, null);
+      assertThat(both.query("select reason from consumer_pause")).hasSize(1);
+      assertThat(topics.act(nobody, "points", "resume", "x", null, null, null).getBody())
+          .containsEntry("done", false);
+      assertThat(both.query("select reason from consumer_pause")).isEmpty();
+    }
   }
 
   private String park(String customer, String... types) {

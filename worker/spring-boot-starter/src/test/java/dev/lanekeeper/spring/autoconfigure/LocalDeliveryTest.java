@@ -2,6 +2,7 @@ package dev.lanekeeper.spring.autoconfigure;
 
 import static dev.lanekeeper.spring.autoconfigure.ShopService.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.engine.ConsumerHealth;
@@ -81,6 +82,16 @@ class LocalDeliveryTest {
     assertThat(service.query("select status from held_message where message_group = 'ada'"))
         .isEmpty();
     assertThat(service.steps("points", "undone")).isEmpty();
+  }
+
+  @Test
+  void sqlFilterIsRefused() {
+    assertThatThrownBy(
+            () ->
+                new ShopService(
+                    ShopService.application()
+                        .properties("lanekeeper.consumers.points.sql-filter=region = 'eu'")))
+        .hasMessageContaining("local delivery cannot evaluate an SQL filter");
   }
 
   @Test

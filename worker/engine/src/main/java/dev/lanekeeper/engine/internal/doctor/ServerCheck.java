@@ -2,9 +2,11 @@ package dev.lanekeeper.engine.internal.doctor;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.common.jdbc.SqlDatabase;
+import dev.lanekeeper.engine.internal.message.ErrorText;
 import java.util.List;
 import java.util.Optional;
 import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.JdbiException;
 
 /** Warns about servers that use the protocol of a supported database, but are other products. */
 record ServerCheck(SqlDatabase database) implements Check {
@@ -18,7 +20,12 @@ record ServerCheck(SqlDatabase database) implements Check {
 
   @Override
   public List<Finding> examine() {
-    return database.isEmbedded() ? List.of() : database.reading().withHandle(this::examine);
+    try {
+      return database.isEmbedded() ? List.of() : database.reading().withHandle(this::examine);
+    } catch (JdbiException refused) {
+      // An exception would stop the start, although no guarantee depends on these statements.
+      return List.of(Finding.notChecked(name(), ErrorText.brief(refused)));
+    }
   }
 
   private List<Finding> examine(Handle handle) {
