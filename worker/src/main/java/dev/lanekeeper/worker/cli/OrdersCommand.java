@@ -1,17 +1,15 @@
 package dev.lanekeeper.worker.cli;
 
-import dev.lanekeeper.engine.internal.schema.Schema;
-import dev.lanekeeper.program.ProgramCommand;
-import dev.lanekeeper.program.database.Database;
-import dev.lanekeeper.program.database.DatabaseOptions;
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.engine.internal.store.consumer.ConsumerNames;
 import dev.lanekeeper.program.output.OutputOptions;
-import dev.lanekeeper.program.output.Table;
-import dev.lanekeeper.worker.cli.groups.ConsumerGroupOptions;
+import dev.lanekeeper.worker.cli.groups.ConsumerGroupCommand;
+import dev.lanekeeper.worker.cli.groups.TopicTable;
 import dev.lanekeeper.worker.handler.ledger.OrderReport;
 import java.util.List;
+import org.jdbi.v3.core.Jdbi;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 /** Prints the orders and balances that the built-in ledger handler has stored. */
 @Command(
@@ -25,34 +23,30 @@ import picocli.CommandLine.Option;
       "  java -jar worker.jar orders",
       "  java -jar worker.jar orders --group shop --output json"
     })
-final class OrdersCommand extends ProgramCommand {
-  private static final int CONNECTIONS = 2;
-
-  @Mixin private DatabaseOptions database = new DatabaseOptions();
+final class OrdersCommand extends ConsumerGroupCommand {
   @Mixin private OutputOptions output = new OutputOptions();
 
-  @Option(
-      names = "--group",
-      paramLabel = "NAME",
-      defaultValue = "ledger-worker",
-      description = "The consumer group. Default: ${DEFAULT-VALUE}.")
-  private String group = "ledger-worker";
-
   @Override
-  public Integer call() {
-    try (Database open = Database.openShared(database.settings(CONNECTIONS, System.getenv()))) {
-      new Schema(open).requireCurrent();
-      ConsumerGroupOptions.printNotes(spec, database, open, group);
-      List<OrderReport> orders = OrderReport.read(open.reading(), group);
-      return succeed(table(orders), output);
-    }
+  public Integer call() throws Exception {
+    read(this::table).print(out(), output.format());
+    return ExitCode.OK.code();
   }
 
-  private static Table table(List<OrderReport> orders) {
-    Table table = new Table("order_id", "status", "balance", "currency", "operations");
-    for (OrderReport order : orders) {
-      table.row(
-          order.orderId(), order.status(), order.balance(), order.currency(), order.operations());
+  private TopicTable table(Jdbi jdbi) {
+    List<String> names = groupOptions.names(jdbi);
+    TopicTable table =
+        new TopicTable(names.size(), "order_id", "status", "balance", "currency", "operations");
+    for (String name : names) {
+      String topic = jdbi.withHandle(handle -> ConsumerNames.topicOf(handle, name)).orElse("");
+      for (OrderReport order : OrderReport.read(jdbi, name)) {
+        table.row(
+            topic,
+            order.orderId(),
+            order.status(),
+            order.balance(),
+            order.currency(),
+            order.operations());
+      }
     }
     return table;
   }

@@ -12,9 +12,11 @@ import dev.lanekeeper.testing.InProcessCommands;
 import dev.lanekeeper.testing.Jars;
 import dev.lanekeeper.testing.JavaProcess;
 import dev.lanekeeper.testing.LedgerDatabase;
+import dev.lanekeeper.testing.Programs;
 import dev.lanekeeper.testing.Sender;
 import dev.lanekeeper.testing.StepsJar;
 import dev.lanekeeper.testing.TestBroker;
+import dev.lanekeeper.testing.TestLedger;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -153,6 +155,28 @@ class SeveralTopicsIT {
       shop.awaitApplied(3, 2);
       assertThat(worker.isAlive()).isTrue();
     }
+  }
+
+  @Test
+  void embeddedDatabaseHasALedgerForEachTopic() throws Exception {
+    String group = "topics-embedded";
+    TestLedger ledger = TestLedger.interleaved(2, 3, 1);
+    List<String> topics = List.of(group + "-east", group + "-west");
+    broker.createGroup(group, true);
+    for (String topic : topics) {
+      broker.createTopic(topic, 2);
+      new Programs(folder, broker, topic, group).replay(ledger);
+    }
+    LedgerDatabase database = new LedgerDatabase(DatabaseProduct.H2, folder);
+    Programs programs = new Programs(folder, broker, String.join(",", topics), group);
+
+    JavaProcess.Result run = programs.drain(database, "1s", "--mode=pull");
+
+    assertThat(run.stdout()).contains("\"applied\":" + 2 * ledger.size());
+    assertThat(programs.operate(database, "orders").stdout().lines().skip(1))
+        .hasSize(4)
+        .filteredOn(line -> line.endsWith(topics.get(1)))
+        .hasSize(2);
   }
 
   private static void send(Sender sender, int first, int last) {

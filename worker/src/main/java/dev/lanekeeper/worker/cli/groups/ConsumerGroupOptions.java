@@ -183,7 +183,7 @@ public final class ConsumerGroupOptions {
   public <T> T read(CommandSpec command, DatabaseCallback<T> callback) throws Exception {
     return runForAll(
         open -> {
-          printNotes(command, database, open, consumerGroup);
+          printNotes(command, open);
           return callback.apply(open);
         });
   }
@@ -238,10 +238,9 @@ public final class ConsumerGroupOptions {
    * Prints the database's name. If the consumer group has no data, also lists the consumer groups
    * that do.
    */
-  public static void printNotes(
-      CommandSpec command, DatabaseOptions options, Database open, String consumerGroup) {
+  private void printNotes(CommandSpec command, Database open) {
     PrintWriter err = command.commandLine().getErr();
-    err.println("reading " + Database.nameOf(options.url()));
+    err.println("reading " + Database.nameOf(database.url()));
     new KnownGroups(open.reading()).noGroupsHint(consumerGroup).ifPresent(err::println);
   }
 }
