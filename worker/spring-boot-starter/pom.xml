@@ -281,6 +281,7 @@
                   <exclude>dev.lanekeeper.spring.LaneListener#dataSource()</exclude>
                   <exclude>dev.lanekeeper.spring.LaneListener#transactionManager()</exclude>
                   <exclude>dev.lanekeeper.spring.LaneListener#messagesPerTransaction()</exclude>
+                  <exclude>dev.lanekeeper.spring.LaneListener#sqlFilter()</exclude>
                   <exclude>dev.lanekeeper.spring.LaneHandler#batch()</exclude>
                 </excludes>
               </parameter>
