@@ -50,6 +50,7 @@ public record CrashCell(Step step, Mode mode, DatabaseProduct product) {
   private static final int SIGKILL = 128 + 9;
   private static final int ORDERS = 3;
   private static final int OPERATIONS = 5;
+  private static final int MAX_RESTARTS = 4;
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   /**
@@ -99,7 +100,7 @@ public record CrashCell(Step step, Mode mode, DatabaseProduct product) {
 
     crash(programs, database);
     int before = database.applied();
-    int repeated = restart(programs, database);
+    int repeated = restart(programs, database, broker);
 
     OnceAndInOrder.check(database, ledger);
     return new Result(before, ledger.size() - before, repeated);
@@ -194,11 +195,16 @@ public record CrashCell(Step step, Mode mode, DatabaseProduct product) {
     assertThat(result.exitCode()).as("%s: %s", this, result.stderr()).isEqualTo(SIGKILL);
   }
 
-  private int restart(Programs programs, LedgerDatabase database) throws InterruptedException {
+  private int restart(Programs programs, LedgerDatabase database, TestBroker broker)
+      throws InterruptedException {
     int repeated = 0;
-    if (step != Step.REDRIVEN) {
+    // The proxy can reserve a killed client's messages for longer than a worker stays idle.
+    for (int run = 0; step != Step.REDRIVEN && run < MAX_RESTARTS; run++) {
       JavaProcess.Result end = programs.drain(worker(programs, database, isPush() ? "40s" : "14s"));
-      repeated = JsonMapper.shared().readTree(end.stdout()).get(0).path("duplicate").asInt();
+      repeated += JsonMapper.shared().readTree(end.stdout()).get(0).path("duplicate").asInt();
+      if (!(broker instanceof LocalTestBroker local && local.lag(toString(), toString()) > 0)) {
+        break;
+      }
     }
     if (step == Step.REDRIVEN || step == Step.PARKED) {
       programs.groups(database, "redrive", "O-1", "--reason", "mended");
