@@ -204,7 +204,13 @@ public final class EngineBuilder extends ConfigurationScope<Lanekeeper.Builder>
         consumers.stream()
             .filter(consumer -> hostOf(consumer).equals(place))
             .map(this::settingsOf)
+            .map(settings -> place.isDedicated() ? withFullConcurrency(settings) : settings)
             .toList());
+  }
+
+  /** A pool keeps half of its connections for the application, unless a concurrency is set. */
+  private static ConsumerSettings withFullConcurrency(ConsumerSettings settings) {
+    return settings.withDefault(EngineSetting.CONCURRENCY, settings.concurrency());
   }
 
   private void validate(Duration requestTimeout) {
