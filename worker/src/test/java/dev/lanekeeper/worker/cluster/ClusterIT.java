@@ -325,7 +325,7 @@ class ClusterIT {
   private static void grant(StockCluster cluster, String actions) {
     cluster.admin(
         "createAcl -c DefaultCluster -s User:shop -d Allow"
-            + " -r Topic:orders,Group:orders-simple*,Group:orders-push* -a "
+            + " -r Topic:orders,Group:orders-simple*,Group:orders-push*,Group:orders-pull* -a "
             + actions);
   }
 
