@@ -15,6 +15,7 @@ import dev.lanekeeper.testing.BrokerExtension;
 import dev.lanekeeper.testing.ClassicProducer;
 import dev.lanekeeper.testing.ClosedPort;
 import dev.lanekeeper.testing.HealthWatch;
+import dev.lanekeeper.testing.Incident;
 import dev.lanekeeper.testing.Jars;
 import dev.lanekeeper.testing.JavaProcess;
 import dev.lanekeeper.testing.LedgerDatabase;
@@ -331,6 +332,7 @@ class PullModeIT {
         .hasSize(20);
   }
 
+  @Incident("the-outbox-is-stuck")
   @Test
   void normalTopicThatAProxyRefusesIsReportedAndThenRelayedByQueue() throws Exception {
     String name = "pull-normal";
