@@ -20,6 +20,9 @@ import picocli.CommandLine.Mixin;
 abstract class RequestCommand extends ConsumerGroupCommand {
   private final List<HandlerProvider> builtIn;
 
+  /** After a signal, these delay the exit until the command has printed its results. */
+  private final List<ForegroundRequest> submitted = new ArrayList<>();
+
   @Mixin OperatorOptions operator = new OperatorOptions();
   @Mixin private LocalHandlerOptions local = new LocalHandlerOptions();
 
@@ -30,7 +33,14 @@ abstract class RequestCommand extends ConsumerGroupCommand {
   @Override
   public Integer call() throws Exception {
     try (LocalHandler handler = new LocalHandler(spec, local, builtIn)) {
-      return groupOptions.run(database -> run(database, handler));
+      return groupOptions.run(
+          database -> {
+            try {
+              return run(database, handler);
+            } finally {
+              submitted.forEach(ForegroundRequest::close);
+            }
+          });
     }
   }
 
@@ -41,7 +51,7 @@ abstract class RequestCommand extends ConsumerGroupCommand {
    * @param newRequest creates a request with a new id
    * @return the end of each submitted request
    */
-  static List<RequestProgress> submit(
+  List<RequestProgress> submit(
       Database database,
       LocalHandler handler,
       Supplier<Request> newRequest,
@@ -55,13 +65,13 @@ abstract class RequestCommand extends ConsumerGroupCommand {
                     item -> item.group().consumerGroup(), LinkedHashMap::new, Collectors.toList()));
     List<RequestProgress> ends = new ArrayList<>();
     for (Map.Entry<String, List<RequestItem>> part : itemsByName.entrySet()) {
-      try (ForegroundRequest foreground =
-          new ForegroundRequest(handler.newClient(database, part.getKey()), newRequest.get())) {
-        RequestProgress end = foreground.run(part.getValue(), listener);
-        ends.add(end);
-        if (end.state() != RequestProgress.State.DONE) {
-          break;
-        }
+      ForegroundRequest foreground =
+          new ForegroundRequest(handler.newClient(database, part.getKey()), newRequest.get());
+      submitted.add(foreground);
+      RequestProgress end = foreground.run(part.getValue(), listener);
+      ends.add(end);
+      if (end.state() != RequestProgress.State.DONE) {
+        break;
       }
     }
     return ends;
