@@ -53,6 +53,19 @@
       </activation>
       <build>
         <plugins>
+          <!-- Attaches the sources, so that an IDE can show them to authors of handlers. -->
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-source-plugin</artifactId>
+            <version>3.4.0</version>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>jar-no-fork</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-javadoc-plugin</artifactId>
@@ -60,6 +73,7 @@
             <configuration>
               <doclint>all,-missing</doclint>
               <excludePackageNames>dev.lanekeeper.api.internal</excludePackageNames>
+              <legacyMode>true</legacyMode>
               <notimestamp>true</notimestamp>
               <quiet>true</quiet>
             </configuration>

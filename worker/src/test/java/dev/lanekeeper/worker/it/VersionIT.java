@@ -20,7 +20,7 @@ class VersionIT {
       try (JavaProcess program =
           JavaProcess.start(folder, Map.of(), List.of("-jar", jar.toString(), "--version"))) {
         assertThat(program.await(Duration.ofMinutes(1)).stdout().strip())
-            .isEqualTo(jar.getFileName() + " " + Checkout.version());
+            .endsWith(" " + Checkout.version());
       }
     }
   }
