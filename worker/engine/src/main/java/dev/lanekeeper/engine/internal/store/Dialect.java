@@ -42,6 +42,11 @@ public interface Dialect {
   /** Returns the fastest way to record a message that is new and next in its group. */
   FastPath fastPath(SequencePolicy sequences);
 
+  /** Returns whether a row can be deleted by its physical address, {@code ctid}. */
+  default boolean hasRowAddresses() {
+    return false;
+  }
+
   /** Returns whether a statement can read its rows from arrays, with {@code unnest}. */
   default boolean bindsArrays() {
     return false;

@@ -116,6 +116,11 @@ final class PostgresDialect implements Dialect {
   }
 
   @Override
+  public boolean hasRowAddresses() {
+    return true;
+  }
+
+  @Override
   public String upsert(List<String> key, List<String> changed) {
     return "insert into %s (%s) %s on conflict ("
         + String.join(", ", key)

@@ -16,6 +16,8 @@ import dev.lanekeeper.engine.LanekeeperException;
 import dev.lanekeeper.engine.internal.process.OnExhausted;
 import dev.lanekeeper.engine.internal.runtime.EngineConsumer;
 import dev.lanekeeper.engine.internal.store.FirstSequence;
+import dev.lanekeeper.engine.internal.store.retention.Purge;
+import dev.lanekeeper.engine.internal.store.retention.Retention;
 import dev.lanekeeper.testing.ApplicationPool;
 import dev.lanekeeper.testing.ClosedPort;
 import dev.lanekeeper.testing.Messages;
@@ -24,6 +26,7 @@ import dev.lanekeeper.testing.ProductClasses;
 import dev.lanekeeper.testing.TestDatabases;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -94,6 +97,21 @@ class WallFilterTest {
           .isTrue();
       assertThat(fixture.applyTogether(List.of(Messages.sequenced("A", 2), Messages.last("B", 2))))
           .isTrue();
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"POSTGRESQL", "MARIADB"})
+  void purgePassesTheFilter(DatabaseProduct product) throws Exception {
+    try (ClosedPort broker = new ClosedPort();
+        ApplicationPool pool = open(product);
+        Lanekeeper keeper = engine(pool, broker)) {
+      keeper.migrate();
+      SqlDatabase database = ((EngineConsumer) keeper.consumer("points")).database();
+      Retention none = new Retention(Duration.ZERO, Duration.ZERO);
+
+      assertThat(new Purge(database.jdbi(), "points", "test", none).next().isEmpty()).isTrue();
+      assertThat(wall(pool).getProvider().getViolationCount()).isZero();
     }
   }
 

@@ -1,15 +1,18 @@
 package dev.lanekeeper.engine.internal.store.retention;
 
 import dev.lanekeeper.common.jdbc.Rows;
+import dev.lanekeeper.engine.internal.store.Dialect;
 import java.sql.Timestamp;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.PreparedBatch;
 import org.jdbi.v3.core.statement.Query;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One pass over the inbox rows of applied, stale and ignored messages that have expired. Each batch
@@ -61,7 +64,24 @@ final class ExpiredMessages {
          and fate in ('applied', 'stale', 'ignored')
       """;
 
-  private static final String DELETE_MESSAGES = DELETE_MESSAGE.replace("= :event_id", "in (<ids>)");
+  /**
+   * PostgreSQL deletes rows by their addresses, which saves an index lookup for each. An address is
+   * unique only within a partition, so the condition is repeated; {@code is true} keeps it from
+   * selecting an index. Druid's firewall accepts no list of columns after {@code returning}.
+   */
+  private static final String DELETE_BY_ADDRESS =
+      """
+      with deleted as (
+        delete from inbox
+         where ctid = any(array(%s))
+           and (consumer_group = :consumer_group and settled_at < :before
+                and fate in ('applied', 'stale', 'ignored')) is true
+        returning *
+      )
+      select count(*) as total, max(settled_at) as latest from deleted
+      """;
+
+  record Deleted(int total, @Nullable Instant latest) {}
 
   record Row(String source, String eventId, Instant settledAt) {}
 
@@ -76,39 +96,39 @@ final class ExpiredMessages {
 
   /** Deletes the next batch, and returns its number of rows. */
   int purge(Handle handle) {
+    boolean hasAddresses = Dialect.of(handle).hasRowAddresses();
     int removed = 0;
     for (String find : List.of(FIND_MESSAGES, FIND_STALE, FIND_IGNORED)) {
       if (removed < ExpiredRows.BATCH_SIZE) {
-        removed += delete(handle, next(handle, find));
+        Instant from = positions.getOrDefault(find, Instant.EPOCH);
+        Deleted deleted =
+            hasAddresses ? deleteByAddress(handle, find, from) : deleteByKey(handle, find, from);
+        positions.put(find, Objects.requireNonNullElse(deleted.latest(), from));
+        removed += deleted.total();
       }
     }
     return removed;
   }
 
-  private List<Row> next(Handle handle, String find) {
-    Query query =
-        ExpiredRows.find(handle, find, consumerGroup, before, ExpiredRows.BATCH_SIZE)
-            .bind("from", Timestamp.from(positions.getOrDefault(find, Instant.EPOCH)));
-    List<Row> rows = Rows.of(query, Row.class).list();
-    if (!rows.isEmpty()) {
-      positions.put(find, rows.get(rows.size() - 1).settledAt());
-    }
-    return rows;
+  private Deleted deleteByAddress(Handle handle, String find, Instant from) {
+    String addresses = find.replace("select source, event_id, settled_at", "select ctid");
+    String sql = DELETE_BY_ADDRESS.replace("%s", addresses);
+    return Rows.of(query(handle, sql, from), Deleted.class).one();
   }
 
-  /** One statement is several times cheaper than a JDBC batch, but serves only one source. */
+  private Deleted deleteByKey(Handle handle, String find, Instant from) {
+    List<Row> rows = Rows.of(query(handle, find, from), Row.class).list();
+    return rows.isEmpty()
+        ? new Deleted(0, null)
+        : new Deleted(delete(handle, rows), rows.get(rows.size() - 1).settledAt());
+  }
+
+  private Query query(Handle handle, String sql, Instant from) {
+    return ExpiredRows.find(handle, sql, consumerGroup, before, ExpiredRows.BATCH_SIZE)
+        .bind("from", Timestamp.from(from));
+  }
+
   private int delete(Handle handle, List<Row> rows) {
-    if (rows.isEmpty()) {
-      return 0;
-    }
-    if (rows.stream().map(Row::source).distinct().count() == 1) {
-      return handle
-          .createUpdate(DELETE_MESSAGES)
-          .bind("consumer_group", consumerGroup)
-          .bind("source", rows.get(0).source())
-          .bindList("ids", rows.stream().map(Row::eventId).toList())
-          .execute();
-    }
     PreparedBatch batch = handle.prepareBatch(DELETE_MESSAGE);
     for (Row row : rows) {
       batch

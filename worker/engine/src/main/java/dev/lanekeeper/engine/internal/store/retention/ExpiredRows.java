@@ -20,7 +20,7 @@ import org.jdbi.v3.core.statement.Query;
 final class ExpiredRows {
 
   /** The maximum number of rows in a batch, which keeps its transaction short. */
-  static final int BATCH_SIZE = 1000;
+  static final int BATCH_SIZE = 2000;
 
   /** The maximum number of groups in a batch. Each group takes three statements. */
   private static final int GROUP_BATCH_SIZE = 100;
