@@ -1,18 +1,15 @@
 package dev.lanekeeper.common.jdbc;
 
 import static dev.lanekeeper.common.jdbc.PlainStatements.execute;
-import static java.util.stream.Collectors.joining;
 
 import java.math.BigDecimal;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Set;
 import java.util.StringJoiner;
+import java.util.function.BiFunction;
 
 /**
  * Sets up sessions of MariaDB and MySQL. These databases cannot limit a variable to one
@@ -26,16 +23,22 @@ record MariaDbSessionSetup(SessionSettings settings) implements SessionSetup {
   @Override
   public void initialize(Connection connection) throws SQLException {
     connection.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
-    set(connection, variables(connection));
+    execute(connection, set(variables(connection), MariaDbSessionSetup::assign));
   }
 
+  /** Saves the previous values in user variables, which spares a round trip to read them. */
   @Override
   public Connection borrow(Connection connection, ConnectionChanges changes) throws SQLException {
+    // Pools such as Druid cache the isolation level, and would not notice an assignment.
     changes.setReadCommitted();
     Map<String, Object> variables = variables(connection);
-    Map<String, Object> before = read(connection, variables.keySet());
-    changes.onClose(() -> set(connection, before));
-    set(connection, variables);
+    String saveAndAssign =
+        set(
+            variables,
+            (name, value) -> saved(name) + " = " + own(name) + ", " + assign(name, value));
+    String restore = set(variables, (name, value) -> own(name) + " = " + saved(name));
+    execute(connection, saveAndAssign); // If it fails, the server changes no variable.
+    changes.onClose(() -> execute(connection, restore));
     return connection;
   }
 
@@ -69,29 +72,22 @@ record MariaDbSessionSetup(SessionSettings settings) implements SessionSetup {
     return variables;
   }
 
-  private static Map<String, Object> read(Connection connection, Set<String> names)
-      throws SQLException {
-    String sql =
-        names.stream()
-            .map(name -> "@@session." + name + " as " + name)
-            .collect(joining(", ", "select ", ""));
-    try (Statement statement = connection.createStatement();
-        ResultSet row = statement.executeQuery(sql)) {
-      row.next();
-      Map<String, Object> values = new LinkedHashMap<>();
-      for (String name : names) {
-        values.put(name, row.getObject(name));
-      }
-      return values;
-    }
+  private static String set(
+      Map<String, Object> variables, BiFunction<String, Object, String> assignment) {
+    StringJoiner sql = new StringJoiner(", ", "set ", "");
+    variables.forEach((name, value) -> sql.add(assignment.apply(name, value)));
+    return sql.toString();
   }
 
-  private static void set(Connection connection, Map<String, Object> variables)
-      throws SQLException {
-    StringJoiner sql = new StringJoiner(", ", "set session ", "");
-    variables.forEach(
-        (name, value) ->
-            sql.add(name + " = " + (value instanceof Number ? value : "'" + value + "'")));
-    execute(connection, sql.toString());
+  private static String assign(String name, Object value) {
+    return own(name) + " = " + (value instanceof Number ? value : "'" + value + "'");
+  }
+
+  private static String own(String name) {
+    return "@@session." + name;
+  }
+
+  private static String saved(String name) {
+    return "@lanekeeper_" + name;
   }
 }
