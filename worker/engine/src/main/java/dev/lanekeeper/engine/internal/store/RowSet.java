@@ -1,12 +1,21 @@
 package dev.lanekeeper.engine.internal.store;
 
+import static java.util.stream.Collectors.joining;
+
 import dev.lanekeeper.common.jdbc.SqlFailures;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.statement.ParsedParameters;
+import org.jdbi.v3.core.statement.ParsedSql;
+import org.jdbi.v3.core.statement.SqlParser;
+import org.jdbi.v3.core.statement.SqlStatements;
+import org.jdbi.v3.core.statement.StatementContext;
 import org.jdbi.v3.core.statement.Update;
 
 /**
@@ -38,43 +47,75 @@ record RowSet<T>(String table, List<Column<T>> columns, Map<String, String> cons
   }
 
   private int execute(Handle handle, Dialect dialect, List<T> rows, String template) {
-    Update statement = handle.createUpdate(sql(dialect, template, rows.size()));
-    int position = 0;
-    if (dialect.bindsArrays()) {
-      for (Column<T> column : columns) {
-        statement.bind(position++, column.array(rows));
-      }
-    } else {
-      for (T row : rows) {
-        for (Column<T> column : columns) {
-          statement.bind(position++, column.argument(row));
-        }
-      }
+    List<String> names = new ArrayList<>(columns.stream().map(Column::name).toList());
+    names.addAll(constants.keySet());
+    Function<String, Update> statement =
+        source ->
+            handle.createUpdate(
+                String.format(Locale.ROOT, template, table, String.join(", ", names), source));
+    return dialect.bindsArrays()
+        ? executeWithArrays(statement, dialect, rows)
+        : executeWithRows(statement, dialect, rows);
+  }
+
+  private int executeWithArrays(Function<String, Update> from, Dialect dialect, List<T> rows) {
+    Update statement =
+        from.apply(
+            String.format(
+                Locale.ROOT,
+                "select %s from unnest(%s) as given(%s)",
+                values(dialect, Column::name),
+                String.join(", ", Collections.nCopies(columns.size(), "?")),
+                columns.stream().map(Column::name).collect(joining(", "))));
+    for (int i = 0; i < columns.size(); i++) {
+      statement.bind(i, columns.get(i).array(rows));
     }
     return statement.execute();
   }
 
-  private String sql(Dialect dialect, String template, int rows) {
-    List<String> given = columns.stream().map(Column::name).toList();
-    List<String> names = new ArrayList<>(given);
-    List<String> values = new ArrayList<>();
-    for (Column<T> column : columns) {
-      String value = dialect.bindsArrays() ? column.name() : "?";
-      values.add(column.kind() == Column.Kind.SECONDS_AGO ? dialect.secondsAgo(value) : value);
+  /**
+   * Bypasses Jdbi's parser, and translates only one row. Otherwise each number of rows would be
+   * parsed and cached, which costs more than executing the statement.
+   */
+  private int executeWithRows(Function<String, Update> from, Dialect dialect, List<T> rows) {
+    Update statement = from.apply("values <rows>");
+    String row =
+        statement
+            .getConfig(SqlStatements.class)
+            .getTemplateEngine()
+            .render("(" + values(dialect, column -> "?") + ")", statement.getContext());
+    statement.define("rows", String.join(", ", Collections.nCopies(rows.size(), row)));
+    int position = 0;
+    for (T each : rows) {
+      for (Column<T> column : columns) {
+        statement.bind(position++, column.argument(each));
+      }
     }
-    names.addAll(constants.keySet());
-    values.addAll(constants.values());
-    String source =
-        dialect.bindsArrays()
-            ? String.format(
-                Locale.ROOT,
-                "select %s from unnest(%s) as given(%s)",
-                String.join(", ", values),
-                String.join(", ", Collections.nCopies(given.size(), "?")),
-                String.join(", ", given))
-            : "values "
-                + String.join(
-                    ", ", Collections.nCopies(rows, "(" + String.join(", ", values) + ")"));
-    return String.format(Locale.ROOT, template, table, String.join(", ", names), source);
+    return statement.setSqlParser(new KnownParameters(position)).execute();
+  }
+
+  /** Returns the SQL expressions of one row. */
+  private String values(Dialect dialect, Function<Column<T>, String> given) {
+    Stream<String> variables =
+        columns.stream()
+            .map(
+                column ->
+                    column.kind() == Column.Kind.SECONDS_AGO
+                        ? dialect.secondsAgo(given.apply(column))
+                        : given.apply(column));
+    return Stream.concat(variables, constants.values().stream()).collect(joining(", "));
+  }
+
+  /** Accepts a statement as having the given number of positional parameters. */
+  private record KnownParameters(int count) implements SqlParser {
+    @Override
+    public ParsedSql parse(String sql, StatementContext context) {
+      return ParsedSql.of(sql, ParsedParameters.positional(count));
+    }
+
+    @Override
+    public String nameParameter(String name, StatementContext context) {
+      throw new UnsupportedOperationException("named parameter " + name);
+    }
   }
 }
