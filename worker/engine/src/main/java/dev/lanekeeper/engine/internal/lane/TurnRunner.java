@@ -45,10 +45,16 @@ final class TurnRunner {
       IntervalFunction.ofRandomized(Duration.ofMillis(500));
 
   /**
-   * If a turn takes longer than this, shared transactions are disabled for a while, because a slow
-   * handler delays all groups in its transaction.
+   * If an attempt takes longer than this, shared transactions are disabled for a while, because a
+   * slow handler delays all groups in its transaction.
    */
   private static final Duration SLOW_TURN_THRESHOLD = Duration.ofSeconds(1);
+
+  /**
+   * The threshold applies to each this many messages. A large batch is slow on any busy database,
+   * which single messages would load even more.
+   */
+  private static final double MESSAGES_PER_THRESHOLD = 32;
 
   private static final Duration SHARING_SUSPENSION = Duration.ofSeconds(10);
 
@@ -85,7 +91,9 @@ final class TurnRunner {
     Lanes.Turn turn = lanes.take(mayShare ? processing.maxBatch() : 1).orElse(null);
     if (turn instanceof Lanes.Turn.Messages messages) {
       slot.onAbandon(ending -> pool.execute(other -> end(messages, ending.get())));
-      end(messages, attempt(messages, slot));
+      Outcome outcome = attempt(messages, slot);
+      suspendSharingIfSlow(start, messages.tasks().size());
+      end(messages, outcome);
     } else if (turn instanceof Lanes.Turn.Loads loads) {
       if (loads.kind() == LaneTask.Load.DEFERRED) {
         loadDeferred(loads.keys());
@@ -93,8 +101,12 @@ final class TurnRunner {
         loads.keys().forEach(this::load);
       }
     }
+  }
+
+  private void suspendSharingIfSlow(long start, int messages) {
     long end = nanoTime.getAsLong();
-    if (end - start > SLOW_TURN_THRESHOLD.toNanos()) {
+    double thresholds = Math.max(1, messages / MESSAGES_PER_THRESHOLD);
+    if (end - start > thresholds * SLOW_TURN_THRESHOLD.toNanos()) {
       sharingResumesAt = end + SHARING_SUSPENSION.toNanos();
     }
   }

@@ -21,10 +21,13 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Lanes whose messages share transactions (ops/adr/0010): one thread, four messages at most. */
 class SharedLanesTest {
@@ -36,6 +39,7 @@ class SharedLanesTest {
       new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>());
   private final ScheduledExecutorService timer = Executors.newScheduledThreadPool(1);
   private final List<Throwable> fatal = new ArrayList<>();
+  private final AtomicLong nanoTime = new AtomicLong();
   private final CountDownLatch release = new CountDownLatch(1);
 
   @AfterEach
@@ -150,8 +154,32 @@ class SharedLanesTest {
     assertThat(fixture.effects("B")).isEmpty();
   }
 
+  /** On a busy database, single messages would be slower still. */
+  @ParameterizedTest
+  @CsvSource({"4, 200, 2", "4, 300, 1", "64, 30, 2", "64, 40, 1"})
+  void sharingStopsOnlyAfterATransactionThatIsSlowForItsSize(
+      int size, long millisPerMessage, int sharedTransactions) {
+    fixture.handlerDoes(
+        (message, handle) -> {
+          nanoTime.addAndGet(TimeUnit.MILLISECONDS.toNanos(millisPerMessage));
+          return Optional.empty();
+        });
+    fixture.setMessagesPerTransaction(size);
+    List<RawMessage> messages =
+        IntStream.rangeClosed(1, size + 2).mapToObj(n -> sequenced("A", n)).toList();
+
+    assertThat(submit(scheduler(false), messages))
+        .allSatisfy(outcome -> assertThat(isApplied(outcome)).isTrue());
+
+    assertThat(fixture.shared()).hasSize(sharedTransactions);
+  }
+
   private LaneScheduler lanes(boolean afterACrash) {
     fixture.setMessagesPerTransaction(MESSAGES_PER_TRANSACTION);
+    return scheduler(afterACrash);
+  }
+
+  private LaneScheduler scheduler(boolean afterACrash) {
     return new LaneScheduler(
         ProcessingFixture.CONSUMER_GROUP,
         LaneSettings.STRICT,
@@ -159,7 +187,7 @@ class SharedLanesTest {
         new CrashDetection(System::nanoTime, () -> afterACrash),
         threads,
         timer,
-        System::nanoTime,
+        nanoTime::get,
         fatal::add);
   }
 
