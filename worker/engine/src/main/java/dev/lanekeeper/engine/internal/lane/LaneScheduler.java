@@ -67,7 +67,7 @@ public final class LaneScheduler {
     this.settings = settings;
     this.nanoTime = nanoTime;
     this.capacity = new Capacity(threads.getMaximumPoolSize(), settings.connections(), nanoTime);
-    this.workerPool = new WorkerPool(threads, settings, capacity, onFatal);
+    this.workerPool = new WorkerPool(threads, settings, capacity, nanoTime, onFatal);
     this.lanes =
         new Lanes(
             capacity, settings.deferAfter().orElse(Duration.ZERO), this::scheduleTurn, nanoTime);

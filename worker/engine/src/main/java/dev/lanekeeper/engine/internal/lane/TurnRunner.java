@@ -45,15 +45,13 @@ final class TurnRunner {
       IntervalFunction.ofRandomized(Duration.ofMillis(500));
 
   /**
-   * If an attempt takes longer than this, shared transactions are disabled for a while, because a
-   * slow handler delays all groups in its transaction.
+   * If the handlers of one turn take longer than this, shared transactions are disabled for a
+   * while, because a slow handler delays all groups in its transaction. Lanekeeper's own statements
+   * do not count: single messages would load a busy database even more.
    */
   private static final Duration SLOW_TURN_THRESHOLD = Duration.ofSeconds(1);
 
-  /**
-   * The threshold applies to each this many messages. A large batch is slow on any busy database,
-   * which single messages would load even more.
-   */
+  /** In a larger batch, the threshold applies to each this many messages. */
   private static final double MESSAGES_PER_THRESHOLD = 32;
 
   private static final Duration SHARING_SUSPENSION = Duration.ofSeconds(10);
@@ -86,13 +84,13 @@ final class TurnRunner {
   }
 
   void runNext(WorkerPool.Slot slot) {
-    long start = nanoTime.getAsLong();
-    boolean mayShare = start - sharingResumesAt >= 0 && !throttle.isEnabled() && !lanes.isHalted();
+    boolean mayShare =
+        nanoTime.getAsLong() - sharingResumesAt >= 0 && !throttle.isEnabled() && !lanes.isHalted();
     Lanes.Turn turn = lanes.take(mayShare ? processing.maxBatch() : 1).orElse(null);
     if (turn instanceof Lanes.Turn.Messages messages) {
       slot.onAbandon(ending -> pool.execute(other -> end(messages, ending.get())));
       Outcome outcome = attempt(messages, slot);
-      suspendSharingIfSlow(start, messages.tasks().size());
+      suspendSharingIfSlow(slot.handlerTime(), messages.tasks().size());
       end(messages, outcome);
     } else if (turn instanceof Lanes.Turn.Loads loads) {
       if (loads.kind() == LaneTask.Load.DEFERRED) {
@@ -103,11 +101,10 @@ final class TurnRunner {
     }
   }
 
-  private void suspendSharingIfSlow(long start, int messages) {
-    long end = nanoTime.getAsLong();
+  private void suspendSharingIfSlow(Duration handlerTime, int messages) {
     double thresholds = Math.max(1, messages / MESSAGES_PER_THRESHOLD);
-    if (end - start > thresholds * SLOW_TURN_THRESHOLD.toNanos()) {
-      sharingResumesAt = end + SHARING_SUSPENSION.toNanos();
+    if (handlerTime.toNanos() > thresholds * SLOW_TURN_THRESHOLD.toNanos()) {
+      sharingResumesAt = nanoTime.getAsLong() + SHARING_SUSPENSION.toNanos();
     }
   }
 

@@ -3,10 +3,13 @@ package dev.lanekeeper.engine.internal.lane;
 import dev.lanekeeper.engine.internal.process.HandlerSlot;
 import dev.lanekeeper.engine.internal.process.Outcome;
 import dev.lanekeeper.engine.internal.process.failure.AbandonedAttemptError;
+import java.time.Duration;
+import java.util.concurrent.Callable;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -20,6 +23,7 @@ final class WorkerPool {
   private final Semaphore connections;
   private final ConnectionBudget.Share budget;
   private final Capacity capacity;
+  private final LongSupplier nanoTime;
   private final Consumer<Throwable> onFatal;
   private final AtomicInteger busy = new AtomicInteger();
 
@@ -33,11 +37,13 @@ final class WorkerPool {
       ThreadPoolExecutor threads,
       LaneSettings settings,
       Capacity capacity,
+      LongSupplier nanoTime,
       Consumer<Throwable> onFatal) {
     this.threads = threads;
     this.connections = new Semaphore(settings.connections(), true);
     this.budget = settings.budget();
     this.capacity = capacity;
+    this.nanoTime = nanoTime;
     this.onFatal = onFatal;
   }
 
@@ -91,11 +97,27 @@ final class WorkerPool {
 
     private boolean hasConnection = true;
     private boolean abandoned;
+    private long handlerNanos;
     private Consumer<Supplier<Outcome>> takeOver = ending -> {};
 
     /** Sets the action that passes the task's work to another thread if the attempt times out. */
     void onAbandon(Consumer<Supplier<Outcome>> action) {
       takeOver = action;
+    }
+
+    /** Returns how long the task has run handler code. */
+    Duration handlerTime() {
+      return Duration.ofNanos(handlerNanos);
+    }
+
+    @Override
+    public <T> T time(Callable<T> code) throws Exception {
+      long start = nanoTime.getAsLong();
+      try {
+        return code.call();
+      } finally {
+        handlerNanos += nanoTime.getAsLong() - start;
+      }
     }
 
     @Override

@@ -1,12 +1,18 @@
 package dev.lanekeeper.engine.internal.process;
 
+import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 
 /** The resources of a running attempt: its thread, and its permit to use a database connection. */
 public interface HandlerSlot {
 
-  /** The slot for attempts that do not run in a lane, as in a redrive. Its methods do nothing. */
+  /** The slot for attempts that do not run in a lane, as in a redrive. It has no effect. */
   HandlerSlot NONE = new HandlerSlot() {};
+
+  /** Runs a handler's code in the current thread, and adds its duration to that of the attempt. */
+  default <T> T time(Callable<T> code) throws Exception {
+    return code.call();
+  }
 
   /** Releases the connection permit while the handler calls an external service. */
   default void releaseConnection() {}

@@ -73,7 +73,7 @@ public final class HandlerWatchdog {
     RunningHandler handler = new RunningHandler(attempt.message(), call, nanoTime.getAsLong());
     running.add(handler);
     try {
-      return HandlerCode.guarded(code);
+      return call.thread().slot().time(() -> HandlerCode.guarded(code));
     } finally {
       running.remove(handler);
       handler.finish();

@@ -154,10 +154,9 @@ class SharedLanesTest {
     assertThat(fixture.effects("B")).isEmpty();
   }
 
-  /** On a busy database, single messages would be slower still. */
   @ParameterizedTest
   @CsvSource({"4, 200, 2", "4, 300, 1", "64, 30, 2", "64, 40, 1"})
-  void sharingStopsOnlyAfterATransactionThatIsSlowForItsSize(
+  void sharingStopsAfterHandlersThatAreSlowForTheSizeOfTheirBatch(
       int size, long millisPerMessage, int sharedTransactions) {
     fixture.handlerDoes(
         (message, handle) -> {
@@ -172,6 +171,24 @@ class SharedLanesTest {
         .allSatisfy(outcome -> assertThat(isApplied(outcome)).isTrue());
 
     assertThat(fixture.shared()).hasSize(sharedTransactions);
+  }
+
+  /** On a busy database, single messages would be slower still. */
+  @Test
+  void slowCommitDoesNotStopSharing() {
+    fixture.handlerDoes(
+        (message, handle) -> {
+          handle.afterCommit(() -> nanoTime.addAndGet(TimeUnit.SECONDS.toNanos(1)));
+          return Optional.empty();
+        });
+
+    assertThat(
+            submit(
+                lanes(false),
+                IntStream.rangeClosed(1, 8).mapToObj(n -> sequenced("A", n)).toList()))
+        .allSatisfy(outcome -> assertThat(isApplied(outcome)).isTrue());
+
+    assertThat(fixture.shared()).containsExactly(true, true);
   }
 
   private LaneScheduler lanes(boolean afterACrash) {
