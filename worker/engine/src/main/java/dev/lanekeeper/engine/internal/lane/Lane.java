@@ -104,11 +104,16 @@ final class Lane {
   }
 
   /**
-   * Returns whether the lane applies batches faster than their messages could be deferred, and has
-   * ended the last one within the given time.
+   * Returns whether the lane applies batches faster than their messages could be deferred. Either
+   * the running batch still does, or the last one did and has ended within the given time.
    */
   boolean outrunsDeferring(Duration limit, long now) {
-    return quick && now - headSince < limit.toNanos();
+    return runsQuickBatch(now) || (quick && now - headSince < limit.toNanos());
+  }
+
+  private boolean runsQuickBatch(long now) {
+    return runningTasks > 1
+        && timeInState(now).compareTo(DEFERRAL_COST.multipliedBy(runningTasks)) < 0;
   }
 
   /** Returns the time until the retry, or zero if the lane is not waiting for one. */
@@ -142,10 +147,7 @@ final class Lane {
     MessageTask message = (MessageTask) head();
     headSince = now;
     full = false;
-    quick =
-        outcome instanceof Outcome.Applied
-            && runningTasks > 1
-            && timeInState(now).compareTo(DEFERRAL_COST.multipliedBy(runningTasks)) < 0;
+    quick = outcome instanceof Outcome.Applied && runsQuickBatch(now);
     if (outcome instanceof Outcome.BehindDeferred) {
       mustLoad = true;
       return remove(MessageTask::isDeferred);

@@ -56,6 +56,18 @@ class LanesTest {
   }
 
   @Test
+  void largeBatchMayTakeAsLongAsDeferringItWould() {
+    List<MessageTask> received = receive("A", 256);
+    lanes.take(256);
+
+    now.addAndGet(Duration.ofMillis(127).toNanos());
+    assertThat(lanes.toDefer(received)).isEmpty();
+
+    now.addAndGet(Duration.ofMillis(1).toNanos());
+    assertThat(lanes.toDefer(received)).hasSize(256);
+  }
+
+  @Test
   void quickGroupIsDeferredWithASlowOneOfItsQueue() {
     List<MessageTask> quick = receive("A", 3 * BATCH);
     applyBatchIn(Duration.ofMillis(5));
