@@ -26,6 +26,8 @@ public final class ContenderProcess implements AutoCloseable {
 
   private static final Duration STALL_TIMEOUT = Duration.ofMinutes(1);
 
+  private static final String HIGHEST_ID = "select coalesce(max(id), 0) from done";
+
   /** Counts the rows that repeat a message, or follow a later message of their group. */
   private static final String VIOLATIONS =
       """
@@ -99,7 +101,7 @@ public final class ContenderProcess implements AutoCloseable {
             environment.compilerPriority(),
             arguments(
                 proxy.map(it -> url.replace(":" + port + "/", ":" + it.port() + "/")).orElse(url)));
-    awaitApplied();
+    awaitApplied(0, sent);
   }
 
   private List<String> arguments(String url) throws URISyntaxException {
@@ -150,6 +152,7 @@ public final class ContenderProcess implements AutoCloseable {
   /** Sends a backlog while the consumer is suspended, and measures how it then drains all of it. */
   public Drain drain(Backlog backlog, int messages, int groups) throws Exception {
     process.suspend();
+    long lastId = query(HIGHEST_ID);
     int count = backlog.send(name, messages, groups);
     sent += count;
     double consumerCpu = process.cpuSeconds();
@@ -158,7 +161,7 @@ public final class ContenderProcess implements AutoCloseable {
     long roundTrips = roundTrips();
     process.resume();
     long start = System.nanoTime();
-    double seconds = (awaitApplied() - start) / 1e9;
+    double seconds = (awaitApplied(lastId, count) - start) / 1e9;
     return new Drain(
         count,
         seconds,
@@ -172,14 +175,15 @@ public final class ContenderProcess implements AutoCloseable {
     return proxy.map(DelayProxy::roundTrips).orElse(0L);
   }
 
-  /** Waits until the table has a row for each message, and returns when that was seen. */
-  private long awaitApplied() throws InterruptedException {
+  /** Waits until the table has the given number of new rows, and returns when that was seen. */
+  private long awaitApplied(long lastId, long count) throws InterruptedException {
     long progressAt = System.nanoTime();
     for (long last = -1; ; TimeUnit.MILLISECONDS.sleep(10)) {
-      // The highest id is cheap to read. It is never below the number of rows.
-      long highest = query("select coalesce(max(id), 0) from done");
+      // Counting takes processor time from the database, whereas the highest id is cheap to read.
+      long highest = query(HIGHEST_ID);
       long now = System.nanoTime();
-      if (highest >= sent && query("select count(*) from done") >= sent) {
+      if (highest - lastId >= count
+          && query("select count(*) from done where id > " + lastId) >= count) {
         return now;
       }
       progressAt = highest > last ? now : progressAt;
