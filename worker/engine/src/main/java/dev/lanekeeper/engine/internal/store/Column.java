@@ -3,6 +3,8 @@ package dev.lanekeeper.engine.internal.store;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.math.BigDecimal;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
 import java.sql.Types;
 import java.util.HexFormat;
 import java.util.List;
@@ -51,14 +53,22 @@ record Column<T>(String name, Kind kind, Function<T, @Nullable Object> value) {
 
   /** Returns the value of one row. It is computed only if the statement has the parameter. */
   Argument argument(T row) {
-    return (position, statement, context) -> {
-      Object given = value.apply(row);
-      if (given == null) {
-        statement.setNull(position, kind.sqlType);
-      } else {
-        statement.setObject(position, given);
-      }
-    };
+    return (position, statement, context) -> set(statement, position, row);
+  }
+
+  /** Sets a parameter. For {@code setObject}, MariaDB's driver would search all its codecs. */
+  void set(PreparedStatement statement, int position, T row) throws SQLException {
+    Object given = value.apply(row);
+    if (given == null) {
+      statement.setNull(position, kind.sqlType);
+      return;
+    }
+    switch (kind) {
+      case TEXT -> statement.setString(position, (String) given);
+      case NUMBER -> statement.setLong(position, (Long) given);
+      case SECONDS_AGO -> statement.setDouble(position, (Double) given);
+      case BYTES -> statement.setBytes(position, (byte[]) given);
+    }
   }
 
   /** Returns the values of all rows as one PostgreSQL array. */

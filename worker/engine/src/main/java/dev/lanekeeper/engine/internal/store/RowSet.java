@@ -3,6 +3,8 @@ package dev.lanekeeper.engine.internal.store;
 import static java.util.stream.Collectors.joining;
 
 import dev.lanekeeper.common.jdbc.SqlFailures;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -16,6 +18,7 @@ import org.jdbi.v3.core.statement.ParsedSql;
 import org.jdbi.v3.core.statement.SqlParser;
 import org.jdbi.v3.core.statement.SqlStatements;
 import org.jdbi.v3.core.statement.StatementContext;
+import org.jdbi.v3.core.statement.StatementCustomizer;
 import org.jdbi.v3.core.statement.Update;
 
 /**
@@ -74,8 +77,8 @@ record RowSet<T>(String table, List<Column<T>> columns, Map<String, String> cons
   }
 
   /**
-   * Bypasses Jdbi's parser, and translates only one row. Otherwise each number of rows would be
-   * parsed and cached, which costs more than executing the statement.
+   * Translates only one row, and bypasses Jdbi's parser and its binding. With thousands of
+   * parameters, they would cost more than executing the statement.
    */
   private int executeWithRows(Function<String, Update> from, Dialect dialect, List<T> rows) {
     Update statement = from.apply("values <rows>");
@@ -85,13 +88,22 @@ record RowSet<T>(String table, List<Column<T>> columns, Map<String, String> cons
             .getTemplateEngine()
             .render("(" + values(dialect, column -> "?") + ")", statement.getContext());
     statement.define("rows", String.join(", ", Collections.nCopies(rows.size(), row)));
-    int position = 0;
-    for (T each : rows) {
-      for (Column<T> column : columns) {
-        statement.bind(position++, column.argument(each));
+    return statement.setSqlParser(new Verbatim()).addCustomizer(binding(rows)).execute();
+  }
+
+  private StatementCustomizer binding(List<T> rows) {
+    return new StatementCustomizer() {
+      @Override
+      public void beforeExecution(PreparedStatement statement, StatementContext context)
+          throws SQLException {
+        int position = 1;
+        for (T row : rows) {
+          for (Column<T> column : columns) {
+            column.set(statement, position++, row);
+          }
+        }
       }
-    }
-    return statement.setSqlParser(new KnownParameters(position)).execute();
+    };
   }
 
   /** Returns the SQL expressions of one row. */
@@ -106,11 +118,11 @@ record RowSet<T>(String table, List<Column<T>> columns, Map<String, String> cons
     return Stream.concat(variables, constants.values().stream()).collect(joining(", "));
   }
 
-  /** Accepts a statement as having the given number of positional parameters. */
-  private record KnownParameters(int count) implements SqlParser {
+  /** Passes a statement to the driver without looking for its parameters. */
+  private static final class Verbatim implements SqlParser {
     @Override
     public ParsedSql parse(String sql, StatementContext context) {
-      return ParsedSql.of(sql, ParsedParameters.positional(count));
+      return ParsedSql.of(sql, ParsedParameters.positional(0));
     }
 
     @Override
