@@ -207,7 +207,7 @@ public final class GroupStore {
   }
 
   private boolean advanceGroups(Handle handle, List<Attempt> batch) {
-    Map<String, MessageGroup> locked = GROUPS.lockAll(handle, keys(batch));
+    Map<String, MessageGroup> locked = GROUPS.lockAll(handle, dialect, keys(batch));
     Map<GroupKey, MessageGroup> next = new LinkedHashMap<>();
 
     for (Attempt attempt : batch) {

@@ -58,6 +58,14 @@ public interface Dialect {
    */
   String upsert(List<String> key, List<String> changed);
 
+  /**
+   * Returns what follows a table's name, so that a locking query visits only the rows with the
+   * given primary keys.
+   */
+  default String primaryKeyHint() {
+    return "";
+  }
+
   /** Returns an SQL expression for the time that lies some seconds back. */
   default String secondsAgo(String seconds) {
     return "current_timestamp - cast(" + seconds + " as double precision) * interval '1' second";

@@ -90,6 +90,12 @@ final class MariaDbDialect implements Dialect {
         + changed.stream().map(name -> name + " = values(" + name + ")").collect(joining(", "));
   }
 
+  /** InnoDB waits for the lock of each row that it scans, even if the row does not match. */
+  @Override
+  public String primaryKeyHint() {
+    return "force index (primary)";
+  }
+
   @Override
   public String secondsAgo(String seconds) {
     return "current_timestamp - interval " + seconds + " second";

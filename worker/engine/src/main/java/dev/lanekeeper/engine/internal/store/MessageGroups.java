@@ -9,6 +9,7 @@ import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -48,7 +49,7 @@ public final class MessageGroups {
       """
       select name, state, first_sequence, last_sequence, sent_millis, held_count, reason,
              origin_queue, origin_millis
-        from message_group
+        from message_group %s
        where consumer_group = :consumer_group and topic = :topic and name in (<names>)
        order by name
          for update
@@ -174,8 +175,9 @@ public final class MessageGroups {
   }
 
   /** Locks those groups of one topic that exist, in the order of their names, and returns them. */
-  public Map<String, MessageGroup> lockAll(Handle handle, List<GroupKey> keys) {
-    return Columns.bindGroups(handle.createQuery(LOCK_ALL), keys)
+  public Map<String, MessageGroup> lockAll(Handle handle, Dialect dialect, List<GroupKey> keys) {
+    String sql = String.format(Locale.ROOT, LOCK_ALL, dialect.primaryKeyHint());
+    return Columns.bindGroups(handle.createQuery(sql), keys)
         .map((row, context) -> Map.entry(row.getString("name"), group(row)))
         .collectToMap(Map.Entry::getKey, Map.Entry::getValue);
   }

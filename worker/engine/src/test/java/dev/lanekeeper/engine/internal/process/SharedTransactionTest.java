@@ -4,6 +4,7 @@ import static dev.lanekeeper.testing.Messages.sequenced;
 import static dev.lanekeeper.testing.Messages.unsequenced;
 import static dev.lanekeeper.testing.Messages.with;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.lanekeeper.api.EffectHandler;
 import dev.lanekeeper.api.IdempotencyKey;
@@ -14,10 +15,14 @@ import dev.lanekeeper.engine.internal.message.RawMessage;
 import dev.lanekeeper.engine.internal.process.effect.OnUnknownEffect;
 import dev.lanekeeper.engine.internal.process.failure.HandlerTimeoutException;
 import dev.lanekeeper.engine.internal.store.FirstSequence;
+import dev.lanekeeper.engine.internal.store.MessageGroups;
 import dev.lanekeeper.testing.EachDatabase;
 import dev.lanekeeper.testing.ProcessingFixture;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.jdbi.v3.core.Handle;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -61,6 +66,29 @@ class SharedTransactionTest {
     apply(sequenced("C", 1), sequenced("A", 1), sequenced("B", 1));
     assertThat(fixture.query("select message_group from effect_log order by number"))
         .containsExactly("A", "B", "C");
+  }
+
+  /** A query that scanned the table would wait for the locked row. */
+  @Test
+  void batchWithMostGroupsDoesNotWaitForAnotherGroup() {
+    assumeTrue(fixture.database().product() != DatabaseProduct.H2, "one transaction at a time");
+    assertThat(fixture.applyTogether(ofGroups(100, 1))).isTrue();
+
+    fixture
+        .database()
+        .jdbi()
+        .useTransaction(
+            other -> {
+              new MessageGroups().lock(other, ProcessingFixture.key("99"));
+              assertThat(
+                      CompletableFuture.supplyAsync(() -> fixture.applyTogether(ofGroups(99, 2))))
+                  .succeedsWithin(Duration.ofSeconds(30))
+                  .isEqualTo(true);
+            });
+  }
+
+  private static List<RawMessage> ofGroups(int groups, int sequence) {
+    return IntStream.range(0, groups).mapToObj(group -> sequenced("" + group, sequence)).toList();
   }
 
   @Test
