@@ -3,6 +3,7 @@ package dev.lanekeeper.localbroker;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.OptionalInt;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.common.TopicConfig;
@@ -27,9 +28,9 @@ final class Catalog {
   private static final String MESSAGE_TYPE = "message.type";
   private final List<BrokerController> brokers;
   private final BrokerController first;
-  private final ProxyRouteWaiter servedRoutes;
+  private final Optional<ProxyRouteWaiter> servedRoutes;
 
-  Catalog(List<BrokerController> brokers, ProxyRouteWaiter servedRoutes) {
+  Catalog(List<BrokerController> brokers, Optional<ProxyRouteWaiter> servedRoutes) {
     this.brokers = brokers;
     this.first = brokers.get(0);
     this.servedRoutes = servedRoutes;
@@ -52,7 +53,7 @@ final class Catalog {
               describe(existing).type(),
               topic.name()));
     }
-    servedRoutes.await(topic);
+    awaitProxy(topic);
     return topic;
   }
 
@@ -65,8 +66,14 @@ final class Catalog {
   TopicSpec resize(String name, int queues) throws RefusedException, InterruptedException {
     TopicSpec topic = new TopicSpec(name, queues, describe(require(name)).type());
     put(topic);
-    servedRoutes.await(topic);
+    awaitProxy(topic);
     return topic;
+  }
+
+  private void awaitProxy(TopicSpec topic) throws RefusedException, InterruptedException {
+    if (servedRoutes.isPresent()) {
+      servedRoutes.get().await(topic);
+    }
   }
 
   private void put(TopicSpec topic) {
@@ -111,7 +118,9 @@ final class Catalog {
     for (BrokerController broker : brokers) {
       broker.getSubscriptionGroupManager().updateSubscriptionGroupConfig(config);
     }
-    servedRoutes.await(group);
+    if (servedRoutes.isPresent()) {
+      servedRoutes.get().await(group);
+    }
     return group;
   }
 

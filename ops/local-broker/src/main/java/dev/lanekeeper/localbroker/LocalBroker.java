@@ -97,9 +97,10 @@ public final class LocalBroker implements Callable<Integer> {
 
   @Option(
       names = "--proxy-mode",
-      paramLabel = "cluster|local",
+      paramLabel = "cluster|local|none",
       defaultValue = "cluster",
-      description = "cluster as in production, or local. Default: ${DEFAULT-VALUE}")
+      description =
+          "cluster as in production, local, or none for pull mode only. Default: ${DEFAULT-VALUE}")
   private ProxyMode proxyMode = ProxyMode.CLUSTER;
 
   @Option(
@@ -263,7 +264,7 @@ public final class LocalBroker implements Callable<Integer> {
     return String.format(
         Locale.ROOT,
         "ready endpoints=%s namesrv=%s broker=%s proxy-mode=%s data=%s pid=%d",
-        ports.endpoints(),
+        proxyMode == ProxyMode.NONE ? "none" : ports.endpoints(),
         ports.namesrvAddress(),
         ports.brokerAddress(),
         proxyMode.name().toLowerCase(Locale.ROOT),

@@ -39,6 +39,7 @@ final class Proxy implements Closeable {
         ProxyMetricsManager.initLocalMode(broker.controller().getBrokerMetricsManager(), config);
         yield DefaultMessagingProcessor.createForLocalMode(broker.controller());
       }
+      case NONE -> throw new IllegalArgumentException("no proxy is wanted");
     };
   }
 

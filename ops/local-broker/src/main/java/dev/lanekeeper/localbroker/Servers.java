@@ -6,6 +6,8 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
+import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.common.MQVersion;
 import org.apache.rocketmq.remoting.common.TlsMode;
 import org.apache.rocketmq.remoting.netty.TlsSystemConfig;
@@ -30,13 +32,15 @@ final class Servers implements Closeable {
     for (BrokerNode node : ports.brokers()) {
       brokers.add(add(Broker.start(node, folder, ports, nameServer, options)));
     }
+    List<BrokerController> controllers = brokers.stream().map(Broker::controller).toList();
+    if (options.mode() == ProxyMode.NONE) {
+      return new Catalog(controllers, Optional.empty());
+    }
     // The proxy needs the configured TLS mode, because its clients use TLS by default. It reads
     // this global setting for each new connection.
     TlsSystemConfig.tlsMode = options.tls();
     Proxy proxy = add(Proxy.start(folder, ports, brokers.get(0), options));
-    return new Catalog(
-        brokers.stream().map(Broker::controller).toList(),
-        new ProxyRouteWaiter(proxy.processor(), ports));
+    return new Catalog(controllers, Optional.of(new ProxyRouteWaiter(proxy.processor(), ports)));
   }
 
   /**

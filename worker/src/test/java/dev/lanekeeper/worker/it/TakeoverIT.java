@@ -36,8 +36,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Replaces two instances with rocketmq-spring's ordered listener by two with the starter, one at a
- * time and under load. They know no proxy, and have only the properties of rocketmq-spring, with a
- * namespace and credentials.
+ * time and under load. The cluster has no proxy, and they have only the properties of
+ * rocketmq-spring, with a namespace and credentials.
  */
 @Tag("long")
 @EnabledIfSystemProperty(named = "lanekeeper.broker", matches = "local")
@@ -67,9 +67,11 @@ class TakeoverIT {
     SpringService.createTables(reportUrl);
     properties.add("report.url=" + reportUrl);
     try (LocalTestBroker broker =
-            LocalTestBroker.startWith("--credentials-file", credentials.toString());
+            LocalTestBroker.startWith(
+                "--proxy-mode=none", "--credentials-file", credentials.toString());
         SpringService service = new SpringService(folder, 3, broker, 1, url);
         Handle database = Jdbi.open(url)) {
+      assertThat(broker.endpoints()).isEqualTo("none");
       service.createInNamespace("prod", QUEUES);
       String name = "prod%" + service.topic();
       DefaultMQProducer producer = producer(broker);
