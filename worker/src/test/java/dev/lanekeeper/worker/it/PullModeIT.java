@@ -28,6 +28,8 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -299,6 +301,41 @@ class PullModeIT {
                     .noneMatch(thread -> thread.getName().contains(name)));
   }
 
+  /** After a jump in the offsets, a batch returns until its queue's position can be read. */
+  @Test
+  void clientNeverGivesUpABatchThatKeepsReturning() throws Exception {
+    String name = "pull-returned";
+    broker.createTopic(name, 1);
+    broker.createGroup(name, 1);
+    AtomicInteger failedReads = new AtomicInteger();
+    MessageHandler nothing = (message, handle) -> Optional.empty();
+    try (ClassicProducer producer = new ClassicProducer(broker.nameServer(), name);
+        Lanekeeper keeper =
+            library(
+                    () -> {
+                      // Twice the default of RocketMQ, which is 16.
+                      if (Thread.currentThread().getName().startsWith("ConsumeMessageThread")
+                          && failedReads.incrementAndGet() <= 32) {
+                        throw new SQLException("no connection", "08001");
+                      }
+                    })
+                .set("mode", "pull")
+                .set("dedup-key", "key")
+                .consumer(name, name, consumer -> consumer.set("tags", "paid").handler(nothing))
+                .build()) {
+      keeper.start();
+      producer.send("other", "filtered", "{}");
+      producer.send("paid", "first", "{}");
+      producer.send("paid", "second", "{}");
+
+      await().atMost(TIMEOUT).until(() -> lag(name) == 0);
+    }
+
+    assertThat(database.query("select event_id from inbox order by queue_offset"))
+        .containsExactly("first", "second");
+    assertThat(failedReads).hasValueGreaterThan(32);
+  }
+
   @Test
   void relaySendsWithoutAProxyToTheQueuesThatAProxyChooses() throws Exception {
     String name = "pull-relay";
@@ -406,8 +443,23 @@ class PullModeIT {
     }
   }
 
+  private interface ConnectionCheck {
+    void run() throws SQLException;
+  }
+
   private Lanekeeper.Builder library() {
-    PGSimpleDataSource dataSource = new PGSimpleDataSource();
+    return library(() -> {});
+  }
+
+  private Lanekeeper.Builder library(ConnectionCheck beforeConnecting) {
+    PGSimpleDataSource dataSource =
+        new PGSimpleDataSource() {
+          @Override
+          public Connection getConnection() throws SQLException {
+            beforeConnecting.run();
+            return super.getConnection();
+          }
+        };
     dataSource.setUrl(database.url());
     return Lanekeeper.builder(dataSource)
         .set("migrate", "true")
