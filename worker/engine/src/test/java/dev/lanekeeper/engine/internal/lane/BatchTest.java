@@ -55,7 +55,7 @@ class BatchTest {
   void acknowledgingEndsAtTheFirstMessageThatReturns() throws InterruptedException {
     endNext(new Outcome.Applied(false));
     assertThat(batch.durableCount()).isOne();
-    assertThat(batch.hasEnded()).isFalse();
+    assertThat(batch.await(Duration.ofNanos(-1))).isFalse();
 
     endNext(new Outcome.Unprocessed());
     endNext(new Outcome.Applied(false));
