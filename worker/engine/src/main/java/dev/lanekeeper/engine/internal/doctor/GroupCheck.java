@@ -64,7 +64,8 @@ record GroupCheck(BrokerResponses responses, CheckContext context, BooleanSuppli
               String.format(Locale.ROOT, "consumer group '%s' is not orderly", group),
               "the broker delivers messages out of order, and several from one message group at"
                   + " once",
-              Mqadmin.orderlyGroup(group) + "; then restart every worker of the group");
+              Mqadmin.orderlyGroup(group)
+                  + "; then wait a minute for the proxies' caches, and restart every worker of the group");
     }
     return failed((Failed<GroupSettings>) settings);
   }

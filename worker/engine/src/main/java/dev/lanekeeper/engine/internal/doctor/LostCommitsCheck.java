@@ -51,9 +51,10 @@ record LostCommitsCheck(SqlDatabase database, CheckContext context, boolean star
   private Finding coverage(boolean hasGaps) {
     if (hasGaps || context.isFiltered()) {
       return note(
-          "with a filter, an older worker or unordered deliveries, only a running worker notices the loss of its own commits",
+          "with a filter, or after an older worker, another consumer or unordered deliveries, only a running worker notices the loss of its own commits",
           "offsets have gaps, so a restore while the workers are stopped is not detected",
-          "run 'worker.jar rewind --to-restore' after a restore, before workers start; or replace the filter with --ignore-types");
+          "run 'worker.jar rewind --to-restore' after a restore, before workers start"
+              + (context.isFiltered() ? "; or replace the filter with --ignore-types" : ""));
     }
     return ok(
         "none recorded; workers check after each reconnect, or within 3 s if a pooler hides it");

@@ -76,7 +76,7 @@ record RetentionCheck(CheckContext context) implements Check {
             + " applied twice",
         String.format(
             Locale.ROOT,
-            "--redelivery-horizon %1$dh --inbox-retention %1$dh, or a lower fileReservedTime",
+            "set --redelivery-horizon %1$dh --inbox-retention %1$dh, or lower the broker's fileReservedTime",
             latest.toHours()));
   }
 
