@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.awaitility.Awaitility;
 
 /**
  * Runs ops/local-broker as a child process, controlled through its standard input. It can be killed
@@ -33,6 +34,12 @@ public final class LocalTestBroker implements TestBroker {
   private static final int DELETE_TOPIC_IN_BROKER = 215;
   private static final int DELETE_TOPIC_IN_NAMESERVER = 216;
   private static final int DELETE_EXPIRED_LOG = 329;
+
+  static {
+    // A closing RocketMQ client can throw in its own threads. Awaitility would blame whichever
+    // test happens to be waiting.
+    Awaitility.doNotCatchUncaughtExceptionsByDefault();
+  }
 
   private final Path data;
   private final List<String> options;
