@@ -269,7 +269,11 @@ class DoctorTest {
    * The four-day horizon covers the broker's default of 72 hours plus up to a day until deletion.
    */
   @ParameterizedTest
-  @CsvSource({"72,OK,''", "48,OK,''", "73,WARNING,--redelivery-horizon 97h --inbox-retention 97h"})
+  @CsvSource({
+    "72,OK,''",
+    "48,OK,''",
+    "73,WARNING,set --redelivery-horizon 97h --inbox-retention 97h"
+  })
   void brokerRetentionBeyondTheRedeliveryHorizonIsReported(
       int hours, Severity severity, String fix) {
     Finding found =
