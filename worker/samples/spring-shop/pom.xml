@@ -62,4 +62,18 @@
       </plugin>
     </plugins>
   </build>
+  <profiles>
+    <!-- -Dquick skips the tests. -->
+    <profile>
+      <id>quick</id>
+      <activation>
+        <property>
+          <name>quick</name>
+        </property>
+      </activation>
+      <properties>
+        <maven.test.skip>true</maven.test.skip>
+      </properties>
+    </profile>
+  </profiles>
 </project>
