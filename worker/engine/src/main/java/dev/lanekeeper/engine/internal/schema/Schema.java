@@ -147,7 +147,7 @@ public final class Schema {
   private String remedy() {
     List<String> elsewhere = otherSchemas();
     return elsewhere.isEmpty()
-        ? "run: worker.jar migrate --db URL, or start with --migrate"
+        ? "start with --migrate, or run: worker.jar migrate --db URL"
         : "Lanekeeper's tables are in another schema: add --schema "
             + String.join(" or --schema ", elsewhere);
   }
