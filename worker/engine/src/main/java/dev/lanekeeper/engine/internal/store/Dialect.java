@@ -42,10 +42,14 @@ public interface Dialect {
   /** Returns the fastest way to record a message that is new and next in its group. */
   FastPath fastPath(SequencePolicy sequences);
 
-  /** Returns whether a row can be deleted by its physical address, {@code ctid}. */
-  default boolean hasRowAddresses() {
-    return false;
-  }
+  /** Returns the column by which an inbox row is found without a secondary index. */
+  String inboxAddress();
+
+  /**
+   * Returns a statement that deletes the inbox rows with the given {@code <addresses>}, and waits
+   * for no other row. More conditions can be appended.
+   */
+  String deleteInboxRows();
 
   /** Returns whether a statement can read its rows from arrays, with {@code unnest}. */
   default boolean bindsArrays() {

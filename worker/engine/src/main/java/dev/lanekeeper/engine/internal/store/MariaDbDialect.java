@@ -85,6 +85,19 @@ final class MariaDbDialect implements Dialect {
   }
 
   @Override
+  public String inboxAddress() {
+    return "settlement";
+  }
+
+  /** Only the syntax for several tables accepts an index hint. */
+  @Override
+  public String deleteInboxRows() {
+    return "delete from inbox using inbox "
+        + primaryKeyHint()
+        + " where settlement in (<addresses>)";
+  }
+
+  @Override
   public String upsert(List<String> key, List<String> changed) {
     return "insert into %s (%s) %s on duplicate key update "
         + changed.stream().map(name -> name + " = values(" + name + ")").collect(joining(", "));

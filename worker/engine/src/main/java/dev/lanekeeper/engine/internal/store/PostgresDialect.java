@@ -116,8 +116,13 @@ final class PostgresDialect implements Dialect {
   }
 
   @Override
-  public boolean hasRowAddresses() {
-    return true;
+  public String inboxAddress() {
+    return "ctid";
+  }
+
+  @Override
+  public String deleteInboxRows() {
+    return "delete from inbox where ctid = any(cast(array[<addresses>] as tid[]))";
   }
 
   @Override

@@ -44,6 +44,15 @@ class WallFilterTest {
       Pattern.compile(
           "(?s)(?!.*%(\\d\\$)?[sdb]\\b)(select\\s.*\\sfrom|insert|update|delete|with)\\s.*");
 
+  private static final String INSERT_EXPIRED_ROWS =
+      """
+      insert into inbox
+        (consumer_group, source, event_id, topic, message_group, fingerprint, fate, attempts,
+         received_at, settled_at, message_id, delivery_attempt)
+      values ('points', 'test', '1', 'shop', 'A', '', 'applied', 1, '2025-01-01', '2025-01-01', '1', 1),
+             ('points', 'test', '2', 'shop', 'A', '', 'applied', 1, '2025-01-01', '2025-01-01', '2', 1)
+      """;
+
   @ParameterizedTest
   @EnumSource(names = {"POSTGRESQL", "MARIADB"})
   void migrationsStartAndStatementsPassTheFilter(DatabaseProduct product) throws Exception {
@@ -108,9 +117,12 @@ class WallFilterTest {
         Lanekeeper keeper = engine(pool, broker)) {
       keeper.migrate();
       SqlDatabase database = ((EngineConsumer) keeper.consumer("points")).database();
-      Retention none = new Retention(Duration.ZERO, Duration.ZERO);
+      database.jdbi().useHandle(handle -> handle.execute(INSERT_EXPIRED_ROWS));
+      Purge purge =
+          new Purge(database.jdbi(), "points", "test", new Retention(Duration.ZERO, Duration.ZERO));
 
-      assertThat(new Purge(database.jdbi(), "points", "test", none).next().isEmpty()).isTrue();
+      assertThat(purge.next().inboxRows()).isEqualTo(2);
+      assertThat(purge.next().isEmpty()).isTrue();
       assertThat(wall(pool).getProvider().getViolationCount()).isZero();
     }
   }

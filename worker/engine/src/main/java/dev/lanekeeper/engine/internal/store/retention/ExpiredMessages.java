@@ -4,15 +4,11 @@ import dev.lanekeeper.common.jdbc.Rows;
 import dev.lanekeeper.engine.internal.store.Dialect;
 import java.sql.Timestamp;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.jdbi.v3.core.Handle;
-import org.jdbi.v3.core.statement.PreparedBatch;
 import org.jdbi.v3.core.statement.Query;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One pass over the inbox rows of applied, stale and ignored messages that have expired. Each batch
@@ -27,7 +23,7 @@ final class ExpiredMessages {
    */
   static final String FIND_MESSAGES =
       """
-      select source, event_id, settled_at
+      select <address> as address, settled_at
         from inbox known
        where consumer_group = :consumer_group
          and fate = 'applied'
@@ -55,35 +51,20 @@ final class ExpiredMessages {
 
   static final String FIND_IGNORED = FIND_MESSAGES.replace("'applied'", "'ignored'");
 
-  private static final String DELETE_MESSAGE =
-      """
-      delete from inbox
-       where consumer_group = :consumer_group
-         and source = :source
-         and event_id = :event_id
-         and fate in ('applied', 'stale', 'ignored')
-      """;
-
   /**
-   * PostgreSQL deletes rows by their addresses, which saves an index lookup for each. An address is
-   * unique only within a partition, so the condition is repeated; {@code is true} keeps it from
-   * selecting an index. Druid's firewall accepts no list of columns after {@code returning}.
+   * Repeats the condition, because a PostgreSQL address is unique only within a partition. {@code
+   * is true} keeps the condition from selecting an index.
    */
-  private static final String DELETE_BY_ADDRESS =
+  private static final String STILL_EXPIRED =
       """
-      with deleted as (
-        delete from inbox
-         where ctid = any(array(%s))
-           and (consumer_group = :consumer_group and settled_at < :before
-                and fate in ('applied', 'stale', 'ignored')) is true
-        returning *
-      )
-      select count(*) as total, max(settled_at) as latest from deleted
+       and (consumer_group = :consumer_group and settled_at < :before
+            and fate in ('applied', 'stale', 'ignored')) is true
       """;
 
-  record Deleted(int total, @Nullable Instant latest) {}
+  /** MariaDB turns a list of 1,000 values into a join, which may scan the table. */
+  private static final int ROWS_PER_STATEMENT = 500;
 
-  record Row(String source, String eventId, Instant settledAt) {}
+  record Row(String address, Instant settledAt) {}
 
   private final String consumerGroup;
   private final Instant before;
@@ -96,47 +77,41 @@ final class ExpiredMessages {
 
   /** Deletes the next batch, and returns its number of rows. */
   int purge(Handle handle) {
-    boolean hasAddresses = Dialect.of(handle).hasRowAddresses();
+    Dialect dialect = Dialect.of(handle);
     int removed = 0;
     for (String find : List.of(FIND_MESSAGES, FIND_STALE, FIND_IGNORED)) {
       if (removed < ExpiredRows.BATCH_SIZE) {
-        Instant from = positions.getOrDefault(find, Instant.EPOCH);
-        Deleted deleted =
-            hasAddresses ? deleteByAddress(handle, find, from) : deleteByKey(handle, find, from);
-        positions.put(find, Objects.requireNonNullElse(deleted.latest(), from));
-        removed += deleted.total();
+        removed += delete(handle, dialect, next(handle, dialect, find));
       }
     }
     return removed;
   }
 
-  private Deleted deleteByAddress(Handle handle, String find, Instant from) {
-    String addresses = find.replace("select source, event_id, settled_at", "select ctid");
-    String sql = DELETE_BY_ADDRESS.replace("%s", addresses);
-    return Rows.of(query(handle, sql, from), Deleted.class).one();
-  }
-
-  private Deleted deleteByKey(Handle handle, String find, Instant from) {
-    List<Row> rows = Rows.of(query(handle, find, from), Row.class).list();
-    return rows.isEmpty()
-        ? new Deleted(0, null)
-        : new Deleted(delete(handle, rows), rows.get(rows.size() - 1).settledAt());
-  }
-
-  private Query query(Handle handle, String sql, Instant from) {
-    return ExpiredRows.find(handle, sql, consumerGroup, before, ExpiredRows.BATCH_SIZE)
-        .bind("from", Timestamp.from(from));
-  }
-
-  private int delete(Handle handle, List<Row> rows) {
-    PreparedBatch batch = handle.prepareBatch(DELETE_MESSAGE);
-    for (Row row : rows) {
-      batch
-          .bind("consumer_group", consumerGroup)
-          .bind("source", row.source())
-          .bind("event_id", row.eventId())
-          .add();
+  private List<String> next(Handle handle, Dialect dialect, String find) {
+    Query query =
+        ExpiredRows.find(handle, find, consumerGroup, before, ExpiredRows.BATCH_SIZE)
+            .define("address", dialect.inboxAddress())
+            .bind("from", Timestamp.from(positions.getOrDefault(find, Instant.EPOCH)));
+    List<Row> rows = Rows.of(query, Row.class).list();
+    if (!rows.isEmpty()) {
+      positions.put(find, rows.get(rows.size() - 1).settledAt());
     }
-    return Arrays.stream(batch.execute()).sum();
+    return rows.stream().map(Row::address).toList();
+  }
+
+  /** On MariaDB, a statement for each row would take six times as long. */
+  private int delete(Handle handle, Dialect dialect, List<String> addresses) {
+    int removed = 0;
+    for (int first = 0; first < addresses.size(); first += ROWS_PER_STATEMENT) {
+      int end = Math.min(addresses.size(), first + ROWS_PER_STATEMENT);
+      removed +=
+          handle
+              .createUpdate(dialect.deleteInboxRows() + STILL_EXPIRED)
+              .bindList("addresses", addresses.subList(first, end))
+              .bind("consumer_group", consumerGroup)
+              .bind("before", Timestamp.from(before))
+              .execute();
+    }
+    return removed;
   }
 }

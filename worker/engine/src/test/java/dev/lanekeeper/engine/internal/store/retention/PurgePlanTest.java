@@ -4,6 +4,7 @@ import static dev.lanekeeper.testing.ProcessingFixture.CONSUMER_GROUP;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.engine.internal.store.Dialect;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.testing.EachDatabase;
 import dev.lanekeeper.testing.TestDatabase;
@@ -81,7 +82,8 @@ class PurgePlanTest {
 
   private String plan(String sql) {
     String literal =
-        sql.replace(":consumer_group", "'" + CONSUMER_GROUP + "'")
+        sql.replace("<address>", Dialect.of(database.product()).inboxAddress())
+            .replace(":consumer_group", "'" + CONSUMER_GROUP + "'")
             .replace(":before", "timestamp '2026-01-01 00:00:00'")
             .replace(":from", "timestamp '1970-01-01 00:00:00'")
             .replace(":batch", "500");
