@@ -4,6 +4,7 @@ import static dev.lanekeeper.common.jdbc.PlainStatements.execute;
 
 import java.math.BigDecimal;
 import java.sql.Connection;
+import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -29,17 +30,24 @@ record MariaDbSessionSetup(SessionSettings settings) implements SessionSetup {
   /** Saves the previous values in user variables, which spares a round trip to read them. */
   @Override
   public Connection borrow(Connection connection, ConnectionChanges changes) throws SQLException {
-    // Pools such as Druid cache the isolation level, and would not notice an assignment.
-    changes.setReadCommitted();
     Map<String, Object> variables = variables(connection);
+    variables.put(isolationVariable(connection.getMetaData()), "READ-COMMITTED");
     String saveAndAssign =
         set(
             variables,
             (name, value) -> saved(name) + " = " + own(name) + ", " + assign(name, value));
     String restore = set(variables, (name, value) -> own(name) + " = " + saved(name));
-    execute(connection, saveAndAssign); // If it fails, the server changes no variable.
-    changes.onClose(() -> execute(connection, restore));
-    return connection;
+    return BorrowedMariaDbSession.wrap(connection, saveAndAssign, restore, changes);
+  }
+
+  /** MariaDB has had the variable's present name since version 11.1. */
+  private static String isolationVariable(DatabaseMetaData server) throws SQLException {
+    int version = 100 * server.getDatabaseMajorVersion() + server.getDatabaseMinorVersion();
+    return isMariaDb(server) && version < 1101 ? "tx_isolation" : "transaction_isolation";
+  }
+
+  private static boolean isMariaDb(DatabaseMetaData server) throws SQLException {
+    return server.getDatabaseProductVersion().contains("MariaDB");
   }
 
   private Map<String, Object> variables(Connection connection) throws SQLException {
@@ -55,7 +63,7 @@ record MariaDbSessionSetup(SessionSettings settings) implements SessionSetup {
     long statementMillis = settings.statementTimeout().toMillis();
     Duration idle = settings.idleInTransactionTimeout();
     long idleSeconds = SessionSettings.seconds(idle.isZero() ? NO_LIMIT : idle);
-    if (connection.getMetaData().getDatabaseProductVersion().contains("MariaDB")) {
+    if (isMariaDb(connection.getMetaData())) {
       variables.put("max_statement_time", BigDecimal.valueOf(statementMillis, 3));
       variables.put("idle_transaction_timeout", idleSeconds);
     } else {

@@ -24,7 +24,7 @@ class RoundTripsTest {
     "POSTGRESQL, false, 3",
     "POSTGRESQL, true, 4",
     "MARIADB, false, 5",
-    "MARIADB, true, 11"
+    "MARIADB, true, 7"
   })
   void messageTakesFewRoundTrips(DatabaseProduct product, boolean borrows, int limit) {
     String url = TestDatabases.newUrl(product);

@@ -12,6 +12,7 @@ import dev.lanekeeper.common.jdbc.SessionSettings;
 import dev.lanekeeper.common.jdbc.SessionTimeZone;
 import dev.lanekeeper.common.jdbc.SqlDatabase;
 import dev.lanekeeper.engine.internal.process.transaction.MessageTransaction;
+import dev.lanekeeper.testing.ApplicationPool;
 import dev.lanekeeper.testing.EachDatabase;
 import dev.lanekeeper.testing.TestDatabases;
 import java.sql.Connection;
@@ -21,11 +22,13 @@ import java.util.List;
 import java.util.Optional;
 import javax.sql.DataSource;
 import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.Jdbi;
 import org.jdbi.v3.core.JdbiException;
 import org.jdbi.v3.core.transaction.TransactionIsolationLevel;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Lanekeeper's statements on a pool that an application has configured. */
 class ApplicationPoolTest {
@@ -79,6 +82,50 @@ class ApplicationPoolTest {
       assertThat(TestDatabases.query(database.reading(), "select name from consumer_handler"))
           .containsExactlyInAnyOrder("statement", "transaction", "message");
       assertThat(state(product, pool)).isEqualTo(before);
+    }
+  }
+
+  /** MariaDB's default level would hide the second row until the transaction ends. */
+  @ParameterizedTest
+  @EnumSource(names = {"HIKARI", "HIKARI_WITHOUT_AUTO_COMMIT", "DRUID"})
+  void eachUseOfOneHandleHasTheSettings(ApplicationPool.Kind kind) throws SQLException {
+    String url = TestDatabases.newUrl(DatabaseProduct.MARIADB);
+    String session = sessionQuery(DatabaseProduct.MARIADB);
+    try (ApplicationPool pool = ApplicationPool.open(kind, url, 1);
+        Handle other = Jdbi.open(url)) {
+      other.execute("create table note (n integer)");
+      List<Object> before = state(DatabaseProduct.MARIADB, pool.dataSource());
+
+      try (Handle handle = SqlDatabase.borrowing(pool.dataSource(), SETTINGS).jdbi().open()) {
+        for (int round = 0; round < 2; round++) {
+          handle.useTransaction(
+              transaction -> {
+                int rows = transaction.select("select n from note").mapToMap().list().size();
+                other.execute("insert into note values (1)");
+                assertThat(transaction.select("select n from note").mapToMap()).hasSize(rows + 1);
+              });
+          assertThat(handle.select(session).mapTo(String.class).one()).startsWith("3 3 ");
+        }
+      }
+
+      assertThat(state(DatabaseProduct.MARIADB, pool.dataSource())).isEqualTo(before);
+    }
+  }
+
+  @Test
+  void statementOfALateCallbackDoesNotChangeTheSessionAgain() throws SQLException {
+    try (HikariDataSource pool = pool(DatabaseProduct.MARIADB, false)) {
+      List<Object> before = state(DatabaseProduct.MARIADB, pool);
+      SqlDatabase database = SqlDatabase.borrowing(pool, SETTINGS);
+      try (Connection connection = pool.getConnection()) {
+        ConnectionChanges changes = new ConnectionChanges(connection);
+        Connection joined = database.join(connection, changes);
+        assertThat(PlainStatements.query(joined, "select @@lock_wait_timeout")).isEqualTo("3");
+        changes.undo();
+
+        PlainStatements.execute(joined, "select 1");
+      }
+      assertThat(state(DatabaseProduct.MARIADB, pool)).isEqualTo(before);
     }
   }
 
