@@ -69,6 +69,7 @@ final class ExpiredMessages {
   private final String consumerGroup;
   private final Instant before;
   private final Map<String, Instant> positions = new HashMap<>();
+  private long total;
 
   ExpiredMessages(String consumerGroup, Instant before) {
     this.consumerGroup = consumerGroup;
@@ -84,7 +85,13 @@ final class ExpiredMessages {
         removed += delete(handle, dialect, next(handle, dialect, find));
       }
     }
+    total += removed;
     return removed;
+  }
+
+  /** Returns how many rows the pass has deleted so far. */
+  long total() {
+    return total;
   }
 
   private List<String> next(Handle handle, Dialect dialect, String find) {

@@ -35,7 +35,11 @@ public final class Purge {
    * The batches that delete what had expired at one time. Without this limit, steady traffic would
    * keep the purge busy with the inbox, and the other tables would never get their turn.
    */
-  private record Pass(Instant start, ExpiredMessages messages) {}
+  private record Pass(Instant start, ExpiredMessages messages) {
+    boolean wasLarge() {
+      return messages.total() > ExpiredRows.BATCH_SIZE;
+    }
+  }
 
   /** Creates a purge for the process that {@code holder} uniquely identifies. */
   public Purge(Jdbi jdbi, String consumerGroup, String holder, Retention retention) {
@@ -56,6 +60,8 @@ public final class Purge {
     if (result.moreMayFollow()) {
       unfinished = pass.orElseThrow();
       interval = BATCH_INTERVAL;
+    } else if (pass.filter(Pass::wasLarge).isPresent()) {
+      interval = BATCH_INTERVAL; // More rows have expired meanwhile, so a pause would fall behind.
     }
     return result;
   }

@@ -52,6 +52,18 @@ class PurgeBatchesTest {
   }
 
   @Test
+  void largePassIsFollowedByTheNextWithoutAPause() {
+    String numbers =
+        TestDatabase.of(fixture.database().product()).numbersTo(ExpiredRows.BATCH_SIZE + 1);
+    fixture.database().jdbi().useHandle(handle -> OldRows.insert(handle, numbers));
+
+    finishPass();
+    assertThat(purge.interval()).isEqualTo(Purge.BATCH_INTERVAL);
+    finishPass();
+    assertThat(purge.interval()).isEqualTo(Duration.ofMinutes(1));
+  }
+
+  @Test
   void rowsThatExpireDuringAPassWaitForTheNextOne() {
     Purge impatient =
         new Purge(
@@ -110,6 +122,12 @@ class PurgeBatchesTest {
     assertThat(purge.next().inboxRows()).isEqualTo(1);
     assertThat(purgeAs("other").next()).isEqualTo(PurgeResult.EMPTY);
     assertThat(fixture.query("select holder from purge_turn")).containsExactly("this");
+  }
+
+  private void finishPass() {
+    while (purge.next().moreMayFollow()) {
+      assertThat(purge.interval()).isEqualTo(Purge.BATCH_INTERVAL);
+    }
   }
 
   private Purge purgeAs(String holder) {
