@@ -22,6 +22,7 @@ record RetentionSeries(
   private static final List<String> SHORT_RETENTION =
       List.of("--inbox-retention=10s", "--redelivery-horizon=10s");
   private static final int BACKLOG = 50_000;
+  private static final double MIN_DELETED_SHARE = 0.9;
 
   /** A pass of the purge and its pause take less time, so each period sees the inbox's peak. */
   private static final long PERIOD_NANOS = TimeUnit.MINUTES.toNanos(2);
@@ -48,6 +49,7 @@ record RetentionSeries(
   private void measure(String database, ContenderProcess worker, Backlog backlog, Table table)
       throws Exception {
     long applied = 0;
+    long rowsLeft = 0;
     for (int period = 0; period < workload.rounds; period++) {
       Drain total = Drain.NONE;
       LongSummaryStatistics rows = new LongSummaryStatistics();
@@ -62,10 +64,11 @@ record RetentionSeries(
           format("%,.0f", total.perSecond()),
           format("%,d", applied),
           format("%,d to %,d", rows.getMin(), rows.getMax()));
-      if (period > 0) {
-        goals.atLeast(
-            2, (double) total.messages() / rows.getMin(), database + ", messages ÷ rows left");
+      if (period > 1) { // The first period starts with an empty inbox.
+        double growth = (double) (rows.getMin() - rowsLeft) / total.messages();
+        goals.atLeast(MIN_DELETED_SHARE, 1 - growth, database + ", deleted rows ÷ messages");
       }
+      rowsLeft = rows.getMin();
     }
   }
 }
