@@ -7,6 +7,8 @@ import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.common.jdbc.PlainStatements;
+import dev.lanekeeper.common.jdbc.Wrappers;
 import dev.lanekeeper.engine.internal.message.RawMessage;
 import dev.lanekeeper.engine.internal.process.failure.FailureClassifier;
 import dev.lanekeeper.engine.internal.store.FirstSequence;
@@ -32,7 +34,10 @@ class LostConnectionTest {
     assertParkedWithoutOutage(
         (message, handle) -> {
           long session = handle.select("select connection_id()").mapTo(Long.class).one();
-          handle.execute("set wait_timeout = 1 /*M! , idle_transaction_timeout = 1 */");
+          // Druid's firewall would refuse the comment.
+          PlainStatements.execute(
+              Wrappers.physical(handle.getConnection()),
+              "set wait_timeout = 1 /*M! , idle_transaction_timeout = 1 */");
           await()
               .until(
                   () ->

@@ -9,12 +9,21 @@ import dev.lanekeeper.testing.Messages;
 import dev.lanekeeper.testing.ProcessingFixture;
 import dev.lanekeeper.testing.TestDatabases;
 import java.net.URI;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Counts the round trips of a message whose handler runs one statement, as the network sees them.
  */
+@DisabledIfSystemProperty(
+    named = "application.pool",
+    matches = ".+",
+    disabledReason = "chooses its pool")
+@DisabledIfSystemProperty(
+    named = "session.shared",
+    matches = "true",
+    disabledReason = "chooses its pool")
 class RoundTripsTest {
 
   private static final int MESSAGES = 50;
