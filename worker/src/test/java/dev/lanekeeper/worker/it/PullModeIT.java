@@ -328,7 +328,10 @@ class PullModeIT {
       producer.send("paid", "first", "{}");
       producer.send("paid", "second", "{}");
 
-      await().atMost(TIMEOUT).until(() -> lag(name) == 0);
+      // A deferred message is acknowledged before it is applied, so the lag alone is not enough.
+      await()
+          .atMost(TIMEOUT)
+          .until(() -> lag(name) == 0 && database.query("select event_id from inbox").size() >= 2);
     }
 
     assertThat(database.query("select event_id from inbox order by queue_offset"))
