@@ -62,6 +62,7 @@ public final class JavaProcess implements AutoCloseable {
   /** Waits for the process to exit, and fails if it exceeds the limit. */
   public Result await(Duration limit) throws InterruptedException {
     if (!process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {
+      kill();
       throw new AssertionError("not ended after " + limit + ":\n" + stdout() + stderr());
     }
     return new Result(process.exitValue(), stdout(), stderr());
