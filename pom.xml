@@ -70,7 +70,8 @@
     <jline.version>3.29.0</jline.version>
     <hikaricp.version>7.1.0</hikaricp.version>
     <jdbi.version>3.55.0</jdbi.version>
-    <h2.version>2.5.252</h2.version>
+    <!-- Not 2.5, which can lose commits when its process is killed; see H2KillsTest. -->
+    <h2.version>2.6.260</h2.version>
     <postgresql.version>42.7.14</postgresql.version>
     <mariadb.version>3.5.11</mariadb.version>
     <flyway.version>13.12.1</flyway.version>

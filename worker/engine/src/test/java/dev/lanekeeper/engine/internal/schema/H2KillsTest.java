@@ -1,19 +1,25 @@
 package dev.lanekeeper.engine.internal.schema;
 
+import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.testing.H2Writer;
 import dev.lanekeeper.testing.JavaProcess;
 import dev.lanekeeper.testing.ProcessingFixture;
+import dev.lanekeeper.testing.TestDatabases;
 import dev.lanekeeper.testing.TestOptions;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.LongStream;
+import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -45,6 +51,29 @@ class H2KillsTest {
         settled = sequences.get(sequences.size() - 1);
       }
       assertThat(assertAtomicTransactions(url)).isGreaterThanOrEqualTo(settled);
+    }
+  }
+
+  /**
+   * H2 starts to reuse the space in its file after 45 seconds, later than the kills above. From
+   * then on, H2 2.5 could not always find its last commits. A copy of an open file equals the file
+   * that a killed process leaves.
+   */
+  @Test
+  void commitsAreFoundWhileTheFileReusesItsSpace() throws Exception {
+    String url = "jdbc:h2:file:" + folder.resolve("orders") + ";RETENTION_TIME=0";
+    String copyUrl = "jdbc:h2:file:" + folder.resolve("copy") + ";MAX_COMPACT_TIME=0";
+    Random random = new Random(5);
+    try (Database database = Database.open(TestDatabases.settings(url));
+        Handle handle = database.jdbi().open()) {
+      handle.execute("create table note (body varchar)");
+      for (int committed = 1; committed <= 40; committed++) {
+        handle.execute("insert into note values (?)", "x".repeat(random.nextInt(9000)));
+        Files.copy(folder.resolve("orders.mv.db"), folder.resolve("copy.mv.db"), REPLACE_EXISTING);
+
+        assertThat(TestDatabases.query(Jdbi.create(copyUrl), "select body from note").size())
+            .isEqualTo(committed);
+      }
     }
   }
 
