@@ -2,6 +2,7 @@ package dev.lanekeeper.worker.it;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.common.broker.Endpoints;
@@ -123,16 +124,17 @@ class TakeoverIT {
   }
 
   private static void awaitRows(JavaProcess instance, Handle database, Callable<Integer> load) {
-    keepLoading(
-        load,
-        () -> {
-          assertThat(instance.isAlive()).as(instance::stdout).isTrue();
-          return database
-                  .select("select count(*) from step_row where pid = ?", instance.pid())
-                  .mapTo(Long.class)
-                  .one()
-              > 20;
-        });
+    BooleanSupplier hasRows =
+        () ->
+            database
+                    .select("select count(*) from step_row where pid = ?", instance.pid())
+                    .mapTo(Long.class)
+                    .one()
+                > 20;
+    assertThatCode(() -> keepLoading(load, () -> !instance.isAlive() || hasRows.getAsBoolean()))
+        .as(instance::stdout)
+        .doesNotThrowAnyException();
+    assertThat(instance.isAlive()).as(instance::stdout).isTrue();
   }
 
   private static void keepLoading(Callable<Integer> load, BooleanSupplier until) {
