@@ -46,7 +46,7 @@ final class MariaDbServer extends DB implements DatabaseServer {
             .addArg("--pid-file=" + pidFile)
             .addArg("--bind-address=127.0.0.1")
             .addArg("--skip-name-resolve")
-            // Unlike PostgreSQL, InnoDB bypasses the system's cache. Its default is 128 MB.
+            // Unlike PostgreSQL, InnoDB uses only its own cache, which has 128 MB by default.
             .addArg("--innodb-buffer-pool-size=2G")
             .addArg("--max-connections=1000");
     if (System.getProperty("user.name").equals("root")) {
