@@ -9,6 +9,7 @@ import dev.lanekeeper.engine.internal.restore.LossGuard;
 import dev.lanekeeper.engine.internal.restore.LossSettings;
 import dev.lanekeeper.engine.internal.runtime.ApplicationHost;
 import dev.lanekeeper.engine.internal.settings.ConsumerSettings;
+import dev.lanekeeper.engine.internal.store.consumer.Mode;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -41,7 +42,7 @@ class DataSourceProxyTest {
     Lanekeeper.builder(pool).build().migrate();
     LossGuard guard =
         new LossGuard(
-            new LossSettings("points", "shop", "worker", false, Optional.empty()),
+            new LossSettings("points", "shop", "worker", Mode.SIMPLE, false, Optional.empty()),
             System::nanoTime);
     AtomicInteger statements = new AtomicInteger();
     database

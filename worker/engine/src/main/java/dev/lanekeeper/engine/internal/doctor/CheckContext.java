@@ -1,8 +1,8 @@
 package dev.lanekeeper.engine.internal.doctor;
 
 import dev.lanekeeper.common.broker.NameServers;
-import dev.lanekeeper.engine.internal.receive.Mode;
 import dev.lanekeeper.engine.internal.store.consumer.ConsumerNames;
+import dev.lanekeeper.engine.internal.store.consumer.Mode;
 import java.time.Duration;
 import java.util.Optional;
 import org.apache.rocketmq.client.apis.consumer.FilterExpression;

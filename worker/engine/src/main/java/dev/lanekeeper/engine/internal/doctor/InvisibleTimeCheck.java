@@ -1,6 +1,6 @@
 package dev.lanekeeper.engine.internal.doctor;
 
-import dev.lanekeeper.engine.internal.receive.Mode;
+import dev.lanekeeper.engine.internal.store.consumer.Mode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;

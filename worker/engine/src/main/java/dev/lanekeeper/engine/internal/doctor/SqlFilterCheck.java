@@ -1,7 +1,7 @@
 package dev.lanekeeper.engine.internal.doctor;
 
 import dev.lanekeeper.engine.internal.backlog.ClusterReader;
-import dev.lanekeeper.engine.internal.receive.Mode;
+import dev.lanekeeper.engine.internal.store.consumer.Mode;
 import java.io.IOException;
 import java.util.List;
 

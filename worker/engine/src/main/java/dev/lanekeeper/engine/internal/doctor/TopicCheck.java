@@ -7,7 +7,7 @@ import dev.lanekeeper.common.broker.ProbeResult.Failed;
 import dev.lanekeeper.common.broker.ProbeResult.Success;
 import dev.lanekeeper.common.broker.TopicRoute;
 import dev.lanekeeper.common.output.CountText;
-import dev.lanekeeper.engine.internal.receive.Mode;
+import dev.lanekeeper.engine.internal.store.consumer.Mode;
 import java.util.List;
 import java.util.Locale;
 

@@ -1,5 +1,6 @@
 package dev.lanekeeper.engine.internal.receive;
 
+import dev.lanekeeper.engine.internal.store.consumer.Mode;
 import java.time.Duration;
 import java.util.OptionalInt;
 
@@ -9,7 +10,7 @@ import java.util.OptionalInt;
  * worker with slow handlers thus leaves messages to other workers (ops/adr/0011). Not thread-safe.
  */
 final class BatchSize {
-  private static final int MAX_SIZE = 32;
+
   private static final Duration SLOW_BATCH_TIME = Duration.ofSeconds(1);
 
   private final int minSize;
@@ -21,7 +22,7 @@ final class BatchSize {
    */
   BatchSize(OptionalInt fixed) {
     this.minSize = fixed.orElse(1);
-    this.maxSize = fixed.orElse(MAX_SIZE);
+    this.maxSize = fixed.orElse(Mode.SIMPLE.defaultBatch());
     this.size = minSize;
   }
 

@@ -22,12 +22,6 @@ public final class PushReceiver implements Receiver {
    */
   public static final Duration LONG_POLL = Duration.ofSeconds(20);
 
-  /**
-   * The duration of a lease in push mode, which is the default of the proxy setting {@code
-   * defaultInvisibleTimeMills}.
-   */
-  public static final Duration INVISIBLE_TIME = Duration.ofMinutes(1);
-
   private static final Duration MAX_ANSWER_TIME = Duration.ofHours(1);
 
   private final Parts parts;

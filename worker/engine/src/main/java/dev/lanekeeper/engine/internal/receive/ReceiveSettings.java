@@ -5,16 +5,15 @@ import java.util.OptionalInt;
 import org.apache.rocketmq.client.apis.consumer.FilterExpression;
 
 /**
- * The settings for receiving messages, either with a SimpleConsumer (simple mode) or with a
- * PushConsumer (push mode). Immutable.
+ * The settings for receiving messages. Immutable.
  *
  * @param topic a FIFO or NORMAL topic
  * @param consumerGroup the consumer group, which must be configured for ordered delivery
  * @param filter the tags that the broker delivers
  * @param loops the number of receive loops in simple mode
- * @param batch the batch size in simple mode, from 1 to 32; empty for an adaptive size
- * @param invisibleTime how long a received message stays invisible to other consumers, from 10 s to
- *     12 h
+ * @param batch the batch size in simple and pull mode; empty for the mode's default
+ * @param invisibleTime how long the broker reserves a queue in this mode, unless the worker renews
+ *     that
  * @param watchdog the time without a completed receive call after which a receiver in push mode is
  *     considered disconnected
  */

@@ -216,7 +216,7 @@ final class Audit {
   private boolean isRecreated(Checkpoint checkpoint, BrokerPosition position) {
     long distance = checkpoint.nextOffset() - position.offset();
     Instant sentAt = position.storedAfter(now);
-    return (position.offset() == 0 ? distance > 0 : distance > CheckpointWriter.MAX_BATCH_SIZE)
+    return (position.offset() == 0 ? distance > 0 : distance > settings.mode().maxBatch())
         && sentAt.isAfter(checkpoint.sentAt())
         && sentAt.isAfter(checkpoint.advancedAt())
         && (sentAt.isAfter(state.resolvedAt()) || state.resolvedAt().equals(state.recreatedAt()));

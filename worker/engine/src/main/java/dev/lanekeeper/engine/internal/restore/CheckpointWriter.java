@@ -5,10 +5,10 @@ import dev.lanekeeper.engine.internal.restore.Checkpoints.Checkpoint;
 import dev.lanekeeper.engine.internal.store.SettledOffsets;
 import java.time.Instant;
 import java.util.ArrayDeque;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.LongStream;
 import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
@@ -30,9 +30,6 @@ final class CheckpointWriter {
    * failover, the delay gives other workers time to detect that their own commits are missing.
    */
   static final int DELAYED_UPDATES = 10;
-
-  /** The broker delivers at most this many messages beyond an unacknowledged one. */
-  static final int MAX_BATCH_SIZE = 32;
 
   private final LossSettings settings;
   private final Deque<Map<String, BrokerPosition>> recentPositions = new ArrayDeque<>();
@@ -119,13 +116,14 @@ final class CheckpointWriter {
         .anyMatch(offset -> offset.queue().equals(queue) && offset.offset() < next)) {
       offsets.deleteBelow(handle, new QueueOffset(queue, next));
     }
-    LongStream.range(next, next + MAX_BATCH_SIZE)
-        .mapToObj(offset -> new QueueOffset(queue, offset))
-        .filter(
-            offset ->
-                audit.offsetsAfterGap().contains(offset)
-                    && !audit.settledOffsetRows().contains(offset))
-        .forEach(offset -> offsets.add(handle, offset));
+    offsets.add(
+        handle,
+        audit.offsetsAfterGap().stream()
+            .filter(offset -> offset.queue().equals(queue) && offset.offset() >= next)
+            .filter(offset -> offset.offset() < next + settings.mode().maxBatch())
+            .filter(offset -> !audit.settledOffsetRows().contains(offset))
+            .sorted(Comparator.comparingLong(QueueOffset::offset))
+            .toList());
   }
 
   /**

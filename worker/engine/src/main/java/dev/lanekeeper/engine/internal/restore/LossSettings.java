@@ -1,6 +1,7 @@
 package dev.lanekeeper.engine.internal.restore;
 
 import dev.lanekeeper.engine.internal.store.SettledOffsets;
+import dev.lanekeeper.engine.internal.store.consumer.Mode;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -16,6 +17,7 @@ public record LossSettings(
     String consumerGroup,
     String topic,
     String workerId,
+    Mode mode,
     boolean isFiltered,
     Optional<Duration> inboxRetention) {
 

@@ -24,7 +24,6 @@ import dev.lanekeeper.engine.internal.operate.Operator;
 import dev.lanekeeper.engine.internal.process.ProcessListener;
 import dev.lanekeeper.engine.internal.process.failure.CircuitBreaker;
 import dev.lanekeeper.engine.internal.process.transaction.TrialTransaction;
-import dev.lanekeeper.engine.internal.receive.Mode;
 import dev.lanekeeper.engine.internal.schema.Schema;
 import dev.lanekeeper.engine.internal.settings.ConsumerSettings;
 import dev.lanekeeper.engine.internal.settings.EngineSetting;
@@ -32,6 +31,7 @@ import dev.lanekeeper.engine.internal.settings.PoolSizes;
 import dev.lanekeeper.engine.internal.store.GroupQueries;
 import dev.lanekeeper.engine.internal.store.consumer.ConsumerNames;
 import dev.lanekeeper.engine.internal.store.consumer.KnownBrokers;
+import dev.lanekeeper.engine.internal.store.consumer.Mode;
 import dev.lanekeeper.engine.internal.telemetry.LogEvent;
 import java.io.IOException;
 import java.util.List;
@@ -39,12 +39,16 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
 import org.jdbi.v3.core.JdbiException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * One consumer of an engine. Each start checks the database and the broker, and creates a new
  * worker. Thread-safe.
  */
 public final class EngineConsumer implements LaneConsumer {
+  private static final Logger log = LoggerFactory.getLogger(EngineConsumer.class);
+
   private final EngineContext context;
   private final ConsumerDefinition definition;
   private volatile Optional<WorkerRuntime> worker = Optional.empty();
@@ -146,6 +150,14 @@ public final class EngineConsumer implements LaneConsumer {
         .filter(nameServers -> settings.mode() != Mode.PULL)
         .ifPresent(nameServers -> storeStartOffsets(nameServers, database, checkContext));
     warnOfSecondTopic(database, name, topic());
+    if (!settings.mode().countsDeliveries()
+        && settings.duration(EngineSetting.CAUTIOUS_START).isZero()) {
+      log.warn(
+          definition
+              .spelling()
+              .apply(
+                  "--cautious-start is 0s, and the broker counts no deliveries in this mode: a message that ends the process is never parked"));
+    }
     if (!context.host().isDedicated()) {
       context.pool().logConcurrency(definition, settings, database);
     }

@@ -10,7 +10,7 @@ import dev.lanekeeper.common.broker.TopicRoute;
 import dev.lanekeeper.common.tracing.MessageSpans;
 import dev.lanekeeper.engine.TransactionProvider;
 import dev.lanekeeper.engine.internal.backlog.ClusterReader;
-import dev.lanekeeper.engine.internal.receive.Mode;
+import dev.lanekeeper.engine.internal.store.consumer.Mode;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.Optional;
 import java.util.function.Consumer;

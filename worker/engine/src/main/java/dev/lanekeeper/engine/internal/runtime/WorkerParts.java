@@ -50,6 +50,7 @@ import dev.lanekeeper.engine.internal.store.consumer.Admission;
 import dev.lanekeeper.engine.internal.store.consumer.BrokerWatch;
 import dev.lanekeeper.engine.internal.store.consumer.ConsumerNames;
 import dev.lanekeeper.engine.internal.store.consumer.ConsumerPauses;
+import dev.lanekeeper.engine.internal.store.consumer.Mode;
 import dev.lanekeeper.engine.internal.store.consumer.WorkerHealth;
 import dev.lanekeeper.engine.internal.store.consumer.WorkerRow;
 import dev.lanekeeper.engine.internal.store.retention.Retention;
@@ -245,6 +246,7 @@ final class WorkerParts {
             name,
             topic,
             workerId,
+            settings.mode(),
             !settings.filterRule().isEmpty(),
             settings.retention().map(Retention::inbox));
     Optional<NameServers> nameServers = settings.nameServers(broker);
@@ -277,13 +279,11 @@ final class WorkerParts {
             brokerEvents,
             System::nanoTime);
     Metric.UNORDERED_STORED.gauge(registry, order::storedCount);
-    Duration invisibleTime =
-        switch (settings.mode()) {
-          case SIMPLE -> receiveSettings.invisibleTime();
-          case PUSH -> PushReceiver.INVISIBLE_TIME;
-          case PULL -> Duration.ZERO; // The receiver knows whether its queues are locked.
-        };
-    this.idleTimer = new IdleTimer(invisibleTime, System::nanoTime);
+    Duration invisibleTime = receiveSettings.invisibleTime();
+    // In pull mode, the receiver knows whether its queues are locked.
+    this.idleTimer =
+        new IdleTimer(
+            settings.mode() == Mode.PULL ? Duration.ZERO : invisibleTime, System::nanoTime);
     ReceiveEvents receiveEvents =
         new ReceiveEvents(receiveBreaker, idleTimer, faults, Listeners.of(brokerEvents));
     Receiver.Parts receiverParts =

@@ -22,7 +22,6 @@ import dev.lanekeeper.engine.internal.process.OnReordered;
 import dev.lanekeeper.engine.internal.process.Processing;
 import dev.lanekeeper.engine.internal.process.effect.OnUnknownEffect;
 import dev.lanekeeper.engine.internal.process.failure.RetryPolicy;
-import dev.lanekeeper.engine.internal.receive.Mode;
 import dev.lanekeeper.engine.internal.receive.PullClient;
 import dev.lanekeeper.engine.internal.receive.PushReceiver;
 import dev.lanekeeper.engine.internal.receive.ReceiveSettings;
@@ -32,6 +31,7 @@ import dev.lanekeeper.engine.internal.store.InboxBody;
 import dev.lanekeeper.engine.internal.store.SequencePolicy;
 import dev.lanekeeper.engine.internal.store.consumer.ConsumerNames;
 import dev.lanekeeper.engine.internal.store.consumer.ConsumerRules;
+import dev.lanekeeper.engine.internal.store.consumer.Mode;
 import dev.lanekeeper.engine.internal.store.consumer.Rule;
 import dev.lanekeeper.engine.internal.store.retention.Retention;
 import java.time.Duration;
@@ -62,8 +62,7 @@ public record ConsumerSettings(Map<EngineSetting, String> values) {
   public static final int DEFAULT_CONCURRENCY = 16;
 
   private static final int MAX_THREADS = 1024;
-  private static final int MAX_BATCH = 32;
-  private static final int MAX_PULL_BATCH = 1024;
+
   private static final int MAX_DEFAULT_LOOPS = 32;
   private static final int DEFAULT_SHARED_MESSAGES = 32;
   private static final int DEFAULT_BATCH_MESSAGES = 256;
@@ -127,8 +126,7 @@ public record ConsumerSettings(Map<EngineSetting, String> values) {
     Names.requireTopicAndGroup(problems, "--topic", topic, "--group", consumerGroup);
     requireCount(problems, EngineSetting.CONCURRENCY, MAX_THREADS);
     requireCount(problems, EngineSetting.RECEIVE_LOOPS, MAX_THREADS);
-    requireCount(
-        problems, EngineSetting.RECEIVE_BATCH, mode() == Mode.PULL ? MAX_PULL_BATCH : MAX_BATCH);
+    requireCount(problems, EngineSetting.RECEIVE_BATCH, mode().maxBatch());
     if (mode() == Mode.PULL) {
       problems.collect(PullClient::load).collect(this::requireNameServer);
     }
@@ -157,7 +155,7 @@ public record ConsumerSettings(Map<EngineSetting, String> values) {
         find(EngineSetting.RECEIVE_BATCH, Integer.class)
             .map(OptionalInt::of)
             .orElse(OptionalInt.empty()),
-        invisibleTime,
+        mode().lockTime(invisibleTime),
         duration(EngineSetting.WATCHDOG));
   }
 

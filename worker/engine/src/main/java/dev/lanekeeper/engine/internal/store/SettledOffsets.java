@@ -80,9 +80,9 @@ public record SettledOffsets(String consumerGroup, String topic) {
     guard.ifPresent(present -> offsets.forEach(offset -> present.expectSettled(handle, offset)));
   }
 
-  /** Adds a row to {@code settled_offset}, unless it exists. */
-  public void add(Handle handle, QueueOffset offset) {
-    update(handle, INSERT, List.of(offset));
+  /** Adds rows to {@code settled_offset}, except those that exist. */
+  public void add(Handle handle, List<QueueOffset> offsets) {
+    update(handle, INSERT, offsets);
   }
 
   /** Deletes the rows of a queue that lie before an offset. */

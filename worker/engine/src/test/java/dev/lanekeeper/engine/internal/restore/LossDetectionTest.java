@@ -21,6 +21,7 @@ import dev.lanekeeper.engine.internal.store.consumer.CommitLoss;
 import dev.lanekeeper.engine.internal.store.consumer.Condition;
 import dev.lanekeeper.engine.internal.store.consumer.ConsumerRules;
 import dev.lanekeeper.engine.internal.store.consumer.LossCause;
+import dev.lanekeeper.engine.internal.store.consumer.Mode;
 import dev.lanekeeper.engine.internal.store.consumer.Rule;
 import dev.lanekeeper.engine.internal.store.consumer.WorkerRow;
 import dev.lanekeeper.engine.internal.store.consumer.WorkerRows;
@@ -42,6 +43,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.LongStream;
 import org.jdbi.v3.core.statement.SqlLogger;
 import org.jdbi.v3.core.statement.StatementContext;
 import org.junit.jupiter.api.AfterEach;
@@ -68,6 +70,7 @@ class LossDetectionTest {
   private final ConsumerOperations consumer;
   private final List<Worker> workers = new ArrayList<>();
   private boolean filtersTags;
+  private Mode mode = Mode.SIMPLE;
   private long now;
   private Map<String, Long> firstOffsets = Map.of();
 
@@ -270,6 +273,20 @@ class LossDetectionTest {
     worker.tick();
 
     assertThat(checkpoint()).isEqualTo(4);
+  }
+
+  @Test
+  void checkpointRemembersAWholeBatchOfPullMode() {
+    mode = Mode.PULL;
+    Worker worker = new Worker();
+    worker.receive(LongStream.range(0, 50).filter(offset -> offset != 1).toArray());
+    worker.tick();
+    execute("update inbox set settled_at = settled_at - interval '1' day");
+
+    worker.process(1);
+    worker.tick();
+
+    assertThat(checkpoint()).isEqualTo(50);
   }
 
   @Test
@@ -535,7 +552,12 @@ class LossDetectionTest {
     final LossGuard guard =
         new LossGuard(
             new LossSettings(
-                CONSUMER_GROUP, TOPIC, "self", filtersTags, Optional.of(Retention.DEFAULT_INBOX)),
+                CONSUMER_GROUP,
+                TOPIC,
+                "self",
+                mode,
+                filtersTags,
+                Optional.of(Retention.DEFAULT_INBOX)),
             () -> now);
     boolean drained = true;
     final LossWatch watch =

@@ -42,7 +42,7 @@ public record WorkerRow(
      * mode.
      */
     public boolean pulls() {
-      return mode.equals("pull");
+      return mode.equals(Mode.PULL.label());
     }
   }
 }
