@@ -91,6 +91,14 @@ groups:
           summary: "{{ $labels.job }}: the backlog cannot be read"
           runbook: ops/README.md#a-broker-is-missing
 
+      - alert: LanekeeperBrokerLostMessages
+        # The second part covers a worker that finds the loss before its first scrape.
+        expr: sum by (job) (increase(lanekeeper_queue_truncations_total[15m]) > 0 or (lanekeeper_queue_truncations_total unless lanekeeper_queue_truncations_total offset 15m)) > 0
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $labels.job }}: a broker has lost the last messages of a queue"
+          runbook: ops/README.md#a-broker-has-lost-messages
+
       - alert: LanekeeperMessagesReordered
         expr: sum by (job) (increase(lanekeeper_reordered_total[15m])) > 0
         labels: {severity: page}

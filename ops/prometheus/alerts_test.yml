@@ -182,6 +182,27 @@ tests:
             exp_annotations:
               summary: "lanekeeper: the backlog cannot be read"
               runbook: ops/README.md#a-broker-is-missing
+  - name: LanekeeperBrokerLostMessages
+    interval: 1m
+    input_series:
+      - series: 'lanekeeper_queue_truncations_total{job="lanekeeper", instance="one"}'
+        values: '0x15 1x5'
+      - series: 'lanekeeper_queue_truncations_total{job="started", instance="two"}'
+        values: '_x15 1x5'
+      - series: 'lanekeeper_queue_truncations_total{job="healthy", instance="three"}'
+        values: '3x20'
+    alert_rule_test:
+      - eval_time: 20m
+        alertname: LanekeeperBrokerLostMessages
+        exp_alerts:
+          - exp_labels: {severity: page, job: lanekeeper}
+            exp_annotations:
+              summary: "lanekeeper: a broker has lost the last messages of a queue"
+              runbook: ops/README.md#a-broker-has-lost-messages
+          - exp_labels: {severity: page, job: started}
+            exp_annotations:
+              summary: "started: a broker has lost the last messages of a queue"
+              runbook: ops/README.md#a-broker-has-lost-messages
   - name: LanekeeperMessagesReordered
     interval: 1m
     input_series:

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.ServiceConfigurationError;
 import java.util.Set;
@@ -92,6 +93,8 @@ public final class StepsHandler implements HandlerProvider, MessageHandler {
         }
       }
       case "error" -> throw new ServiceConfigurationError("a library is broken");
+      case "exhaust-heap" -> Arrays.fill(new long[Integer.MAX_VALUE], 1);
+      case "halt" -> Runtime.getRuntime().halt(137);
       case "overflow" -> throw new StackOverflowError();
       case "fail-after-commit" ->
           handle.afterCommit(

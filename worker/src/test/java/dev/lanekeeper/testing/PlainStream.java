@@ -1,14 +1,17 @@
 package dev.lanekeeper.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.apache.rocketmq.client.apis.ClientException;
 import org.jdbi.v3.core.Jdbi;
@@ -60,6 +63,22 @@ public final class PlainStream implements AutoCloseable {
     sent.computeIfAbsent(group, added -> new ArrayList<>()).add(id);
     sends.add(() -> sender.sendPlain(group, id, tag, steps));
     sends.get(sends.size() - 1).run();
+  }
+
+  /** Sends a message that must not be applied. */
+  public void sendUnexpected(String group, String tag, String steps) {
+    sender.sendPlain(group, "unexpected-" + UUID.randomUUID(), tag, steps);
+  }
+
+  /**
+   * Waits until all sent messages are applied, and asserts that they were applied once and in
+   * order.
+   */
+  public void awaitApplied() {
+    await()
+        .atMost(Duration.ofMinutes(2))
+        .untilAsserted(() -> assertThat(pending()).as("messages that are not applied").isZero());
+    assertOnceAndInOrder();
   }
 
   /** Sends a mix of hot, slow, failing, healthy and repeated messages. */

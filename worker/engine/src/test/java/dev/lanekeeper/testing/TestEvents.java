@@ -1,6 +1,7 @@
 package dev.lanekeeper.testing;
 
 import dev.lanekeeper.engine.internal.restore.OnLostCommits;
+import dev.lanekeeper.engine.internal.store.consumer.Mode;
 import dev.lanekeeper.engine.internal.telemetry.Activity;
 import dev.lanekeeper.engine.internal.telemetry.BrokerEvents;
 import dev.lanekeeper.engine.internal.telemetry.ConsumerEvents;
@@ -26,6 +27,6 @@ public final class TestEvents {
   }
 
   public static ConsumerEvents consumer(MeterRegistry registry) {
-    return new ConsumerEvents(registry, "test", OnLostCommits.PAUSE);
+    return new ConsumerEvents(registry, "test", OnLostCommits.PAUSE, Mode.SIMPLE);
   }
 }

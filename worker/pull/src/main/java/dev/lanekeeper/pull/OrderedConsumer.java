@@ -1,310 +1,258 @@
 package dev.lanekeeper.pull;
 
-import dev.lanekeeper.common.broker.ClassifiedException;
-import dev.lanekeeper.common.broker.ClientFailure;
 import dev.lanekeeper.common.broker.NameServers;
-import dev.lanekeeper.engine.internal.message.RawMessage;
+import dev.lanekeeper.engine.internal.receive.PullClient;
 import dev.lanekeeper.engine.internal.receive.PullDispatcher;
 import dev.lanekeeper.engine.internal.receive.Receiver;
-import dev.lanekeeper.engine.internal.store.QueueKey;
-import java.lang.reflect.Field;
+import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.rocketmq.client.apis.consumer.FilterExpression;
-import org.apache.rocketmq.client.apis.consumer.FilterExpressionType;
-import org.apache.rocketmq.client.consumer.DefaultMQPushConsumer;
-import org.apache.rocketmq.client.consumer.MessageSelector;
-import org.apache.rocketmq.client.consumer.listener.ConsumeOrderlyContext;
-import org.apache.rocketmq.client.consumer.listener.ConsumeOrderlyStatus;
-import org.apache.rocketmq.client.consumer.listener.MessageListenerOrderly;
-import org.apache.rocketmq.client.exception.MQClientException;
-import org.apache.rocketmq.client.impl.consumer.ConsumeMessageService;
-import org.apache.rocketmq.client.impl.consumer.DefaultMQPushConsumerImpl;
-import org.apache.rocketmq.client.impl.consumer.ProcessQueue;
-import org.apache.rocketmq.common.consumer.ConsumeFromWhere;
-import org.apache.rocketmq.common.message.MessageExt;
+import org.apache.rocketmq.common.ThreadFactoryImpl;
 import org.apache.rocketmq.common.message.MessageQueue;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One ordered push consumer of the classic client, whose listener passes each batch to the {@link
- * PullDispatcher}. The client rebalances, locks the queues, reads ahead and stores the offsets. It
- * can be started and closed once. Thread-safe.
+ * Keeps this worker's share of the queues locked and read. One thread rebalances and renews the
+ * locks. Another one stores the offsets, because it can wait for the database. The consumer can be
+ * started and closed once. Thread-safe.
  */
-// The client has no other access to its queue locks and offsets than deprecated methods.
-@SuppressWarnings("deprecation")
-final class OrderedConsumer implements MessageListenerOrderly, AutoCloseable {
-
+final class OrderedConsumer implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(OrderedConsumer.class);
 
-  private static final int DEFAULT_BATCH = 256;
+  private static final Duration INTERVAL = Duration.ofSeconds(1);
 
-  /**
-   * The messages of a queue that the client reads ahead. It pauses for 50 ms when its cache is
-   * full, so the cache must last for that time.
-   */
-  private static final int CACHED_MESSAGES = 2048;
+  /** The interval while queues are changing hands. */
+  private static final Duration SHORT_INTERVAL = Duration.ofMillis(250);
 
-  /** The client's limit. */
-  private static final int MAX_THREADS = 1000;
+  /** How long a closing consumer waits for the database. The inbox skips what is then repeated. */
+  private static final Duration LAST_OFFSETS_WAIT = Duration.ofSeconds(2);
 
-  private static final Duration OFFSET_INTERVAL = Duration.ofSeconds(1);
-  private static final Duration REDELIVERY_DELAY = Duration.ofMillis(250);
+  private static final Duration CLOSE_POLL_INTERVAL = Duration.ofMillis(10);
 
+  private final Map<MessageQueue, QueueLock> locks = new ConcurrentHashMap<>();
+  private final Semaphore changes = new Semaphore(0);
+  private final Object lockRequests = new Object();
   private final Receiver.Parts parts;
   private final PullDispatcher dispatcher;
-  private final ResponseWatch responses;
-  private final DefaultMQPushConsumer consumer;
-  private final NameServers nameServers;
-  private final Set<Thread> listenerThreads = new HashSet<>();
-  private boolean closing;
-  private volatile boolean abandoned;
-  private volatile Optional<List<MessageQueue>> allocated = Optional.empty();
+  private final GroupClient client;
+  private final OtherConsumers others;
+  private final ExecutorService threads;
+  private final QueueReader.Context readers;
+  private volatile Optional<Set<MessageQueue>> allocated = Optional.empty();
+  private volatile boolean isStopping;
+  private volatile boolean isAbandoned;
 
   OrderedConsumer(NameServers nameServers, Receiver.Parts parts, PullDispatcher dispatcher) {
     this.parts = parts;
     this.dispatcher = dispatcher;
-    this.nameServers = nameServers;
-    String topic = parts.settings().topic();
-    this.responses =
-        new ResponseWatch(
-            new RequestSigner(nameServers), parts.client().getRequestTimeout(), parts.nanoTime());
-    this.consumer =
-        new DefaultMQPushConsumer(
-            nameServers.qualify(parts.settings().consumerGroup()),
-            responses,
-            new QueueAllocation(
-                topic, nameServers.qualify(topic), this::isLocked, this::allocated));
-    ClassicClient.configure(consumer, nameServers, parts.client(), topic);
-    configureDelivery();
-    configureBatches();
+    this.client = new GroupClient(nameServers, parts, changes::release);
+    this.others = new OtherConsumers(client, parts.nanoTime());
+    this.threads =
+        Executors.newCachedThreadPool(
+            new ThreadFactoryImpl("pull-" + parts.settings().topic() + "-", true));
+    this.readers =
+        new QueueReader.Context(
+            parts,
+            dispatcher,
+            new PendingOffsets(dispatcher.history()),
+            threads,
+            () -> parts.maxBytes() / Math.max(1, allocated.map(Set::size).orElse(1)));
   }
 
-  private void configureDelivery() {
-    consumer.setConsumeFromWhere(ConsumeFromWhere.CONSUME_FROM_FIRST_OFFSET);
-    // After this many deliveries, the client would move a message to the dead-letter queue.
-    consumer.setMaxReconsumeTimes(Integer.MAX_VALUE);
-    // If the client fails to decompress a body, it silently skips the rest of the response.
-    consumer.setDecodeDecompressBody(false);
-    consumer.setDecodeReadBody(true);
-    // Otherwise the broker would filter by the subscription of any consumer in the group.
-    consumer.setPostSubscriptionWhenPull(true);
-    consumer.setSuspendCurrentQueueTimeMillis(REDELIVERY_DELAY.toMillis());
-    consumer.setPersistConsumerOffsetInterval((int) OFFSET_INTERVAL.toMillis());
-    consumer.setHeartbeatBrokerInterval((int) ResponseWatch.HEARTBEAT_INTERVAL.toMillis());
-  }
-
-  private void configureBatches() {
-    int batch = parts.settings().batch().orElse(DEFAULT_BATCH);
-    consumer.setConsumeMessageBatchMaxSize(batch);
-    consumer.setPullBatchSize(DEFAULT_BATCH); // By default, a broker sends at most 32.
-    consumer.setPullThresholdForQueue(Math.max(CACHED_MESSAGES, 4 * batch));
-    // The client divides the topic's limit among its queues when it rebalances. The unit is MiB.
-    consumer.setPullThresholdSizeForQueue(1);
-    consumer.setPullThresholdSizeForTopic(
-        (int) Math.max(1, Math.min(1024, parts.maxBytes() >> 20)));
-    consumer.setConsumeThreadMin(1);
-    consumer.setConsumeThreadMax(MAX_THREADS);
-  }
-
-  /**
-   * Connects, and begins to receive in the background.
-   *
-   * @param subscriptions all topics of the group, although this client receives only one. A broker
-   *     replaces a group's subscriptions with those of each heartbeat
-   */
+  /** Connects, and begins to receive in the background; see {@link GroupClient#start}. */
   void start(Map<String, FilterExpression> subscriptions) {
+    client.start(subscriptions);
+    threads.execute(() -> repeat(this::rebalance, changes));
+    threads.execute(() -> repeat(readers.offsets()::store, new Semaphore(0)));
+  }
+
+  private interface Action {
+    void run() throws InterruptedException;
+  }
+
+  private void repeat(Action action, Semaphore requests) {
     try {
-      for (Map.Entry<String, FilterExpression> subscription : subscriptions.entrySet()) {
-        subscribe(nameServers.qualify(subscription.getKey()), subscription.getValue());
+      while (!threads.isShutdown()) {
+        requests.drainPermits();
+        action.run();
+        boolean isMoving = locks.values().stream().anyMatch(QueueLock::isRevoked);
+        requests.tryAcquire(
+            (isMoving ? SHORT_INTERVAL : INTERVAL).toMillis(), TimeUnit.MILLISECONDS);
       }
-      consumer.registerMessageListener(this);
-      consumer.start();
-    } catch (MQClientException | IllegalStateException failure) {
-      // The client throws the second kind if a request to a NameServer fails.
-      close();
-      throw new ClassifiedException(
-          ClientFailure.UNREACHABLE,
-          "the classic client cannot start: "
-              + String.valueOf(failure.getMessage()).lines().findFirst().orElse(""),
-          failure);
-    }
-  }
-
-  private void subscribe(String topic, FilterExpression filter) throws MQClientException {
-    if (filter.getFilterExpressionType() == FilterExpressionType.SQL92) {
-      consumer.subscribe(topic, MessageSelector.bySql(filter.getExpression()));
-    } else {
-      consumer.subscribe(topic, filter.getExpression());
-    }
-  }
-
-  private void allocated(List<MessageQueue> queues, int otherConsumers) {
-    dispatcher.otherConsumers(otherConsumers);
-    // Each queue gets a thread, so that a blocked queue blocks no other.
-    consumer.updateCorePoolSize(Math.min(queues.size() + queues().size(), MAX_THREADS - 1));
-    allocated = Optional.of(List.copyOf(queues));
-  }
-
-  @Override
-  public ConsumeOrderlyStatus consumeMessage(
-      List<MessageExt> messages, ConsumeOrderlyContext context) {
-    ProcessQueue state = queues().get(context.getMessageQueue());
-    // A message without a broker name was not pulled: a tool has asked for its direct consumption.
-    // It would overtake its predecessors, and move the offset past them.
-    if (state == null || messages.get(0).getBrokerName() == null || !enter()) {
-      return ConsumeOrderlyStatus.SUSPEND_CURRENT_QUEUE_A_MOMENT;
-    }
-    try {
-      if (dispatch(new PulledQueue(context.getMessageQueue(), state), messages)) {
-        return ConsumeOrderlyStatus.SUCCESS;
-      }
-    } catch (InterruptedException stopped) {
-      log.debug("stopped waiting for the messages of {}", context.getMessageQueue());
+    } catch (InterruptedException closed) {
+      Thread.currentThread().interrupt();
     } catch (Throwable failure) {
-      // The client would swallow the failure, and deliver the batch again forever.
       parts.onFatal().accept(failure);
-    } finally {
-      leave();
     }
-    return ConsumeOrderlyStatus.SUSPEND_CURRENT_QUEUE_A_MOMENT;
   }
 
-  /**
-   * Dispatches a batch in parts, so that its decompressed bodies fit into the queue's share of
-   * memory.
-   */
-  private boolean dispatch(PulledQueue queue, List<MessageExt> messages)
+  private void rebalance() throws InterruptedException {
+    try {
+      allocated = Optional.of(allocate());
+    } catch (IOException unavailable) {
+      log.debug("cannot read the members of the consumer group", unavailable);
+    }
+    Set<MessageQueue> own = allocated.orElse(Set.of());
+    locks.forEach(
+        (queue, lock) -> {
+          if (!lock.isValid() && !lock.isRevoked()) {
+            lock.end();
+          } else if (!own.contains(queue)) {
+            lock.revoke();
+          }
+        });
+    unlock(lockedQueues(QueueLock::mayUnlock));
+    synchronized (lockRequests) {
+      Set<MessageQueue> wanted = lockedQueues(lock -> !lock.isRevoked());
+      own.stream().filter(queue -> !isStopping && !locks.containsKey(queue)).forEach(wanted::add);
+      atEachBroker(wanted, this::lock);
+    }
+  }
+
+  private Set<MessageQueue> allocate() throws IOException, InterruptedException {
+    List<MessageQueue> queues = client.queues();
+    List<String> members = client.members();
+    dispatcher.otherConsumers(
+        (int) members.stream().filter(id -> !PullClient.isWorker(id)).count());
+    Set<MessageQueue> held = lockedQueues(QueueLock::isValid);
+    Set<MessageQueue> notHeld = new HashSet<>(queues);
+    notHeld.removeAll(held);
+    return new QueueAllocation(
+            parts.settings().topic(), queues, members, others.among(members, notHeld))
+        .of(client.id(), held);
+  }
+
+  private Set<MessageQueue> lockedQueues(Predicate<QueueLock> condition) {
+    return locks.entrySet().stream()
+        .filter(entry -> condition.test(entry.getValue()))
+        .map(Map.Entry::getKey)
+        .collect(Collectors.toCollection(HashSet::new));
+  }
+
+  private void lock(String broker, Set<MessageQueue> queues)
+      throws IOException, InterruptedException {
+    long requestedAt = parts.nanoTime().getAsLong();
+    Set<MessageQueue> granted = client.lock(broker, queues);
+    for (MessageQueue queue : queues) {
+      QueueLock lock = locks.get(queue);
+      if (lock == null && granted.contains(queue)) {
+        read(queue, requestedAt);
+      } else if (lock != null && granted.contains(queue)) {
+        lock.renewed(requestedAt);
+      } else if (lock != null) {
+        lock.end();
+      }
+    }
+  }
+
+  private synchronized void read(MessageQueue queue, long requestedAt) {
+    if (!isStopping) {
+      locks.put(queue, new QueueLock(readers, new BrokerQueue(client, queue), requestedAt));
+    }
+  }
+
+  private void unlock(Set<MessageQueue> queues) throws InterruptedException {
+    queues.stream().map(locks::remove).filter(Objects::nonNull).forEach(QueueLock::end);
+    atEachBroker(queues, (broker, part) -> client.unlock(broker, part, client.id()));
+  }
+
+  private interface BrokerAction {
+    void run(String broker, Set<MessageQueue> queues) throws IOException, InterruptedException;
+  }
+
+  private static void atEachBroker(Set<MessageQueue> queues, BrokerAction action)
       throws InterruptedException {
-    long maxBytes = parts.maxBytes() / Math.max(1, queues().size());
-    for (Iterator<MessageExt> rest = messages.iterator(); rest.hasNext(); ) {
-      List<RawMessage> part = new ArrayList<>();
-      for (long bytes = 0; rest.hasNext() && bytes <= maxBytes; ) {
-        RawMessage raw = PulledMessages.raw(parts.settings().topic(), rest.next());
-        bytes += raw.body().length;
-        part.add(raw);
-      }
-      if (!queue.isLocked() || !dispatcher.dispatch(queue, part)) {
-        return false;
-      }
-    }
-    return true;
-  }
-
-  /** One period in which the client has a queue. A queue that returns has a new state. */
-  private final class PulledQueue implements PullDispatcher.LockedQueue {
-
-    private final MessageQueue queue;
-    private final ProcessQueue state;
-
-    PulledQueue(MessageQueue queue, ProcessQueue state) {
-      this.queue = queue;
-      this.state = state;
-    }
-
-    @Override
-    public QueueKey key() {
-      return new QueueKey(queue.getBrokerName(), queue.getQueueId());
-    }
-
-    @Override
-    public boolean isLocked() {
-      return !abandoned && holdsLock(state);
-    }
-
-    /**
-     * The client itself advances only after a complete batch, and not if it is giving up the queue.
-     */
-    @Override
-    public void advanceTo(long offset) {
-      if (state.equals(queues().get(queue))) {
-        consumer.getOffsetStore().updateOffset(queue, offset, true);
+    Map<String, Set<MessageQueue>> byBroker =
+        queues.stream()
+            .collect(Collectors.groupingBy(MessageQueue::getBrokerName, Collectors.toSet()));
+    for (Map.Entry<String, Set<MessageQueue>> broker : byBroker.entrySet()) {
+      try {
+        action.run(broker.getKey(), broker.getValue());
+      } catch (IOException unavailable) {
+        log.debug("cannot change the locks at broker {}", broker.getKey(), unavailable);
       }
     }
   }
 
-  private Map<MessageQueue, ProcessQueue> queues() {
-    return consumer.getDefaultMQPushConsumerImpl().getRebalanceImpl().getProcessQueueTable();
-  }
-
-  private boolean isLocked(MessageQueue queue) {
-    ProcessQueue state = queues().get(queue);
-    return state != null && holdsLock(state);
-  }
-
-  private static boolean holdsLock(ProcessQueue state) {
-    return !state.isDropped() && state.isLocked() && !state.isLockExpired();
-  }
-
-  /** Returns whether the client has locked all its queues, and has no unfinished message. */
+  /** Returns whether the consumer has locked all its queues, and has no unfinished message. */
   boolean isCaughtUp() {
-    return allocated.filter(queues -> queues.stream().allMatch(this::isLocked)).isPresent()
-        && queues().values().stream().allMatch(state -> state.getMsgCount().get() == 0);
+    return allocated.equals(Optional.of(lockedQueues(QueueLock::isCaughtUp)));
   }
 
   /** Returns the current problem with the brokers, if there is one. */
   Optional<String> problem() {
-    return responses.problem();
+    return client.problem();
   }
 
-  private synchronized boolean enter() {
-    return !closing && listenerThreads.add(Thread.currentThread());
-  }
-
-  private synchronized void leave() {
-    listenerThreads.remove(Thread.currentThread());
-    Thread.interrupted(); // The client cannot update its cache in an interrupted thread.
-    notifyAll();
+  /** Starts no further batch, but keeps the queues locked. Does not block. */
+  synchronized void stopReading() {
+    isStopping = true;
+    locks.values().forEach(QueueLock::stopReading);
   }
 
   /** Stops waiting for unfinished messages, and returns whether there were any. */
-  synchronized boolean abandon() {
-    abandoned = true;
-    listenerThreads.forEach(Thread::interrupt);
-    return !listenerThreads.isEmpty();
+  boolean abandon() {
+    boolean wasReading = isReading();
+    isAbandoned = true;
+    locks.values().forEach(QueueLock::revoke);
+    return wasReading;
+  }
+
+  private boolean isReading() {
+    return locks.values().stream().anyMatch(QueueLock::isReading);
   }
 
   /** Waits for the current batches, stores the offsets, releases the queues and disconnects. */
   @Override
   public void close() {
-    awaitListeners();
-    DefaultMQPushConsumerImpl client = consumer.getDefaultMQPushConsumerImpl();
-    // The client would store them only after it has released the queues.
-    client.persistConsumerOffset();
-    consumer.shutdown();
-    stopPopService(client);
-  }
-
-  private synchronized void awaitListeners() {
-    closing = true;
+    stopReading();
     try {
-      while (!listenerThreads.isEmpty()) {
-        wait();
+      while (isReading() && !isAbandoned) {
+        TimeUnit.MILLISECONDS.sleep(CLOSE_POLL_INTERVAL.toMillis());
+      }
+      storeLastOffsets();
+      // A renewal after the release would lock the queues again.
+      synchronized (lockRequests) {
+        unlock(
+            Stream.concat(client.queues().stream(), locks.keySet().stream())
+                .collect(Collectors.toSet()));
       }
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
+    } finally {
+      threads.shutdownNow();
+      client.close();
     }
   }
 
-  /**
-   * Ends a thread that the client starts for pop mode and never stops, which keeps the JVM alive.
-   */
-  private static void stopPopService(DefaultMQPushConsumerImpl client) {
+  private void storeLastOffsets() throws InterruptedException {
     try {
-      Field field = DefaultMQPushConsumerImpl.class.getDeclaredField("consumeMessagePopService");
-      field.setAccessible(true);
-      if (field.get(client) instanceof ConsumeMessageService service) {
-        service.shutdown(0);
-      }
-    } catch (ReflectiveOperationException otherVersion) {
-      log.debug("the classic client has no pop service to stop", otherVersion);
+      threads
+          .submit(
+              () -> {
+                readers.offsets().store();
+                return true;
+              })
+          .get(LAST_OFFSETS_WAIT.toMillis(), TimeUnit.MILLISECONDS);
+    } catch (ExecutionException | TimeoutException failure) {
+      log.debug("the last offsets are not stored", failure);
     }
   }
 }

@@ -128,6 +128,19 @@ final class PullReceiver implements Receiver {
   }
 
   @Override
+  public synchronized void holdQueues() {
+    stopping = true;
+    if (current != null) {
+      current.stopReading();
+    }
+  }
+
+  @Override
+  public boolean hasOtherConsumers() {
+    return dispatcher.hasOtherConsumers();
+  }
+
+  @Override
   public synchronized void stopReceiving() {
     stopping = true;
     pause();

@@ -3,6 +3,7 @@ package dev.lanekeeper.pull;
 import dev.lanekeeper.engine.internal.message.QueueGroup;
 import dev.lanekeeper.engine.internal.message.QueueOffset;
 import dev.lanekeeper.engine.internal.message.RawMessage;
+import dev.lanekeeper.engine.internal.restore.Bookmark;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.HashMap;
@@ -56,6 +57,13 @@ final class PulledMessages {
             Optional.of(
                 QueueOffset.of(
                     message.getBrokerName(), message.getQueueId(), message.getQueueOffset())));
+  }
+
+  static Bookmark bookmark(MessageExt message) {
+    return new Bookmark(
+        message.getQueueOffset(),
+        message.getCommitLogOffset(),
+        Instant.ofEpochMilli(message.getStoreTimestamp()));
   }
 
   /** Classic clients before 5.0 end a list of keys with a space. */

@@ -3,67 +3,52 @@ package dev.lanekeeper.pull;
 import dev.lanekeeper.engine.internal.receive.PullClient;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Predicate;
-import org.apache.rocketmq.client.consumer.AllocateMessageQueueStrategy;
+import java.util.Set;
+import java.util.TreeSet;
 import org.apache.rocketmq.client.consumer.rebalance.AllocateMessageQueueAveragely;
 import org.apache.rocketmq.common.message.MessageQueue;
 
 /**
  * Divides the queues of one topic among its workers. Other consumers get the share that the classic
- * client's default strategy gives them, which rocketmq-spring uses too. The broker lists all
- * clients of a group, so the clients of the group's other topics must be left out. During a
- * takeover, a worker also keeps the locked queues that would go to a consumer other than a worker.
- * That consumer does not know the held messages of the queue, and would overtake them. Thread-safe.
+ * client's default strategy gives them, which rocketmq-spring uses too. Immutable.
+ *
+ * @param topic the topic's name without a namespace
+ * @param members all clients of the consumer group, including the workers of its other topics
  */
-final class QueueAllocation implements AllocateMessageQueueStrategy {
+record QueueAllocation(
+    String topic,
+    List<MessageQueue> queues,
+    List<String> members,
+    List<OtherConsumers.Other> others) {
 
-  /** Receives the result of each rebalancing, before the client locks the new queues. */
-  interface Listener {
-    void allocated(List<MessageQueue> queues, int otherConsumers);
-  }
-
-  private final AllocateMessageQueueStrategy evenly = new AllocateMessageQueueAveragely();
-  private final String topic;
-  private final String qualifiedTopic;
-  private final Predicate<MessageQueue> isLocked;
-  private final Listener listener;
-
-  QueueAllocation(
-      String topic, String qualifiedTopic, Predicate<MessageQueue> isLocked, Listener listener) {
-    this.topic = topic;
-    this.qualifiedTopic = qualifiedTopic;
-    this.isLocked = isLocked;
-    this.listener = listener;
-  }
-
-  @Override
-  public List<MessageQueue> allocate(
-      String group, String ownId, List<MessageQueue> queues, List<String> consumerIds) {
-    // The client also subscribes to the group's other topics, and to its retry topic, whose
-    // messages have lost their order.
-    if (queues.isEmpty() || !queues.get(0).getTopic().equals(qualifiedTopic)) {
-      return List.of();
+  /**
+   * Returns the queues of a worker. It keeps those that would go to an ordered listener, which does
+   * not know their held messages and would overtake them. It has none that a concurrent listener
+   * consumes.
+   *
+   * @param held the queues that the worker has locked
+   */
+  Set<MessageQueue> of(String worker, Set<MessageQueue> held) {
+    Set<MessageQueue> own = new TreeSet<>();
+    List<MessageQueue> ofWorkers = new ArrayList<>(queues);
+    for (OtherConsumers.Other other : others) {
+      List<MessageQueue> share = share(other.id(), queues, members);
+      ofWorkers.removeAll(share);
+      if (other.isOrdered()) {
+        share.stream().filter(held::contains).forEach(own::add);
+      }
     }
-    List<String> others = consumerIds.stream().filter(id -> !PullClient.isWorker(id)).toList();
+    // A worker that has reconnected is listed twice, but would take only one share.
     List<String> workers =
-        consumerIds.stream().filter(id -> PullClient.isWorkerOf(id, topic)).toList();
-    List<MessageQueue> ofOthers =
-        others.stream()
-            .flatMap(other -> evenly.allocate(group, other, queues, consumerIds).stream())
-            .toList();
-    List<MessageQueue> ofWorkers =
-        queues.stream().filter(queue -> !ofOthers.contains(queue)).toList();
-    List<MessageQueue> own = new ArrayList<>();
-    if (!ofWorkers.isEmpty() && workers.contains(ownId)) {
-      own.addAll(evenly.allocate(group, ownId, ofWorkers, workers));
-    }
-    ofOthers.stream().filter(isLocked).forEach(own::add);
-    listener.allocated(own, others.size());
+        members.stream().filter(id -> PullClient.isWorkerOf(id, topic)).distinct().toList();
+    own.addAll(share(worker, ofWorkers, workers));
+    others.forEach(other -> own.removeAll(other.consumed()));
     return own;
   }
 
-  @Override
-  public String getName() {
-    return evenly.getName();
+  private List<MessageQueue> share(String id, List<MessageQueue> divided, List<String> ids) {
+    return divided.isEmpty() || !ids.contains(id)
+        ? List.of()
+        : new AllocateMessageQueueAveragely().allocate(topic, id, divided, ids);
   }
 }

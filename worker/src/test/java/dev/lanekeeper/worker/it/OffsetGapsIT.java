@@ -111,6 +111,54 @@ class OffsetGapsIT {
     }
   }
 
+  @Test
+  void pullModeReportsExpiredMessagesDespiteAFilter() throws Exception {
+    LedgerDatabase database = new LedgerDatabase(DatabaseProduct.POSTGRESQL, folder);
+    String[] options = {"--mode=pull", "--tags=plain"};
+    try (PlainStream stream = new PlainStream(folder, broker, "tagged", 1, database)) {
+      try (JavaProcess first = stream.worker(Jars.worker(), options)) {
+        stream.send("A", "finish");
+        stream.awaitApplied();
+        first.terminate();
+        first.await(TIMEOUT);
+      }
+      IntStream.range(0, 10).forEach(i -> stream.sendUnexpected("A", "plain", "finish"));
+      fillOneFileOfTheLog();
+      stream.send("A", "finish");
+      broker.expireMessages();
+      await()
+          .atMost(TIMEOUT)
+          .pollInterval(Duration.ofSeconds(1))
+          .untilAsserted(
+              () ->
+                  assertThat(
+                          stream
+                              .programs()
+                              .operate(
+                                  database,
+                                  "rewind",
+                                  "--to-restore",
+                                  "--dry-run",
+                                  "--name-server=" + broker.nameServer())
+                              .stdout())
+                      .containsPattern("1 +11 +0"));
+
+      try (JavaProcess worker = stream.worker(Jars.worker(), options)) {
+        await()
+            .atMost(TIMEOUT)
+            .until(
+                () ->
+                    stream.pending() == 0
+                        || worker.stderr().contains("messages have expired at the broker"));
+        assertThat(worker.stderr()).contains("had reached offset 1, but now begins at 11");
+        assertThat(stream.pending()).isOne();
+
+        stream.programs().operate(database, "resume", "--accept-loss", "--reason=expired");
+        stream.awaitApplied();
+      }
+    }
+  }
+
   private static void fillOneFileOfTheLog() throws ClientException, IOException {
     broker.createTopic("filler", 1);
     Random random = new Random(1);

@@ -1,19 +1,24 @@
 package dev.lanekeeper.worker.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.testing.BrokerExtension;
+import dev.lanekeeper.testing.Jars;
 import dev.lanekeeper.testing.JavaProcess;
 import dev.lanekeeper.testing.LedgerDatabase;
 import dev.lanekeeper.testing.OnceAndInOrder;
+import dev.lanekeeper.testing.PlainStream;
 import dev.lanekeeper.testing.Programs;
 import dev.lanekeeper.testing.TestBroker;
 import dev.lanekeeper.testing.TestLedger;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -23,7 +28,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests a message whose handler crashes the process. */
 @ExtendWith(BrokerExtension.class)
-@Tag("long")
 class PoisonIT {
   private static final int HALTED = 137;
   private static final int MAX_ATTEMPTS = 3;
@@ -32,7 +36,36 @@ class PoisonIT {
 
   @TempDir Path folder = Path.of("");
 
+  /** A fatal error lets the worker stop in an orderly way, and pull mode has no delivery count. */
+  @Test
+  void messageThatExhaustsTheHeapIsParkedInPullMode(TestBroker broker) throws Exception {
+    LedgerDatabase database = new LedgerDatabase(DatabaseProduct.POSTGRESQL, folder);
+    String[] options = {"--mode=pull", "--max-attempts=2", "--messages-per-transaction=32"};
+    try (PlainStream stream = new PlainStream(folder, broker, "poison-heap", 1, database)) {
+      stream.sendUnexpected("poison", "plain", "exhaust-heap");
+      IntStream.range(0, 100).forEach(i -> stream.send("order-" + i % 30, "finish"));
+      // Nothing is recorded before the first crash, so that one does not count.
+      for (int start = 0; start < 3; start++) {
+        JavaProcess.Result crash = stream.worker(Jars.worker(), options).await(TIMEOUT);
+        assertThat(crash.exitCode()).as(crash.stderr()).isEqualTo(70);
+      }
+
+      try (JavaProcess worker = stream.worker(Jars.worker(), options)) {
+        await()
+            .atMost(TIMEOUT)
+            .failFast(() -> !worker.isAlive())
+            .until(
+                () ->
+                    database
+                        .query("select name from message_group where state = 'parked'")
+                        .equals(List.of("poison")));
+        stream.awaitApplied();
+      }
+    }
+  }
+
   /** Messages that run during the crash are suspected too, but lose at most one attempt. */
+  @Tag("long")
   @Execution(ExecutionMode.CONCURRENT)
   @ParameterizedTest
   @CsvSource({"1,1", "4,2"})

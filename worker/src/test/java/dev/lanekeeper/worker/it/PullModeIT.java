@@ -10,7 +10,6 @@ import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.api.OutboxMessage;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.engine.Lanekeeper;
-import dev.lanekeeper.engine.internal.backlog.BacklogWatch;
 import dev.lanekeeper.testing.BrokerExtension;
 import dev.lanekeeper.testing.ClassicProducer;
 import dev.lanekeeper.testing.ClosedPort;
@@ -247,9 +246,9 @@ class PullModeIT {
                 .build()) {
       keeper.start();
       AtomicInteger sent = new AtomicInteger();
-      // The second reading of the backlog shows offsets that only the other consumer has passed.
+      // In this time, the other consumer stores offsets that only it has passed.
       await()
-          .during(BacklogWatch.POLL_INTERVAL.plusSeconds(5))
+          .during(Duration.ofSeconds(5))
           .atMost(TIMEOUT)
           .pollInterval(Duration.ofMillis(250))
           .failFast(() -> !database.query("select event_id from deferred_message").isEmpty())
@@ -257,7 +256,7 @@ class PullModeIT {
               () -> {
                 sender.sendPlain(
                     "order-" + sent.get() % 7, "event-" + sent.incrementAndGet(), "{}");
-                return database.query("select topic from queue_checkpoint").size() == 2;
+                return !database.query("select topic from queue_checkpoint").isEmpty();
               });
       other.shutdown();
       sender.sendPlain("order-0", "event-" + sent.incrementAndGet(), "{}");
@@ -314,7 +313,11 @@ class PullModeIT {
             library(
                     () -> {
                       // Twice the default of RocketMQ, which is 16.
-                      if (Thread.currentThread().getName().startsWith("ConsumeMessageThread")
+                      if (StackWalker.getInstance()
+                              .walk(
+                                  frames ->
+                                      frames.anyMatch(
+                                          frame -> frame.getMethodName().equals("admit")))
                           && failedReads.incrementAndGet() <= 32) {
                         throw new SQLException("no connection", "08001");
                       }
@@ -438,6 +441,11 @@ class PullModeIT {
     assertFails(programs.run(database, PULL), 78, "consumer group 'pull-errors' does not exist");
     assertFails(
         programs.run(database, PULL, "--namespace=none"), 69, "topic 'pull-errors' does not exist");
+    broker.createGroup("pull-errors", false);
+    assertFails(
+        programs.run(database, PULL, "--sql-filter=a = = 1"),
+        78,
+        "--sql-filter is not valid SQL92");
     try (ClosedPort closed = new ClosedPort()) {
       assertFails(
           programs.run(database, PULL, "--name-server=" + closed.address()),

@@ -69,7 +69,10 @@ class TakeoverIT {
     properties.add("report.url=" + reportUrl);
     try (LocalTestBroker broker =
             LocalTestBroker.startWith(
-                "--proxy-mode=none", "--credentials-file", credentials.toString());
+                LocalTestBroker.STOCK_CLIENT_TIMEOUT,
+                "--proxy-mode=none",
+                "--credentials-file",
+                credentials.toString());
         SpringService service = new SpringService(folder, 3, broker, 1, url);
         Handle database = Jdbi.open(url)) {
       assertThat(broker.endpoints()).isEqualTo("none");

@@ -30,6 +30,13 @@ public final class LocalTestBroker implements TestBroker {
   /** The time after which the proxy has read a changed route or consumer group again. */
   public static final Duration SETTINGS_CACHE_TIME = Duration.ofSeconds(2);
 
+  /**
+   * The option for tests with classic listeners. Their heartbeats are 30 s apart, so the shorter
+   * timeout of the other tests would keep removing them from their group.
+   */
+  public static final String STOCK_CLIENT_TIMEOUT = "--dead-client-timeout=120s";
+
+  private static final int UPDATE_CONSUMER_OFFSET = 15;
   private static final int UPDATE_BROKER_CONFIG = 25;
   private static final int DELETE_TOPIC_IN_BROKER = 215;
   private static final int DELETE_TOPIC_IN_NAMESERVER = 216;
@@ -89,7 +96,10 @@ public final class LocalTestBroker implements TestBroker {
     command.addAll(jar);
     command.addAll(List.of("--data", data.toString()));
     command.addAll(List.of("--port", port, "--namesrv-port", nameServerPort));
-    command.addAll(List.of("--broker-port", brokerPort, "--dead-client-timeout", "20s"));
+    command.addAll(List.of("--broker-port", brokerPort));
+    if (!options.contains(STOCK_CLIENT_TIMEOUT)) {
+      command.add("--dead-client-timeout=20s");
+    }
     command.addAll(options);
     command.add("--with-parent");
     return new ProcessBuilder(command)
@@ -132,6 +142,37 @@ public final class LocalTestBroker implements TestBroker {
     } catch (IOException failure) {
       throw new UncheckedIOException(failure);
     }
+  }
+
+  /** Copies the data folder as a crash of the host would leave it now. */
+  public synchronized Path snapshot() throws IOException, InterruptedException {
+    Path copy = Files.createTempDirectory("lanekeeper-snapshot").resolve("data");
+    String pid = Long.toString(process.pid());
+    Tool.at(Path.of("kill")).run(data, "-STOP", pid);
+    try {
+      Tool.at(Path.of("cp")).run(data, "-R", data.toString(), copy.toString());
+    } finally {
+      Tool.at(Path.of("kill")).run(data, "-CONT", pid);
+    }
+    return copy;
+  }
+
+  /** Kills the broker, and starts it without everything that it has stored since a snapshot. */
+  public synchronized void crashBackTo(Path snapshot) throws IOException, InterruptedException {
+    kill();
+    Files.move(data, snapshot.resolveSibling("lost"));
+    Files.move(snapshot, data);
+    startAgain();
+  }
+
+  /** Sets a consumer group's offset in the first queue, even beyond the queue's end. */
+  public void storeOffset(String group, String topic, long offset) {
+    request(
+        "broker",
+        UPDATE_CONSUMER_OFFSET,
+        "\"consumerGroup\":\"%s\",\"topic\":\"%s\",\"queueId\":\"0\",\"commitOffset\":\"%d\""
+            .formatted(group, topic, offset),
+        "");
   }
 
   /** Sends SIGTERM, which persists offsets and order locks, and waits for the process to exit. */

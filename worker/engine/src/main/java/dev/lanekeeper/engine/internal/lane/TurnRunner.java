@@ -89,7 +89,15 @@ final class TurnRunner {
     Lanes.Turn turn = lanes.take(mayShare ? processing.maxBatch() : 1).orElse(null);
     if (turn instanceof Lanes.Turn.Messages messages) {
       slot.onAbandon(ending -> pool.execute(other -> end(messages, ending.get())));
-      Outcome outcome = attempt(messages, slot);
+      Outcome outcome;
+      try {
+        outcome = attempt(messages, slot);
+      } catch (VirtualMachineError fatal) {
+        // The stopping worker would otherwise wait for these messages until its drain time is over.
+        lanes.stop();
+        end(messages, new Outcome.Split(messages.envelopes()));
+        throw fatal;
+      }
       suspendSharingIfSlow(slot.handlerTime(), messages.tasks().size());
       end(messages, outcome);
     } else if (turn instanceof Lanes.Turn.Loads loads) {

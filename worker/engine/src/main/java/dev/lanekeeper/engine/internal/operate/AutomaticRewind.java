@@ -3,11 +3,13 @@ package dev.lanekeeper.engine.internal.operate;
 import dev.lanekeeper.common.broker.NameServers;
 import dev.lanekeeper.engine.internal.restore.LossSettings;
 import dev.lanekeeper.engine.internal.restore.LossWatch;
+import dev.lanekeeper.engine.internal.restore.OnLostCommits;
 import dev.lanekeeper.engine.internal.store.Leases;
 import dev.lanekeeper.engine.internal.store.consumer.CommitLoss;
 import dev.lanekeeper.engine.internal.store.consumer.CommitLosses;
 import dev.lanekeeper.engine.internal.store.consumer.ConsumerListener;
 import dev.lanekeeper.engine.internal.store.consumer.ConsumerPauses;
+import dev.lanekeeper.engine.internal.store.consumer.Mode;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
@@ -30,6 +32,7 @@ public final class AutomaticRewind implements Runnable {
   private final Jdbi jdbi;
   private final NameServers nameServers;
   private final String topic;
+  private final Mode mode;
   private final String consumerGroup;
   private final CommitLosses losses;
   private final Leases leases;
@@ -41,6 +44,7 @@ public final class AutomaticRewind implements Runnable {
   public AutomaticRewind(
       Jdbi jdbi, NameServers nameServers, LossSettings settings, ConsumerListener listener) {
     this.topic = settings.topic();
+    this.mode = settings.mode();
     this.consumerGroup = settings.consumerGroup();
     this.leases = new Leases(consumerGroup, settings.workerId());
     this.jdbi = jdbi;
@@ -56,6 +60,7 @@ public final class AutomaticRewind implements Runnable {
     Optional<CommitLoss> loss =
         status.losses().stream()
             .filter(open -> open.topic().equals(topic) && !open.detectedAt().equals(abandoned))
+            .filter(open -> OnLostCommits.REWIND.rewinds(open.cause(), mode))
             .findFirst();
     if (loss.isEmpty()
         || !status.unpausedWorkers().isEmpty()

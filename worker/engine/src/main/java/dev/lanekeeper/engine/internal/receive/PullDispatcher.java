@@ -4,9 +4,11 @@ import dev.lanekeeper.common.broker.ReceiptHandle;
 import dev.lanekeeper.common.output.CountText;
 import dev.lanekeeper.engine.internal.lane.Batch;
 import dev.lanekeeper.engine.internal.lane.DeliveredMessage;
+import dev.lanekeeper.engine.internal.message.QueueOffset;
 import dev.lanekeeper.engine.internal.message.RawMessage;
 import dev.lanekeeper.engine.internal.receive.order.QueueOrder;
 import dev.lanekeeper.engine.internal.restore.LossGuard;
+import dev.lanekeeper.engine.internal.restore.QueueHistory;
 import dev.lanekeeper.engine.internal.store.QueueKey;
 import dev.lanekeeper.engine.internal.trace.DeliveryTrace;
 import io.opentelemetry.api.trace.Span;
@@ -40,18 +42,38 @@ public final class PullDispatcher {
     boolean isLocked();
 
     /** Sets the offset at which the consumer group continues. */
-    void advanceTo(long offset);
+    void advanceTo(long offset) throws InterruptedException;
   }
 
   private final Receiver.Parts parts;
   private final QueueOrder order;
   private final LossGuard guard;
+  private final QueueHistory history;
   private volatile boolean hasOtherConsumers;
 
-  public PullDispatcher(Receiver.Parts parts, QueueOrder order, LossGuard guard) {
+  public PullDispatcher(Receiver.Parts parts, QueueOrder order, QueueHistory history) {
     this.parts = parts;
     this.order = order;
-    this.guard = guard;
+    this.history = history;
+    this.guard = history.guard();
+  }
+
+  public QueueHistory history() {
+    return history;
+  }
+
+  /**
+   * Reports the offset at which a queue continues, so that a loss is detected without a message.
+   *
+   * @param storedAfter a time before the broker stored the message at this offset
+   */
+  public void continuesAt(QueueOffset next, Instant storedAfter) {
+    guard.acknowledgedBelow(next, storedAfter);
+  }
+
+  /** Returns whether the consumer group has consumers other than workers. */
+  public boolean hasOtherConsumers() {
+    return hasOtherConsumers;
   }
 
   /**

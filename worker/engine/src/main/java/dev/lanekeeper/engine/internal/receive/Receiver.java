@@ -67,6 +67,17 @@ public interface Receiver {
    */
   void resume();
 
+  /** Returns whether the consumer group is known to have consumers other than workers. */
+  default boolean hasOtherConsumers() {
+    return false;
+  }
+
+  /**
+   * Stops receiving, but keeps the queues that it has locked until {@link #stopReceiving}. Does not
+   * block.
+   */
+  default void holdQueues() {}
+
   /** Stops receiving permanently. Does not block. */
   void stopReceiving();
 

@@ -8,6 +8,7 @@ import dev.lanekeeper.engine.internal.store.Inbox;
 import dev.lanekeeper.engine.internal.store.consumer.CommitLoss;
 import dev.lanekeeper.engine.internal.store.consumer.CommitLosses;
 import dev.lanekeeper.engine.internal.store.consumer.LossCause;
+import dev.lanekeeper.engine.internal.store.consumer.Mode;
 import dev.lanekeeper.engine.internal.store.consumer.WorkerRows;
 import java.time.Duration;
 import java.time.Instant;
@@ -23,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import org.jdbi.v3.core.Handle;
 
 /**
@@ -91,6 +93,7 @@ final class Audit {
   /** The recorded offsets that are higher than their queue's first offset without a record. */
   private final Set<QueueOffset> offsetsAfterGap = new HashSet<>();
 
+  private final Set<String> truncatedQueues = new HashSet<>();
   private boolean foundOlderWorker;
   private Optional<Gap> gap = Optional.empty();
 
@@ -98,7 +101,7 @@ final class Audit {
   Audit(Handle handle, LossSettings settings, ExpectedCommits.Snapshot expected) {
     this.handle = handle;
     this.settings = settings;
-    this.expected = expected;
+
     this.now = Dialect.of(handle).now(handle);
     // Read in this order: the time when the inbox was last scanned, settled_offset, the
     // checkpoints. A concurrent CheckpointWriter copies offsets from the inbox to settled_offset,
@@ -112,15 +115,62 @@ final class Audit {
                 () -> new TopicState(now, Instant.EPOCH, Instant.EPOCH, false, Optional.empty()));
     this.settledOffsetRows = settings.settledOffsets().read(handle);
     this.checkpoints = settings.checkpoints().read(handle);
+    expected
+        .checkpoints()
+        .forEach(
+            (queue, known) -> {
+              Instant knownAt = known.reuse().map(Checkpoints.Reuse::at).orElse(Instant.EPOCH);
+              if (reuse(queue).filter(reuse -> reuse.at().isAfter(knownAt)).isPresent()) {
+                truncatedQueues.add(queue);
+              }
+            });
+    this.expected = expected.without(truncatedQueues);
     checkpoints.forEach(
         (queue, checkpoint) -> firstUnrecordedOffset.put(queue, checkpoint.nextOffset()));
     settledOffsetRows.forEach(this::add);
     if (!hasGaps()) {
-      foundOlderWorker =
-          !settings
-              .settledOffsets()
-              .scanApplied(handle, scanStart(), now.plus(MAX_TIME_ERROR), this::add);
+      foundOlderWorker = !scan(scanStart(), now.plus(MAX_TIME_ERROR), this::add);
     }
+  }
+
+  /**
+   * Scans a period like {@link SettledOffsets#scanApplied}, but leaves out the offsets of messages
+   * that the broker has lost.
+   */
+  private boolean scan(Instant since, Instant until, Consumer<QueueOffset> action) {
+    Instant end =
+        checkpoints.values().stream()
+            .flatMap(checkpoint -> checkpoint.reuse().stream())
+            .map(Checkpoints.Reuse::at)
+            .filter(at -> at.isAfter(since) && at.isBefore(until))
+            .min(Comparator.naturalOrder())
+            .orElse(until);
+    boolean isComplete =
+        settings
+            .settledOffsets()
+            .scanApplied(
+                handle,
+                since,
+                end,
+                found -> {
+                  if (reuse(found.queue())
+                      .filter(reuse -> reuse.at().isAfter(since) && found.offset() >= reuse.from())
+                      .isEmpty()) {
+                    action.accept(found);
+                  }
+                });
+    return (end.equals(until) || scan(end, until, action)) && isComplete;
+  }
+
+  private Optional<Checkpoints.Reuse> reuse(String queue) {
+    return Optional.ofNullable(checkpoints.get(queue)).flatMap(Checkpoint::reuse);
+  }
+
+  /**
+   * Returns the queues that the broker has shortened since this worker last read their checkpoints.
+   */
+  Set<String> truncatedQueues() {
+    return truncatedQueues;
   }
 
   private Instant scanStart() {
@@ -161,7 +211,8 @@ final class Audit {
   Optional<CommitLoss> findLoss() {
     Optional<CommitLoss> recorded =
         new CommitLosses(settings.consumerGroup()).find(handle, settings.topic());
-    if (recorded.isPresent() || isOutdated()) {
+    // Another worker may have seen only a gap, where this one can prove a restore.
+    if (isOutdated() || recorded.filter(loss -> loss.cause().isCertain()).isPresent()) {
       return recorded;
     }
     Optional<CommitLoss> lost =
@@ -169,8 +220,8 @@ final class Audit {
             .or(this::missingCheckpoint)
             .or(this::missingOffset)
             .map(evidence -> loss(LossCause.RESTORE, evidence, RESET_MARGIN));
-    if (lost.isPresent()) {
-      return lost;
+    if (lost.isPresent() || recorded.isPresent()) {
+      return lost.or(() -> recorded);
     }
     gap = findGap();
     return gap.map(Gap::loss);
@@ -195,6 +246,9 @@ final class Audit {
 
   /** Returns the brokers on which the topic was deleted and created again. */
   Set<String> recreatedBrokers() {
+    if (settings.mode() == Mode.PULL) {
+      return Set.of(); // Its bookmarks need no estimate from the clocks of producers.
+    }
     Set<String> brokers = new TreeSet<>();
     expected
         .startingPoints()
@@ -238,12 +292,12 @@ final class Audit {
   }
 
   private Optional<String> missingCheckpoint() {
-    for (Map.Entry<String, Long> entry : new TreeMap<>(expected.checkpoints()).entrySet()) {
+    for (Map.Entry<String, Checkpoint> entry : new TreeMap<>(expected.checkpoints()).entrySet()) {
       String queue = entry.getKey();
       if (!checkpoints.containsKey(queue)) {
         return Optional.of("the checkpoint of queue " + queue + " has disappeared");
       }
-      Optional<String> missing = missingBelow(queue, entry.getValue());
+      Optional<String> missing = missingBelow(queue, entry.getValue().nextOffset());
       if (missing.isPresent()) {
         return missing;
       }
@@ -314,17 +368,14 @@ final class Audit {
     Instant until = scanStart();
     Duration period = FIRST_SCAN_PERIOD;
     while (isExact(queue) && firstUnrecordedOffset(queue) < offset && until.isAfter(earliest)) {
-      settings
-          .settledOffsets()
-          .scanApplied(
-              handle,
-              notBeforeRecreation(until.minus(period)),
-              until,
-              found -> {
-                if (isExact(found.queue())) {
-                  add(found);
-                }
-              });
+      scan(
+          notBeforeRecreation(until.minus(period)),
+          until,
+          found -> {
+            if (isExact(found.queue())) {
+              add(found);
+            }
+          });
       until = until.minus(period);
       period = Collections.min(List.of(period.multipliedBy(4), MAX_SCAN_PERIOD));
     }

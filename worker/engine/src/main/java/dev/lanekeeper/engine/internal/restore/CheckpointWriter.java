@@ -7,7 +7,9 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
@@ -45,7 +47,8 @@ final class CheckpointWriter {
    */
   Map<String, Checkpoint> write(Handle handle, Audit audit, boolean last) {
     Map<String, BrokerPosition> positions = audit.expected().positions();
-    recentPositions.addLast(positions);
+    recentPositions.forEach(earlier -> earlier.keySet().removeAll(audit.truncatedQueues()));
+    recentPositions.addLast(new HashMap<>(positions));
     Map<String, BrokerPosition> delayed =
         recentPositions.size() > DELAYED_UPDATES ? recentPositions.removeFirst() : Map.of();
     Map<String, BrokerPosition> followed = audit.hasGaps() && !last ? delayed : positions;
@@ -83,7 +86,8 @@ final class CheckpointWriter {
         offset,
         audit.isExact(queue),
         sentAt,
-        offset == current.nextOffset() ? current.advancedAt() : audit.now());
+        offset == current.nextOffset() ? current.advancedAt() : audit.now(),
+        current.reuse());
   }
 
   /**
@@ -95,13 +99,18 @@ final class CheckpointWriter {
       Audit audit, @Nullable Checkpoint current, BrokerPosition position) {
     Instant sentAt = position.storedAfter(audit.now());
     if (current == null) {
-      return new Checkpoint(position.offset(), !audit.hasGaps(), sentAt, audit.now());
+      return new Checkpoint(
+          position.offset(), !audit.hasGaps(), sentAt, audit.now(), Optional.empty());
     }
     if (current.exact() || audit.hasGaps()) {
       return current;
     }
     return new Checkpoint(
-        Math.max(current.nextOffset(), position.offset()), true, sentAt, audit.now());
+        Math.max(current.nextOffset(), position.offset()),
+        true,
+        sentAt,
+        audit.now(),
+        current.reuse());
   }
 
   /**

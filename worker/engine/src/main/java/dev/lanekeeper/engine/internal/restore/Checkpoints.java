@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jdbi.v3.core.Handle;
-import org.jdbi.v3.core.mapper.Nested;
 import org.jdbi.v3.core.statement.PreparedBatch;
 import org.jdbi.v3.core.statement.SqlStatement;
 
@@ -108,7 +107,7 @@ public record Checkpoints(String consumerGroup, String topic) {
 
   private static final String SELECT_QUEUES =
       """
-      select queue_name, next_offset, exact, sent_at, advanced_at
+      select queue_name, next_offset, exact, sent_at, advanced_at, reused_from, reused_at
         from queue_checkpoint
        where consumer_group = :consumer_group and topic = :topic
       """;
@@ -126,6 +125,14 @@ public record Checkpoints(String consumerGroup, String topic) {
       update queue_checkpoint
          set next_offset = :next_offset, exact = :exact, sent_at = :sent_at,
              advanced_at = :advanced_at
+       where consumer_group = :consumer_group and topic = :topic and queue_name = :queue_name
+      """;
+
+  private static final String REUSE_OFFSETS =
+      """
+      update queue_checkpoint
+         set next_offset = least(next_offset, :reused_from), reused_from = :reused_from,
+             reused_at = current_timestamp
        where consumer_group = :consumer_group and topic = :topic and queue_name = :queue_name
       """;
 
@@ -153,10 +160,31 @@ public record Checkpoints(String consumerGroup, String topic) {
    * @param nextOffset the offset below which the database has the results of all messages
    * @param exact whether every later offset is recorded before it is acknowledged
    * @param sentAt a time before the broker stored the message at {@code nextOffset}
+   * @param reuse the last time that the broker lost the end of the queue
    */
-  record Checkpoint(long nextOffset, boolean exact, Instant sentAt, Instant advancedAt) {}
+  record Checkpoint(
+      long nextOffset, boolean exact, Instant sentAt, Instant advancedAt, Optional<Reuse> reuse) {}
 
-  private record QueueRow(String queueName, @Nested Checkpoint checkpoint) {}
+  /** Records from before {@code at} do not count for the offsets that begin with {@code from}. */
+  record Reuse(long from, Instant at) {}
+
+  private record QueueRow(
+      String queueName,
+      long nextOffset,
+      boolean exact,
+      Instant sentAt,
+      Instant advancedAt,
+      Optional<Long> reusedFrom,
+      Optional<Instant> reusedAt) {
+    Checkpoint checkpoint() {
+      return new Checkpoint(
+          nextOffset,
+          exact,
+          sentAt,
+          advancedAt,
+          reusedAt.map(at -> new Reuse(reusedFrom.orElseThrow(), at)));
+    }
+  }
 
   /**
    * The state that is common to all checkpoints of a topic.
@@ -249,10 +277,21 @@ public record Checkpoints(String consumerGroup, String topic) {
   void restart(Handle handle, List<String> queues) {
     for (String queue : queues) {
       bind(handle.createUpdate(DELETE_QUEUE)).bind("queue_name", queue).execute();
-      new SettledOffsets(consumerGroup, topic)
-          .deleteBelow(handle, new QueueOffset(queue, Long.MAX_VALUE));
+      new SettledOffsets(consumerGroup, topic).deleteFrom(handle, new QueueOffset(queue, 0));
     }
     bind(handle.createUpdate(MARK_RECREATED)).execute();
+  }
+
+  /**
+   * Moves a checkpoint back, because the offsets from the given one on can have other messages now.
+   */
+  void reuseOffsets(Handle handle, QueueOffset from) {
+    lock(handle);
+    bind(handle.createUpdate(REUSE_OFFSETS))
+        .bind("queue_name", from.queue())
+        .bind("reused_from", from.offset())
+        .execute();
+    new SettledOffsets(consumerGroup, topic).deleteFrom(handle, from);
   }
 
   void create(Handle handle, Optional<Duration> inboxRetention) {

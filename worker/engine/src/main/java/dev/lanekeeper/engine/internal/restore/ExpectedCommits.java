@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 
 /**
  * The commits that this worker expects to find in the database, as known from the broker's
@@ -27,7 +28,7 @@ final class ExpectedCommits {
 
   private final Map<String, BrokerPosition> positions = new HashMap<>();
   private final Map<String, BrokerPosition> startingPoints = new HashMap<>();
-  private final Map<String, Long> checkpoints = new HashMap<>();
+  private final Map<String, Checkpoints.Checkpoint> checkpoints = new HashMap<>();
   private final Set<QueueOffset> settled = new HashSet<>();
   private final Deque<Commit> commits = new ArrayDeque<>();
   private final Optional<Duration> inboxRetention;
@@ -46,7 +47,7 @@ final class ExpectedCommits {
    * @param positions the first unacknowledged offset of each queue, as last reported by the broker
    * @param startingPoints the first such offset reported for each queue since the checkpoints were
    *     last updated
-   * @param checkpoints the offsets of the checkpoints after that update
+   * @param checkpoints the checkpoints after that update
    * @param settled the offsets that this worker has recorded in {@code settled_offset}, and that no
    *     checkpoint covers yet
    * @param applied the messages that this worker applied last
@@ -57,11 +58,32 @@ final class ExpectedCommits {
   record Snapshot(
       Map<String, BrokerPosition> positions,
       Map<String, BrokerPosition> startingPoints,
-      Map<String, Long> checkpoints,
+      Map<String, Checkpoints.Checkpoint> checkpoints,
       Set<QueueOffset> settled,
       List<IncomingMessage> applied,
       Instant resolvedAt,
-      boolean hadOtherConsumers) {}
+      boolean hadOtherConsumers) {
+
+    /** Returns a copy that expects no offsets of the given queues. */
+    Snapshot without(Set<String> queues) {
+      return new Snapshot(
+          without(positions, queues),
+          without(startingPoints, queues),
+          without(checkpoints, queues),
+          settled.stream()
+              .filter(offset -> !queues.contains(offset.queue()))
+              .collect(Collectors.toSet()),
+          applied,
+          resolvedAt,
+          hadOtherConsumers);
+    }
+
+    private static <T> Map<String, T> without(Map<String, T> byQueue, Set<String> queues) {
+      Map<String, T> rest = new HashMap<>(byQueue);
+      rest.keySet().removeAll(queues);
+      return rest;
+    }
+  }
 
   ExpectedCommits(Optional<Duration> inboxRetention, LongSupplier nanoTime) {
     this.inboxRetention = inboxRetention;
@@ -116,14 +138,28 @@ final class ExpectedCommits {
     return !checkpoints.keySet().containsAll(startingPoints.keySet());
   }
 
-  /** Records the committed checkpoints that were computed from a snapshot. */
-  synchronized void checkpointed(Snapshot used, Map<String, Checkpoints.Checkpoint> committed) {
+  /** Records the committed checkpoints that were computed from an audit. */
+  synchronized void checkpointed(Audit audit, Map<String, Checkpoints.Checkpoint> committed) {
+    Snapshot used = audit.expected();
+    audit.truncatedQueues().forEach(this::forget);
     used.startingPoints().forEach(startingPoints::remove);
     if (used.hadOtherConsumers()) {
       hadOtherConsumers = hasOtherConsumers;
     }
-    committed.forEach((queue, checkpoint) -> checkpoints.put(queue, checkpoint.nextOffset()));
-    settled.removeIf(offset -> offset.offset() < checkpoints.getOrDefault(offset.queue(), 0L));
+    checkpoints.putAll(committed);
+    settled.removeIf(
+        offset -> {
+          Checkpoints.Checkpoint checkpoint = checkpoints.get(offset.queue());
+          return checkpoint != null && offset.offset() < checkpoint.nextOffset();
+        });
+  }
+
+  /** Stops expecting the offsets of a queue, because the broker uses some of them again. */
+  synchronized void forget(String queue) {
+    positions.remove(queue);
+    startingPoints.remove(queue);
+    checkpoints.remove(queue);
+    settled.removeIf(offset -> offset.queue().equals(queue));
   }
 
   synchronized Snapshot snapshot() {

@@ -161,14 +161,14 @@ public final class LossWatch implements Runnable {
     }
     Audit audit = guard.audit(handle);
     if (audit.gap().isPresent()) {
-      offsets.ifPresent(known -> recordAndPause(handle, audit.diagnose(known)));
+      offsets.ifPresent(known -> recordAndPause(handle, settings, audit.diagnose(known)));
     } else if (guard.isBlocked()) {
-      guard.loss().ifPresent(loss -> recordAndPause(handle, loss));
+      guard.loss().ifPresent(loss -> recordAndPause(handle, settings, loss));
     } else if (!audit.recreatedBrokers().isEmpty()) {
       audit.recreatedBrokers().forEach(broker -> restart(handle, audit, broker));
     } else {
       Map<String, Checkpoints.Checkpoint> written = writer.write(handle, audit, last);
-      handle.afterCommit(() -> guard.expectations().checkpointed(audit.expected(), written));
+      handle.afterCommit(() -> guard.expectations().checkpointed(audit, written));
     }
     return audit;
   }
@@ -190,7 +190,7 @@ public final class LossWatch implements Runnable {
    * Records the loss, and pauses the consumer group unless it is already paused. An operator's
    * pause is not replaced, because an automatic rewind would then end it.
    */
-  private void recordAndPause(Handle handle, CommitLoss loss) {
+  static void recordAndPause(Handle handle, LossSettings settings, CommitLoss loss) {
     new CommitLosses(settings.consumerGroup()).add(handle, loss);
     ConsumerPauses pauses = new ConsumerPauses();
     if (pauses.current(handle, settings.consumerGroup()).isEmpty()) {

@@ -1,9 +1,21 @@
 package dev.lanekeeper.engine.internal.restore;
 
+import dev.lanekeeper.engine.internal.store.consumer.LossCause;
+import dev.lanekeeper.engine.internal.store.consumer.Mode;
+
 /** What workers do when the database has lost commits. */
 public enum OnLostCommits {
   /** Pause the consumer group until an operator decides. */
   PAUSE,
   /** Pause, reset the offsets so that the lost messages are redelivered, and continue. */
-  REWIND
+  REWIND;
+
+  /**
+   * Returns whether workers try a rewind by themselves. Pull mode shares its consumer group with
+   * the listener that it has replaced, and a rewind would repeat what that listener has applied
+   * since.
+   */
+  public boolean rewinds(LossCause cause, Mode mode) {
+    return this == REWIND && (cause.isCertain() || mode != Mode.PULL);
+  }
 }

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Updates this worker's row in the database, and checks the rows of other workers for crashes and
- * different rules. Run by one thread.
+ * different rules. Thread-safe.
  */
 final class Heartbeat implements Runnable {
   private static final Logger log = LoggerFactory.getLogger(Heartbeat.class);
@@ -40,6 +40,8 @@ final class Heartbeat implements Runnable {
   private volatile boolean mayHaveCrashed;
   private final String id;
   private boolean hasRow;
+  private volatile boolean isStopping;
+  private volatile boolean hasFailed;
   private WorkerState reportedState = WorkerState.RECEIVING;
   private int reportedRunning;
   private List<Condition> reportedConditions = List.of();
@@ -96,11 +98,14 @@ final class Heartbeat implements Runnable {
     }
   }
 
-  private void beat() {
+  private synchronized void beat() {
     boolean wasAdmitted = admission.isAdmitted();
     WorkerState state =
-        isPaused.getAsBoolean() || !wasAdmitted ? WorkerState.PAUSED : WorkerState.RECEIVING;
-    int runningCount = running.getAsInt();
+        isPaused.getAsBoolean() || !wasAdmitted || isStopping
+            ? WorkerState.PAUSED
+            : WorkerState.RECEIVING;
+    // A rewind must wait for a stopping worker, which still stores offsets.
+    int runningCount = Math.max(running.getAsInt(), isStopping ? 1 : 0);
     WorkerHealth current = admission.describe(health.get());
     boolean hasChanged =
         !current.conditions().equals(reportedConditions)
@@ -166,8 +171,26 @@ final class Heartbeat implements Runnable {
     }
   }
 
-  /** Records that the worker has stopped cleanly. */
+  /** Reports that the worker receives no further messages. */
+  void reportStopping() {
+    isStopping = true;
+    beat();
+  }
+
+  /** Notes a fatal error, which a message may have caused. */
+  void markFailed() {
+    hasFailed = true;
+  }
+
+  /** Records that the worker has stopped. After a fatal error, that counts as a crash. */
   void end() {
-    jdbi.useTransaction(handle -> rows.stop(handle, worker.consumerGroup(), id));
+    jdbi.useTransaction(
+        handle -> {
+          if (hasFailed) {
+            crashes.declareGone(handle, worker.consumerGroup(), id);
+          } else {
+            rows.stop(handle, worker.consumerGroup(), id);
+          }
+        });
   }
 }

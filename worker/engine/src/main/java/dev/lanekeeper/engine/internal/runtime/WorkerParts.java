@@ -41,6 +41,7 @@ import dev.lanekeeper.engine.internal.restore.LossGuard;
 import dev.lanekeeper.engine.internal.restore.LossSettings;
 import dev.lanekeeper.engine.internal.restore.LossWatch;
 import dev.lanekeeper.engine.internal.restore.OnLostCommits;
+import dev.lanekeeper.engine.internal.restore.QueueHistory;
 import dev.lanekeeper.engine.internal.schema.Schema;
 import dev.lanekeeper.engine.internal.settings.ConsumerSettings;
 import dev.lanekeeper.engine.internal.settings.EngineSetting;
@@ -110,6 +111,7 @@ final class WorkerParts {
   final IdleTimer idleTimer;
   final PauseWatch pause;
   final Heartbeat heartbeat;
+  final Optional<Handover> handover;
   private final Admission admission;
   private final CircuitBreaker processingBreaker;
   private final CircuitBreaker receiveBreaker;
@@ -144,7 +146,8 @@ final class WorkerParts {
     this.timer = threads.scheduler("timer", 1);
     SharingAdvice advice = new SharingAdvice(consumer.spelling(), System::nanoTime);
     this.processEvents = new ProcessEvents(registry, consumer.spelling(), activity);
-    this.consumerEvents = new ConsumerEvents(registry, topic, settings.onLostCommits());
+    this.consumerEvents =
+        new ConsumerEvents(registry, topic, settings.onLostCommits(), settings.mode());
     BrokerEvents brokerEvents = new BrokerEvents(registry, topic, activity, System::nanoTime);
     OutageLog outageLog = new OutageLog();
     this.processingBreaker =
@@ -316,7 +319,11 @@ final class WorkerParts {
                           nameServers.orElseThrow(),
                           consumer.subscriptions(),
                           receiverParts,
-                          new PullDispatcher(receiverParts, order, lossGuard));
+                          new PullDispatcher(
+                              receiverParts,
+                              order,
+                              new QueueHistory(
+                                  database.jdbi(), lossGuard, pipeline.decoder(), consumerEvents)));
             };
     this.recovery =
         new Recovery(
@@ -337,7 +344,7 @@ final class WorkerParts {
                 backlogWatch(
                     endpoint,
                     receiveSettings,
-                    lossGuard,
+                    Optional.of(lossGuard).filter(guard -> settings.mode() != Mode.PULL),
                     brokerEvents,
                     brokers,
                     () -> isOutage() || isPaused()));
@@ -353,6 +360,8 @@ final class WorkerParts {
             + group
             + ", "
             + (context.deliversLocally() ? "no broker" : broker.endpoints());
+    this.handover =
+        settings.mode() == Mode.PULL ? Optional.of(new Handover(this)) : Optional.empty();
     this.tasks = new WorkerTasks(this, consumer, settings);
     this.housekeeping =
         new Housekeeping(
@@ -368,6 +377,7 @@ final class WorkerParts {
    * queue's acknowledged offset to the {@link LossGuard}, which compares it with the database to
    * detect lost commits.
    *
+   * @param guard empty in pull mode, whose readers report the offsets after they have verified them
    * @param isOutage whether receiving or processing has an outage, or the consumer group is paused.
    *     While this is true, a queue that does not advance is not reported as blocked, and no
    *     offsets are passed to the guard
@@ -375,7 +385,7 @@ final class WorkerParts {
   private static BacklogWatch backlogWatch(
       NameServers nameServers,
       ReceiveSettings settings,
-      LossGuard guard,
+      Optional<LossGuard> guard,
       BrokerEvents events,
       BrokerWatch brokers,
       BooleanSupplier isOutage) {
@@ -389,13 +399,15 @@ final class WorkerParts {
             queues,
             isOutage,
             states -> {
-              if (!isOutage.getAsBoolean()) {
+              if (guard.isPresent() && !isOutage.getAsBoolean()) {
                 Instant now = Clock.systemUTC().instant();
                 states.forEach(
                     state ->
-                        guard.acknowledgedBelow(
-                            new QueueOffset(state.name(), state.consumerOffset()),
-                            state.oldest().orElse(now)));
+                        guard
+                            .get()
+                            .acknowledgedBelow(
+                                new QueueOffset(state.name(), state.consumerOffset()),
+                                state.oldest().orElse(now)));
               }
             });
     events.registerBacklogGauges(

@@ -19,6 +19,8 @@ import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +44,7 @@ public final class WorkerRuntime {
   private final AtomicBoolean failed = new AtomicBoolean();
   private boolean started;
   private boolean drained;
+  private CompletableFuture<Boolean> halted = CompletableFuture.completedFuture(true);
   private volatile boolean stopped;
   private volatile @Nullable Deadline stopDeadline;
 
@@ -105,6 +108,7 @@ public final class WorkerRuntime {
    */
   private void fail(Throwable error) {
     if (failed.compareAndSet(false, true)) {
+      parts.heartbeat.markFailed();
       try {
         context.onFatal().accept(error);
       } finally {
@@ -121,11 +125,36 @@ public final class WorkerRuntime {
     if (stopDeadline == null) {
       stopDeadline = Deadline.after(drainTime.total(), System::nanoTime);
       parts.health.stopping();
-      parts.receiver.stopReceiving();
-      parts.lanes.stop();
       parts.requests.shutdown();
+      parts
+          .handover
+          .filter(handover -> started && !failed.get() && !parts.lanes.isHalted())
+          .ifPresentOrElse(this::haltAfter, this::halt);
     }
     return stopDeadline;
+  }
+
+  /**
+   * Gives the handover three quarters of the time for messages. The rest is for running handlers.
+   */
+  private void haltAfter(Handover handover) {
+    Deadline deadline =
+        Deadline.after(drainTime.work().multipliedBy(3).dividedBy(4), System::nanoTime);
+    parts.receiver.holdQueues();
+    halted =
+        CompletableFuture.runAsync(
+                () -> handover.finishDeferred(deadline), threads.scheduler("handover", 1))
+            .orTimeout(deadline.remaining().toNanos(), TimeUnit.NANOSECONDS)
+            .handle(
+                (finished, failure) -> {
+                  halt();
+                  return true;
+                });
+  }
+
+  private void halt() {
+    parts.receiver.stopReceiving();
+    parts.lanes.stop();
   }
 
   /** Stops the worker unless it has stopped, and returns whether all its messages were finished. */
@@ -163,6 +192,7 @@ public final class WorkerRuntime {
 
   /** Runs the shutdown steps. Each gets the remaining time, minus a reserve for the later steps. */
   private boolean drain(Deadline deadline) throws InterruptedException {
+    halted.join();
     Duration half = drainTime.disconnectTimeout().dividedBy(2);
     Duration quarter = half.dividedBy(2);
     boolean finished =

@@ -146,7 +146,7 @@ final class WorkerTasks {
                 background("statistics of the inbox", SECOND.multipliedBy(30), this::measureInbox),
                 urgent("other workers", SECOND, parts.heartbeat)
                     .always()
-                    .atStop(this::recordCleanStop)));
+                    .atStop(this::recordStop)));
     settings
         .retention()
         .map(retention -> new Purge(database.jdbi(), consumerGroup, parts.workerId, retention))
@@ -248,9 +248,10 @@ final class WorkerTasks {
     parts.consumerEvents.setInboxBytes(bytes.orElse(0));
   }
 
-  private void recordCleanStop() {
+  private void recordStop() {
     processing.pendingWrites().flush();
     parts.heartbeat.end();
+    parts.handover.ifPresent(Handover::reportRest);
   }
 
   /** Warns if the stopped worker could not undo all attempts that must not count. */

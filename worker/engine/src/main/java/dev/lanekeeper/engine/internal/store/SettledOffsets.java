@@ -54,6 +54,13 @@ public record SettledOffsets(String consumerGroup, String topic) {
          and queue_name = :queue_name and queue_offset < :queue_offset
       """;
 
+  private static final String DELETE_FROM =
+      """
+      delete from settled_offset
+       where consumer_group = :consumer_group and topic = :topic and queue_name = :queue_name
+         and queue_offset >= :queue_offset
+      """;
+
   private static final int FETCH_SIZE = 10_000;
 
   /**
@@ -88,6 +95,11 @@ public record SettledOffsets(String consumerGroup, String topic) {
   /** Deletes the rows of a queue that lie before an offset. */
   public void deleteBelow(Handle handle, QueueOffset offset) {
     update(handle, DELETE_BELOW, List.of(offset));
+  }
+
+  /** Deletes the rows of a queue from an offset on. */
+  public void deleteFrom(Handle handle, QueueOffset offset) {
+    update(handle, DELETE_FROM, List.of(offset));
   }
 
   /** Returns the rows of {@code settled_offset}. */

@@ -1,6 +1,7 @@
 package dev.lanekeeper.engine.internal.telemetry;
 
 import dev.lanekeeper.common.output.CountText;
+import dev.lanekeeper.engine.internal.message.QueueOffset;
 import dev.lanekeeper.engine.internal.restore.OnLostCommits;
 import dev.lanekeeper.engine.internal.store.GroupCounts;
 import dev.lanekeeper.engine.internal.store.GroupState;
@@ -9,6 +10,7 @@ import dev.lanekeeper.engine.internal.store.consumer.Condition;
 import dev.lanekeeper.engine.internal.store.consumer.ConsumerListener;
 import dev.lanekeeper.engine.internal.store.consumer.ConsumerPause;
 import dev.lanekeeper.engine.internal.store.consumer.LossCause;
+import dev.lanekeeper.engine.internal.store.consumer.Mode;
 import dev.lanekeeper.engine.internal.store.retention.PurgeResult;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.EnumSet;
@@ -25,6 +27,7 @@ public final class ConsumerEvents implements ConsumerListener {
 
   private final String topic;
   private final OnLostCommits policy;
+  private final Mode mode;
   private final Counters<Metric> counters;
   private final AtomicInteger missingBrokers = new AtomicInteger();
   private volatile boolean hasLoss;
@@ -37,13 +40,15 @@ public final class ConsumerEvents implements ConsumerListener {
   private PurgeResult purged = PurgeResult.EMPTY;
 
   /** Registers the metrics. */
-  public ConsumerEvents(MeterRegistry registry, String topic, OnLostCommits policy) {
+  public ConsumerEvents(MeterRegistry registry, String topic, OnLostCommits policy, Mode mode) {
     this.topic = topic;
     this.policy = policy;
+    this.mode = mode;
     this.counters =
         Counters.of(
             registry,
             Metric.COMMIT_LOSSES,
+            Metric.QUEUE_TRUNCATIONS,
             Metric.INBOX_PURGED,
             Metric.GROUPS_PURGED,
             Metric.EFFECTS_PURGED);
@@ -171,7 +176,7 @@ public final class ConsumerEvents implements ConsumerListener {
             "{}. {}. The consumer group is paused; {}",
             loss.description(),
             loss.cause().explanation(),
-            policy == OnLostCommits.REWIND && loss.cause() != LossCause.EXPIRED
+            policy.rewinds(loss.cause(), mode) && loss.cause() != LossCause.EXPIRED
                 ? "the workers will rewind it and continue"
                 : loss.remedy());
   }
@@ -179,6 +184,21 @@ public final class ConsumerEvents implements ConsumerListener {
   @Override
   public void lossResolved() {
     hasLoss = false;
+  }
+
+  @Override
+  public void queueTruncated(QueueOffset next, long reached) {
+    counters.count(Metric.QUEUE_TRUNCATIONS);
+    LogEvent.QUEUE_TRUNCATED
+        .line()
+        .addKeyValue("queue", next.queue())
+        .log(
+            "the broker has lost the last messages of queue {} in topic {}, so the worker goes back from offset {} to {}."
+                + " Those that no worker had received must be sent again: see ops/README.md#a-broker-has-lost-messages",
+            next.queue(),
+            topic,
+            reached,
+            next.offset());
   }
 
   @Override

@@ -73,6 +73,11 @@ public enum LogEvent {
       "messages are missing for the `cause` shown, so the consumer group is paused; offsets must return to `reset_to`"),
   TOPIC_RECREATED(
       Level.WARN, "the topic's offsets have started again; nothing is lost in the database"),
+  QUEUE_TRUNCATED(
+      Level.ERROR, "the broker has lost the last messages of `queue`, so the worker goes back"),
+  MESSAGES_LEFT(
+      Level.WARN,
+      "a worker in pull mode stops, and a listener without Lanekeeper would overtake `count` stored messages"),
   REWOUND(Level.WARN, "the worker has rewound `count` messages after lost commits"),
   REWIND_FAILED(
       Level.ERROR, "the automatic rewind failed, and is tried again unless messages are deleted"),

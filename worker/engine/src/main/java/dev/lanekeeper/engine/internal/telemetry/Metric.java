@@ -89,6 +89,10 @@ public enum Metric {
       "1 while the database has lost commits that are neither rewound nor accepted"),
   COMMIT_LOSSES(
       Type.COUNTER, "commit.losses", "restores and failovers in which the database lost commits"),
+  QUEUE_TRUNCATIONS(
+      Type.COUNTER,
+      "queue.truncations",
+      "in pull mode: times that a broker had lost the last messages of a queue"),
   BACKLOG(
       Type.GAUGE,
       "backlog",

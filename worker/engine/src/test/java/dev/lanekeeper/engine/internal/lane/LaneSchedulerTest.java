@@ -127,7 +127,7 @@ class LaneSchedulerTest {
         lanes.submit(new DeliveredMessage(sequenced("A", 1), () -> true));
 
     await().until(() -> fatal.remove(failure));
-    assertThat(outcome).isNotDone();
+    assertThat(outcome).succeedsWithin(Duration.ofSeconds(30)).isEqualTo(new Outcome.Unprocessed());
     assertThat(lanes.busy()).isZero();
   }
 

@@ -19,6 +19,7 @@ import dev.lanekeeper.engine.internal.store.FirstSequence;
 import dev.lanekeeper.engine.internal.store.GroupKey;
 import dev.lanekeeper.engine.internal.store.consumer.CommitLoss;
 import dev.lanekeeper.engine.internal.store.consumer.Condition;
+import dev.lanekeeper.engine.internal.store.consumer.ConsumerListener;
 import dev.lanekeeper.engine.internal.store.consumer.ConsumerRules;
 import dev.lanekeeper.engine.internal.store.consumer.LossCause;
 import dev.lanekeeper.engine.internal.store.consumer.Mode;
@@ -404,6 +405,46 @@ class LossDetectionTest {
     other.guard.delivered(new QueueOffset(QUEUE, 3), databaseTime());
     other.tick();
     assertThat(loss().evidence()).contains("offset 1 is not recorded");
+  }
+
+  @Test
+  void offsetsThatTheBrokerUsesAgainAreNoLossAndAreProtectedAgain() {
+    mode = Mode.PULL;
+    Worker earlierOwner = new Worker();
+    Worker worker = new Worker();
+    earlierOwner.receive(0, 1, 2);
+    earlierOwner.receive(3, 4);
+    List.of(earlierOwner, worker).forEach(Worker::tick);
+
+    new QueueHistory(
+            database.database().jdbi(),
+            worker.guard,
+            database.processing().processor().decoder(),
+            new ConsumerListener() {})
+        .truncated(new QueueOffset(QUEUE, 1), 5, false);
+    worker.fixture.process(message("new", 1));
+    List.of(earlierOwner, worker, earlierOwner).forEach(Worker::tick);
+    assertThat(worker.alarm() + earlierOwner.alarm()).isZero();
+    assertThat(checkpoint()).isEqualTo(2);
+
+    worker.guard.delivered(new QueueOffset(QUEUE, 4), SENT);
+    worker.tick();
+    assertThat(loss().evidence()).contains("offset 2 is not recorded");
+  }
+
+  @Test
+  void provenRestoreReplacesTheGuessOfAnotherWorker() {
+    Worker witness = new Worker();
+    witness.receive(0, 1);
+    loseFrom(1);
+    Worker other = new Worker();
+    other.receive(2);
+    other.tick();
+    assertThat(loss().cause()).isEqualTo(LossCause.SKIPPED);
+
+    witness.tick();
+
+    assertThat(loss().cause()).isEqualTo(LossCause.RESTORE);
   }
 
   @Test

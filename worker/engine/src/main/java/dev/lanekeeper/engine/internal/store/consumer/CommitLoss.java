@@ -45,6 +45,8 @@ public record CommitLoss(
         + " ("
         + resetTo.toEpochMilli()
         + "), then run 'resume --offsets-reset'. 'resume --accept-loss' continues without the"
-        + " messages. See ops/README.md#the-database-was-restored";
+        + " messages"
+        + (cause.isCertain() ? "" : ", which is right if another listener has applied them")
+        + ". See ops/README.md#the-database-was-restored";
   }
 }

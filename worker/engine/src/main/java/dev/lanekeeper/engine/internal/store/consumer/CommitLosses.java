@@ -27,6 +27,13 @@ public record CommitLosses(String consumerGroup) {
       on conflict do nothing
       """;
 
+  private static final String CONFIRM =
+      """
+      update commit_loss
+         set cause = :cause, evidence = :evidence
+       where consumer_group = :consumer_group and topic = :topic and cause in ('skipped', 'unknown')
+      """;
+
   private static final String DELETE =
       """
       delete from commit_loss
@@ -53,8 +60,17 @@ public record CommitLosses(String consumerGroup) {
     return list(handle).stream().filter(loss -> loss.topic().equals(topic)).findFirst();
   }
 
-  /** Records a loss, unless its topic already has one. */
+  /**
+   * Records a loss. If its topic already has one, only a proven restore replaces an uncertain
+   * cause.
+   */
   public void add(Handle handle, CommitLoss loss) {
+    if (loss.cause() == LossCause.RESTORE) {
+      update(handle, CONFIRM, loss.topic())
+          .bind("cause", loss.cause().label())
+          .bind("evidence", loss.evidence())
+          .execute();
+    }
     update(handle, INSERT, loss.topic())
         .bind("cause", loss.cause().label())
         .bind("evidence", loss.evidence())

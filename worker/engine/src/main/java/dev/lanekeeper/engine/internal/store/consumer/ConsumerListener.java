@@ -1,5 +1,7 @@
 package dev.lanekeeper.engine.internal.store.consumer;
 
+import dev.lanekeeper.engine.internal.message.QueueOffset;
+
 /**
  * Observes the state of a consumer group, for metrics and logs. Each change is reported once.
  * Implementations are thread-safe.
@@ -30,6 +32,11 @@ public interface ConsumerListener {
 
   /** Called when this worker has found that the topic was created again on a broker. */
   default void topicRecreated(String broker) {}
+
+  /**
+   * Called when this worker goes back in a queue, because the broker has lost its last messages.
+   */
+  default void queueTruncated(QueueOffset next, long reached) {}
 
   /** Called when this worker has rewound the consumer group. */
   default void rewound(long messages) {}

@@ -50,6 +50,13 @@ public enum LossCause {
         .orElse(UNKNOWN);
   }
 
+  /**
+   * Returns whether the cause is proven. Otherwise another consumer may have applied the messages.
+   */
+  public boolean isCertain() {
+    return this == RESTORE || this == EXPIRED;
+  }
+
   /** Returns a short sentence without a final period. */
   public String summary() {
     return summary;

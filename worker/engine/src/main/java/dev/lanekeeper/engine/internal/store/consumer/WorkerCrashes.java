@@ -44,7 +44,7 @@ public final class WorkerCrashes {
        where consumer_group = :consumer_group
          and id <> :id
          and state in ('receiving', 'paused')
-         and (heartbeat_at <= :started_at or heartbeat_at < :silent_since)
+         and (heartbeat_at <= :started_at or heartbeat_at < :silent_since or gone_at >= heartbeat_at)
       """;
 
   private static final String MARK_LOST =
@@ -55,6 +55,13 @@ public final class WorkerCrashes {
          and id <> :id
          and state in ('receiving', 'paused')
          and heartbeat_at < :silent_since
+      """;
+
+  private static final String DECLARE_GONE =
+      """
+      update worker
+         set gone_at = current_timestamp
+       where consumer_group = :consumer_group and id = :id
       """;
 
   private static final Duration HEARTBEAT_TIMEOUT = Duration.ofSeconds(10);
@@ -103,6 +110,15 @@ public final class WorkerCrashes {
               .execute();
     }
     return suspected > 0 || (startedRecently && hadUnregisteredWorkers);
+  }
+
+  /** Records that a worker has crashed, so that others need not wait for its next heartbeat. */
+  public void declareGone(Handle handle, String consumerGroup, String id) {
+    handle
+        .createUpdate(DECLARE_GONE)
+        .bind("consumer_group", consumerGroup)
+        .bind("id", id)
+        .execute();
   }
 
   private static long countSuspected(

@@ -94,6 +94,7 @@ public final class WorkerRows {
              heartbeat_at, health,
              case when state <> 'lost'
                    and heartbeat_at > current_timestamp - interval '30' second
+                   and (gone_at is null or gone_at < heartbeat_at)
                   then 1 else 0 end as alive
         from worker
        where consumer_group = :consumer_group

@@ -135,7 +135,8 @@ class ConsumerNamesTest {
               ConsumerRules.DEFAULT,
               text -> text,
               () -> {},
-              new ConsumerEvents(new SimpleMeterRegistry(), "bills", OnLostCommits.PAUSE));
+              new ConsumerEvents(
+                  new SimpleMeterRegistry(), "bills", OnLostCommits.PAUSE, Mode.SIMPLE));
 
       admission.update(jdbi);
       assertThat(admission.isAdmitted()).isFalse();

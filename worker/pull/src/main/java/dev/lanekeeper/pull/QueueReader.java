@@ -1,0 +1,228 @@
+package dev.lanekeeper.pull;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.lanekeeper.engine.internal.message.RawMessage;
+import dev.lanekeeper.engine.internal.receive.PullDispatcher;
+import dev.lanekeeper.engine.internal.receive.Receiver;
+import dev.lanekeeper.engine.internal.restore.Bookmark;
+import dev.lanekeeper.engine.internal.store.QueueKey;
+import dev.lanekeeper.engine.internal.store.consumer.Mode;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.Iterator;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import org.apache.rocketmq.common.message.MessageExt;
+import org.jdbi.v3.core.JdbiException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Passes the messages of one locked queue to the {@link PullDispatcher}. It has its own thread, so
+ * that a blocked queue blocks no other. A queue that returns to this worker gets a new reader.
+ * Thread-safe.
+ */
+final class QueueReader implements Runnable {
+  private static final Logger log = LoggerFactory.getLogger(QueueReader.class);
+
+  private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
+  private static final Duration REDELIVERY_DELAY = Duration.ofMillis(250);
+
+  /**
+   * What the readers of a consumer share.
+   *
+   * @param threads reads ahead while a batch is processed
+   * @param maxBytes returns a queue's limit on the bodies of one batch
+   */
+  record Context(
+      Receiver.Parts parts,
+      PullDispatcher dispatcher,
+      PendingOffsets offsets,
+      ExecutorService threads,
+      LongSupplier maxBytes) {}
+
+  private final Context context;
+  private final BrokerQueue queue;
+  private final QueueCursor cursor;
+  private final BooleanSupplier isLocked;
+  private final CountDownLatch stopped = new CountDownLatch(1);
+  private volatile boolean isCaughtUp;
+
+  /** The position after the last durable message; null until it is read from the broker. */
+  private @Nullable Position position;
+
+  QueueReader(Context context, BrokerQueue queue, BooleanSupplier isLocked) {
+    this.context = context;
+    this.queue = queue;
+    this.cursor =
+        new QueueCursor(context.parts().settings().topic(), queue, context.dispatcher().history());
+    this.isLocked = isLocked;
+  }
+
+  @Override
+  public void run() {
+    try {
+      do {
+        readUntilFailure();
+        isCaughtUp = false;
+      } while (!stopped.await(RETRY_DELAY.toMillis(), TimeUnit.MILLISECONDS));
+    } catch (InterruptedException abandoned) {
+      log.debug("stopped waiting for the messages of {}", queue.name());
+    } catch (Throwable failure) {
+      context.parts().onFatal().accept(failure);
+    }
+  }
+
+  private void readUntilFailure() throws InterruptedException {
+    try {
+      if (position == null) {
+        position = new Position(queue.storedOffset(), cursor.history().bookmark(queue.name()));
+      }
+      if (isLocked.getAsBoolean()) {
+        readFrom(cursor.locate(position, () -> context.offsets().withdraw(queue)));
+      }
+    } catch (BrokerQueue.OffsetResetException reset) {
+      position = new Position(reset.offset, requireNonNull(position).previous());
+    } catch (IOException | JdbiException failure) {
+      // ResponseWatch and the periodic tasks report outages.
+      log.debug("cannot read queue {}", queue.name(), failure);
+    }
+  }
+
+  private void readFrom(Position start) throws IOException, InterruptedException {
+    advanceTo(start);
+    QueueCursor.Page page = new QueueCursor.Page(List.of(), start, false);
+    while (true) {
+      Position end = page.end();
+      // At the end of the queue, reading later gives a larger batch.
+      Future<QueueCursor.Page> ahead =
+          page.hasMore() ? context.threads().submit(() -> read(end)) : null;
+      if (!dispatch(page.messages())) {
+        return;
+      }
+      advanceTo(end);
+      isCaughtUp = ahead == null;
+      page = ahead == null ? read(end) : resultOf(ahead);
+      isCaughtUp &= page.messages().isEmpty();
+    }
+  }
+
+  private QueueCursor.Page read(Position start) throws IOException, InterruptedException {
+    return cursor.read(
+        start,
+        context.parts().settings().batch().orElse(Mode.PULL.defaultBatch()),
+        context.maxBytes().getAsLong());
+  }
+
+  private static QueueCursor.Page resultOf(Future<QueueCursor.Page> page)
+      throws IOException, InterruptedException {
+    try {
+      return page.get();
+    } catch (ExecutionException failure) {
+      if (failure.getCause() instanceof IOException unavailable) {
+        throw unavailable;
+      }
+      if (failure.getCause() instanceof InterruptedException abandoned) {
+        throw abandoned;
+      }
+      throw new IllegalStateException(failure.getCause());
+    }
+  }
+
+  /** Dispatches messages until all are durable. Returns false if the reader was stopped first. */
+  private boolean dispatch(List<MessageExt> messages) throws InterruptedException {
+    Deque<MessageExt> rest = new ArrayDeque<>(messages);
+    while (!rest.isEmpty() && stopped.getCount() > 0) {
+      if (!isLocked.getAsBoolean()
+          || !context.dispatcher().dispatch(new Progress(rest), decompress(rest))) {
+        stopped.await(REDELIVERY_DELAY.toMillis(), TimeUnit.MILLISECONDS);
+      }
+    }
+    return stopped.getCount() > 0;
+  }
+
+  /** Converts as many leading messages as fit into the queue's share of memory. */
+  private List<RawMessage> decompress(Collection<MessageExt> messages) {
+    List<RawMessage> part = new ArrayList<>();
+    long free = context.maxBytes().getAsLong();
+    for (Iterator<MessageExt> rest = messages.iterator(); rest.hasNext() && free >= 0; ) {
+      RawMessage raw = PulledMessages.raw(cursor.topic(), rest.next());
+      free -= raw.body().length;
+      part.add(raw);
+    }
+    return part;
+  }
+
+  /** Removes the messages of a batch as they become durable. */
+  private final class Progress implements PullDispatcher.LockedQueue {
+    private final Deque<MessageExt> rest;
+
+    Progress(Deque<MessageExt> rest) {
+      this.rest = rest;
+    }
+
+    @Override
+    public QueueKey key() {
+      return queue.key();
+    }
+
+    @Override
+    public boolean isLocked() {
+      return isLocked.getAsBoolean();
+    }
+
+    @Override
+    public void advanceTo(long offset) throws InterruptedException {
+      MessageExt last;
+      do {
+        last = rest.removeFirst();
+      } while (last.getQueueOffset() + 1 < offset);
+      QueueReader.this.advanceTo(Position.after(last));
+      if (context.dispatcher().hasOtherConsumers()) {
+        storeAtOnce(offset);
+      }
+    }
+  }
+
+  private void advanceTo(Position next) {
+    position = next;
+    context.offsets().add(queue, next);
+    context
+        .dispatcher()
+        .continuesAt(
+            queue.at(next.offset()), next.previous().map(Bookmark::storedAt).orElse(Instant.EPOCH));
+  }
+
+  /** Another consumer has no inbox, so it would repeat every message after the stored offset. */
+  private void storeAtOnce(long offset) throws InterruptedException {
+    try {
+      queue.storeOffset(offset);
+    } catch (IOException unavailable) {
+      log.debug("cannot store the offset of {}", queue.name(), unavailable);
+    }
+  }
+
+  /** Returns whether the reader waits at the end of its queue. */
+  boolean isCaughtUp() {
+    return isCaughtUp;
+  }
+
+  /** Ends the reader after its current batch. Does not block. */
+  void stop() {
+    stopped.countDown();
+    queue.cancelPulls();
+  }
+}

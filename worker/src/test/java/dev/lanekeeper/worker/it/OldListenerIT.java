@@ -1,0 +1,210 @@
+package dev.lanekeeper.worker.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.testing.BrokerExtension;
+import dev.lanekeeper.testing.HealthWatch;
+import dev.lanekeeper.testing.Jars;
+import dev.lanekeeper.testing.JavaProcess;
+import dev.lanekeeper.testing.LedgerDatabase;
+import dev.lanekeeper.testing.LocalTestBroker;
+import dev.lanekeeper.testing.PlainStream;
+import dev.lanekeeper.testing.TestBroker;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import org.apache.rocketmq.client.consumer.DefaultMQPushConsumer;
+import org.apache.rocketmq.client.consumer.listener.ConsumeConcurrentlyStatus;
+import org.apache.rocketmq.client.consumer.listener.ConsumeOrderlyStatus;
+import org.apache.rocketmq.client.consumer.listener.MessageListenerConcurrently;
+import org.apache.rocketmq.client.consumer.listener.MessageListenerOrderly;
+import org.apache.rocketmq.client.exception.MQClientException;
+import org.apache.rocketmq.common.message.MessageConst;
+import org.apache.rocketmq.common.message.MessageExt;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/**
+ * Workers in pull mode share their consumer group with a classic listener that writes the same
+ * table.
+ */
+@ExtendWith(BrokerExtension.class)
+@Execution(ExecutionMode.CONCURRENT)
+class OldListenerIT {
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
+  private static final String PULL = "--mode=pull";
+
+  private final String name = "listener-" + UUID.randomUUID();
+  private final DefaultMQPushConsumer listener = new DefaultMQPushConsumer(name);
+  private final AtomicInteger appliedByListener = new AtomicInteger();
+  private final Path folder;
+  private final LocalTestBroker broker;
+  private final LedgerDatabase database;
+  private final PlainStream stream;
+
+  OldListenerIT(@TempDir Path folder, TestBroker broker) throws Exception {
+    listener.setNamesrvAddr(broker.nameServer());
+    listener.setHeartbeatBrokerInterval(3000);
+    listener.setPersistConsumerOffsetInterval(500);
+    listener.setAwaitTerminationMillisWhenShutdown(TIMEOUT.toMillis());
+    listener.setConsumeThreadMin(2);
+    listener.subscribe(name, "*");
+    this.folder = folder;
+    this.broker = (LocalTestBroker) broker;
+    this.database = new LedgerDatabase(DatabaseProduct.POSTGRESQL, folder);
+    database.migrate();
+    this.stream = new PlainStream(folder, broker, name, 4, database);
+  }
+
+  @AfterEach
+  void close() throws IOException {
+    listener.shutdown();
+    stream.close();
+  }
+
+  @Test
+  void workerKeepsNoQueueOfAConcurrentListener() throws Exception {
+    try (JavaProcess worker = stream.worker(Jars.worker(), PULL)) {
+      sendToAllQueues();
+      listener.registerMessageListener(
+          (MessageListenerConcurrently)
+              (messages, context) -> apply(messages, ConsumeConcurrentlyStatus.CONSUME_SUCCESS));
+      listener.start();
+      await().atMost(TIMEOUT).until(() -> worker.stderr().contains("is a concurrent listener"));
+
+      sendToAllQueues();
+      assertThat(appliedByListener).hasValueBetween(1, 19);
+      listener.shutdown();
+      sendToAllQueues();
+    }
+  }
+
+  @Test
+  void deferredMessagesAreFinishedBeforeAnOrderedListenerGetsTheirQueue() throws Exception {
+    Path service = folder.resolve("service");
+    try (JavaProcess worker =
+            stream.worker(
+                Jars.worker(),
+                PULL,
+                "--backoff-max=200ms",
+                "--outage-threshold=10m",
+                "--drain-timeout=2m");
+        HealthWatch health = HealthWatch.of(worker)) {
+      deferBehind("service " + service);
+      startOrderedListener();
+      await()
+          .atMost(TIMEOUT)
+          .until(() -> worker.stderr().contains("until the takeover is complete"));
+
+      worker.terminate();
+      await().atMost(TIMEOUT).until(() -> !health.isReady());
+      stream.send("slow", "finish");
+      Files.createFile(service);
+
+      assertThat(worker.await(TIMEOUT).exitCode()).as(worker::stderr).isZero();
+      assertThat(stream.deferred()).isZero();
+      stream.awaitApplied();
+    }
+  }
+
+  @Test
+  void lastWorkerWarnsOfTheMessagesThatItCannotFinish() throws Exception {
+    Path log = folder.resolve("client-log");
+    try (JavaProcess worker =
+        stream.worker(
+            Jars.worker(),
+            PULL,
+            "--drain-timeout=10s",
+            "--max-attempts=1000",
+            "--client-log-level=info",
+            "--client-log-dir=" + log)) {
+      deferBehind("throw");
+
+      worker.terminate();
+
+      assertThat(worker.await(TIMEOUT).stderr())
+          .contains("stops with 21 deferred messages", "wait until lanekeeper_deferred is 0");
+      assertThat(log.resolve("rocketmq-classic-client.log"))
+          .content()
+          .isNotEmpty()
+          .doesNotContain("body=", "persistAll");
+    }
+  }
+
+  @Test
+  void goingBackAndForwardAgainRepeatsNothing() throws Exception {
+    try (JavaProcess first = stream.worker(Jars.worker(), PULL);
+        JavaProcess second = stream.worker(Jars.worker(), PULL)) {
+      await()
+          .atMost(TIMEOUT)
+          .until(
+              () ->
+                  first.stderr().contains("receiving:") && second.stderr().contains("receiving:"));
+      sendToAllQueues();
+      deferBehind("sleep 5000");
+      first.terminate();
+      second.terminate();
+      first.await(TIMEOUT);
+      second.await(TIMEOUT);
+      assertThat(stream.deferred()).isZero();
+    }
+    startOrderedListener();
+    sendToAllQueues();
+    listener.shutdown();
+
+    try (JavaProcess worker = stream.worker(Jars.worker(), PULL, "--on-lost-commits=rewind")) {
+      await()
+          .atMost(TIMEOUT)
+          .until(() -> worker.stderr().contains("The consumer group is paused;"));
+      assertThat(worker.stderr()).contains("right if another listener has applied them");
+      await("time for a rewind")
+          .during(Duration.ofSeconds(5))
+          .atMost(TIMEOUT)
+          .until(() -> !database.query("select cause from commit_loss").isEmpty());
+
+      stream.programs().operate(database, "resume", "--accept-loss", "--reason=listener");
+      sendToAllQueues();
+    }
+  }
+
+  private void deferBehind(String step) {
+    stream.send("slow", step);
+    IntStream.range(0, 20).forEach(i -> stream.send("slow", "sleep 20"));
+    await().atMost(TIMEOUT).until(() -> stream.deferred() == stream.pending());
+  }
+
+  private void sendToAllQueues() {
+    IntStream.range(0, 20).forEach(i -> stream.send("order-" + i, "finish"));
+    await().atMost(TIMEOUT).until(() -> broker.lag(name, name) == 0);
+    stream.awaitApplied();
+  }
+
+  private void startOrderedListener() throws MQClientException {
+    listener.registerMessageListener(
+        (MessageListenerOrderly)
+            (messages, context) -> apply(messages, ConsumeOrderlyStatus.SUCCESS));
+    listener.start();
+  }
+
+  private <T> T apply(List<MessageExt> messages, T success) {
+    for (MessageExt message : messages) {
+      appliedByListener.incrementAndGet();
+      database.execute(
+          "insert into done (message_group, id, part) values ('%s', '%s', 1)"
+              .formatted(
+                  message.getProperty(MessageConst.PROPERTY_SHARDING_KEY), message.getKeys()));
+    }
+    return success;
+  }
+}

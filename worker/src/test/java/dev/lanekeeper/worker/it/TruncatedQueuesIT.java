@@ -1,0 +1,158 @@
+package dev.lanekeeper.worker.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.awaitility.Awaitility.await;
+
+import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.testing.HealthWatch;
+import dev.lanekeeper.testing.Incident;
+import dev.lanekeeper.testing.Jars;
+import dev.lanekeeper.testing.JavaProcess;
+import dev.lanekeeper.testing.LedgerDatabase;
+import dev.lanekeeper.testing.LocalTestBroker;
+import dev.lanekeeper.testing.PlainStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * A broker loses its last messages, and gives their offsets to new ones. All cases share one crash.
+ */
+@EnabledIfSystemProperty(
+    named = "lanekeeper.broker",
+    matches = "local",
+    disabledReason = "it kills a broker of its own")
+class TruncatedQueuesIT {
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
+  private static final String PULL = "--mode=pull";
+  private static final String REPORT = "the broker has lost the last messages";
+
+  @TempDir Path folder = Path.of("");
+
+  private final LocalTestBroker broker = LocalTestBroker.start();
+  private final List<Case> cases = new ArrayList<>();
+
+  @AfterEach
+  void close() throws IOException {
+    for (Case each : cases) {
+      each.worker.close();
+      each.stream.close();
+    }
+    broker.close();
+  }
+
+  @Incident("a-broker-has-lost-messages")
+  @Test
+  void messagesThatTheBrokerAcceptsAfterwardsAreApplied() throws Exception {
+    Case grown = new Case("grown", PULL, "--messages-per-transaction=32");
+    Case filtered = new Case("filtered", PULL, "--tags=plain");
+    Case stopped = new Case("stopped", PULL);
+    Case simple = new Case("simple", "--invisible-time=10s");
+    Case push = new Case("push", "--mode=push", "--until-idle=1h");
+    cases.forEach(each -> each.send(10));
+    cases.forEach(Case::awaitStored);
+    Path snapshot = broker.snapshot();
+    List.of(grown, stopped, simple, push).forEach(each -> each.send(30));
+    // The lost end of this queue has no message that its worker has seen.
+    IntStream.range(0, 30).forEach(i -> filtered.stream.sendUnexpected("A", "other", "finish"));
+    cases.forEach(Case::awaitStored);
+    stopped.stop();
+    grown.worker.suspend();
+    filtered.worker.suspend();
+
+    broker.crashBackTo(snapshot);
+    // A replica copies offsets separately, so they can be newer than its messages.
+    broker.storeOffset(stopped.name, stopped.name, 40);
+    List.of(grown, stopped, simple, push).forEach(each -> each.send(40));
+    filtered.send(20);
+    grown.worker.resume();
+    filtered.worker.resume();
+    stopped.start();
+
+    cases.forEach(Case::awaitStored);
+    for (Case each : List.of(grown, filtered, stopped)) {
+      // A send that has timed out can be stored twice.
+      assertThat(each.worker.stderr())
+          .containsOnlyOnce(REPORT)
+          .containsPattern("from offset 4\\d to 1\\d");
+    }
+    try (HealthWatch health = HealthWatch.of(grown.worker)) {
+      assertThat(health.metric("lanekeeper_queue_truncations_total")).isOne();
+    }
+
+    stopped.stop();
+    grown.worker.suspend();
+    for (Case each : List.of(grown, stopped, simple, push)) {
+      broker.deleteTopic(each.name);
+      broker.createTopic(each.name, 1);
+    }
+    List.of(stopped, simple, push).forEach(each -> each.send(5));
+    grown.send(60);
+    grown.worker.resume();
+    stopped.start();
+
+    cases.forEach(Case::awaitStored);
+    assertThat(List.of(grown.worker.stderr(), stopped.worker.stderr()))
+        .allMatch(log -> log.contains("was created again"));
+    await()
+        .atMost(TIMEOUT)
+        .until(
+            () ->
+                !stopped
+                    .database
+                    .query("select 1 from queue_checkpoint where next_offset between 5 and 9")
+                    .isEmpty());
+    assertThat(cases)
+        .allSatisfy(
+            each -> assertThat(each.database.query("select evidence from commit_loss")).isEmpty());
+  }
+
+  /** A topic with one queue, and its worker. */
+  private final class Case {
+    final String name;
+    final LedgerDatabase database = new LedgerDatabase(DatabaseProduct.POSTGRESQL, folder);
+    final PlainStream stream;
+    final String[] options;
+    JavaProcess worker;
+
+    Case(String name, String... options) throws Exception {
+      this.name = name;
+      this.options =
+          Stream.concat(Stream.of("--concurrency=3"), Stream.of(options)).toArray(String[]::new);
+      this.stream =
+          new PlainStream(Files.createDirectory(folder.resolve(name)), broker, name, 1, database);
+      start();
+      cases.add(this);
+    }
+
+    private void start() {
+      worker = stream.worker(Jars.worker(), options);
+    }
+
+    void stop() throws InterruptedException {
+      worker.terminate();
+      assertThat(worker.await(TIMEOUT).exitCode()).as(worker::stderr).isZero();
+    }
+
+    void send(int count) {
+      IntStream.range(0, count).forEach(i -> stream.send("order-" + i % 3, "finish"));
+    }
+
+    void awaitStored() {
+      assertThatCode(stream::awaitApplied)
+          .as(() -> name + ": " + worker.stderr())
+          .doesNotThrowAnyException();
+      await(name).atMost(TIMEOUT).until(() -> broker.lag(name, name) == 0);
+    }
+  }
+}
