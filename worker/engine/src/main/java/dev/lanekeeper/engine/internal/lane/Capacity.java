@@ -1,77 +1,166 @@
 package dev.lanekeeper.engine.internal.lane;
 
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Iterator;
+import java.util.concurrent.Semaphore;
 import java.util.function.LongSupplier;
 
 /**
- * Tracks the number of idle handler threads, and the total time during which at least one was idle.
- * Deferring messages unblocks their queue, which helps only if a handler is free to process further
- * messages. A {@link Batch} of received messages therefore uses this idle time, not elapsed time,
- * to decide when to defer them. Thread-safe.
+ * The only count of what the handlers of a consumer occupy: threads and connections. The unit is a
+ * task, such as one transaction, however many groups share it. Thread-safe.
+ *
+ * <p>Deferring messages unblocks their queue, which helps only if a handler is free for further
+ * messages. A {@link Batch} therefore measures its delay in the time during which one was idle.
  */
-final class Capacity {
+public final class Capacity {
+  /**
+   * The connections that the handlers of several consumers take from one pool. It is their common
+   * lock.
+   */
+  public static final class Pool {
+    private final Deque<Waiter> waiters = new ArrayDeque<>();
+    private int used;
+  }
+
+  /**
+   * A consumer's part of a pool. An idle consumer holds no connection back.
+   *
+   * @param budget how many connections all consumers may use together
+   * @param limit up to this total, a consumer without any connection may exceed the budget, so that
+   *     slow messages of the others cannot stop it
+   */
+  public record Share(Pool pool, int budget, int limit) {
+    /** Returns the share of a consumer that has its pool to itself. */
+    public static Share unlimited() {
+      return new Share(new Pool(), Integer.MAX_VALUE, Integer.MAX_VALUE);
+    }
+  }
+
+  private record Waiter(Capacity consumer, Semaphore granted) {}
 
   private final int handlers;
-  private final int connections;
+  private final int maxConnections;
+  private final Share share;
+  private final Pool pool;
   private final LongSupplier nanoTime;
-  private int busyLanes;
-  private int stalledLanes;
-  private int externalCalls;
+  private int queued;
+  private int running;
+  private int connections;
+  private int stalled;
   private int throttled;
+  private boolean wasIdle = true;
   private long idleNanos;
   private long updatedAt;
 
-  Capacity(int handlers, int connections, LongSupplier nanoTime) {
+  Capacity(int handlers, int maxConnections, Share share, LongSupplier nanoTime) {
     this.handlers = handlers;
-    this.connections = connections;
+    this.maxConnections = maxConnections;
+    this.share = share;
+    this.pool = share.pool();
     this.nanoTime = nanoTime;
     this.updatedAt = nanoTime.getAsLong();
   }
 
-  /**
-   * Sets the number of lanes that need a handler.
-   *
-   * @param busy the lanes that are running or ready
-   * @param stalled the lanes that wait to retry after a failure that may be an outage
-   */
-  synchronized void setLanes(int busy, int stalled) {
-    advanceClock();
-    busyLanes = busy;
-    stalledLanes = stalled;
+  /** Counts a task that waits for a thread. */
+  void enqueue() {
+    change(() -> queued++);
   }
 
-  /**
-   * Adjusts the number of handlers that are calling another service and hold no database
-   * connection.
-   */
-  synchronized void addExternalCalls(int change) {
-    advanceClock();
-    externalCalls += change;
+  /** Waits for a connection, and counts a queued task as running. */
+  void start() {
+    acquireConnection();
+    change(
+        () -> {
+          queued--;
+          running++;
+        });
+  }
+
+  /** Ends a running task, which has released its connection. */
+  void end() {
+    change(() -> running--);
+  }
+
+  /** Waits until the consumer may use another connection. Those that wait are served in order. */
+  void acquireConnection() {
+    Semaphore granted = new Semaphore(0);
+    change(
+        () -> {
+          pool.waiters.addLast(new Waiter(this, granted));
+          grantConnections();
+        });
+    granted.acquireUninterruptibly();
+  }
+
+  void releaseConnection() {
+    change(
+        () -> {
+          connections--;
+          pool.used--;
+          grantConnections();
+        });
+  }
+
+  private void grantConnections() {
+    for (Iterator<Waiter> waiters = pool.waiters.iterator(); waiters.hasNext(); ) {
+      Waiter waiter = waiters.next();
+      if (waiter.consumer().freeConnections() > 0) {
+        waiters.remove();
+        waiter.consumer().connections++;
+        pool.used++;
+        waiter.granted().release();
+      }
+    }
+  }
+
+  private int freeConnections() {
+    int shared =
+        Math.max(share.budget() - pool.used, connections == 0 && pool.used < share.limit() ? 1 : 0);
+    return Math.min(maxConnections - connections, shared);
+  }
+
+  /** Sets the number of lanes that wait to retry after a failure that may be an outage. */
+  void setStalled(int lanes) {
+    change(() -> stalled = lanes);
   }
 
   /** Adjusts the number of handlers that wait for the rate limit. */
-  synchronized void addThrottled(int change) {
-    advanceClock();
-    throttled += change;
+  void addThrottled(int change) {
+    change(() -> throttled += change);
   }
 
-  /** Returns how many more groups could be processed now. */
-  synchronized int idleHandlers() {
-    boolean isLimited = throttled > 0 || busyLanes - externalCalls >= connections;
-    return isLimited ? 0 : Math.max(0, handlers - busyLanes - stalledLanes);
+  /** Returns the number of running tasks. */
+  int running() {
+    synchronized (pool) {
+      return running;
+    }
+  }
+
+  /** Returns how many more tasks could run now. */
+  int idleHandlers() {
+    synchronized (pool) {
+      boolean isLimited = throttled > 0 || freeConnections() <= queued;
+      return isLimited ? 0 : Math.max(0, handlers - running - queued - stalled);
+    }
   }
 
   /** Returns the total time during which at least one handler was idle. */
-  synchronized Duration idleTime() {
-    advanceClock();
-    return Duration.ofNanos(idleNanos);
+  Duration idleTime() {
+    synchronized (pool) {
+      change(() -> {}); // Another consumer may have changed the pool.
+      return Duration.ofNanos(idleNanos);
+    }
   }
 
-  private void advanceClock() {
-    long now = nanoTime.getAsLong();
-    if (idleHandlers() > 0) {
-      idleNanos += now - updatedAt;
+  private void change(Runnable update) {
+    synchronized (pool) {
+      long now = nanoTime.getAsLong();
+      idleNanos += wasIdle ? now - updatedAt : 0;
+      updatedAt = now;
+      update.run();
+      wasIdle = idleHandlers() > 0;
     }
-    updatedAt = now;
   }
 }

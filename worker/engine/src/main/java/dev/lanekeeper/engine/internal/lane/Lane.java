@@ -40,6 +40,7 @@ final class Lane {
   private long headSince;
   private Duration delay = Duration.ZERO;
   private int runningTasks;
+  private boolean runsBatch;
   private boolean mustLoad;
   private boolean takenOver = true;
   private boolean full;
@@ -75,9 +76,10 @@ final class Lane {
     enter(State.READY, now);
   }
 
-  /** Marks the lane as running its first {@code taskCount} tasks. */
-  void run(int taskCount, long now) {
+  /** Marks the lane as running its first {@code taskCount} tasks, alone or in a batch. */
+  void run(int taskCount, boolean isBatch, long now) {
     enter(State.RUNNING, now);
+    runsBatch = isBatch;
     runningTasks = taskCount;
   }
 
@@ -97,6 +99,7 @@ final class Lane {
     state = next;
     stateSince = now;
     runningTasks = 0;
+    runsBatch = false;
   }
 
   Duration timeInState(long now) {
@@ -106,14 +109,15 @@ final class Lane {
   /**
    * Returns whether the lane applies batches faster than their messages could be deferred. Either
    * the running batch still does, or the last one did and has ended within the given time.
+   *
+   * @param load the messages in all running transactions, which slow each other down
    */
-  boolean outrunsDeferring(Duration limit, long now) {
-    return runsQuickBatch(now) || (quick && now - headSince < limit.toNanos());
+  boolean outrunsDeferring(Duration limit, int load, long now) {
+    return runsQuickBatch(load, now) || (quick && now - headSince < limit.toNanos());
   }
 
-  private boolean runsQuickBatch(long now) {
-    return runningTasks > 1
-        && timeInState(now).compareTo(DEFERRAL_COST.multipliedBy(runningTasks)) < 0;
+  private boolean runsQuickBatch(int load, long now) {
+    return runsBatch && timeInState(now).compareTo(DEFERRAL_COST.multipliedBy(load)) < 0;
   }
 
   /** Returns the time until the retry, or zero if the lane is not waiting for one. */
@@ -143,11 +147,11 @@ final class Lane {
    * Ends the first message with the given outcome, and returns the messages that must therefore
    * leave the lane unprocessed.
    */
-  List<MessageTask> end(Outcome outcome, long now) {
+  List<MessageTask> end(Outcome outcome, int load, long now) {
     MessageTask message = (MessageTask) head();
     headSince = now;
     full = false;
-    quick = outcome instanceof Outcome.Applied && runsQuickBatch(now);
+    quick = outcome instanceof Outcome.Applied && runsQuickBatch(load, now);
     if (outcome instanceof Outcome.BehindDeferred) {
       mustLoad = true;
       return remove(MessageTask::isDeferred);

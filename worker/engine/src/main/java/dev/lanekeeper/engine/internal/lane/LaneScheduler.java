@@ -66,8 +66,10 @@ public final class LaneScheduler {
     this.crashDetection = crashDetection;
     this.settings = settings;
     this.nanoTime = nanoTime;
-    this.capacity = new Capacity(threads.getMaximumPoolSize(), settings.connections(), nanoTime);
-    this.workerPool = new WorkerPool(threads, settings, capacity, nanoTime, onFatal);
+    this.capacity =
+        new Capacity(
+            threads.getMaximumPoolSize(), settings.connections(), settings.budget(), nanoTime);
+    this.workerPool = new WorkerPool(threads, capacity, nanoTime, onFatal);
     this.lanes =
         new Lanes(
             capacity, settings.deferAfter().orElse(Duration.ZERO), this::scheduleTurn, nanoTime);
@@ -145,7 +147,7 @@ public final class LaneScheduler {
 
   /** Returns the number of running attempts. */
   public int busy() {
-    return workerPool.busy();
+    return capacity.running();
   }
 
   /** Returns the lanes whose first messages have waited longest, in descending order. */

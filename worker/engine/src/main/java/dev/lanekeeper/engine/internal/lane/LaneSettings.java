@@ -20,7 +20,7 @@ public record LaneSettings(
     Optional<Duration> deferAfter,
     int maxDeferred,
     OptionalDouble maxRate,
-    ConnectionBudget.Share budget) {
+    Capacity.Share budget) {
 
   /**
    * Settings that never defer messages, so that a message is acknowledged only after its fate is
@@ -33,10 +33,10 @@ public record LaneSettings(
   /** Creates the settings of a worker that has its pool to itself. */
   public LaneSettings(
       int connections, Optional<Duration> deferAfter, int maxDeferred, OptionalDouble maxRate) {
-    this(connections, deferAfter, maxDeferred, maxRate, ConnectionBudget.unlimited());
+    this(connections, deferAfter, maxDeferred, maxRate, Capacity.Share.unlimited());
   }
 
-  public LaneSettings withBudget(ConnectionBudget.Share shared) {
+  public LaneSettings withBudget(Capacity.Share shared) {
     return new LaneSettings(connections, deferAfter, maxDeferred, maxRate, shared);
   }
 }

@@ -82,7 +82,8 @@ final class Lanes {
   private final Runnable onReady;
 
   private final LongSupplier nanoTime;
-  private int sleeping;
+
+  private int runningMessages;
   private volatile boolean stopping;
   private volatile boolean paused;
 
@@ -138,7 +139,6 @@ final class Lanes {
   private void makeReady(Lane lane) {
     lane.ready(nanoTime.getAsLong());
     ready.addLast(lane);
-    updateCapacity();
     onReady.run();
   }
 
@@ -175,7 +175,9 @@ final class Lanes {
     }
     List<MessageTask> tasks = new ArrayList<>();
     int spare = limit - taken.size();
-    for (Lane lane : taken) {
+    int[] counts = new int[taken.size()];
+    for (int i = 0; i < counts.length; i++) {
+      Lane lane = taken.get(i);
       int before = tasks.size();
       tasks.add((MessageTask) lane.head());
       for (MessageTask next : lane.shareable(maxBatch, 1 + spare)) {
@@ -185,8 +187,13 @@ final class Lanes {
           spare--;
         }
       }
-      lane.run(tasks.size() - before, nanoTime.getAsLong());
+      counts[i] = tasks.size() - before;
     }
+    long now = nanoTime.getAsLong();
+    for (int i = 0; i < counts.length; i++) {
+      taken.get(i).run(counts[i], tasks.size() > 1, now);
+    }
+    runningMessages += tasks.size();
     return new Turn.Messages(tasks, tasks.stream().map(MessageTask::envelope).toList());
   }
 
@@ -198,12 +205,14 @@ final class Lanes {
             .limit(kind == LaneTask.Load.DEFERRED ? MAX_SHARED_LOADS : 1)
             .toList();
     ready.removeAll(taken);
-    taken.forEach(lane -> lane.run(1, nanoTime.getAsLong()));
+    taken.forEach(lane -> lane.run(1, false, nanoTime.getAsLong()));
     return new Turn.Loads(kind, taken.stream().map(Lane::key).toList());
   }
 
   /** Ends a turn. After {@link Outcome.TryAgain}, the lane sleeps until {@link #wake} is called. */
   synchronized void end(Turn.Messages turn, Outcome outcome) {
+    int load = runningMessages;
+    runningMessages -= turn.tasks().size();
     if (outcome instanceof Outcome.TryAgain retry) {
       boolean isFull = retry.cause() instanceof GroupFullException;
       turn.tasks().get(0).update(retry.next());
@@ -219,15 +228,16 @@ final class Lanes {
         split.next().forEach(message::update);
         continue;
       }
-      for (MessageTask unsettled : lane(message.key()).end(outcome, nanoTime.getAsLong())) {
+      for (MessageTask unsettled : lane(message.key()).end(outcome, load, nanoTime.getAsLong())) {
         unsettled.complete(new Outcome.Unprocessed());
       }
       if (outcome.isDurable()) {
         message.complete(outcome);
       }
     }
-    if (outcome instanceof Outcome.Applied) {
+    if (outcome instanceof Outcome.Applied && !stalled.isEmpty()) {
       stalled.clear();
+      capacity.setStalled(0);
     }
     turn.tasks().stream().map(MessageTask::key).distinct().forEach(key -> proceed(lane(key)));
   }
@@ -245,7 +255,6 @@ final class Lanes {
     }
     if (lane.isEmpty()) {
       lanes.remove(lane.key());
-      updateCapacity();
       notifyAll();
     } else {
       makeReady(lane);
@@ -265,11 +274,11 @@ final class Lanes {
       return;
     }
     lane.sleep(delay, isFull, nanoTime.getAsLong());
-    sleeping++;
+
     if (isStalled) {
       stalled.add(lane);
+      capacity.setStalled(stalled.size());
     }
-    updateCapacity();
     if (sleepsLong(lane)) {
       lane.delivered().forEach(MessageTask::markBlocked);
     }
@@ -283,14 +292,10 @@ final class Lanes {
   synchronized void wake(GroupKey key) {
     Lane lane = lanes.get(key);
     if (lane != null && lane.state() == Lane.State.SLEEPING) {
-      sleeping--;
       stalled.remove(lane);
       makeReady(lane);
+      capacity.setStalled(stalled.size());
     }
-  }
-
-  private void updateCapacity() {
-    capacity.setLanes(lanes.size() - sleeping, stalled.size());
   }
 
   /**
@@ -311,7 +316,9 @@ final class Lanes {
             .allMatch(group -> lane(group.getKey()).mayDefer(group.getValue()))
         || unsettled.stream()
             .allMatch(
-                message -> lane(message.key()).outrunsDeferring(deferAfter, nanoTime.getAsLong()))
+                message ->
+                    lane(message.key())
+                        .outrunsDeferring(deferAfter, runningMessages, nanoTime.getAsLong()))
         || freeBytes() <= 0) {
       return Map.of();
     }

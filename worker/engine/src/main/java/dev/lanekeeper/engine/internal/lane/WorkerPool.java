@@ -5,9 +5,7 @@ import dev.lanekeeper.engine.internal.process.Outcome;
 import dev.lanekeeper.engine.internal.process.failure.AbandonedAttemptError;
 import java.time.Duration;
 import java.util.concurrent.Callable;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -20,12 +18,10 @@ import java.util.function.Supplier;
 final class WorkerPool {
 
   private final ThreadPoolExecutor threads;
-  private final Semaphore connections;
-  private final ConnectionBudget.Share budget;
+
   private final Capacity capacity;
   private final LongSupplier nanoTime;
   private final Consumer<Throwable> onFatal;
-  private final AtomicInteger busy = new AtomicInteger();
 
   /**
    * Creates the pool.
@@ -35,13 +31,11 @@ final class WorkerPool {
    */
   WorkerPool(
       ThreadPoolExecutor threads,
-      LaneSettings settings,
       Capacity capacity,
       LongSupplier nanoTime,
       Consumer<Throwable> onFatal) {
     this.threads = threads;
-    this.connections = new Semaphore(settings.connections(), true);
-    this.budget = settings.budget();
+
     this.capacity = capacity;
     this.nanoTime = nanoTime;
     this.onFatal = onFatal;
@@ -49,10 +43,10 @@ final class WorkerPool {
 
   /** Runs a task as soon as a thread and a connection are free. */
   void execute(Consumer<Slot> task) {
+    capacity.enqueue();
     threads.execute(
         () -> {
-          acquirePermit();
-          busy.incrementAndGet();
+          capacity.start();
           Slot slot = new Slot();
           try {
             task.accept(slot);
@@ -64,21 +58,6 @@ final class WorkerPool {
             onFatal.accept(failure);
           }
         });
-  }
-
-  /** Returns the number of running tasks. */
-  int busy() {
-    return busy.get();
-  }
-
-  private void acquirePermit() {
-    connections.acquireUninterruptibly();
-    budget.acquire();
-  }
-
-  private void releasePermit() {
-    budget.release();
-    connections.release();
   }
 
   private synchronized void resize(int change) {
@@ -123,15 +102,13 @@ final class WorkerPool {
     @Override
     public void releaseConnection() {
       hasConnection = false;
-      capacity.addExternalCalls(1);
-      releasePermit();
+      capacity.releaseConnection();
     }
 
     @Override
     public void acquireConnection() {
       if (!abandoned) {
-        capacity.addExternalCalls(-1);
-        acquirePermit();
+        capacity.acquireConnection();
         hasConnection = true;
       }
     }
@@ -146,12 +123,10 @@ final class WorkerPool {
     }
 
     private void free() {
-      busy.decrementAndGet();
       if (hasConnection) {
-        releasePermit();
-      } else {
-        capacity.addExternalCalls(-1);
+        capacity.releaseConnection();
       }
+      capacity.end();
     }
   }
 }

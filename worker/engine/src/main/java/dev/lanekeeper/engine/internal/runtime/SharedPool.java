@@ -1,7 +1,7 @@
 package dev.lanekeeper.engine.internal.runtime;
 
 import dev.lanekeeper.common.jdbc.SqlDatabase;
-import dev.lanekeeper.engine.internal.lane.ConnectionBudget;
+import dev.lanekeeper.engine.internal.lane.Capacity;
 import dev.lanekeeper.engine.internal.settings.ConsumerSettings;
 import dev.lanekeeper.engine.internal.settings.EngineSetting;
 import dev.lanekeeper.engine.internal.settings.PoolSizes;
@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 final class SharedPool {
   private static final Logger log = LoggerFactory.getLogger(SharedPool.class);
 
-  private final ConnectionBudget budget = new ConnectionBudget();
+  private final Capacity.Pool connections = new Capacity.Pool();
   private final List<ConsumerSettings> consumers;
   private final Set<String> paused = new HashSet<>();
 
@@ -34,9 +34,9 @@ final class SharedPool {
   }
 
   /** Returns the share of the consumer with the given settings, which include the pool's size. */
-  ConnectionBudget.Share share(ConsumerSettings settings) {
+  Capacity.Share share(ConsumerSettings settings) {
     int poolSize = PoolSizes.of(settings);
-    return budget.share(budgetFor(poolSize), PoolSizes.forHandlers(poolSize));
+    return new Capacity.Share(connections, budgetFor(poolSize), PoolSizes.forHandlers(poolSize));
   }
 
   /** Returns half of the pool, or more if the user has set a higher concurrency. */

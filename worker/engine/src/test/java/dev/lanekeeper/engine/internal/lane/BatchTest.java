@@ -28,7 +28,7 @@ class BatchTest {
   private final ProcessingFixture fixture =
       new ProcessingFixture(DatabaseProduct.H2, OnExhausted.PARK, FirstSequence.ONE);
   private final AtomicLong now = new AtomicLong();
-  private final Capacity capacity = new Capacity(4, 4, now::get);
+  private final Capacity capacity = new Capacity(4, 4, Capacity.Share.unlimited(), now::get);
   private final Lanes lanes = new Lanes(capacity, DEFER_AFTER, () -> {}, now::get);
   private final List<MessageTask> messages = Stream.of("A", "B", "C").map(BatchTest::task).toList();
   private final Batch batch =

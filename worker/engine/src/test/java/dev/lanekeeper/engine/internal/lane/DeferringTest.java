@@ -92,6 +92,26 @@ class DeferringTest {
   }
 
   @Test
+  void slowTransactionOfManyGroupsOccupiesOnlyOneHandler() throws Exception {
+    blockOnSlow();
+    fixture.setMessagesPerTransaction(32);
+    try (LaneWorker worker = new LaneWorker(fixture, 2)) {
+      try {
+        assertThat(
+                worker.receive(
+                    IntStream.range(0, 24)
+                        .mapToObj(group -> unsequenced("group-" + group, "slow"))
+                        .toArray(RawMessage[]::new)))
+            .containsOnly(DEFERRED);
+        worker.receive(unsequenced("unrelated", "1"));
+        await().atMost(LaneWorker.TIMEOUT).until(() -> !fixture.effects("unrelated").isEmpty());
+      } finally {
+        release.countDown();
+      }
+    }
+  }
+
+  @Test
   void groupsThatCatchUpTogetherReleaseTheirClaimsTogether() throws Exception {
     List<String> groups = List.of("B", "C", "D");
     AtomicInteger releases = new AtomicInteger();

@@ -72,7 +72,7 @@ class LaneInterleavingsTest {
       this.random = random;
       this.lanes =
           new Lanes(
-              new Capacity(4, 4, () -> now),
+              new Capacity(4, 4, Capacity.Share.unlimited(), () -> now),
               Duration.ofMillis(50),
               () -> steps.add(this::takeTurn),
               () -> now);

@@ -26,7 +26,11 @@ class LanesTest {
 
   private final AtomicLong now = new AtomicLong();
   private final Lanes lanes =
-      new Lanes(new Capacity(4, 4, now::get), DEFER_AFTER, () -> {}, now::get);
+      new Lanes(
+          new Capacity(4, 4, Capacity.Share.unlimited(), now::get),
+          DEFER_AFTER,
+          () -> {},
+          now::get);
 
   @Test
   void groupThatAppliesBatchesQuicklyIsNotDeferred() {
