@@ -33,9 +33,28 @@ final class CsvRecordReader implements RecordReader {
   private boolean ended;
   private long records;
 
-  /** A file's dialect and header, and the objects that read the rows after the header. */
+  /**
+   * A file's dialect and header, and the objects that read the rows after the header.
+   *
+   * @param width the number of fields in a record
+   */
   private record Table(
-      CsvDialect dialect, CsvRow header, CsvRowReader rows, FooterDetector footer) {}
+      CsvDialect dialect, CsvRow header, int width, CsvRowReader rows, FooterDetector footer) {
+
+    /**
+     * Drops the last column if only the header ends with a separator. The first record decides for
+     * the file, so that a later row that has lost a field stays invalid.
+     */
+    Table fittedTo(CsvRow first) {
+      int last = header.size() - 1;
+      if (first.size() != last || first.firstFilledColumn() < 0 || !header.get(last).isBlank()) {
+        return this;
+      }
+      CsvRow named =
+          new CsvRow(header.line(), header.values().subList(0, last), header.unevenlySpaced());
+      return new Table(dialect, header, last, rows, new FooterDetector(named));
+    }
+  }
 
   CsvRecordReader(ReadingContext context, Reader reader, CsvRowParser parser) {
     this.file = context.name();
@@ -56,6 +75,9 @@ final class CsvRecordReader implements RecordReader {
         return Optional.ofNullable(headerProblems.poll());
       }
       Optional<CsvRow> row = table.rows().next();
+      if (records == 0 && row.isPresent()) {
+        table = table.fittedTo(row.get());
+      }
       return row.isEmpty() ? Optional.empty() : Optional.of(classify(table, row.get()));
     } catch (MalformedTextException malformed) {
       ended = true;
@@ -84,7 +106,7 @@ final class CsvRecordReader implements RecordReader {
     problems.forEach(problem -> headerProblems.add(new ParsedRecord.Invalid(position, problem)));
     undecoded.ifPresent(failure -> headerProblems.add(failure.toRecord(file)));
     ended = !headerProblems.isEmpty();
-    table = new Table(dialect, header, rows, new FooterDetector(header));
+    table = new Table(dialect, header, header.size(), rows, new FooterDetector(header));
   }
 
   private ParsedRecord classify(Table table, CsvRow row) throws IOException {
@@ -117,7 +139,7 @@ final class CsvRecordReader implements RecordReader {
     if (quoting.isPresent() || !row.spansLines()) {
       return;
     }
-    long rows = table.dialect().countLinesOfWidth(row, table.header().size());
+    long rows = table.dialect().countLinesOfWidth(row, table.width());
     if (rows > 1) {
       notes.addWarning(
           position,
@@ -132,7 +154,7 @@ final class CsvRecordReader implements RecordReader {
   }
 
   private ParsedRecord parse(Table table, CsvRow row, Position position) {
-    if (row.size() != table.header().size()) {
+    if (row.size() != table.width()) {
       String advice =
           row.spansLines() && table.dialect().oftenLacksQuoting()
               ? "; " + CsvDialect.NO_QUOTING_ADVICE
@@ -185,9 +207,9 @@ final class CsvRecordReader implements RecordReader {
     if (row.size() == 1 && TABLE_BORDER.matcher(row.get(0)).matches()) {
       return "a table drawn for the screen; export it with psql --csv or mysql --batch";
     }
-    String problem = row.size() + " fields where the header has " + table.header().size() + "; ";
+    String problem = row.size() + " fields where the header has " + table.width() + "; ";
     String separator = table.dialect().separatorName();
-    if (row.size() > table.header().size()) {
+    if (row.size() > table.width()) {
       return problem
           + (table.dialect().quoting()
               ? "quote a field that holds a " + separator

@@ -18,7 +18,7 @@ interface CsvRowParser {
   /** Reads the header, whose columns may be in any order, and returns its problems. */
   List<String> readHeader(Position position, List<String> names);
 
-  /** Parses a row that is not blank and has as many fields as the header. */
+  /** Parses a row that is not blank and has a field for each named column. */
   ParsedRecord parse(Position position, CsvRow row);
 
   /** Returns whether all columns that identify a record are blank. */

@@ -116,7 +116,7 @@ final class GenericRowParser implements CsvRowParser {
   @Override
   public ParsedRecord parse(Position position, CsvRow row) {
     ObjectNode record = JsonNodeFactory.instance.objectNode();
-    for (int i = 0; i < columns.size(); i++) {
+    for (int i = 0; i < row.size(); i++) {
       String name = columns.get(i);
       boolean isSequence = name.equals(fields.sequence().orElse(null));
       String text =
@@ -144,7 +144,7 @@ final class GenericRowParser implements CsvRowParser {
 
   @Override
   public boolean lacksIdentity(CsvRow row) {
-    for (int i = 0; i < columns.size(); i++) {
+    for (int i = 0; i < row.size(); i++) {
       if (mappedColumns.contains(columns.get(i)) && !WhiteSpace.isBlank(row.get(i))) {
         return false;
       }

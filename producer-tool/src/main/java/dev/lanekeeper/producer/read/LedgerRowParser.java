@@ -82,7 +82,7 @@ final class LedgerRowParser implements CsvRowParser {
   @Override
   public ParsedRecord parse(Position position, CsvRow row) {
     Map<Field, RawValue> values = new EnumMap<>(Field.class);
-    for (int i = 0; i < columns.length; i++) {
+    for (int i = 0; i < row.size(); i++) {
       Field field = columns[i];
       String text = row.get(i);
       if (field != null && !text.isEmpty()) {
@@ -94,7 +94,7 @@ final class LedgerRowParser implements CsvRowParser {
 
   @Override
   public boolean lacksIdentity(CsvRow row) {
-    for (int i = 0; i < columns.length; i++) {
+    for (int i = 0; i < row.size(); i++) {
       Field field = columns[i];
       if (field != null && IDENTIFYING_FIELDS.contains(field) && !WhiteSpace.isBlank(row.get(i))) {
         return false;

@@ -145,6 +145,27 @@ class PaymentExportsTest {
     assertThat(refused(file, options + "data.kind")).contains("did you mean 'json:/data/kind'?");
   }
 
+  @Test
+  void onlyTheHeaderMayEndWithASeparator() throws IOException {
+    Path statement = ofCase("exports/header-ends-with-comma.csv");
+    Path ledger = write("a.csv", "op,order_id,txn_id,amount,currency,\ncreate,7,t1,1,EUR\n");
+
+    assertThat(
+            bodies(
+                statement,
+                "--group-field=account_number --id-field=Balance --type=t --newest-first"))
+        .hasSize(4);
+    assertThat(bodies(write("b.csv", "g,id,\nA,1\n"), FIELDS))
+        .containsExactly("{\"g\":\"A\",\"id\":\"1\"}");
+    assertThat(keys(ledger, "")).containsExactly("7 1");
+  }
+
+  @Test
+  void rowThatLacksAFieldIsRefusedIfAllRowsEndWithASeparator() throws IOException {
+    assertThat(refused(write("a.csv", "g,id,n,\nA,e1,5,\nA,6,\nA,e3,7,\n"), FIELDS))
+        .contains("line 3", "3 fields where the header has 4");
+  }
+
   private Path write(String name, String content) throws IOException {
     return Files.writeString(folder.resolve(name), content);
   }

@@ -40,13 +40,16 @@ public record Endpoints(List<Address> addresses) {
   }
 
   /**
-   * Parses {@code host:port[;host:port]}. An IPv6 address must be in brackets.
+   * Parses {@code host:port[;host:port][;]}. An IPv6 address must be in brackets.
    *
    * @throws IllegalArgumentException if the text has another format
    */
   public static Endpoints parseHosts(String text) {
     return new Endpoints(
-        Arrays.stream(text.split(";", -1)).map(String::strip).map(Endpoints::address).toList());
+        Arrays.stream(text.replaceFirst(";\\s*$", "").split(";", -1))
+            .map(String::strip)
+            .map(Endpoints::address)
+            .toList());
   }
 
   private static Address address(String text) {

@@ -3,6 +3,7 @@ package dev.lanekeeper.common.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -37,11 +38,17 @@ class EndpointsTest {
           127.0.0.1:70000       | a port is a number from 1 to 65535
           http://localhost:8081 | write host:port without a scheme
           a:1;b:2               | several endpoints must be IP addresses
-          127.0.0.1:8081;       | '' is not host:port
+          ;                     | '' is not host:port
           """)
   void invalidEndpointIsRefusedWithTheExpectedFormat(String text, String message) {
     assertThatThrownBy(() -> Endpoints.parse(text))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining(message);
+  }
+
+  @Test
+  void listMayEndWithASemicolon() {
+    assertThat(Endpoints.parseHosts("a.example:9876;b.example:9876; "))
+        .hasToString("a.example:9876;b.example:9876");
   }
 }
