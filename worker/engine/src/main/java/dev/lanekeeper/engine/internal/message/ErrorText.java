@@ -6,7 +6,9 @@ import dev.lanekeeper.api.internal.JsonTrees;
 import dev.lanekeeper.common.Causes;
 import java.net.UnknownHostException;
 import java.nio.file.NoSuchFileException;
+import java.sql.SQLException;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -24,6 +26,8 @@ public final class ErrorText {
 
   /** Matches the body of a response in the errors of the HTTP handler. */
   private static final Pattern RESPONSE = Pattern.compile("(?s)(?<= answered \\d{3}): .*");
+
+  private static final Pattern COMMIT = Pattern.compile("\\bcommit");
 
   private ErrorText() {}
 
@@ -90,6 +94,15 @@ public final class ErrorText {
     Throwable cause = error.getCause();
     if (message == null || (cause != null && message.equals(cause.toString()))) {
       return "";
+    }
+    if (cause != null && COMMIT.matcher(message).find()) {
+      // Jdbi and Spring say only that the commit has failed. The database names the constraint.
+      List<Throwable> causes = Causes.of(cause);
+      Throwable root = causes.get(causes.size() - 1);
+      String reason = String.valueOf(root.getMessage()).lines().findFirst().orElse("");
+      if (root instanceof SQLException && !message.contains(reason)) {
+        return message + ": " + reason;
+      }
     }
     if (error instanceof LinkageError || error instanceof ClassNotFoundException) {
       return "a class is missing or does not fit: " + message;
