@@ -25,6 +25,11 @@ public final class Mqadmin {
     return "mqadmin updateTopicPerm" + CLUSTER + " -t " + topic + " -p 6";
   }
 
+  /** Returns the command that makes all N write queues of one broker readable. */
+  public static String readAllQueues(String topic) {
+    return "mqadmin updateTopic -n NAMESERVER:9876 -b BROKER:10911 -t " + topic + " -r N -w N -p 6";
+  }
+
   public static String orderlyGroup(String group) {
     return "mqadmin updateSubGroup" + CLUSTER + " -g " + group + " -o true -r " + RETRIES;
   }

@@ -16,13 +16,18 @@ import java.util.stream.Collectors;
  * Immutable.
  *
  * @param queues the number of readable queues on all master brokers
+ * @param unreadQueues the number of queues that producers write to and no consumer can read
  * @param brokers the number of instances (master and replicas) of each broker that has a readable
  *     master, by name
  * @param types the message types that the topic accepts; empty if a NameServer gave the route
  * @param endpoints the proxy address that the route advertises to clients
  */
 public record TopicRoute(
-    int queues, Map<String, Integer> brokers, Set<String> types, String endpoints) {
+    int queues,
+    int unreadQueues,
+    Map<String, Integer> brokers,
+    Set<String> types,
+    String endpoints) {
   private static final int MASTER_ID = 0;
 
   public TopicRoute {
@@ -53,7 +58,14 @@ public record TopicRoute(
         queue -> queue.getAcceptMessageTypesList().forEach(type -> types.add(type.name())));
     apache.rocketmq.v2.Endpoints target =
         readable.isEmpty() ? queriedProxy : readable.get(0).getBroker().getEndpoints();
-    return new TopicRoute(readable.size(), instanceCounts, types, text(target));
+    long unread =
+        queues.stream()
+            .filter(
+                queue ->
+                    queue.getPermission() == Permission.WRITE
+                        && queue.getBroker().getId() == MASTER_ID)
+            .count();
+    return new TopicRoute(readable.size(), (int) unread, instanceCounts, types, text(target));
   }
 
   /** Returns the names of the brokers that serve a topic; empty if the request got no answer. */
@@ -80,7 +92,7 @@ public record TopicRoute(
     }
     int remainingQueues =
         remaining.keySet().stream().mapToInt(name -> registered.getOrDefault(name, 0)).sum();
-    return new TopicRoute(remainingQueues, remaining, types, endpoints);
+    return new TopicRoute(remainingQueues, unreadQueues, remaining, types, endpoints);
   }
 
   /** Formats endpoints as {@code --endpoints} expects them. */

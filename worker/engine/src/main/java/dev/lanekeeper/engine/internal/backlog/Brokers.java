@@ -23,6 +23,7 @@ public final class Brokers {
   private static final int NO_PERMISSION = 16;
   private static final int TOPIC_NOT_EXIST = 17;
   private static final int READ_PERMISSION = 4;
+  private static final int WRITE_PERMISSION = 2;
   private static final String MASTER = "0";
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(3);
 
@@ -118,9 +119,16 @@ public final class Brokers {
           String.valueOf(failure.getMessage()));
     }
     Map<String, Integer> readable = new HashMap<>();
+    int unread = 0;
     for (JsonNode queues : route.path("queueDatas")) {
-      if ((queues.path("perm").asInt(0) & READ_PERMISSION) != 0) {
-        readable.put(queues.path("brokerName").asString(""), queues.path("readQueueNums").asInt(0));
+      String name = queues.path("brokerName").asString("");
+      int permissions = queues.path("perm").asInt(0);
+      if ((permissions & READ_PERMISSION) != 0) {
+        readable.put(name, queues.path("readQueueNums").asInt(0));
+      }
+      if ((permissions & WRITE_PERMISSION) != 0) {
+        unread +=
+            Math.max(0, queues.path("writeQueueNums").asInt(0) - readable.getOrDefault(name, 0));
       }
     }
     Map<String, Integer> instances = new HashMap<>();
@@ -133,7 +141,7 @@ public final class Brokers {
     readable.keySet().retainAll(instances.keySet());
     int queues = readable.values().stream().mapToInt(Integer::intValue).sum();
     return new ProbeResult.Success<>(
-        new TopicRoute(queues, instances, Set.of(), nameServers.endpoints().toString()));
+        new TopicRoute(queues, unread, instances, Set.of(), nameServers.endpoints().toString()));
   }
 
   private <T> List<T> request(Iterable<JsonNode> brokers, JsonNode route, BrokerQuery<T> query)

@@ -54,6 +54,17 @@ record TopicCheck(ProbeResult<TopicRoute> route, CheckContext context) implement
           "nothing can be received, as during a failover",
           "if this lasts, open the topic: " + Mqadmin.makeReadWrite(context.topic()));
     }
+    if (route.unreadQueues() > 0) {
+      return warning(
+          "topic '"
+              + context.topic()
+              + "' has "
+              + CountText.of(route.unreadQueues(), "write queue")
+              + " that no consumer reads",
+          "messages in such a queue are not delivered, and do not count as backlog",
+          "with N as the broker's present number of write queues, run: "
+              + Mqadmin.readAllQueues(context.topic()));
+    }
     String queues = CountText.of(route.queues(), "queue");
     return ok("'" + context.topic() + (hasType ? "' is " + type + ", " : "' has ") + queues);
   }
