@@ -83,9 +83,9 @@ public final class MirrorHandler implements BatchHandler {
     switch (type) {
       case "INSERT", "UPDATE" -> {
         for (int i = 0; i < rows.size(); i++) {
-          JsonNode oldValues = change.path("old").path(i);
-          if (oldValues.has("id")) {
-            delete(oldValues, changes); // The update changed the row's primary key.
+          if (change.path("old").path(i).has("id")) {
+            // Changes of the old key may still wait in another queue, and would bring its row back.
+            throw unsupported("a changed primary key");
           }
           save(rows.get(i), changes);
         }

@@ -51,10 +51,16 @@ class MirrorHandlerTest {
   }
 
   @Test
-  void changedPrimaryKeyMovesTheRow() {
-    canal("INSERT", "'data':[{'id':'1','qty':'5'}]");
+  void changedPrimaryKeyIsRejectedBecauseTheOldRowCanArriveLater() {
     canal("UPDATE", "'data':[{'id':'9','qty':'5'}],'old':[{'id':'1'}]");
-    assertThat(rows()).containsExactly("9=5");
+    canal("INSERT", "'data':[{'id':'1','qty':'5'}]");
+
+    assertThat(rows()).containsExactly("1=5");
+    assertThat(consumer.failures())
+        .singleElement()
+        .isInstanceOf(RejectedMessageException.class)
+        .asString()
+        .contains("a changed primary key");
   }
 
   @Test
