@@ -48,7 +48,7 @@ class ExistingProducersIT {
     CANAL(408, "--dedup-key message-id --type-key json:/type --ignore-types null"),
     DEBEZIUM(
         442,
-        "--dedup-key json:/source/lsn,key --group-key key --sequence-key json:/source/lsn --sequence-rule rising");
+        "--dedup-key message-id --group-key key --sequence-key json:/ts_ns --sequence-rule rising");
 
     private final int messages;
     private final String options;

@@ -16,11 +16,17 @@ import dev.lanekeeper.engine.internal.store.FirstSequence;
 import dev.lanekeeper.engine.internal.store.consumer.RecordedRules;
 import dev.lanekeeper.testing.ProcessingFixture;
 import dev.lanekeeper.worker.operate.GroupReport;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -29,19 +35,61 @@ class ChangeEventsTest {
   private static final String CANAL =
       "--dedup-key message-id --type-key json:/type --ignore-types null";
   private static final String DEBEZIUM =
+      "--dedup-key message-id --group-key key --sequence-key json:/ts_ns --sequence-rule rising";
+  private static final String BY_POSITION =
       "--dedup-key json:/source/lsn,key --group-key key --sequence-key json:/source/lsn --sequence-rule rising";
   private static final String WITHOUT_POSITION = "{'source':{'connector':'postgresql','lsn':null}}";
 
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 2, 3})
+  void snapshotOfABusyTableGivesTheNewestRowsInAnyOrder(int seed) {
+    List<RawMessage> stream = new ArrayList<>(read("debezium-busy-snapshot"));
+    if (seed > 0) {
+      Collections.shuffle(stream, new Random(seed));
+    }
+
+    assertThat(copyOf(stream).values()).hasSize(11).containsOnly(11);
+  }
+
   @Test
-  void incrementalSnapshotBetweenLiveChangesGivesTheRightTableOnce() {
-    try (ProcessingFixture fixture = fixture(DEBEZIUM)) {
-      Map<Integer, Integer> table = new TreeMap<>();
-      fixture.handlerDoes(
-          (message, handle) -> {
-            JsonNode row = JsonMapper.shared().readTree(message.body()).path("after");
-            table.put(row.path("id").asInt(), row.path("qty").asInt());
-            return Optional.empty();
-          });
+  void changeAtThePositionOfTheSnapshotIsApplied() {
+    assertThat(copyOf(read("debezium-equal-position"))).isEqualTo(Map.of(127, 11));
+  }
+
+  @Test
+  void changesThatARestartRepeatsParkNothing() {
+    assertThat(copyOf(read("debezium-restarts")).values()).hasSize(8).containsOnly(30);
+  }
+
+  @Test
+  void secondSnapshotReplacesEarlierChangesButNotThoseOfOpenTransactions() {
+    List<RawMessage> stream = new ArrayList<>(read("debezium-restarts"));
+    String event =
+        "{'op':'%s','after':{'id':%d,'qty':%d},'source':{'connector':'postgresql','lsn':%d},'ts_ns':179836090000000000%d}";
+    stream.add(plain("{\"id\":1}", event.formatted("r", 1, 40, 40_000_000, 1)));
+    stream.add(plain("{\"id\":2}", event.formatted("r", 2, 40, 40_000_000, 2)));
+    stream.add(plain("{\"id\":2}", event.formatted("u", 2, 41, 39_999_000, 3)));
+
+    assertThat(copyOf(stream)).containsEntry(1, 40).containsEntry(2, 41);
+  }
+
+  @Test
+  void mistypedSequenceKeyIsRefused() {
+    assertThatThrownBy(
+            () -> decode(DEBEZIUM.replace("ts_ns", "tsns"), read("debezium-restarts").get(0)))
+        .hasMessageContaining("json:/tsns");
+  }
+
+  @Test
+  void guideHasTheseSettings() {
+    assertThat(Path.of("docs/existing-producers.md")).content(UTF_8).contains(CANAL, DEBEZIUM);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {DEBEZIUM, BY_POSITION})
+  void incrementalSnapshotBetweenLiveChangesGivesTheRightTableOnce(String options) {
+    try (ProcessingFixture fixture = fixture(options)) {
+      Map<Integer, Integer> table = copyRows(fixture);
       List<RawMessage> stream = read("debezium-incremental-snapshot");
 
       assertThat(deliver(fixture, stream)).hasOnlyElementsOfType(Outcome.Applied.class);
@@ -64,9 +112,9 @@ class ChangeEventsTest {
 
   @Test
   void settingsThatAreInUseAreNotAdvised() {
-    RawMessage change = plain("1", WITHOUT_POSITION);
+    RawMessage change = plain("", WITHOUT_POSITION);
     assertThatThrownBy(() -> decode(DEBEZIUM, change))
-        .hasMessageContaining("json:/source/lsn")
+        .hasMessageContaining("--group-key key")
         .hasMessageNotContaining("can be read with");
 
     try (ProcessingFixture fixture = fixture(DEBEZIUM)) {
@@ -81,7 +129,7 @@ class ChangeEventsTest {
 
       assertThat(
               new GroupReport(fixture.database().jdbi())
-                  .show(ProcessingFixture.key("1"))
+                  .show(ProcessingFixture.key(change.messageGroup()))
                   .orElseThrow()
                   .hint())
           .isEmpty();
@@ -92,7 +140,7 @@ class ChangeEventsTest {
   void keyWithASchemaIsStoredAsItsPayloadAndADigest() {
     String key = "{\"schema\":{\"name\":\"" + "x".repeat(250) + "\"},\"payload\":{\"id\":7}}";
 
-    Message message = decode(DEBEZIUM, plain(key, "{'source':{'lsn':5}}"));
+    Message message = decode(BY_POSITION, plain(key, "{'source':{'lsn':5}}"));
 
     assertThat(message.messageGroup()).isEqualTo("{\"id\":7}...sha256:" + sha256(key));
     assertThat(message.dedupKey().id()).isEqualTo("5/{\"id\":7}...sha256:" + sha256("5/" + key));
@@ -106,6 +154,27 @@ class ChangeEventsTest {
     assertThat(decode("--dedup-key key", plain(longest, "{}")).dedupKey().id()).isEqualTo(longest);
     assertThat(decode("--dedup-key key", plain(faces, "{}")).dedupKey().id())
         .isEqualTo("x" + "\ud83d\ude00".repeat(43) + "...sha256:" + sha256(faces));
+  }
+
+  /** Returns the quantities by id after a stream, which must leave nothing held. */
+  private static Map<Integer, Integer> copyOf(List<RawMessage> stream) {
+    try (ProcessingFixture fixture = fixture(DEBEZIUM)) {
+      Map<Integer, Integer> table = copyRows(fixture);
+      deliver(fixture, stream);
+      assertThat(fixture.query("select last_error from held_message")).isEmpty();
+      return table;
+    }
+  }
+
+  private static Map<Integer, Integer> copyRows(ProcessingFixture fixture) {
+    Map<Integer, Integer> table = new TreeMap<>();
+    fixture.handlerDoes(
+        (message, handle) -> {
+          JsonNode row = JsonMapper.shared().readTree(message.body()).path("after");
+          table.put(row.path("id").asInt(), row.path("qty").asInt());
+          return Optional.empty();
+        });
+    return table;
   }
 
   private static String sha256(String text) {

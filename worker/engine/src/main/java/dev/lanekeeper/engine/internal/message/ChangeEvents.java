@@ -16,19 +16,34 @@ final class ChangeEvents {
     return raw.content().json().isNull();
   }
 
-  /** Returns the JSON Pointer of the object that describes the origin of a Debezium event. */
-  static String sourcePointer(RawMessage raw) {
-    return raw.content().json().has("payload") ? "/payload/source" : "/source";
+  /** Returns whether the message is a Debezium event. */
+  static boolean isDebezium(RawMessage raw) {
+    return source(raw).has("connector");
+  }
+
+  /** Returns the field with the time at which Debezium has emitted an event, in nanoseconds. */
+  static String emissionTimeField(RawMessage raw) {
+    return "json:" + envelopePointer(raw) + "/ts_ns";
+  }
+
+  private static JsonNode source(RawMessage raw) {
+    return raw.content().json().at(envelopePointer(raw) + "/source");
+  }
+
+  private static String envelopePointer(RawMessage raw) {
+    return raw.content().json().has("payload") ? "/payload" : "";
   }
 
   /**
-   * Returns whether the message is a row of Debezium's incremental snapshot. Such a row was read
-   * from the table, and so has no position in the log.
+   * Returns whether a Debezium event lacks a key for a known reason. A row of an incremental
+   * snapshot has no position in the log, and older versions write no {@code ts_ns}.
    */
-  static boolean isIncrementalSnapshot(RawMessage raw) {
-    JsonNode source = raw.content().json().at(sourcePointer(raw));
-    return source.has("connector")
-        && "incremental".equals(source.path("snapshot").stringValue(null));
+  static boolean omits(KeyExpression key, RawMessage raw) {
+    return key.readsBody()
+        && !key.isPresentIn(raw)
+        && isDebezium(raw)
+        && ("incremental".equals(source(raw).path("snapshot").stringValue(null))
+            || key.value().equals(emissionTimeField(raw)));
   }
 
   /**

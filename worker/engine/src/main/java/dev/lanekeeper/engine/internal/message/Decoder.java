@@ -121,7 +121,7 @@ public final class Decoder {
    */
   private DedupKey dedupKey(Event event) {
     RawMessage raw = event.raw();
-    if (rules.dedupKey().filter(rule -> isSnapshotRowWithout(rule, raw)).isPresent()) {
+    if (rules.dedupKey().filter(rule -> ChangeEvents.omits(rule, raw)).isPresent()) {
       return raw.messageIdDedupKey();
     }
     DedupKey key =
@@ -137,22 +137,13 @@ public final class Decoder {
 
   private OptionalLong sequence(Event event) {
     if (!hasSequence(event.raw())
-        || rules
-            .sequenceKey()
-            .filter(rule -> isSnapshotRowWithout(rule, event.raw()))
-            .isPresent()) {
+        || rules.sequenceKey().filter(rule -> ChangeEvents.omits(rule, event.raw())).isPresent()) {
       return OptionalLong.empty();
     }
     return rules
         .sequenceKey()
         .map(rule -> OptionalLong.of(SequenceNumbers.read(rule, event.raw(), rules.minSequence())))
         .orElseGet(() -> event.extensions().sequence(rules.minSequence()));
-  }
-
-  private static boolean isSnapshotRowWithout(KeyExpression position, RawMessage raw) {
-    return position.readsBody()
-        && !position.isPresentIn(raw)
-        && ChangeEvents.isIncrementalSnapshot(raw);
   }
 
   private boolean hasSequence(RawMessage raw) {

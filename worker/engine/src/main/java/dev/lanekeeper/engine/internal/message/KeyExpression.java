@@ -146,7 +146,7 @@ public final class KeyExpression {
     return option + " " + value();
   }
 
-  private String value() {
+  String value() {
     return String.join(",", fields.stream().map(MessageField::name).toList());
   }
 }

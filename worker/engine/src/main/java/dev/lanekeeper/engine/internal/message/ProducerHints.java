@@ -140,31 +140,23 @@ public final class ProducerHints {
                   Decoder.NULL_TYPE),
               "Canal has no event id, so a change that it sends again is applied again"));
     }
-    String pointer = ChangeEvents.sourcePointer(raw);
-    JsonNode source = json.at(pointer);
-    return Stream.of(List.of("lsn"), List.of("file", "pos", "row"))
-        .filter(fields -> source.has("connector") && fields.stream().allMatch(source::has))
-        .map(
-            fields ->
-                String.join(
-                    ",", fields.stream().map(field -> "json:" + pointer + "/" + field).toList()))
-        .findFirst()
-        .map(ProducerHints::debezium);
+    return ChangeEvents.isDebezium(raw) ? Optional.of(debezium(raw)) : Optional.empty();
   }
 
-  private static Hint debezium(String position) {
+  private static Hint debezium(RawMessage raw) {
     return new Hint(
         "a Debezium change event",
         Map.of(
             "--group-key",
             "key",
             DEDUP_KEY,
-            position + ",key",
+            "message-id",
             "--sequence-key",
-            position,
+            ChangeEvents.emissionTimeField(raw),
             "--sequence-rule",
             "rising"),
-        "a change that arrives after a newer one of its row is recorded as stale");
+        "a change that arrives after a newer one of its row is recorded as stale, and one"
+            + " that Debezium repeats is applied again");
   }
 
   /**
