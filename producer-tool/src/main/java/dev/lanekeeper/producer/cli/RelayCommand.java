@@ -100,7 +100,8 @@ final class RelayCommand extends ProgramCommand {
     NameServers nameServers =
         new NameServers(start.endpoints(), client.getCredentialsProvider(), client.getNamespace());
     return TracedSender.start(
-        spans -> ClassicSenders.load().sender(nameServers, client, start, spans));
+        spans ->
+            ClassicSenders.load().sender(nameServers, client, start, options.selector(), spans));
   }
 
   /**

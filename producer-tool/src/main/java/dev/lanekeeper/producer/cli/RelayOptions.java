@@ -4,6 +4,7 @@ import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.broker.Endpoints;
 import dev.lanekeeper.common.broker.Names;
 import dev.lanekeeper.common.relay.RelaySettings;
+import dev.lanekeeper.common.send.QueueSelector;
 import dev.lanekeeper.common.send.SendPolicy;
 import dev.lanekeeper.common.settings.Problems;
 import dev.lanekeeper.program.broker.EndpointsConverter;
@@ -30,6 +31,13 @@ final class RelayOptions {
       description =
           "Send without a proxy, to the brokers of this NameServer; --endpoints is then ignored. The connection is encrypted only with --tls. Default: send through the proxy.")
   private @Nullable Endpoints nameServer;
+
+  @Option(
+      names = "--orderly",
+      fallbackValue = "true",
+      description =
+          "Choose the queue of a group as Spring's syncSendOrderly does. Needs --name-server. All relays of a topic must agree. Default: choose as a proxy does.")
+  private boolean orderly;
 
   @Option(
       names = "--in-flight",
@@ -82,6 +90,10 @@ final class RelayOptions {
     return Optional.ofNullable(nameServer);
   }
 
+  QueueSelector selector() {
+    return orderly ? QueueSelector.ORDERLY : QueueSelector.PROXY;
+  }
+
   String topic() {
     return topic;
   }
@@ -101,10 +113,13 @@ final class RelayOptions {
    * @throws ProgramException if an option is out of range
    */
   RelaySettings settings() {
-    Problems names = new Problems();
-    Names.requireTopic(names, "--topic", topic);
-    names.throwIfAny();
+    Problems problems = new Problems();
+    Names.requireTopic(problems, "--topic", topic);
+    problems.require(
+        !orderly || nameServer != null,
+        "--orderly needs --name-server, because a proxy chooses the queues itself");
+    problems.throwIfAny();
     return RelaySettings.checked(
-        "--", topic, batch, poll, lease, retention, Optional.ofNullable(untilIdle));
+        "--", topic, selector(), batch, poll, lease, retention, Optional.ofNullable(untilIdle));
   }
 }

@@ -16,6 +16,7 @@ import dev.lanekeeper.common.broker.Endpoints;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.common.send.EventMessage;
 import dev.lanekeeper.common.send.MessageSender;
+import dev.lanekeeper.common.send.QueueSelector;
 import dev.lanekeeper.common.send.SendPolicy;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -206,7 +207,13 @@ class EmbeddedOutboxTest {
                         NEVER),
                     SendPolicy.of(4),
                     new RelaySettings(
-                        topic, 100, NEVER, NEVER, Optional.empty(), Optional.empty())),
+                        topic,
+                        QueueSelector.PROXY,
+                        100,
+                        NEVER,
+                        NEVER,
+                        Optional.empty(),
+                        Optional.empty())),
             System::nanoTime);
     relay.start();
     return relay;

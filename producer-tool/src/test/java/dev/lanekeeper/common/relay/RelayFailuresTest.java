@@ -14,7 +14,9 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.IntStream;
 import org.apache.rocketmq.client.java.exception.BadRequestException;
+import org.apache.rocketmq.client.java.exception.InternalErrorException;
 import org.apache.rocketmq.client.java.exception.NotFoundException;
 import org.jdbi.v3.core.Handle;
 import org.junit.jupiter.api.AutoClose;
@@ -233,6 +235,24 @@ class RelayFailuresTest {
 
     fixture.relay("r", 10).run();
 
+    assertThat(outbox.query("select number from outbox where sent_at is null")).isEmpty();
+  }
+
+  @Test
+  void brokerWithoutItsReplicaGetsCopiesOfOneRowUntilItConfirms() throws Exception {
+    IntStream.range(0, 10).forEach(group -> fixture.write("g" + group, 3));
+    sender.fails(7, new InternalErrorException(50002, "r", "SLAVE_NOT_AVAILABLE"));
+    List<String> atRecovery = new ArrayList<>();
+    sender.after(8, () -> atRecovery.addAll(outbox.query("select count(sent_at) from outbox")));
+
+    fixture.relay("r", 100).run();
+
+    assertThat(atRecovery).containsExactly("0");
+    assertThat(sender.names().subList(0, 8)).containsOnly("g0 1");
+    assertThat(outbox.query("select failed_sends from outbox_failure"))
+        .as("a pause after the first page and after each further copy")
+        .containsExactly("3");
+    assertThat(sender.sent()).hasSize(37);
     assertThat(outbox.query("select number from outbox where sent_at is null")).isEmpty();
   }
 

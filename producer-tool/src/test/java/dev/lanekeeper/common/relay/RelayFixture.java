@@ -7,6 +7,7 @@ import dev.lanekeeper.common.broker.ClientStart;
 import dev.lanekeeper.common.broker.Endpoints;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.common.send.MessageLimits;
+import dev.lanekeeper.common.send.QueueSelector;
 import dev.lanekeeper.common.send.SendPolicy;
 import dev.lanekeeper.producer.RecordingSender;
 import dev.lanekeeper.producer.cli.ReconnectingOutbox;
@@ -80,6 +81,7 @@ final class RelayFixture implements AutoCloseable {
     RelaySettings settings =
         new RelaySettings(
             TOPIC,
+            QueueSelector.PROXY,
             page,
             Duration.ofMillis(20),
             Duration.ofSeconds(30),

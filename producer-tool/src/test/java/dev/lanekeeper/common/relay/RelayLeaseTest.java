@@ -2,8 +2,10 @@ package dev.lanekeeper.common.relay;
 
 import static dev.lanekeeper.common.relay.TestOutbox.TOPIC;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.common.send.QueueSelector;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -101,8 +103,21 @@ class RelayLeaseTest {
     assertThat(winners).isEqualTo(1);
   }
 
+  @Test
+  void relayThatChoosesOtherQueuesIsRefusedUntilTheRowIsDeleted() {
+    RelayLease orderly = new RelayLease(TOPIC, "third", QueueSelector.ORDERLY, Duration.ofHours(1));
+    take(first);
+    assertThatThrownBy(() -> take(orderly)).hasMessageContaining("delete from outbox_relay");
+
+    outbox.execute("delete from outbox_relay");
+    assertThat(take(orderly)).isEqualTo(new RelayLease.Held(1));
+    outbox.jdbi().useHandle(handle -> orderly.release(handle, 1));
+
+    assertThatThrownBy(() -> take(first)).hasMessageContaining("as syncSendOrderly does");
+  }
+
   private static RelayLease lease(String holder) {
-    return new RelayLease(TOPIC, holder, Duration.ofHours(1));
+    return new RelayLease(TOPIC, holder, QueueSelector.PROXY, Duration.ofHours(1));
   }
 
   private RelayLease.Result take(RelayLease lease) {

@@ -9,6 +9,7 @@ import dev.lanekeeper.common.broker.ProbeResult;
 import dev.lanekeeper.common.broker.TopicRoute;
 import dev.lanekeeper.common.send.ClassicSenders;
 import dev.lanekeeper.common.send.MessageSender;
+import dev.lanekeeper.common.send.QueueSelector;
 import dev.lanekeeper.common.tracing.MessageSpans;
 import dev.lanekeeper.engine.internal.backlog.ClusterReader;
 import dev.lanekeeper.engine.internal.receive.PullClient;
@@ -43,11 +44,12 @@ public final class ClassicClient implements PullClient, ClassicSenders {
       NameServers nameServers,
       ClientConfiguration configuration,
       ClientStart start,
+      QueueSelector selector,
       MessageSpans spans) {
     return connect(
         nameServers,
         start,
-        () -> new ClassicSender(nameServers, configuration, start.topic(), spans));
+        () -> new ClassicSender(nameServers, configuration, start.topic(), selector, spans));
   }
 
   /** Starts a client, and tries again while the servers are slow. */

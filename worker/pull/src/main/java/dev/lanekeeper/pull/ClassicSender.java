@@ -8,6 +8,7 @@ import dev.lanekeeper.common.broker.ClientFailure;
 import dev.lanekeeper.common.broker.NameServers;
 import dev.lanekeeper.common.send.EventMessage;
 import dev.lanekeeper.common.send.MessageSender;
+import dev.lanekeeper.common.send.QueueSelector;
 import dev.lanekeeper.common.send.SendTracer;
 import dev.lanekeeper.common.tracing.MessageSpans;
 import java.util.List;
@@ -16,18 +17,19 @@ import org.apache.rocketmq.client.apis.ClientConfiguration;
 import org.apache.rocketmq.client.exception.MQBrokerException;
 import org.apache.rocketmq.client.exception.MQClientException;
 import org.apache.rocketmq.client.producer.DefaultMQProducer;
+import org.apache.rocketmq.client.producer.MessageQueueSelector;
 import org.apache.rocketmq.client.producer.SendCallback;
 import org.apache.rocketmq.client.producer.SendResult;
 import org.apache.rocketmq.client.producer.SendStatus;
+import org.apache.rocketmq.client.producer.selector.SelectMessageQueueByHash;
 import org.apache.rocketmq.common.message.Message;
 import org.apache.rocketmq.common.message.MessageConst;
-import org.apache.rocketmq.common.message.MessageQueue;
 import org.apache.rocketmq.remoting.exception.RemotingException;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
 
 /**
- * Sends directly to the brokers. A message gets the same properties and the same queue as through a
- * proxy, so its group keeps its order when the mode changes. Not thread-safe.
+ * Sends directly to the brokers. A message gets the same properties and, by default, the same queue
+ * as through a proxy, so its group keeps its order when the mode changes. Not thread-safe.
  */
 final class ClassicSender implements MessageSender {
 
@@ -35,6 +37,7 @@ final class ClassicSender implements MessageSender {
 
   private final DefaultMQProducer producer;
   private final String topic;
+  private final MessageQueueSelector selector;
   private final SendTracer tracer;
 
   /** Creates a sender that is connected. */
@@ -42,7 +45,15 @@ final class ClassicSender implements MessageSender {
       NameServers nameServers,
       ClientConfiguration configuration,
       String topic,
+      QueueSelector selector,
       MessageSpans spans) {
+    this.selector =
+        switch (selector) {
+          case PROXY ->
+              (queues, message, group) ->
+                  queues.get(Hashing.consistentHash(group.hashCode(), queues.size()));
+          case ORDERLY -> new SelectMessageQueueByHash();
+        };
     this.topic = nameServers.qualify(topic);
     this.tracer = new SendTracer(spans, topic);
     this.producer =
@@ -73,11 +84,7 @@ final class ClassicSender implements MessageSender {
     message.getProperties().put(MessageConst.PROPERTY_SHARDING_KEY, event.messageGroup());
     Confirmation confirmation = new Confirmation(new CompletableFuture<>());
     try {
-      producer.send(
-          message,
-          (queues, sent, argument) -> queueOf(event.messageGroup(), queues),
-          null,
-          confirmation);
+      producer.send(message, selector, event.messageGroup(), confirmation);
     } catch (MQClientException | RemotingException failure) {
       confirmation.onException(failure);
     } catch (InterruptedException interrupted) {
@@ -87,12 +94,7 @@ final class ClassicSender implements MessageSender {
     return confirmation.stored();
   }
 
-  /** Chooses the queue as the proxy's {@code SendMessageQueueSelector} does (5.5.0). */
-  private static MessageQueue queueOf(String messageGroup, List<MessageQueue> queues) {
-    return queues.get(Hashing.consistentHash(messageGroup.hashCode(), queues.size()));
-  }
-
-  private record Confirmation(CompletableFuture<Receipt.Stored> stored) implements SendCallback {
+  record Confirmation(CompletableFuture<Receipt.Stored> stored) implements SendCallback {
 
     @Override
     public void onSuccess(SendResult result) {
@@ -101,13 +103,12 @@ final class ClassicSender implements MessageSender {
             new Receipt.Stored(
                 result.getMsgId(), result.getMessageQueue().getQueueId(), result.getQueueOffset()));
       } else {
-        // The broker has the message, but not on its disk or its replica.
         stored.completeExceptionally(
             new ClassifiedException(
-                ClientFailure.BROKER_ERROR,
+                ClientFailure.NOT_DURABLE,
                 "broker "
                     + result.getMessageQueue().getBrokerName()
-                    + " reports "
+                    + " has the message, but not on its disk or its replica: "
                     + result.getSendStatus(),
                 null));
       }

@@ -49,6 +49,8 @@ public enum ClientFailure {
   OVERLOADED(true),
   /** The proxy or the broker behind it failed; whether a message was stored is unknown. */
   BROKER_ERROR(true),
+  /** The broker has the message, but not on its disk or its replica. Each retry stores a copy. */
+  NOT_DURABLE(true),
   UNKNOWN(false);
 
   private static final Pattern RESPONSE_CODE = Pattern.compile("response-code=(\\d+)");
@@ -75,7 +77,11 @@ public enum ClientFailure {
 
   /** Returns whether a dead or frozen broker behind a working proxy can cause this failure. */
   public boolean mayBeBrokerOutage() {
-    return this == BROKER_ERROR || this == TIMED_OUT || this == NO_QUEUE || this == TOPIC_NOT_FOUND;
+    return this == BROKER_ERROR
+        || this == NOT_DURABLE
+        || this == TIMED_OUT
+        || this == NO_QUEUE
+        || this == TOPIC_NOT_FOUND;
   }
 
   /** Returns whether a message may be stored although sending it failed. */
@@ -125,7 +131,8 @@ public enum ClientFailure {
       case 40100 -> UNAUTHORIZED;
       case 40300 -> NO_QUEUE;
       case 42900 -> OVERLOADED;
-      case 40800, 50400, 50401, 50402 -> TIMED_OUT;
+      case 40800, 50400 -> TIMED_OUT;
+      case 50002, 50401, 50402 -> NOT_DURABLE;
       default -> {
         if (code.getAsInt() >= 50000 && code.getAsInt() < 50100) {
           yield BROKER_ERROR;

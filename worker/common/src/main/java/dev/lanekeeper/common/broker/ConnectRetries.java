@@ -50,7 +50,7 @@ final class ConnectRetries {
 
   private static boolean isTransient(ClientFailure kind) {
     return switch (kind) {
-      case UNREACHABLE, TIMED_OUT, OVERLOADED, BROKER_ERROR -> true;
+      case UNREACHABLE, TIMED_OUT, OVERLOADED, BROKER_ERROR, NOT_DURABLE -> true;
       case TOPIC_NOT_FOUND,
           NO_QUEUE,
           TOPIC_TYPE_MISMATCH,

@@ -80,7 +80,7 @@ record FailureExplanation(ClientStart start) {
               ? brokerFailed(failure)
               : unavailable("no answer in time", failure);
       case OVERLOADED -> unavailable("it is overloaded", failure);
-      case BROKER_ERROR -> brokerFailed(failure);
+      case BROKER_ERROR, NOT_DURABLE -> brokerFailed(failure);
       case UNKNOWN -> unavailable("the client failed: " + reason(failure), failure);
     };
   }

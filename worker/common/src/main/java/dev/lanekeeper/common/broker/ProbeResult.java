@@ -23,7 +23,8 @@ public sealed interface ProbeResult<T> {
             STREAM_COMPLETED,
             UNAUTHORIZED,
             REFUSED,
-            BROKER_ERROR ->
+            BROKER_ERROR,
+            NOT_DURABLE ->
             false;
       };
     }

@@ -29,13 +29,19 @@ final class Leadership {
   Leadership(OutboxDatabase database, RelaySettings settings, String holder, IdleTimer idleTimer) {
     this.database = database;
     this.settings = settings;
-    this.lease = new RelayLease(settings.topic(), holder, settings.lease());
+    this.lease = new RelayLease(settings.topic(), holder, settings.selector(), settings.lease());
     this.idleTimer = idleTimer;
   }
 
   /** Acquires or renews the lease, and returns whether this relay holds it. */
   boolean acquire() throws UnreachableException {
-    RelayLease.Result result = database.execute(lease::acquire);
+    RelayLease.Result result;
+    try {
+      result = database.execute(lease::acquire);
+    } catch (ProgramException refusal) {
+      new FailedSends(database, settings.topic()).add(1, refusal.getMessage());
+      throw refusal;
+    }
     if (result instanceof RelayLease.Held held) {
       becomeActive(held.epoch());
       return true;

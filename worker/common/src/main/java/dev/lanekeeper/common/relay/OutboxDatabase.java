@@ -39,10 +39,12 @@ public interface OutboxDatabase {
    * @throws JdbiException if a statement fails
    */
   default <T> T execute(Function<Handle, T> work) throws UnreachableException {
+    SqlDatabase database;
     try {
-      return open().jdbi().withHandle(work::apply);
+      database = open();
     } catch (ProgramException failure) {
       throw new UnreachableException(failure);
     }
+    return database.jdbi().withHandle(work::apply);
   }
 }

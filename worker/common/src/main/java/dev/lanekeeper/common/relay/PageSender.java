@@ -5,6 +5,7 @@ import dev.lanekeeper.common.send.EventMessage;
 import dev.lanekeeper.common.send.GroupDispatcher;
 import dev.lanekeeper.common.send.MessageSender;
 import dev.lanekeeper.common.send.SendPolicy;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -36,6 +37,12 @@ public record PageSender(
 
   /** A row that was not confirmed. */
   record FailedRow(OutboxRow row, Throwable cause) {}
+
+  /** Sends one row, without retries. */
+  Result sendOnce(OutboxRow row) {
+    SendPolicy once = new SendPolicy(1, 0, 1, 1, Duration.ZERO, Duration.ZERO);
+    return new PageSender(sender, once, maxBodyBytes, stopRequested).send(List.of(row));
+  }
 
   Result send(List<OutboxRow> readyRows) {
     List<OutboxRow> confirmed = new ArrayList<>();

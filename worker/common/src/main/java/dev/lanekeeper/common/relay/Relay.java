@@ -7,8 +7,10 @@ import dev.lanekeeper.common.broker.ClientStart;
 import dev.lanekeeper.common.send.Backoff;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jdbi.v3.core.JdbiException;
 
@@ -35,6 +37,7 @@ public final class Relay {
   private final FailedSends failedSends;
   private final BlockedGroups blocked;
   private final OutboxMaintenance maintenance;
+  private Set<String> groupsNotDurable = Set.of();
   private long sent;
   private boolean idle;
 
@@ -146,7 +149,7 @@ public final class Relay {
       idle = idleTimeElapsed;
       return false;
     }
-    PageSender.Result result = pageSender.send(readyRows);
+    PageSender.Result result = send(readyRows);
     database.execute(
         handle -> {
           marks.mark(handle, result.confirmed());
@@ -161,6 +164,22 @@ public final class Relay {
       brokerBackoff.awaitRetry(cause.get());
     }
     return true;
+  }
+
+  /** Sends a page, or only one of its rows while each attempt leaves a copy at the broker. */
+  private PageSender.Result send(List<OutboxRow> readyRows) {
+    PageSender.Result result =
+        readyRows.stream()
+            .filter(row -> groupsNotDurable.contains(row.messageGroup()))
+            .findFirst()
+            .map(pageSender::sendOnce)
+            .orElseGet(() -> pageSender.send(readyRows));
+    groupsNotDurable =
+        result.failures().stream()
+            .filter(failed -> ClientFailure.of(failed.cause()) == ClientFailure.NOT_DURABLE)
+            .map(failed -> failed.row().messageGroup())
+            .collect(Collectors.toSet());
+    return result;
   }
 
   /** Reads pages until one has rows that can be sent, or the outbox is exhausted. */

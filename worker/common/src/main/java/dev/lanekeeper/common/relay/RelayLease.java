@@ -1,9 +1,13 @@
 package dev.lanekeeper.common.relay;
 
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.jdbc.Rows;
+import dev.lanekeeper.common.send.QueueSelector;
 import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Locale;
 import java.util.Optional;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.Query;
@@ -19,7 +23,13 @@ import org.jdbi.v3.core.statement.Query;
  * @param holder the unique id of this process
  * @param duration the time after which the lease expires without renewal
  */
-record RelayLease(String topic, String holder, Duration duration) {
+record RelayLease(String topic, String holder, QueueSelector selector, Duration duration) {
+  /**
+   * Marks a holder with {@link QueueSelector#ORDERLY}. A column would stay unchanged when a relay
+   * of an earlier version takes over, which chooses other queues.
+   */
+  private static final String ORDERLY_PREFIX = "orderly:";
+
   private static final String INSERT_IF_ABSENT =
       """
       insert into outbox_relay
@@ -63,6 +73,10 @@ record RelayLease(String topic, String holder, Duration duration) {
          and epoch = :epoch
       """;
 
+  RelayLease {
+    holder = selector == QueueSelector.ORDERLY ? ORDERLY_PREFIX + holder : holder;
+  }
+
   /** The result of an attempt to acquire the lease. */
   sealed interface Result {}
 
@@ -82,11 +96,16 @@ record RelayLease(String topic, String holder, Duration duration) {
 
   private record Row(String holder, long epoch, Instant now) {}
 
-  /** Acquires or renews the lease. */
+  /**
+   * Acquires or renews the lease.
+   *
+   * @throws ProgramException if its last holder has chosen queues in another way
+   */
   Result acquire(Handle handle) {
     return handle.inTransaction(
         transaction -> {
           Optional<LeaseState> current = readHolder(transaction);
+          current.map(LeaseState::holder).ifPresent(this::requireSameSelector);
           if (current.isEmpty()) {
             transaction.createUpdate(INSERT_IF_ABSENT).bind("topic", topic).execute();
           } else if (!current.get().hasExpired() && !current.get().holder().equals(holder)) {
@@ -99,6 +118,22 @@ record RelayLease(String topic, String holder, Duration duration) {
               .<Result>map(row -> acquire(transaction, row))
               .orElseGet(() -> wasHolder ? new Locked() : new HeldByAnother());
         });
+  }
+
+  private void requireSameSelector(String lastHolder) {
+    boolean wasOrderly = lastHolder.startsWith(ORDERLY_PREFIX);
+    if (wasOrderly != (selector == QueueSelector.ORDERLY)) {
+      throw new ProgramException(
+          ExitCode.CONFIGURATION,
+          String.format(
+              Locale.ROOT,
+              "the last relay of topic %1$s chose queues as %2$s does, so this one would reorder"
+                  + " groups. Give all relays the same relay-orderly-topics, or relay --orderly. To"
+                  + " change it, stop them, let the consumers catch up, and run: delete from"
+                  + " outbox_relay where topic = '%1$s'",
+              topic,
+              wasOrderly ? "syncSendOrderly" : "a proxy"));
+    }
   }
 
   private Held acquire(Handle transaction, Row row) {

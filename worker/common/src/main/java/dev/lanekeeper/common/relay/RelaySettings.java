@@ -2,6 +2,7 @@ package dev.lanekeeper.common.relay;
 
 import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.common.send.QueueSelector;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -16,6 +17,7 @@ import java.util.Optional;
  */
 public record RelaySettings(
     String topic,
+    QueueSelector selector,
     int pageSize,
     Duration pollInterval,
     Duration lease,
@@ -43,6 +45,7 @@ public record RelaySettings(
   public static RelaySettings checked(
       String prefix,
       String topic,
+      QueueSelector selector,
       int batch,
       Duration poll,
       Duration lease,
@@ -65,6 +68,7 @@ public record RelaySettings(
         "from 0s to 3650d");
     return new RelaySettings(
         topic,
+        selector,
         batch,
         poll,
         lease,

@@ -22,6 +22,7 @@ public interface ClassicSenders {
       NameServers nameServers,
       ClientConfiguration configuration,
       ClientStart start,
+      QueueSelector selector,
       MessageSpans spans);
 
   /**

@@ -3,6 +3,7 @@ package dev.lanekeeper.common.send;
 import dev.lanekeeper.api.Receipt;
 import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.common.broker.ClientFailure;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.DelayQueue;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends the messages of many groups concurrently from the calling thread. Each group has at most
@@ -27,6 +29,13 @@ public final class GroupDispatcher<T extends Dispatchable> {
   private final GroupQueues<T> queues = new GroupQueues<>();
   private final DelayQueue<SendEvent<T>> events = new DelayQueue<>();
   private final List<Unconfirmed<T>> failures = new ArrayList<>();
+
+  /** Retries that wait until the {@link #probe} is confirmed. They count as in flight. */
+  private final List<SendEvent<T>> suspended = new ArrayList<>();
+
+  /** The only message that is retried while the broker stores copies that are not durable. */
+  private @Nullable T probe;
+
   private int inFlight;
   private long confirmed;
   private boolean stopped;
@@ -139,6 +148,9 @@ public final class GroupDispatcher<T extends Dispatchable> {
     queues.remove(pending);
     inFlight--;
     confirmed++;
+    if (pending.equals(probe)) {
+      resumeRetries();
+    }
     try {
       onConfirmed.accept(pending, stored);
     } catch (RuntimeException failure) {
@@ -153,14 +165,30 @@ public final class GroupDispatcher<T extends Dispatchable> {
     Throwable cause = response.cause();
     Optional<Duration> delay = policy.delayAfter(response.attempt(), cause);
     if (delay.isPresent() && !isStopping()) {
-      events.add(SendEvent.retry(response.pending(), response.attempt(), cause, delay.get()));
+      SendEvent<T> retry =
+          SendEvent.retry(response.pending(), response.attempt(), cause, delay.get());
+      if (ClientFailure.of(cause) != ClientFailure.NOT_DURABLE) {
+        events.add(retry);
+      } else if (probe == null || probe.equals(retry.pending())) {
+        probe = retry.pending();
+        events.add(retry);
+      } else {
+        suspended.add(retry);
+      }
       return;
     }
     giveUp(response);
     stopped = true;
+    resumeRetries();
     List.copyOf(events).stream()
         .filter(other -> other.isRetry() && events.remove(other))
         .forEach(this::giveUp);
+  }
+
+  private void resumeRetries() {
+    events.addAll(suspended);
+    suspended.clear();
+    probe = null;
   }
 
   private void giveUp(SendEvent<T> last) {

@@ -99,7 +99,8 @@ class ClientFailureTest {
             UNREACHABLE,
             TIMED_OUT,
             OVERLOADED,
-            BROKER_ERROR);
+            BROKER_ERROR,
+            ClientFailure.NOT_DURABLE);
   }
 
   @Test

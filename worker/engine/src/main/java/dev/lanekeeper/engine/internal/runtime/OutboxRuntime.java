@@ -148,7 +148,12 @@ final class OutboxRuntime {
     ClientConfiguration client = broker.clientConfiguration();
     return settings.mode() == Mode.PULL
         ? ClassicSenders.load()
-            .sender(settings.nameServers(broker).orElseThrow(), client, start, context.spans())
+            .sender(
+                settings.nameServers(broker).orElseThrow(),
+                client,
+                start,
+                settings.relay(topic).selector(),
+                context.spans())
         : RocketMqSender.start(client, start, context.spans());
   }
 

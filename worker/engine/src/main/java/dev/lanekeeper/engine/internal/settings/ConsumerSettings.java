@@ -11,6 +11,7 @@ import dev.lanekeeper.common.broker.Names;
 import dev.lanekeeper.common.jdbc.SessionSettings;
 import dev.lanekeeper.common.output.DurationText;
 import dev.lanekeeper.common.relay.RelaySettings;
+import dev.lanekeeper.common.send.QueueSelector;
 import dev.lanekeeper.common.send.SendPolicy;
 import dev.lanekeeper.common.settings.Durations;
 import dev.lanekeeper.common.settings.Problems;
@@ -410,11 +411,20 @@ public record ConsumerSettings(Map<EngineSetting, String> values) {
     return RelaySettings.checked(
         "--relay-",
         topic,
+        orderlyTopics().contains(topic) ? QueueSelector.ORDERLY : QueueSelector.PROXY,
         get(EngineSetting.RELAY_BATCH, Integer.class),
         duration(EngineSetting.RELAY_POLL),
         duration(EngineSetting.RELAY_LEASE),
         duration(EngineSetting.OUTBOX_RETENTION),
         Optional.empty());
+  }
+
+  private List<String> orderlyTopics() {
+    return Stream.of(
+            find(EngineSetting.RELAY_ORDERLY_TOPICS, String.class).orElse("").split(",", -1))
+        .map(String::strip)
+        .filter(topic -> !topic.isEmpty())
+        .toList();
   }
 
   public SendPolicy sendPolicy() {
@@ -431,6 +441,10 @@ public record ConsumerSettings(Map<EngineSetting, String> values) {
     topics.forEach(
         topic -> Names.requireTopic(problems, "the relay's topic '" + topic + "'", topic));
     requireCount(problems, EngineSetting.RELAY_IN_FLIGHT, MAX_THREADS);
+    orderlyTopics().forEach(topic -> Names.requireTopic(problems, "--relay-orderly-topics", topic));
+    problems.require(
+        orderlyTopics().isEmpty() || mode() == Mode.PULL,
+        "--relay-orderly-topics needs --mode pull, because a proxy chooses the queues itself");
     if (mode() == Mode.PULL) {
       problems.collect(PullClient::load).collect(this::requireNameServer);
     }

@@ -84,6 +84,7 @@ public enum EngineSetting {
   RELAY_LEASE(Duration.class, RelaySettings.DEFAULT_LEASE),
   RELAY_BATCH(Integer.class, RelaySettings.DEFAULT_BATCH),
   RELAY_IN_FLIGHT(Integer.class, RelaySettings.DEFAULT_IN_FLIGHT),
+  RELAY_ORDERLY_TOPICS(String.class, null),
   OUTBOX_RETENTION(Duration.class, RelaySettings.DEFAULT_RETENTION);
 
   private final Class<?> type;
