@@ -543,6 +543,11 @@ public final class ProcessingFixture implements AutoCloseable {
     }
 
     @Override
+    public void duplicateDiffers(Message message, String difference) {
+      changes.add("dropped: " + difference);
+    }
+
+    @Override
     public void duplicateCallbackFailed(Message message, Throwable cause) {
       changes.add("not given back: " + cause.getMessage());
     }

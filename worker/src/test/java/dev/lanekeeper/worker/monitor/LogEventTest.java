@@ -30,6 +30,7 @@ import dev.lanekeeper.engine.internal.telemetry.OutageLog;
 import dev.lanekeeper.engine.internal.telemetry.ProcessEvents;
 import dev.lanekeeper.engine.internal.trace.MessageTraces;
 import dev.lanekeeper.testing.RecordedSpans;
+import dev.lanekeeper.testing.RecordedStream;
 import dev.lanekeeper.testing.TestEvents;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.opentelemetry.api.trace.Span;
@@ -264,6 +265,31 @@ class LogEventTest {
     JsonNode end = json(written.list.get(1));
     assertThat(end.path("side").asString()).isEqualTo("receiving");
     assertThat(end.path("seconds").asInt()).isEqualTo(599);
+  }
+
+  @Test
+  void messagesWithAndWithoutAGroupAreReportedOnce() {
+    ProcessListener events = TestEvents.process(new SimpleMeterRegistry());
+    events.settled(RecordedStream.plain("", "{}"), 1, new Outcome.Applied(false));
+    written.list.clear();
+
+    events.settled(sequenced("A", 1), 1, new Outcome.Applied(false));
+    events.settled(sequenced("A", 2), 1, new Outcome.Applied(false));
+
+    assertThat(onlyLine().path("event").asString()).isEqualTo("mixed_groups");
+  }
+
+  @Test
+  void duplicatesThatDifferAreLoggedOnceAMinuteAndAllCounted() {
+    SimpleMeterRegistry registry = new SimpleMeterRegistry();
+    ProcessListener events = TestEvents.process(registry);
+    Message message = new Decoder("tests", KeyRules.DEFAULT).decode(sequenced("A", 1)).message();
+
+    events.duplicateDiffers(message, "the bodies differ at /step");
+    events.duplicateDiffers(message, "the bodies differ at /step");
+
+    assertThat(onlyLine().path("formattedMessage").asString()).contains("/step", "--dedup-key");
+    assertThat(registry.get("lanekeeper.differing.duplicates").counter().count()).isEqualTo(2);
   }
 
   private String event(ILoggingEvent line) {

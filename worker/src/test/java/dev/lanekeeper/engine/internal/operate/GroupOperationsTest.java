@@ -154,7 +154,7 @@ class GroupOperationsTest {
     fixture.process(sequenced("A", 3, "{\"other\":true}"));
     assertThat(explain("A"))
         .contains("#3 conflicts with an earlier message")
-        .contains("its fingerprint is");
+        .contains("the bodies differ at");
 
     operations.skipHead(key("A"), OPERATOR);
     assertThat(state("A")).isEqualTo(GroupState.WAITING);

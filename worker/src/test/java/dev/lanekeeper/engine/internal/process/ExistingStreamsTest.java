@@ -72,7 +72,7 @@ class ExistingStreamsTest {
     assertThat(fixture.query("select last_error from held_message"))
         .singleElement()
         .asString()
-        .contains("--dedup-compare id");
+        .contains("differ at \"/at\".", "two events, and --dedup-key", "--dedup-compare id");
 
     use("--dedup-key json:/id --dedup-compare id");
     fixture
@@ -332,6 +332,22 @@ class ExistingStreamsTest {
 
     deliver(plain("b", "3"));
     assertThat(explainQueue()).contains("keys that repeat").doesNotContain("--dedup-key key");
+  }
+
+  @Test
+  void duplicateWithOtherContentIsReportedWithItsFields() {
+    use("--dedup-key json:/id --dedup-compare id");
+    String first = "{'id':1,'order':{'step':1,'total':5}}";
+
+    deliver(
+        plain("", first),
+        plain("", first),
+        plain("", "{'id':1,'order':{'step':2,'total':5},'note':'secret'}"));
+
+    String difference = "the bodies differ at \"/order/step\", \"/note\"";
+    assertThat(fixture.changes()).containsExactly("dropped: " + difference);
+    assertThat(fixture.query("select error from group_history order by number"))
+        .containsExactly("", difference);
   }
 
   private String explainQueue() {

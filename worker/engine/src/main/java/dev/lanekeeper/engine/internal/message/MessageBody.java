@@ -6,9 +6,12 @@ import dev.lanekeeper.api.Fingerprint;
 import dev.lanekeeper.api.internal.CanonicalJson;
 import dev.lanekeeper.api.internal.JsonTrees;
 import java.lang.ref.SoftReference;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonPointer;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 
@@ -18,6 +21,9 @@ import tools.jackson.databind.node.JsonNodeFactory;
  * callers must not change the bytes.
  */
 public final class MessageBody {
+  private static final int MAX_DIFFERENCES = 10;
+  private static final int MAX_POINTER_LENGTH = 80;
+
   private final byte[] bytes;
 
   /**
@@ -79,5 +85,28 @@ public final class MessageBody {
     } catch (JacksonException | ArithmeticException | NumberFormatException numberOutOfRange) {
       return Optional.empty();
     }
+  }
+
+  /**
+   * Lists the JSON Pointers at which two bodies differ, without their values. Returns empty unless
+   * both are JSON objects that differ.
+   */
+  public Optional<String> differingFields(MessageBody other) {
+    List<String> fields =
+        differences(JsonPointer.empty(), json(), other.json())
+            .filter(pointer -> !pointer.isEmpty())
+            .limit(MAX_DIFFERENCES)
+            .map(ErrorText::quoted)
+            .toList();
+    return fields.isEmpty() ? Optional.empty() : Optional.of(String.join(", ", fields));
+  }
+
+  private static Stream<String> differences(JsonPointer at, JsonNode one, JsonNode other) {
+    if (!one.isObject() || !other.isObject() || at.length() > MAX_POINTER_LENGTH) {
+      return one.equals(other) ? Stream.empty() : Stream.of(at.toString());
+    }
+    return Stream.concat(one.propertyNames().stream(), other.propertyNames().stream())
+        .distinct()
+        .flatMap(name -> differences(at.appendProperty(name), one.path(name), other.path(name)));
   }
 }

@@ -130,8 +130,8 @@ record GroupRules(
         return giveUp(group, message, Reason.CONFLICT, difference, true).after(held.attempts());
       }
       MessageGroup next = advance(group, message);
-      return new Decision(
-          new Outcome.Duplicate(settled.result(), holds(next)), next, false, "held");
+      return new Decision(new Outcome.Duplicate(settled.result(), holds(next)), next, false, "held")
+          .differing(settled.ignoredDifference(message));
     }
     // An operator who redrives an overtaken message has decided to apply it out of order.
     boolean mayBeLate = source instanceof Source.Redrive && held.reason() == Reason.REORDERED;
@@ -192,7 +192,7 @@ record GroupRules(
 
   /**
    * Decides about a message whose turn has come. It was overtaken if its group has moved to another
-   * queue, and a later message was applied first.
+   * queue, and a later message was applied first. A sequence number overrules the send times.
    */
   private Decision next(
       MessageGroup group, IncomingMessage message, OnReordered policy, boolean isReported) {
@@ -202,7 +202,8 @@ record GroupRules(
     }
     Outcome.Applied applied = new Outcome.Applied(holds(next));
     Optional<Origin> origin = message.origin();
-    if (origin.flatMap(own -> group.origin().filter(own::isOvertakenBy)).isEmpty()) {
+    if (message.message().sequence().isPresent()
+        || origin.flatMap(own -> group.origin().filter(own::isOvertakenBy)).isEmpty()) {
       return new Decision(applied, origin.map(next::from).orElse(next), true, "");
     }
     String explanation =
@@ -271,11 +272,12 @@ record GroupRules(
     }
     boolean isResent = known.filter(copy -> copy.isAnotherCopy(message)).isPresent();
     return new Decision(
-        new Outcome.Duplicate(
-            known.flatMap(KnownMessage::result), passes && group.isActive() && holds(next)),
-        next,
-        false,
-        isResent ? Decision.SENT_AGAIN : "delivered again");
+            new Outcome.Duplicate(
+                known.flatMap(KnownMessage::result), passes && group.isActive() && holds(next)),
+            next,
+            false,
+            isResent ? Decision.SENT_AGAIN : "delivered again")
+        .differing(known.flatMap(copy -> copy.ignoredDifference(message)));
   }
 
   /** Returns the row after the next message has got its final result. */

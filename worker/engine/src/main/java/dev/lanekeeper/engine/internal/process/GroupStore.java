@@ -119,8 +119,16 @@ public final class GroupStore {
       message.heldPosition().ifPresent(position -> HELD.remove(handle, message.key(), position));
     }
     if (outcome instanceof Outcome.Duplicate) {
-      HISTORY.record(handle, message, GroupEvent.DUPLICATE, decision.note(), 0, "");
-      if (decision.note().equals(Decision.SENT_AGAIN)) {
+      HISTORY.record(
+          handle,
+          message,
+          GroupEvent.DUPLICATE,
+          decision.note(),
+          0,
+          decision.difference().orElse(""));
+      if (decision.difference().isPresent()) {
+        report(handle, it -> it.duplicateDiffers(message.message(), decision.difference().get()));
+      } else if (decision.note().equals(Decision.SENT_AGAIN)) {
         report(handle, it -> it.resent(message.message()));
       }
     }

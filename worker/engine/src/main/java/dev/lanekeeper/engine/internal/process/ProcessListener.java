@@ -65,6 +65,9 @@ public interface ProcessListener {
    */
   default void resent(Message message) {}
 
+  /** Called instead of {@link #resent} if the content differs, and only ids are compared. */
+  default void duplicateDiffers(Message message, String difference) {}
+
   /**
    * Called after an overtaken message was applied or its group was parked. A message is overtaken
    * if a later message of its group was applied first.

@@ -93,7 +93,8 @@ public final class HeldMessages {
   private static final String MARK_OVERTAKEN =
       "update held_message set why = 'reordered'\n"
           + ALL_HELD
-          + "   and why = 'behind' and queue_name != :queue_name and born_at < :born_at";
+          + "   and why = 'behind' and queue_name != :queue_name and born_at < :born_at"
+          + " and sequence is null and rising_sequence is null";
 
   private static final String DISCARD =
       "update held_message set status = 'discarded', discarded_by = :discarded_by\n"

@@ -105,14 +105,9 @@ public record IncomingMessage(
         : Optional.of(keys.substring(0, end));
   }
 
-  /**
-   * Returns the message's queue and send time, unless the queue is unknown or a sequence number
-   * decides the order.
-   */
+  /** Returns the message's queue and send time, unless the queue is unknown. */
   public Optional<Origin> origin() {
-    return message().sequence().isPresent()
-        ? Optional.empty()
-        : raw().queue().map(queue -> new Origin(queue, raw().bornAt().toEpochMilli()));
+    return raw().queue().map(queue -> new Origin(queue, raw().bornAt().toEpochMilli()));
   }
 
   /** Returns the send time that the group's row records; 0 without a sequence number. */

@@ -13,6 +13,7 @@ import java.util.function.Supplier;
  *
  * @param type its type; empty in rows that were written before types were recorded
  * @param jsonFingerprint computes the hash of its canonical JSON form, if that is available
+ * @param body its body, if that is stored
  * @param fate its fate; always {@link Fate#HELD} if it was read from the table of held messages,
  *     even for a dead letter
  * @param result what the handler returned when it was applied
@@ -24,6 +25,7 @@ public record KnownMessage(
     String messageId,
     String fingerprint,
     Supplier<Optional<String>> jsonFingerprint,
+    Optional<MessageBody> body,
     Fate fate,
     Optional<String> result) {
 
@@ -36,14 +38,15 @@ public record KnownMessage(
   /** Reads a row of the inbox. */
   static KnownMessage settled(ResultSet row) throws SQLException {
     Optional<String> stored = Optional.ofNullable(row.getString("json_fingerprint"));
-    byte[] body = row.getBytes("body");
+    Optional<MessageBody> body = Optional.ofNullable(row.getBytes("body")).map(MessageBody::new);
     return new KnownMessage(
         row.getString("topic"),
         new DedupKey(row.getString("source"), row.getString("event_id")),
         Optional.ofNullable(row.getString("type")),
         row.getString("message_id"),
         row.getString("fingerprint"),
-        () -> body == null ? stored : new MessageBody(body).jsonFingerprint(),
+        () -> body.map(MessageBody::jsonFingerprint).orElse(stored),
+        body,
         Fate.ofLabel(row.getString("fate")),
         Optional.ofNullable(row.getString("result")));
   }
@@ -56,6 +59,7 @@ public record KnownMessage(
         message.raw().messageId(),
         message.fingerprint(),
         message.raw().content()::jsonFingerprint,
+        Optional.of(message.raw().content()),
         Fate.HELD,
         Optional.empty());
   }
@@ -123,21 +127,38 @@ public record KnownMessage(
     }
     return "another message was "
         + where
-        + " under the same dedup key"
+        + " under the same dedup key: "
+        + contentDifference(incoming)
         + (hasTypeOf(incoming)
-            ? ": "
-                + fingerprints(incoming)
-                + ". If each resend has a new timestamp, set --dedup-compare id"
-            : ": its type is \""
-                + type.orElse("")
-                + "\", this one's is \""
-                + incoming.decoded().recordedType()
-                + "\". An id must be unique for each event, not for each order or article")
+            ? ". Either these are two events, and --dedup-key must name fields that are unique for"
+                + " each. Or the producer changes an event when it sends it again: only then set"
+                + " --dedup-compare id, which drops every message with a known key"
+            : ". An id must be unique for each event, not for each order or article")
         + (topic.equals(incoming.raw().topic())
             ? ""
             : ". It came from topic "
                 + topic
                 + ": use one consumer group for each topic, or another source in each");
+  }
+
+  /** Describes how a duplicate that was sent again differs from this message, if it does. */
+  public Optional<String> ignoredDifference(IncomingMessage duplicate) {
+    return isAnotherCopy(duplicate) && !hasContentOf(duplicate)
+        ? Optional.of(contentDifference(duplicate))
+        : Optional.empty();
+  }
+
+  private String contentDifference(IncomingMessage incoming) {
+    if (!hasTypeOf(incoming)) {
+      return "its type is \""
+          + type.orElse("")
+          + "\", this one's is \""
+          + incoming.decoded().recordedType()
+          + "\"";
+    }
+    return body.flatMap(incoming.raw().content()::differingFields)
+        .map(fields -> "the bodies differ at " + fields)
+        .orElseGet(() -> fingerprints(incoming));
   }
 
   private String fingerprints(IncomingMessage incoming) {

@@ -15,7 +15,7 @@ import java.util.OptionalLong;
  *     producer's clock; 0 if it is unknown
  * @param heldCount the number of held messages
  * @param reason why the group needs an operator
- * @param origin the queue and send time of the newest applied message without a sequence number
+ * @param origin the queue and send time of the newest applied message
  */
 public record MessageGroup(
     GroupState state,
@@ -108,7 +108,7 @@ public record MessageGroup(
     return at(sequence - 1, sentMillis, origin);
   }
 
-  /** Returns the row after a message without a sequence number was applied in order. */
+  /** Returns the row after a message was applied in order. */
   public MessageGroup from(Origin newest) {
     return at(lastSequence, sentMillis, Optional.of(newest));
   }

@@ -34,7 +34,7 @@ final class PlainFastPath implements FastPath {
          and state = 'open'
          and held_count = 0
          and (:sequence is null or %s)
-         and %s
+         and (:sequence is not null or %s)
          and name = case when %s then :message_group end
       """;
 

@@ -38,14 +38,16 @@ final class PostgresFastPath implements FastPath {
       with advanced as (
         insert into message_group as known
           (consumer_group, topic, name, state, last_sequence, held_count, changed_by, changed_at,
-           first_sequence, sent_millis)
+           first_sequence, sent_millis, origin_queue, origin_millis)
         select :consumer_group, :topic, :message_group, :state, :sequence, 0, 'worker',
-               current_timestamp, :sequence, :sent_millis
+               current_timestamp, :sequence, :sent_millis, :origin_queue, :origin_millis
          where %2$s
         on conflict (consumer_group, topic, name) do update
            set last_sequence = excluded.last_sequence,
                state = excluded.state,
                sent_millis = greatest(known.sent_millis, excluded.sent_millis),
+               origin_queue = coalesce(excluded.origin_queue, known.origin_queue),
+               origin_millis = coalesce(excluded.origin_millis, known.origin_millis),
                changed_at = case when excluded.state = known.state then known.changed_at
                                  else excluded.changed_at end
          where known.state = 'open'
@@ -63,6 +65,8 @@ final class PostgresFastPath implements FastPath {
            set last_sequence = :sequence,
                state = :state,
                sent_millis = greatest(sent_millis, :sent_millis),
+               origin_queue = coalesce(:origin_queue, origin_queue),
+               origin_millis = coalesce(:origin_millis, origin_millis),
                changed_at = case when state = :state then changed_at else current_timestamp end
          where consumer_group = :consumer_group
            and topic = :topic

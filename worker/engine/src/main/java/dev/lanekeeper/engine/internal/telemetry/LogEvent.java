@@ -31,12 +31,19 @@ public enum LogEvent {
   RULE_CHANGED(Level.WARN, "the worker starts with another `rule` than the database had recorded"),
   RULES_DIFFER(
       Level.WARN, "the worker waits, because a live worker has another topic or other rules"),
+  FINISHING_DEFERRED(
+      Level.WARN,
+      "the worker receives only after the deferred messages of an earlier group key or topic"),
   RULES_AGREE(Level.INFO, "the workers with other rules are gone, so this one receives"),
   TAGS_FILTERED(Level.WARN, "`--tags` can leave gaps in consecutive sequences"),
   RULE_KEPT(Level.WARN, "the consumer group keeps `--group-key message`, which gives no order"),
   RESENT(
       Level.INFO,
       "a producer sent a message again, or used an id for several events; at most once a minute"),
+  DUPLICATE_DIFFERS(
+      Level.WARN, "a message with other content was dropped as a duplicate; at most once a minute"),
+  MIXED_GROUPS(
+      Level.WARN, "only some messages have a group, so they can overtake the others; logged once"),
   REORDERED(
       Level.ERROR,
       "a later message from another queue has overtaken this one; at most once a minute"),

@@ -140,6 +140,10 @@ public enum Metric {
       Type.COUNTER,
       "resent",
       "duplicates that the producer sent again, or different events with the same id"),
+  DIFFERING_DUPLICATES(
+      Type.COUNTER,
+      "differing.duplicates",
+      "messages that were dropped as duplicates by their id, although their content differed"),
   REORDERED(
       Type.COUNTER,
       "reordered",

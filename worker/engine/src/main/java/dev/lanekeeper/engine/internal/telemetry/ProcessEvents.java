@@ -67,12 +67,16 @@ public final class ProcessEvents implements ProcessListener {
   private final AtomicBoolean loggedEarly = new AtomicBoolean();
   private final AtomicBoolean loggedUngrouped = new AtomicBoolean();
   private final AtomicBoolean loggedGroupedByQueue = new AtomicBoolean();
+  private final AtomicBoolean loggedMixedGroups = new AtomicBoolean();
   private final LogThrottle staleLimiter = new LogThrottle(System::nanoTime);
   private final LogThrottle reorderedLimiter = new LogThrottle(System::nanoTime);
   private final LogThrottle resentLimiter = new LogThrottle(System::nanoTime);
+  private final LogThrottle differingLimiter = new LogThrottle(System::nanoTime);
   private final LogThrottle connectionLostLimiter = new LogThrottle(System::nanoTime);
   private final LogThrottle refusalLimiter = new LogThrottle(System::nanoTime);
   private final Set<GroupKey> loggedFullGroups = ConcurrentHashMap.newKeySet();
+  private volatile boolean hasAppliedByQueue;
+  private volatile boolean hasAppliedByGroup;
 
   /**
    * Registers the metrics.
@@ -89,6 +93,7 @@ public final class ProcessEvents implements ProcessListener {
             registry,
             Metric.ATTEMPTS,
             Metric.RESENT,
+            Metric.DIFFERING_DUPLICATES,
             Metric.REORDERED,
             Metric.EARLY_ARRIVALS,
             Metric.GROUP_FULL,
@@ -145,6 +150,25 @@ public final class ProcessEvents implements ProcessListener {
     lagMillis.set(Math.max(0, age.toMillis()));
     endToEndTime.record(age.isNegative() ? Duration.ZERO : age);
     logUnusual(raw, outcome);
+    if (outcome instanceof Outcome.Applied) {
+      logMixedGroups(raw);
+    }
+  }
+
+  private void logMixedGroups(RawMessage applied) {
+    if (applied.isGroupedByQueue()) {
+      hasAppliedByQueue = true;
+    } else {
+      hasAppliedByGroup = true;
+    }
+    if (hasAppliedByQueue && hasAppliedByGroup && loggedMixedGroups.compareAndSet(false, true)) {
+      MessageFields.add(LogEvent.MIXED_GROUPS.line(), applied)
+          .log(
+              settingNames.apply(
+                  "mixed groups: topic={}: only some messages have a message group, and they can"
+                      + " overtake the others unnoticed. Set --group-key to the field with that group"),
+              applied.topic());
+    }
   }
 
   private void logUnusual(RawMessage raw, Outcome.Settled outcome) {
@@ -302,6 +326,26 @@ public final class ProcessEvents implements ProcessListener {
               message.messageId(),
               message.dedupKey().id(),
               Metric.RESENT.prometheusName());
+    }
+  }
+
+  @Override
+  public void duplicateDiffers(Message message, String difference) {
+    counters.count(Metric.RESENT);
+    counters.count(Metric.DIFFERING_DUPLICATES);
+    if (differingLimiter.isDue()) {
+      message(LogEvent.DUPLICATE_DIFFERS.line(), message)
+          .log(
+              settingNames.apply(
+                  "duplicate differs: topic={} message_group={} message_id={}: it is not applied,"
+                      + " because a message with the id {} is known, but {}. If these are two events,"
+                      + " correct --dedup-key, and remove --dedup-compare id. The metric {} counts them"),
+              message.topic(),
+              message.messageGroup(),
+              message.messageId(),
+              message.dedupKey().id(),
+              difference,
+              Metric.DIFFERING_DUPLICATES.prometheusName());
     }
   }
 

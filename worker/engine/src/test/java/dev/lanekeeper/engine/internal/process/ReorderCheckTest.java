@@ -121,6 +121,25 @@ class ReorderCheckTest {
     }
   }
 
+  @ParameterizedTest
+  @EachDatabase
+  void messageThatANumberedOneHasOvertakenIsReported(DatabaseProduct product) {
+    try (ProcessingFixture fixture = fixture(product, OnReordered.APPLY)) {
+      fixture.process(numbered(1, 10));
+      deliver(fixture, "a5");
+      fixture.process(numbered(2, 20));
+      deliver(fixture, "a15");
+      assertThat(fixture.applyTogether(List.of(numbered(3, 30), numbered(4, 40)))).isTrue();
+      deliver(fixture, "a35", "b36");
+
+      assertReported(fixture, "a5", "a15", "a35");
+    }
+  }
+
+  private static RawMessage numbered(long sequence, long millis) {
+    return Messages.sentTo("b", millis, Messages.sequenced("A", sequence));
+  }
+
   private static ProcessingFixture fixture(DatabaseProduct product, OnReordered policy) {
     ProcessingFixture fixture = new ProcessingFixture(product, OnExhausted.PARK, FirstSequence.ONE);
     fixture.uses(policy);
