@@ -52,11 +52,13 @@ public final class Recovery implements Runnable {
   private final Receiver receiver;
   private final LaneScheduler lanes;
   private final BooleanSupplier isPaused;
+  private final BooleanSupplier mayReceive;
   private final Runnable probe;
   private final Predicate<Duration> hasAppliedWithin;
   private final LongSupplier nanoTime;
   private final Consumer<Throwable> onFatal;
   private Stage stage = Stage.CLOSED;
+  private boolean receives = true;
   private int pauses;
   private long nextProbe;
   private long trialBegan;
@@ -65,6 +67,7 @@ public final class Recovery implements Runnable {
 
   /**
    * @param isPaused whether an operator has paused the consumer group
+   * @param mayReceive false while the worker must only process stored messages
    * @param probe throws while the database is unavailable
    * @param hasAppliedWithin whether any worker has applied a message within the given time
    * @param nanoTime a monotonic clock, in nanoseconds
@@ -74,6 +77,7 @@ public final class Recovery implements Runnable {
       Receiver receiver,
       LaneScheduler lanes,
       BooleanSupplier isPaused,
+      BooleanSupplier mayReceive,
       Runnable probe,
       Predicate<Duration> hasAppliedWithin,
       LongSupplier nanoTime,
@@ -82,6 +86,7 @@ public final class Recovery implements Runnable {
     this.receiver = receiver;
     this.lanes = lanes;
     this.isPaused = isPaused;
+    this.mayReceive = mayReceive;
     this.probe = probe;
     this.hasAppliedWithin = hasAppliedWithin;
     this.nanoTime = nanoTime;
@@ -100,7 +105,10 @@ public final class Recovery implements Runnable {
   }
 
   private void advance() {
-    if (isPaused.getAsBoolean()) {
+    boolean hasReceived = receives;
+    receives = mayReceive.getAsBoolean();
+    // After a change, the end of this pause starts the lanes with or without the receiver.
+    if (isPaused.getAsBoolean() || receives != hasReceived) {
       if (stage != Stage.PAUSED) {
         lanes.pause();
         receiver.pause();
@@ -153,7 +161,9 @@ public final class Recovery implements Runnable {
     quietSince = trialBegan;
     lanes.resume();
     try {
-      receiver.resume();
+      if (receives) {
+        receiver.resume();
+      }
       settling.release();
       stage = Stage.HALF_OPEN;
     } catch (ProgramException unreachable) {

@@ -112,7 +112,7 @@ final class Heartbeat implements Runnable {
             || state != reportedState
             || (state == WorkerState.PAUSED && runningCount != reportedRunning);
     if (hasRow
-        && wasAdmitted
+        && admission.mayReceive()
         && !hasChanged
         && nanoTime.getAsLong() - lastReportNanos < INTERVAL.toNanos()) {
       return;

@@ -331,6 +331,7 @@ final class WorkerParts {
             receiver,
             lanes,
             () -> isPaused() || lossGuard.isBlocked(),
+            admission::mayReceive,
             this::probe,
             time ->
                 database
@@ -426,14 +427,14 @@ final class WorkerParts {
     }
   }
 
-  /** Returns whether the worker's rules agree with those of the other workers. */
-  boolean isAdmitted() {
-    return admission.isAdmitted();
+  /** Returns whether the worker's rules allow it to take new messages. */
+  boolean mayReceive() {
+    return admission.mayReceive();
   }
 
   /** Returns whether the consumer group is paused, or this worker waits for others to stop. */
   boolean isPaused() {
-    return pause.isPaused() || !isAdmitted();
+    return pause.isPaused() || !admission.isAdmitted();
   }
 
   /** Throws unless the database is available and its schema is complete. */

@@ -88,7 +88,7 @@ public final class WorkerRuntime {
       parts.lanes.pause();
     }
     parts.processing.deferrals().refresh();
-    if (parts.isAdmitted()) {
+    if (parts.mayReceive()) {
       // Even one receive call with another filter makes the broker skip messages.
       parts.receiver.start();
     } else {

@@ -99,7 +99,10 @@ final class WorkerTasks {
                         parts.requests::renewLeases)
                     .always(),
                 background("unordered messages", UnorderedReplay.INTERVAL, parts.replay)
-                    .onlyIf(() -> work.has(Kind.UNORDERED) || parts.order.storedCount() > 0)
+                    .onlyIf(
+                        () ->
+                            parts.mayReceive()
+                                && (work.has(Kind.UNORDERED) || parts.order.storedCount() > 0))
                     .atStop(parts.replay::finish),
                 background("queue positions", SECOND, parts.order::publish),
                 // Lost commits pause the consumer group, and the breaker can stay open until that

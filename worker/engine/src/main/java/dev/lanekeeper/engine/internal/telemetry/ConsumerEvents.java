@@ -112,6 +112,16 @@ public final class ConsumerEvents implements ConsumerListener {
   }
 
   @Override
+  public void finishingDeferred(long messages) {
+    LogEvent.FINISHING_DEFERRED
+        .line()
+        .log(
+            "the group key or the topic has changed: this worker first finishes {}, which new"
+                + " messages could overtake",
+            CountText.of(messages, "deferred message"));
+  }
+
+  @Override
   public void rulesAgree() {
     LogEvent.RULES_AGREE.line().log("the workers with other rules are gone: this one receives");
   }

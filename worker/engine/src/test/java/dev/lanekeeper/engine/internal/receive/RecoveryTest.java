@@ -63,6 +63,7 @@ class RecoveryTest {
           receiver,
           lanes,
           paused::get,
+          () -> true,
           this::probe,
           time -> anotherWorkerApplies,
           () -> now,

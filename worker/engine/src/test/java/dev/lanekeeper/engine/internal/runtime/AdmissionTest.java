@@ -3,13 +3,19 @@ package dev.lanekeeper.engine.internal.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.engine.internal.message.RawMessage;
 import dev.lanekeeper.engine.internal.operate.ConsumerOperations;
+import dev.lanekeeper.engine.internal.store.DeferredMessage;
+import dev.lanekeeper.engine.internal.store.DeferredMessages;
 import dev.lanekeeper.engine.internal.store.consumer.Condition;
 import dev.lanekeeper.engine.internal.store.consumer.ConsumerRules;
 import dev.lanekeeper.engine.internal.store.consumer.Rule;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.testing.EachDatabase;
+import dev.lanekeeper.testing.Messages;
 import dev.lanekeeper.testing.TestDatabases;
+import java.time.Duration;
+import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -96,6 +102,27 @@ class AdmissionTest {
 
     assertThat(admitted(start("orders", Rule.TAGS, ""), start("orders", Rule.TAGS, "paid")))
         .containsExactly(false, true);
+  }
+
+  @Test
+  void deferredMessagesDelayReceivingOnlyAfterTheGroupKeyOrTheTopicHasChanged() {
+    WorkerRules.record(database.jdbi(), "shop", ConsumerRules.DEFAULT, UnaryOperator.identity());
+    RawMessage raw = Messages.unsequenced("A", "1");
+    DeferredMessage deferred =
+        new DeferredMessage(raw, raw.messageIdDedupKey(), Duration.ZERO, Duration.ZERO);
+    database
+        .jdbi()
+        .useTransaction(handle -> new DeferredMessages().add(handle, "shop", List.of(deferred)));
+
+    assertThat(receivesAtOnce("test", Rule.GROUP_KEY)).isFalse();
+    assertThat(receivesAtOnce("moved", Rule.TYPE_KEY)).isFalse();
+    assertThat(receivesAtOnce("test", Rule.TYPE_KEY)).isTrue();
+  }
+
+  private boolean receivesAtOnce(String topic, Rule changed) {
+    TestHeartbeat worker = start(topic, changed, "key");
+    worker.heartbeat.end();
+    return worker.admission.mayReceive();
   }
 
   private TestHeartbeat start(String topic, Rule rule, String value) {

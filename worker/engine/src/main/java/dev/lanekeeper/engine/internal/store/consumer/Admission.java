@@ -1,5 +1,7 @@
 package dev.lanekeeper.engine.internal.store.consumer;
 
+import dev.lanekeeper.engine.internal.store.DeferredGroup;
+import dev.lanekeeper.engine.internal.store.DeferredMessages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +30,9 @@ public final class Admission {
   private final ConsumerListener listener;
   private volatile Optional<Condition> disagreement = Optional.empty();
   private volatile boolean admitted;
+  private volatile boolean prepared;
   private boolean hasWaited;
+  private boolean isFinishing;
 
   private record Subscription(WorkerRow.Identity worker, ConsumerRules rules) {
 
@@ -66,8 +70,14 @@ public final class Admission {
     this.listener = listener;
   }
 
+  /** Returns whether the worker may process messages. */
   public boolean isAdmitted() {
     return admitted;
+  }
+
+  /** Returns whether the worker is admitted, and new messages cannot overtake deferred ones. */
+  public boolean mayReceive() {
+    return admitted && prepared;
   }
 
   /** Adds the worker's rules, and the reason why it waits, to the health that it reports. */
@@ -87,17 +97,45 @@ public final class Admission {
     disagreement = jdbi.withHandle(this::findDisagreement);
     if (disagreement.isPresent()) {
       admitted = false;
+      prepared = false;
       hasWaited = true;
       if (!disagreement.equals(reported)) {
         listener.rulesDiffer(disagreement.get());
       }
-    } else if (reported.isEmpty() && !admitted) {
-      preparation.run();
-      if (hasWaited) {
+    } else if (reported.isEmpty() && !prepared) {
+      prepare(jdbi);
+      if (hasWaited && !admitted) {
         listener.rulesAgree();
       }
       admitted = true;
     }
+  }
+
+  private void prepare(Jdbi jdbi) {
+    long deferred = jdbi.withHandle(this::countDeferredInOldGroups);
+    if (deferred == 0) {
+      preparation.run();
+      prepared = true;
+    } else if (!isFinishing) {
+      listener.finishingDeferred(deferred);
+    }
+    isFinishing = deferred > 0;
+  }
+
+  /**
+   * Counts the deferred messages whose successors would get another group. The old group key stays
+   * recorded until the preparation, so every worker that starts meanwhile finds them too.
+   */
+  private long countDeferredInOldGroups(Handle handle) {
+    boolean regroups =
+        own.rules
+            .changedSince(new RecordedRules().read(handle, consumerGroup))
+            .contains(Rule.GROUP_KEY);
+    return new DeferredMessages()
+        .groups(handle, consumerGroup).stream()
+            .filter(group -> regroups || !group.key().topic().equals(own.topic()))
+            .mapToLong(DeferredGroup::messages)
+            .sum();
   }
 
   private Optional<Condition> findDisagreement(Handle handle) {

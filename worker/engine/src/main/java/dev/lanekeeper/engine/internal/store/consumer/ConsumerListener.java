@@ -17,6 +17,9 @@ public interface ConsumerListener {
   /** Called when a worker that has waited may receive. */
   default void rulesAgree() {}
 
+  /** Called when receiving waits for the deferred messages of an earlier group key or topic. */
+  default void finishingDeferred(long messages) {}
+
   default void brokerMissing(String broker) {}
 
   default void brokerReturned(String broker) {}
