@@ -6,6 +6,7 @@ import java.lang.reflect.Field;
 import org.apache.rocketmq.client.exception.MQClientException;
 import org.apache.rocketmq.client.producer.DefaultMQProducer;
 import org.apache.rocketmq.client.producer.SendResult;
+import org.apache.rocketmq.client.producer.selector.SelectMessageQueueByHash;
 import org.apache.rocketmq.common.compression.Compressor;
 import org.apache.rocketmq.common.message.Message;
 
@@ -29,6 +30,12 @@ public final class ClassicProducer implements AutoCloseable {
         new Message(topic, tag, keys, body.getBytes(UTF_8)),
         (queues, message, argument) -> queues.get(0),
         null);
+  }
+
+  /** Sends as rocketmq-spring's {@code syncSendOrderly} does. */
+  public void sendOrderly(String hashKey, String body) throws Exception {
+    producer.send(
+        new Message(topic, body.getBytes(UTF_8)), new SelectMessageQueueByHash(), hashKey);
   }
 
   /** Sends a body that is marked as compressed, but cannot be decompressed. */

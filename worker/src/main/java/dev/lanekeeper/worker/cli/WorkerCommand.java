@@ -12,6 +12,7 @@ import dev.lanekeeper.worker.cli.consumer.ResumeConsumer;
 import dev.lanekeeper.worker.cli.consumer.RewindConsumer;
 import dev.lanekeeper.worker.cli.consumer.StatusCommand;
 import dev.lanekeeper.worker.cli.consumer.StopRequest;
+import dev.lanekeeper.worker.cli.consumer.TopicsCommand;
 import dev.lanekeeper.worker.cli.groups.DeadLettersCommand;
 import dev.lanekeeper.worker.cli.groups.EffectsCommand;
 import dev.lanekeeper.worker.cli.groups.FindCommand;
@@ -55,6 +56,7 @@ public final class WorkerCommand extends ParentCommand {
         .add("rewind", RewindConsumer::new)
         .add("outbox", OutboxCommand::new)
         .add("brokers", BrokersCommand::new)
+        .add("topics", TopicsCommand::new)
         .add("groups", () -> GroupsCommand.commandLine(builtIn))
         .add("dead-letters", () -> DeadLettersCommand.commandLine(builtIn))
         .add("effects", () -> EffectsCommand.commandLine(builtIn))

@@ -11,11 +11,14 @@ import dev.lanekeeper.engine.LaneConsumer;
 import dev.lanekeeper.engine.Lanekeeper;
 import dev.lanekeeper.engine.internal.message.RawMessage;
 import dev.lanekeeper.engine.internal.operate.CommandHints;
+import dev.lanekeeper.engine.internal.operate.ConsumerOperations;
 import dev.lanekeeper.engine.internal.process.Envelope;
 import dev.lanekeeper.engine.internal.process.HandlerSlot;
 import dev.lanekeeper.engine.internal.process.MessageLease;
 import dev.lanekeeper.engine.internal.runtime.EngineConsumer;
 import dev.lanekeeper.engine.internal.store.GroupKey;
+import dev.lanekeeper.engine.internal.store.consumer.ConsumerNames;
+import dev.lanekeeper.engine.internal.store.consumer.TopicConsumer;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.testing.InProcessCommands;
 import dev.lanekeeper.testing.JavaProcess;
@@ -35,6 +38,8 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Commands and the console on a consumer group with two topics. Both have a parked group {@code
@@ -202,6 +207,42 @@ class SeveralTopicsTest {
       assertThat(query("select consumer_group from consumer_pause"))
           .containsExactly("shop@refunds");
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"orders, refunds", "refunds, orders"})
+  void topicIsRemovedOnlyWhenNothingWaitsAndReturnsWithItsName(String topic, String other) {
+    String[] remove = {"topics", "remove", topic, "--reason", "test"};
+    ConsumerNames names = new ConsumerNames("shop");
+    List<TopicConsumer> before = database.jdbi().withHandle(names::topics);
+    assertThat(run(remove).stderr()).contains("2 unfinished messages");
+    succeed("groups", "skip-head", "both", "--topic", topic, "--reason", "test");
+    succeed("groups", "skip-head", "only-" + topic, "--reason", "test");
+    assertThat(run(remove).exitCode()).isEqualTo(65);
+    succeed("dead-letters", "list")
+        .lines()
+        .skip(1)
+        .forEach(
+            row ->
+                succeed(
+                    "dead-letters",
+                    "discard",
+                    row.split(" ", -1)[0],
+                    "--topic",
+                    topic,
+                    "--reason",
+                    "test"));
+    succeed("pause", "--reason", "test");
+
+    succeed(remove);
+
+    assertThat(succeed("status")).contains(other).doesNotContain(topic);
+    assertThat(new ConsumerOperations(database.jdbi()).names()).hasSize(1);
+    assertThat(run("topics", "remove", other, "--reason", "test").stderr())
+        .contains("the only topic");
+
+    names.register(database.jdbi(), topic, List.of(topic, other));
+    assertThat(database.jdbi().withHandle(names::topics)).isEqualTo(before);
   }
 
   private List<String> parked() {

@@ -19,6 +19,7 @@ import dev.lanekeeper.engine.internal.doctor.CheckContext;
 import dev.lanekeeper.engine.internal.doctor.Doctor;
 import dev.lanekeeper.engine.internal.doctor.ReceiveHistory;
 import dev.lanekeeper.engine.internal.fault.FaultPoints;
+import dev.lanekeeper.engine.internal.message.KeyRules;
 import dev.lanekeeper.engine.internal.operate.BlockedGroups;
 import dev.lanekeeper.engine.internal.operate.Operator;
 import dev.lanekeeper.engine.internal.process.ProcessListener;
@@ -56,6 +57,9 @@ public final class EngineConsumer implements LaneConsumer {
 
   private volatile Optional<String> storedName = Optional.empty();
 
+  /** Whether {@link #check} has passed for the worker that is created next. */
+  private boolean isChecked;
+
   EngineConsumer(EngineContext context, ConsumerDefinition definition) {
     this.context = context.withBroker(definition.settings().connection(context.broker()));
     this.definition = definition;
@@ -76,13 +80,27 @@ public final class EngineConsumer implements LaneConsumer {
    * first call needs the database.
    */
   public String storedName() {
-    if (storedName.isEmpty()) {
-      storedName =
-          Optional.of(
-              new ConsumerNames(consumerGroup())
-                  .register(database().jdbi(), topic(), definition.subscriptions().keySet()));
-    }
-    return storedName.orElseThrow();
+    return storedName.orElseGet(this::register);
+  }
+
+  private String register() {
+    String name =
+        new ConsumerNames(consumerGroup())
+            .register(database().jdbi(), topic(), definition.subscriptions().keySet());
+    storedName = Optional.of(name);
+    return name;
+  }
+
+  /** Returns the name that {@link #storedName} would return, without recording it. */
+  private String expectedName() {
+    return storedName.orElseGet(
+        () ->
+            database()
+                .reading()
+                .withHandle(
+                    handle ->
+                        new ConsumerNames(consumerGroup())
+                            .find(handle, topic(), definition.subscriptions().keySet())));
   }
 
   String label() {
@@ -103,7 +121,7 @@ public final class EngineConsumer implements LaneConsumer {
         definition.spelling(),
         () ->
             new BlockedGroups(database().reading())
-                .parked(storedName(), topic(), Optional.empty(), Optional.empty()).stream()
+                .parked(expectedName(), topic(), Optional.empty(), Optional.empty()).stream()
                     .map(group -> group.key().name())
                     .toList());
   }
@@ -118,14 +136,31 @@ public final class EngineConsumer implements LaneConsumer {
    * the database and the broker, and creates a new one.
    */
   public synchronized WorkerRuntime prepare() {
-    if (worker.map(WorkerRuntime::isStopping).orElse(true)) {
-      worker.ifPresent(WorkerRuntime::stop);
+    if (needsWorker()) {
+      if (!isChecked) {
+        check();
+      }
+      isChecked = false;
       worker = Optional.of(ApiFailures.call(definition.spelling(), this::createWorker));
     }
     return worker.orElseThrow();
   }
 
-  private WorkerRuntime createWorker() {
+  /** Checks the database and the broker, unless a worker exists. Does not record the topic. */
+  synchronized void check() {
+    if (needsWorker()) {
+      worker.ifPresent(WorkerRuntime::stop);
+      isChecked = false;
+      ApiFailures.run(definition.spelling(), this::runChecks);
+      isChecked = true;
+    }
+  }
+
+  private boolean needsWorker() {
+    return worker.map(WorkerRuntime::isStopping).orElse(true);
+  }
+
+  private void runChecks() {
     BrokerConnection broker = context.requireBroker();
     SqlDatabase database = database();
     ConsumerSettings settings = settingsFor(database);
@@ -135,7 +170,7 @@ public final class EngineConsumer implements LaneConsumer {
       schema.migrate();
     }
     schema.requireCurrent();
-    String name = storedName();
+    String name = expectedName();
     CheckContext checkContext =
         settings.checkContext(
             topic(), name, broker, database.isEmbedded(), context.host().databaseFlags());
@@ -149,7 +184,6 @@ public final class EngineConsumer implements LaneConsumer {
         // Pull mode starts at the first message by itself.
         .filter(nameServers -> settings.mode() != Mode.PULL)
         .ifPresent(nameServers -> storeStartOffsets(nameServers, database, checkContext));
-    warnOfSecondTopic(database, name, topic());
     if (!settings.mode().countsDeliveries()
         && settings.duration(EngineSetting.CAUTIOUS_START).isZero()) {
       log.warn(
@@ -158,6 +192,13 @@ public final class EngineConsumer implements LaneConsumer {
               .apply(
                   "--cautious-start is 0s, and the broker counts no deliveries in this mode: a message that ends the process is never parked"));
     }
+  }
+
+  private WorkerRuntime createWorker() {
+    SqlDatabase database = database();
+    ConsumerSettings settings = settingsFor(database);
+    String name = register();
+    warnOfSecondTopic(database, name, topic(), settings.keyRules().keys());
     if (!context.host().isDedicated()) {
       context.pool().logConcurrency(definition, settings, database);
     }
@@ -183,9 +224,14 @@ public final class EngineConsumer implements LaneConsumer {
   /**
    * Logs a warning if a consumer group starts on a topic after it has processed another one. This
    * is expected if the events have moved to a new topic. Both topics then share an inbox, which
-   * identifies a message by source and id.
+   * identifies a message by source and id. Only CloudEvents have a source other than their topic.
    */
-  static void warnOfSecondTopic(SqlDatabase database, String consumerGroup, String topic) {
+  static void warnOfSecondTopic(
+      SqlDatabase database, String consumerGroup, String topic, KeyRules keys) {
+    String effect =
+        keys.dedupKey().isEmpty()
+            ? "Events with the same source and id count as duplicates across both"
+            : "Its dedup keys include the topic, so an event that was sent to both is applied twice";
     new GroupQueries(database.reading(), consumerGroup)
         .otherTopic(topic)
         .ifPresent(
@@ -196,11 +242,11 @@ public final class EngineConsumer implements LaneConsumer {
                     .addKeyValue("topic", topic)
                     .log(
                         "consumer group {} has processed topic {} before, and receives from {} now."
-                            + " Events with the same source and id count as duplicates across both."
-                            + " Unless the events moved, use another consumer group",
+                            + " {}. Unless the events moved, use another consumer group",
                         consumerGroup,
                         other,
-                        topic));
+                        topic,
+                        effect));
   }
 
   private void storeStartOffsets(
@@ -235,9 +281,10 @@ public final class EngineConsumer implements LaneConsumer {
   }
 
   private boolean hasKnownBrokers() {
+    String name = expectedName();
     return !database()
         .reading()
-        .withHandle(handle -> new KnownBrokers().list(handle, storedName(), topic()))
+        .withHandle(handle -> new KnownBrokers().list(handle, name, topic()))
         .isEmpty();
   }
 

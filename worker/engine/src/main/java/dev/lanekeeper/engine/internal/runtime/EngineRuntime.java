@@ -52,15 +52,16 @@ public final class EngineRuntime implements Lanekeeper {
     try {
       // Run the startup checks of all consumers first, so that none receives if a check fails.
       List<BackgroundStart> postponed = new ArrayList<>();
-      List<EngineConsumer> prepared = new ArrayList<>();
+      List<EngineConsumer> checked = new ArrayList<>();
       for (EngineConsumer consumer : consumers) {
         if (!consumer.isConnecting()) {
-          attempt(consumer, consumer::prepare)
-              .ifPresentOrElse(postponed::add, () -> prepared.add(consumer));
+          attempt(consumer, consumer::check)
+              .ifPresentOrElse(postponed::add, () -> checked.add(consumer));
         }
       }
+      checked.forEach(EngineConsumer::prepare);
       ApiFailures.run(spelling, () -> outboxRuntime.startRelay(consumers));
-      prepared.forEach(consumer -> attempt(consumer, consumer::start).ifPresent(postponed::add));
+      checked.forEach(consumer -> attempt(consumer, consumer::start).ifPresent(postponed::add));
       postponed.forEach(BackgroundStart::begin);
       outboxRuntime.startWatch(this::mayUseDatabase);
     } catch (RuntimeException | Error failure) {
@@ -126,6 +127,7 @@ public final class EngineRuntime implements Lanekeeper {
 
   /** Runs the startup checks of all consumers, and returns their workers without starting them. */
   public List<WorkerRuntime> prepare() {
+    consumers.forEach(EngineConsumer::check);
     return consumers.stream().map(EngineConsumer::prepare).toList();
   }
 

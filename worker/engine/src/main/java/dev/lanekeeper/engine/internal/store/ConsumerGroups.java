@@ -42,9 +42,13 @@ public final class ConsumerGroups {
       select count(*) from message_group where consumer_group = :consumer_group and state = 'parked'
       """;
 
-  /** Returns the consumer groups that have message groups, sorted by name. */
+  /**
+   * Returns the consumer groups that have message groups outside removed topics, sorted by name.
+   */
   public List<String> withMessages(Handle handle) {
-    return distinctValues(() -> handle.createQuery(NEXT_CONSUMER_GROUP));
+    return distinctValues(() -> handle.createQuery(NEXT_CONSUMER_GROUP)).stream()
+        .filter(name -> !new RemovedTopics(name).list(handle).containsAll(topics(handle, name)))
+        .toList();
   }
 
   /** Returns the consumer groups that have message groups or had a worker, sorted by name. */

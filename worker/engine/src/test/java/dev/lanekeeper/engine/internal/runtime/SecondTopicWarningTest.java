@@ -7,8 +7,11 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.engine.internal.message.KeyRules;
 import dev.lanekeeper.engine.internal.process.OnExhausted;
 import dev.lanekeeper.engine.internal.store.FirstSequence;
+import dev.lanekeeper.engine.internal.store.consumer.ConsumerRules;
+import dev.lanekeeper.engine.internal.store.consumer.Rule;
 import dev.lanekeeper.testing.EachDatabase;
 import dev.lanekeeper.testing.ProcessingFixture;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,17 +31,23 @@ class SecondTopicWarningTest {
       logger.addAppender(written);
 
       EngineConsumer.warnOfSecondTopic(
-          fixture.database(), ProcessingFixture.CONSUMER_GROUP, "test");
-      EngineConsumer.warnOfSecondTopic(fixture.database(), "another-group", "orders");
+          fixture.database(), ProcessingFixture.CONSUMER_GROUP, "test", KeyRules.DEFAULT);
+      EngineConsumer.warnOfSecondTopic(
+          fixture.database(), "another-group", "orders", KeyRules.DEFAULT);
       assertThat(written.list).isEmpty();
 
       EngineConsumer.warnOfSecondTopic(
-          fixture.database(), ProcessingFixture.CONSUMER_GROUP, "orders");
+          fixture.database(), ProcessingFixture.CONSUMER_GROUP, "orders", KeyRules.DEFAULT);
       EngineConsumer.warnOfSecondTopic(
-          fixture.database(), ProcessingFixture.CONSUMER_GROUP, "zebra");
+          fixture.database(),
+          ProcessingFixture.CONSUMER_GROUP,
+          "zebra",
+          ConsumerRules.DEFAULT.with(Rule.DEDUP_KEY, "key").keys());
       assertThat(written.list)
           .extracting(ILoggingEvent::getFormattedMessage)
-          .hasSize(2)
+          .satisfiesExactly(
+              line -> assertThat(line).contains("count as duplicates"),
+              line -> assertThat(line).contains("applied twice"))
           .allMatch(line -> line.contains("has processed topic test before"));
     } finally {
       logger.detachAppender(written);

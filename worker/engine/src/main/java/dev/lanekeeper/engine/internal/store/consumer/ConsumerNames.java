@@ -3,6 +3,7 @@ package dev.lanekeeper.engine.internal.store.consumer;
 import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.engine.internal.store.ConsumerGroups;
+import dev.lanekeeper.engine.internal.store.RemovedTopics;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -10,7 +11,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 
@@ -90,9 +90,10 @@ public final class ConsumerNames {
         : topicOf(handle, name);
   }
 
-  /** Returns the group's names, beginning with its own. */
+  /** Returns the names of the group's topics, or its own name if it has none. */
   public List<String> names(Handle handle) {
-    return Stream.concat(Stream.of(group), furtherNames(handle).stream()).toList();
+    List<String> names = topics(handle).stream().map(TopicConsumer::name).distinct().toList();
+    return names.isEmpty() ? List.of(group) : names;
   }
 
   /**
@@ -105,7 +106,12 @@ public final class ConsumerNames {
     List<TopicConsumer> topics = new ArrayList<>();
     own.forEach(topic -> topics.add(new TopicConsumer(group, topic)));
     furtherNames(handle).forEach(name -> topics.add(new TopicConsumer(name, suffix(name))));
+    topics.removeIf(each -> isRemoved(handle, each.name(), each.topic()));
     return topics;
+  }
+
+  private static boolean isRemoved(Handle handle, String name, String topic) {
+    return new RemovedTopics(name).list(handle).contains(topic);
   }
 
   /**
@@ -116,6 +122,7 @@ public final class ConsumerNames {
    */
   public String register(Jdbi jdbi, String topic, Collection<String> configured) {
     String expected = jdbi.withHandle(handle -> find(handle, topic, configured));
+    jdbi.useTransaction(handle -> new RemovedTopics(expected).restore(handle, topic));
     if (jdbi.withHandle(handle -> topic(handle, RECORDED_TOPIC, expected))
         .equals(Optional.of(topic))) {
       return expected;
@@ -142,10 +149,11 @@ public final class ConsumerNames {
   /** Pauses a new topic if an operator has paused all the others. */
   private void inheritPause(Handle handle, String name) {
     ConsumerPauses pauses = new ConsumerPauses();
-    if (names(handle).stream().allMatch(other -> pauses.current(handle, other).isPresent())
-        && new CommitLosses(group).list(handle).isEmpty()) {
+    List<String> others = names(handle);
+    if (others.stream().allMatch(other -> pauses.current(handle, other).isPresent())
+        && new CommitLosses(others.get(0)).list(handle).isEmpty()) {
       pauses
-          .current(handle, group)
+          .current(handle, others.get(0))
           .ifPresent(
               pause -> pauses.begin(handle, name, pause.author(), pause.reason(), pause.until()));
     }
@@ -154,13 +162,14 @@ public final class ConsumerNames {
   /** Returns the name that {@link #register} would return now, and writes nothing. */
   public String find(Handle handle, String topic, Collection<String> configured) {
     Set<String> further = furtherNames(handle);
-    if (further.isEmpty() && configured.size() == 1) {
-      // The events may have moved to another topic, so the inbox must still recognize them.
-      return group;
-    }
     String name = qualified(group, topic);
     if (further.contains(name)) {
       return name;
+    }
+    if (configured.size() == 1
+        && further.stream().allMatch(other -> isRemoved(handle, other, suffix(other)))) {
+      // The events may have moved to another topic, so the inbox must still recognize them.
+      return group;
     }
     Set<String> inUse = topicsUnderOwnName(handle);
     inUse.removeIf(
