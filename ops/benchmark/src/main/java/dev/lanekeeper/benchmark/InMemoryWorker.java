@@ -58,7 +58,7 @@ final class InMemoryWorker implements AutoCloseable {
             CONSUMER_GROUP,
             LaneSettings.STRICT,
             processing,
-            new CrashDetection(System::nanoTime, () -> false),
+            new CrashDetection(System::nanoTime),
             threads,
             timer,
             System::nanoTime,

@@ -35,8 +35,9 @@ public final class ClassicClient implements PullClient, ClassicSenders {
       NameServers nameServers,
       Map<String, FilterExpression> subscriptions,
       Receiver.Parts parts,
+      Workers workers,
       PullDispatcher dispatcher) {
-    return new PullReceiver(nameServers, subscriptions, parts, dispatcher);
+    return new PullReceiver(nameServers, subscriptions, parts, workers, dispatcher);
   }
 
   @Override

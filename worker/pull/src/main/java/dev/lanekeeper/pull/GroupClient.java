@@ -55,6 +55,7 @@ final class GroupClient implements AutoCloseable {
 
   private final NameServers nameServers;
   private final String topic;
+  private final String workerId;
   private final ResponseWatch responses;
   private final DefaultMQPushConsumer consumer;
 
@@ -63,7 +64,8 @@ final class GroupClient implements AutoCloseable {
    *
    * @param onChange is called when the group's members or the topic's queues may have changed
    */
-  GroupClient(NameServers nameServers, Receiver.Parts parts, Runnable onChange) {
+  GroupClient(NameServers nameServers, Receiver.Parts parts, String workerId, Runnable onChange) {
+    this.workerId = workerId;
     this.nameServers = nameServers;
     this.topic = nameServers.qualify(parts.settings().topic());
     this.responses =
@@ -75,6 +77,7 @@ final class GroupClient implements AutoCloseable {
             responses,
             new NoQueues(onChange));
     ClassicClient.configure(consumer, nameServers, parts.client(), parts.settings().topic());
+    consumer.setInstanceName(consumer.getInstanceName() + ClientIds.suffix(workerId));
     consumer.setConsumeFromWhere(ConsumeFromWhere.CONSUME_FROM_FIRST_OFFSET);
     // If the client fails to decompress a body, it silently skips the rest of the response.
     consumer.setDecodeDecompressBody(false);
@@ -191,17 +194,17 @@ final class GroupClient implements AutoCloseable {
       throws IOException, InterruptedException {
     LockBatchRequestBody request = new LockBatchRequestBody();
     request.setConsumerGroup(group());
-    request.setClientId(id());
+    request.setClientId(ClientIds.lockOwner(workerId));
     request.setMqSet(queues);
     return ask(broker, (api, address) -> api.lockBatchMQ(address, request, timeoutMillis()));
   }
 
-  /** Releases those of the queues of one broker that a client has locked. */
+  /** Releases those of the queues of one broker that the worker with this id has locked. */
   void unlock(String broker, Set<MessageQueue> queues, String owner)
       throws IOException, InterruptedException {
     UnlockBatchRequestBody request = new UnlockBatchRequestBody();
     request.setConsumerGroup(group());
-    request.setClientId(owner);
+    request.setClientId(ClientIds.lockOwner(owner));
     request.setMqSet(queues);
     ask(
         broker,

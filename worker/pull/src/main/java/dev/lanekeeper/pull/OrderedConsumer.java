@@ -52,17 +52,24 @@ final class OrderedConsumer implements AutoCloseable {
   private final Receiver.Parts parts;
   private final PullDispatcher dispatcher;
   private final GroupClient client;
+  private final PullClient.Workers workers;
   private final OtherConsumers others;
   private final ExecutorService threads;
   private final QueueReader.Context readers;
   private volatile Optional<Set<MessageQueue>> allocated = Optional.empty();
+  private volatile List<String> members = List.of();
   private volatile boolean isStopping;
   private volatile boolean isAbandoned;
 
-  OrderedConsumer(NameServers nameServers, Receiver.Parts parts, PullDispatcher dispatcher) {
+  OrderedConsumer(
+      NameServers nameServers,
+      Receiver.Parts parts,
+      PullClient.Workers workers,
+      PullDispatcher dispatcher) {
+    this.workers = workers;
     this.parts = parts;
     this.dispatcher = dispatcher;
-    this.client = new GroupClient(nameServers, parts, changes::release);
+    this.client = new GroupClient(nameServers, parts, workers.self(), changes::release);
     this.others = new OtherConsumers(client, parts.nanoTime());
     this.threads =
         Executors.newCachedThreadPool(
@@ -92,7 +99,7 @@ final class OrderedConsumer implements AutoCloseable {
       while (!threads.isShutdown()) {
         requests.drainPermits();
         action.run();
-        boolean isMoving = locks.values().stream().anyMatch(QueueLock::isRevoked);
+        boolean isMoving = !allocated.equals(Optional.of(locks.keySet()));
         requests.tryAcquire(
             (isMoving ? SHORT_INTERVAL : INTERVAL).toMillis(), TimeUnit.MILLISECONDS);
       }
@@ -107,6 +114,7 @@ final class OrderedConsumer implements AutoCloseable {
     try {
       allocated = Optional.of(allocate());
     } catch (IOException unavailable) {
+      members = List.of();
       log.debug("cannot read the members of the consumer group", unavailable);
     }
     Set<MessageQueue> own = allocated.orElse(Set.of());
@@ -128,15 +136,29 @@ final class OrderedConsumer implements AutoCloseable {
 
   private Set<MessageQueue> allocate() throws IOException, InterruptedException {
     List<MessageQueue> queues = client.queues();
-    List<String> members = client.members();
+    members = client.members();
     dispatcher.otherConsumers(
         (int) members.stream().filter(id -> !PullClient.isWorker(id)).count());
     Set<MessageQueue> held = lockedQueues(QueueLock::isValid);
     Set<MessageQueue> notHeld = new HashSet<>(queues);
     notHeld.removeAll(held);
     return new QueueAllocation(
-            parts.settings().topic(), queues, members, others.among(members, notHeld))
+            parts.settings().topic(), queues, members, others.among(members, notHeld), gone())
         .of(client.id(), held);
+  }
+
+  /**
+   * Returns no worker while old listeners could get the queues, because the database does not fence
+   * them.
+   */
+  private Set<String> gone() {
+    return members.isEmpty() || dispatcher.hasOtherConsumers() ? Set.of() : workers.gone().get();
+  }
+
+  /** Returns whether the broker lists this worker, but not the given one. */
+  boolean isDisconnected(String workerId) {
+    List<String> connected = members.stream().flatMap(id -> ClientIds.worker(id).stream()).toList();
+    return connected.contains(workers.self()) && !connected.contains(workerId);
   }
 
   private Set<MessageQueue> lockedQueues(Predicate<QueueLock> condition) {
@@ -148,6 +170,11 @@ final class OrderedConsumer implements AutoCloseable {
 
   private void lock(String broker, Set<MessageQueue> queues)
       throws IOException, InterruptedException {
+    Set<MessageQueue> missing = new HashSet<>(queues);
+    missing.removeAll(locks.keySet());
+    for (String worker : missing.isEmpty() ? Set.<String>of() : gone()) {
+      client.unlock(broker, missing, worker);
+    }
     long requestedAt = parts.nanoTime().getAsLong();
     Set<MessageQueue> granted = client.lock(broker, queues);
     for (MessageQueue queue : queues) {
@@ -170,7 +197,7 @@ final class OrderedConsumer implements AutoCloseable {
 
   private void unlock(Set<MessageQueue> queues) throws InterruptedException {
     queues.stream().map(locks::remove).filter(Objects::nonNull).forEach(QueueLock::end);
-    atEachBroker(queues, (broker, part) -> client.unlock(broker, part, client.id()));
+    atEachBroker(queues, (broker, part) -> client.unlock(broker, part, workers.self()));
   }
 
   private interface BrokerAction {

@@ -1,6 +1,9 @@
 package dev.lanekeeper.pull;
 
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.broker.NameServers;
+import dev.lanekeeper.engine.internal.receive.PullClient;
 import dev.lanekeeper.engine.internal.receive.PullDispatcher;
 import dev.lanekeeper.engine.internal.receive.ReceiveEvents;
 import dev.lanekeeper.engine.internal.receive.Receiver;
@@ -28,6 +31,7 @@ final class PullReceiver implements Receiver {
   private final NameServers nameServers;
   private final Map<String, FilterExpression> subscriptions;
   private final Parts parts;
+  private final PullClient.Workers workers;
   private final PullDispatcher dispatcher;
   private final Set<OrderedConsumer> closing = new HashSet<>();
   private @Nullable OrderedConsumer current;
@@ -38,7 +42,9 @@ final class PullReceiver implements Receiver {
       NameServers nameServers,
       Map<String, FilterExpression> subscriptions,
       Parts parts,
+      PullClient.Workers workers,
       PullDispatcher dispatcher) {
+    this.workers = workers;
     this.nameServers = nameServers;
     this.subscriptions = subscriptions;
     this.parts = parts;
@@ -53,7 +59,7 @@ final class PullReceiver implements Receiver {
 
   private OrderedConsumer connect() {
 
-    OrderedConsumer consumer = new OrderedConsumer(nameServers, parts, dispatcher);
+    OrderedConsumer consumer = new OrderedConsumer(nameServers, parts, workers, dispatcher);
     consumer.start(subscriptions);
     return consumer;
   }
@@ -119,8 +125,27 @@ final class PullReceiver implements Receiver {
   @Override
   public void resume() {
     if (needsConsumer()) {
+      finishClosing();
       start();
     }
+  }
+
+  /**
+   * All consumers of a worker lock in its name, so a closing one would release the next one's
+   * queues.
+   */
+  private synchronized void finishClosing() {
+    closing.forEach(OrderedConsumer::abandon);
+    awaitClosed(parts.client().getRequestTimeout());
+    if (!closing.isEmpty()) {
+      throw new ProgramException(
+          ExitCode.UNAVAILABLE, "the previous client has not disconnected yet");
+    }
+  }
+
+  @Override
+  public synchronized boolean isDisconnected(String workerId) {
+    return current != null && current.isDisconnected(workerId);
   }
 
   private synchronized boolean needsConsumer() {

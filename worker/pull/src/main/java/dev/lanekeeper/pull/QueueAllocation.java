@@ -14,12 +14,14 @@ import org.apache.rocketmq.common.message.MessageQueue;
  *
  * @param topic the topic's name without a namespace
  * @param members all clients of the consumer group, including the workers of its other topics
+ * @param gone the ids of the workers that are gone, although the broker may still list them
  */
 record QueueAllocation(
     String topic,
     List<MessageQueue> queues,
     List<String> members,
-    List<OtherConsumers.Other> others) {
+    List<OtherConsumers.Other> others,
+    Set<String> gone) {
 
   /**
    * Returns the queues of a worker. It keeps those that would go to an ordered listener, which does
@@ -42,8 +44,25 @@ record QueueAllocation(
     List<String> workers =
         members.stream().filter(id -> PullClient.isWorkerOf(id, topic)).distinct().toList();
     own.addAll(share(worker, ofWorkers, workers));
+    // Only the shares of frozen workers move, since workers of 0.4.0 know nothing of the verdict.
+    List<MessageQueue> orphaned =
+        workers.stream()
+            .filter(this::isGone)
+            .flatMap(id -> share(id, ofWorkers, workers).stream())
+            .toList();
+    own.addAll(
+        share(
+            worker,
+            orphaned,
+            workers.stream()
+                .filter(id -> ClientIds.worker(id).isPresent() && !isGone(id))
+                .toList()));
     others.forEach(other -> own.removeAll(other.consumed()));
     return own;
+  }
+
+  private boolean isGone(String clientId) {
+    return ClientIds.worker(clientId).filter(gone::contains).isPresent();
   }
 
   private List<MessageQueue> share(String id, List<MessageQueue> divided, List<String> ids) {

@@ -10,7 +10,7 @@ import org.apache.rocketmq.common.message.MessageQueue;
 import org.junit.jupiter.api.Test;
 
 class QueueAllocationTest {
-  private static final String WORKER = "10.0.0.1@lanekeeper-orders#a";
+  private static final String WORKER = "10.0.0.1@lanekeeper-orders#a#worker-1";
   private static final String SECOND_WORKER = "10.0.0.2@lanekeeper-orders#b";
   private static final String OLD_INSTANCE = "10.0.0.3@17#4711";
   private static final List<String> ALL = List.of(WORKER, SECOND_WORKER, OLD_INSTANCE);
@@ -50,13 +50,22 @@ class QueueAllocationTest {
   }
 
   @Test
+  void shareOfAFrozenWorkerGoesToThoseThatKnowTheVerdict() {
+    assertThat(
+            allocate(
+                List.of(WORKER, SECOND_WORKER, "10.0.0.3@lanekeeper-orders#c#worker-frozen"),
+                List.of()))
+        .containsExactly(0, 1, 4, 5);
+  }
+
+  @Test
   void workerThatIsListedTwiceLeavesNoQueueUnread() {
     assertThat(allocate(List.of(WORKER, WORKER), List.of())).hasSize(6);
   }
 
   private static List<Integer> allocate(
       List<String> members, List<MessageQueue> held, Other... others) {
-    return new QueueAllocation("orders", QUEUES, members, List.of(others))
+    return new QueueAllocation("orders", QUEUES, members, List.of(others), Set.of("frozen"))
         .of(WORKER, Set.copyOf(held)).stream().map(MessageQueue::getQueueId).toList();
   }
 }

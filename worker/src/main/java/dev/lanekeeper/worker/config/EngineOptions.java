@@ -130,7 +130,7 @@ public final class EngineOptions {
                 "The types to settle without running the handler, separated by commas. These messages still advance the sequence."),
         option(EngineSetting.CAUTIOUS_START, "DURATION", Section.RARE)
             .description(
-                "How long after a crash of any worker each attempt is recorded before it begins. A message may have caused the crash, and its attempts must count. Messages are slower during this time. Default: ${DEFAULT-VALUE}."),
+                "How long after a crash of any worker the first batch of each queue is processed carefully. One of its messages may have caused the crash, so each attempt is recorded before it begins. Default: ${DEFAULT-VALUE}."),
         option(EngineSetting.INBOX_BODY, "keep|hash", Section.PROCESSING)
             .description(
                 "What to store of the content of an applied message: keep or hash. With hash, the database needs much less space for large messages. Repeats and conflicts are still recognized, but only the new content of a conflict can be shown. Default: ${DEFAULT-VALUE}."));

@@ -92,7 +92,7 @@ final class ReceiverFixture implements AutoCloseable {
           ProcessingFixture.CONSUMER_GROUP,
           LaneSettings.STRICT,
           processing.processing(),
-          new CrashDetection(System::nanoTime, () -> false),
+          new CrashDetection(System::nanoTime),
           threads,
           timer,
           System::nanoTime,

@@ -102,11 +102,17 @@ public final class LaneScheduler {
     return batch;
   }
 
+  @SuppressWarnings("FutureReturnValueIgnored") // The action only counts.
   private MessageTask task(DeliveredMessage delivered) {
     RawMessage raw = processing.processor().decoder().grouped(delivered.raw());
     GroupKey key = new GroupKey(consumerGroup, raw.topic(), raw.messageGroup());
-    return new MessageTask(
-        crashDetection.delivered(key, raw, delivered.hasLease()), delivered.trace());
+    MessageTask task =
+        new MessageTask(
+            crashDetection.delivered(key, raw, delivered.hasLease()), delivered.trace());
+    if (task.envelope().isSuspect()) {
+      task.outcome().thenAccept(outcome -> crashDetection.ended(raw, outcome));
+    }
+    return task;
   }
 
   /**

@@ -4,24 +4,41 @@ import dev.lanekeeper.engine.internal.message.RawMessage;
 import dev.lanekeeper.engine.internal.store.DeferredMessages;
 import dev.lanekeeper.engine.internal.store.GroupKey;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
- * Decides which messages may have crashed a worker: redelivered ones, and all messages for some
- * time after a worker has disappeared (ops/adr/0003). Thread-safe.
+ * Decides which messages may have crashed a worker: redelivered ones, and the first unfinished
+ * batch of each queue after a worker has disappeared (ops/adr/0003). Thread-safe.
  */
 public final class CrashDetection {
   private final LongSupplier nanoTime;
-  private final BooleanSupplier mayHaveCrashed;
+  private final Supplier<Set<String>> crashed;
+  private final int batchSize;
+
+  /** How many new messages of each queue have been finished since the latest crash. */
+  private final Map<String, Integer> cleared = new HashMap<>();
+
+  private volatile Set<String> knownCrashes = Set.of();
+
+  /** Creates an instance that suspects only redelivered messages. */
+  public CrashDetection(LongSupplier nanoTime) {
+    this(nanoTime, Set::of, 0);
+  }
 
   /**
    * @param nanoTime a monotonic clock, in nanoseconds
-   * @param mayHaveCrashed whether a worker disappeared recently without a clean stop
+   * @param crashed returns the workers that have recently disappeared without a clean stop
+   * @param batchSize the most messages of one queue that a worker has in progress
    */
-  public CrashDetection(LongSupplier nanoTime, BooleanSupplier mayHaveCrashed) {
+  public CrashDetection(LongSupplier nanoTime, Supplier<Set<String>> crashed, int batchSize) {
     this.nanoTime = nanoTime;
-    this.mayHaveCrashed = mayHaveCrashed;
+    this.crashed = crashed;
+    this.batchSize = batchSize;
   }
 
   /**
@@ -43,7 +60,7 @@ public final class CrashDetection {
     lease.setCopy(row.copy());
     lease.markDeferred();
     RawMessage raw = row.message().raw();
-    return Envelope.of(key, raw, lease, isTakenOver || isSuspect(raw));
+    return Envelope.of(key, raw, lease, isTakenOver || raw.deliveryAttempt() > 1);
   }
 
   private MessageLease lease(BooleanSupplier isValid, Duration age) {
@@ -52,6 +69,26 @@ public final class CrashDetection {
   }
 
   private boolean isSuspect(RawMessage raw) {
-    return raw.deliveryAttempt() > 1 || mayHaveCrashed.getAsBoolean();
+    boolean isQuiet = crashed.get().isEmpty() && knownCrashes.isEmpty();
+    return raw.deliveryAttempt() > 1 || (!isQuiet && isInFirstBatch(raw));
+  }
+
+  private synchronized boolean isInFirstBatch(RawMessage raw) {
+    Set<String> current = crashed.get();
+    if (!knownCrashes.containsAll(current)) {
+      cleared.clear();
+    }
+    knownCrashes = current;
+    return !current.isEmpty() && raw.queue().map(cleared::get).orElse(0) < batchSize;
+  }
+
+  /**
+   * Counts a delivered suspect. Duplicates do not count, because they can precede the unfinished
+   * batch.
+   */
+  public synchronized void ended(RawMessage suspect, Outcome outcome) {
+    if (outcome.isDurable() && !(outcome instanceof Outcome.Duplicate)) {
+      suspect.queue().ifPresent(queue -> cleared.merge(queue, 1, Integer::sum));
+    }
   }
 }

@@ -5,6 +5,8 @@ import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.broker.NameServers;
 import java.util.Map;
 import java.util.ServiceLoader;
+import java.util.Set;
+import java.util.function.Supplier;
 import org.apache.rocketmq.client.apis.consumer.FilterExpression;
 
 /**
@@ -17,6 +19,13 @@ public interface PullClient {
   String INSTANCE_PREFIX = "lanekeeper-";
 
   /**
+   * The ids of workers, as the database has them.
+   *
+   * @param gone returns the workers whose queues may be taken over; does not block
+   */
+  record Workers(String self, Supplier<Set<String>> gone) {}
+
+  /**
    * Creates a receiver of one topic that is not started.
    *
    * @param subscriptions the filters of all topics that this process receives with the group
@@ -25,6 +34,7 @@ public interface PullClient {
       NameServers nameServers,
       Map<String, FilterExpression> subscriptions,
       Receiver.Parts parts,
+      Workers workers,
       PullDispatcher dispatcher);
 
   /** Returns whether a client id, which has the form {@code IP@INSTANCE}, is that of a worker. */

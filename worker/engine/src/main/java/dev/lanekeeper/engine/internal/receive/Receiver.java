@@ -67,6 +67,13 @@ public interface Receiver {
    */
   void resume();
 
+  /**
+   * Returns whether the broker is known to have no connection to another worker. Does not block.
+   */
+  default boolean isDisconnected(String workerId) {
+    return false;
+  }
+
   /** Returns whether the consumer group is known to have consumers other than workers. */
   default boolean hasOtherConsumers() {
     return false;

@@ -18,12 +18,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Updates this worker's row in the database, and checks the rows of other workers for crashes and
- * different rules. Thread-safe.
+ * Updates this worker's row in the database, and checks the rows of other workers for different
+ * rules. Thread-safe.
  */
 final class Heartbeat implements Runnable {
   private static final Logger log = LoggerFactory.getLogger(Heartbeat.class);
-  private static final Duration INTERVAL = Duration.ofSeconds(5);
+
+  /** The task runs a second after its last run has ended. */
+  private static final Duration MIN_INTERVAL = Duration.ofMillis(900);
+
+  private static final Duration RULES_INTERVAL = Duration.ofSeconds(5);
+
+  /** A longer gap between two heartbeats shows a problem with this worker or with the database. */
+  private static final Duration MAX_STEADY_GAP = Duration.ofSeconds(3);
 
   private final Jdbi jdbi;
   private final WorkerRow.Identity worker;
@@ -33,11 +40,9 @@ final class Heartbeat implements Runnable {
   private final Supplier<WorkerHealth> health;
   private final LongSupplier nanoTime;
 
-  private final Duration cautiousStart;
   private final WorkerRows rows = new WorkerRows();
   private final WorkerCrashes crashes = new WorkerCrashes();
-  private boolean hadUnregisteredWorkers;
-  private volatile boolean mayHaveCrashed;
+  private volatile boolean hadUnregisteredWorkers;
   private final String id;
   private boolean hasRow;
   private volatile boolean isStopping;
@@ -46,13 +51,15 @@ final class Heartbeat implements Runnable {
   private int reportedRunning;
   private List<Condition> reportedConditions = List.of();
 
-  private long lastReportNanos;
+  private boolean isPeriodic;
+  private long rulesCheckedAt;
+  private volatile long lastReportNanos;
+  private volatile long steadySince;
+  private volatile boolean wasInterrupted;
 
   /**
    * @param running returns the number of messages that are being processed
    * @param nanoTime a monotonic clock, in nanoseconds
-   * @param cautiousStart how long after a worker's crash the messages that it was processing may be
-   *     redelivered; zero to ignore crashes
    */
   Heartbeat(
       String id,
@@ -62,8 +69,7 @@ final class Heartbeat implements Runnable {
       BooleanSupplier isPaused,
       IntSupplier running,
       Supplier<WorkerHealth> health,
-      LongSupplier nanoTime,
-      Duration cautiousStart) {
+      LongSupplier nanoTime) {
     this.id = id;
     this.jdbi = jdbi;
     this.worker = worker;
@@ -72,17 +78,24 @@ final class Heartbeat implements Runnable {
     this.running = running;
     this.health = health;
     this.nanoTime = nanoTime;
-
-    this.cautiousStart = cautiousStart;
-    this.mayHaveCrashed = !cautiousStart.isZero();
   }
 
   /**
-   * Returns whether a worker may have crashed recently, in which case any arriving message could
-   * have caused the crash.
+   * Returns whether only workers without a row have run before, whose crashes cannot be detected.
    */
-  boolean mayHaveCrashed() {
-    return mayHaveCrashed;
+  boolean hadUnregisteredWorkers() {
+    return hadUnregisteredWorkers;
+  }
+
+  /** Returns whether this worker's heartbeats are on time, and have been for the given time. */
+  boolean isSteadyFor(Duration time) {
+    long now = nanoTime.getAsLong();
+    return now - lastReportNanos <= MAX_STEADY_GAP.toNanos() && now - steadySince >= time.toNanos();
+  }
+
+  /** Returns whether no heartbeat of this worker has been late. */
+  boolean wasAlwaysSteady() {
+    return isSteadyFor(Duration.ZERO) && !wasInterrupted;
   }
 
   /**
@@ -90,7 +103,13 @@ final class Heartbeat implements Runnable {
    * changed.
    */
   @Override
-  public void run() {
+  public synchronized void run() {
+    if (!isPeriodic) {
+      // Connecting to the broker may have taken long, which is no interruption.
+      isPeriodic = true;
+      steadySince = nanoTime.getAsLong();
+      lastReportNanos = steadySince - MIN_INTERVAL.toNanos();
+    }
     try {
       beat();
     } catch (RuntimeException unavailable) {
@@ -111,19 +130,24 @@ final class Heartbeat implements Runnable {
         !current.conditions().equals(reportedConditions)
             || state != reportedState
             || (state == WorkerState.PAUSED && runningCount != reportedRunning);
-    if (hasRow
-        && admission.mayReceive()
-        && !hasChanged
-        && nanoTime.getAsLong() - lastReportNanos < INTERVAL.toNanos()) {
+    boolean isRoutine = hasRow && admission.mayReceive() && !hasChanged;
+    if (isRoutine && nanoTime.getAsLong() - lastReportNanos < MIN_INTERVAL.toNanos()) {
       return;
     }
     report(state, runningCount, current);
-    admission.update(jdbi);
-    checkForCrashes();
+    long now = nanoTime.getAsLong();
+    if (!isPeriodic || now - lastReportNanos > MAX_STEADY_GAP.toNanos()) {
+      steadySince = now;
+      wasInterrupted = isPeriodic;
+    }
+    lastReportNanos = now;
+    if (!isRoutine || now - rulesCheckedAt >= RULES_INTERVAL.toNanos()) {
+      admission.update(jdbi);
+      rulesCheckedAt = now;
+    }
     reportedState = state;
     reportedRunning = runningCount;
     reportedConditions = current.conditions();
-    lastReportNanos = nanoTime.getAsLong();
     if (admission.isAdmitted() != wasAdmitted
         || !admission
             .describe(WorkerHealth.GOOD)
@@ -142,9 +166,11 @@ final class Heartbeat implements Runnable {
   private void report(WorkerState state, int runningCount, WorkerHealth current) {
     String group = worker.consumerGroup();
     if (hasRow) {
+      // In a transaction, a worker that freezes would keep its row locked against the verdict.
       boolean isKnown =
-          jdbi.inTransaction(
-              handle -> rows.heartbeat(handle, group, id, state, runningCount, current));
+          jdbi.withHandle(
+              handle ->
+                  rows.heartbeat(handle, group, id, state, runningCount, current, isPeriodic));
       if (isKnown) {
 
         return;
@@ -154,21 +180,13 @@ final class Heartbeat implements Runnable {
     }
     jdbi.useTransaction(
         handle -> {
-          hadUnregisteredWorkers |= crashes.hadUnregisteredWorkers(handle, group);
+          if (crashes.hadUnregisteredWorkers(handle, group)) {
+            hadUnregisteredWorkers = true;
+          }
           rows.insert(handle, id, worker, state);
           rows.reportHealth(handle, group, id, current);
         });
     hasRow = true;
-  }
-
-  private void checkForCrashes() {
-    if (!cautiousStart.isZero()) {
-      mayHaveCrashed =
-          jdbi.inTransaction(
-              handle ->
-                  crashes.isCrashSuspected(
-                      handle, worker.consumerGroup(), id, cautiousStart, hadUnregisteredWorkers));
-    }
   }
 
   /** Reports that the worker receives no further messages. */
@@ -187,7 +205,7 @@ final class Heartbeat implements Runnable {
     jdbi.useTransaction(
         handle -> {
           if (hasFailed) {
-            crashes.declareGone(handle, worker.consumerGroup(), id);
+            crashes.declareFailed(handle, worker.consumerGroup(), id);
           } else {
             rows.stop(handle, worker.consumerGroup(), id);
           }

@@ -111,6 +111,7 @@ final class WorkerParts {
   final IdleTimer idleTimer;
   final PauseWatch pause;
   final Heartbeat heartbeat;
+  final PeerWatch peers;
   final Optional<Handover> handover;
   private final Admission admission;
   private final CircuitBreaker processingBreaker;
@@ -213,8 +214,16 @@ final class WorkerParts {
             pause::isPaused,
             this::busy,
             this::currentHealth,
-            System::nanoTime,
-            settings.duration(EngineSetting.CAUTIOUS_START));
+            System::nanoTime);
+    this.peers =
+        new PeerWatch(
+            database.jdbi(),
+            name,
+            workerId,
+            heartbeat,
+            this::isDisconnected,
+            settings.duration(EngineSetting.CAUTIOUS_START),
+            System::nanoTime);
     this.lanes =
         new LaneScheduler(
             name,
@@ -224,7 +233,10 @@ final class WorkerParts {
                         database.product(), settings.concurrency(), PoolSizes.of(settings)))
                 .withBudget(pool.share(settings)),
             processing,
-            new CrashDetection(System::nanoTime, heartbeat::mayHaveCrashed),
+            new CrashDetection(
+                System::nanoTime,
+                peers::crashed,
+                receiveSettings.batch().orElse(settings.mode().defaultBatch())),
             threads.handlers(settings.concurrency()),
             timer,
             System::nanoTime,
@@ -319,6 +331,7 @@ final class WorkerParts {
                           nameServers.orElseThrow(),
                           consumer.subscriptions(),
                           receiverParts,
+                          new PullClient.Workers(workerId, peers::gone),
                           new PullDispatcher(
                               receiverParts,
                               order,
@@ -442,6 +455,10 @@ final class WorkerParts {
     database.jdbi().useHandle(handle -> handle.execute("select 1"));
     new Schema(database).requireComplete();
     processing.pendingWrites().flush();
+  }
+
+  private boolean isDisconnected(String otherWorker) {
+    return receiver.isDisconnected(otherWorker);
   }
 
   private WorkerHealth currentHealth() {

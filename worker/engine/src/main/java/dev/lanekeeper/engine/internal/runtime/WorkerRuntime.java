@@ -84,6 +84,7 @@ public final class WorkerRuntime {
     parts.lossWatch.start();
     parts.pause.run();
     parts.heartbeat.start();
+    parts.peers.check();
     if (parts.isPaused()) {
       parts.lanes.pause();
     }

@@ -147,6 +147,12 @@ final class WorkerTasks {
                     .always()
                     .interruptible(),
                 background("statistics of the inbox", SECOND.multipliedBy(30), this::measureInbox),
+                urgent("crashed workers", PeerWatch.POLL_INTERVAL, parts.peers::check)
+                    .always()
+                    .onlyIf(
+                        () ->
+                            parts.peers.isDue()
+                                || (work.has(Kind.SILENT_WORKER) && !parts.pause.isPaused())),
                 urgent("other workers", SECOND, parts.heartbeat)
                     .always()
                     .atStop(this::recordStop)));

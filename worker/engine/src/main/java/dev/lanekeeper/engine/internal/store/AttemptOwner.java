@@ -12,7 +12,7 @@ import java.util.Optional;
  *
  * @param process the id of that process; empty if the last attempt has ended
  * @param recent whether the attempt began within the last {@value #RECENT_SECONDS} seconds, by the
- *     database's clock
+ *     database's clock, in a process that was not declared gone
  */
 public record AttemptOwner(Optional<String> process, boolean recent) {
 
@@ -33,7 +33,12 @@ public record AttemptOwner(Optional<String> process, boolean recent) {
   static String recently(String startedAt) {
     return String.format(
         Locale.ROOT,
-        "%s > current_timestamp - interval '%d' second as started_recently",
+        """
+        %s > current_timestamp - interval '%d' second
+        and not exists (select 1 from worker
+                         where worker.consumer_group = :consumer_group and worker.id = started_by
+                           and worker.gone_at >= worker.heartbeat_at) as started_recently
+        """,
         startedAt,
         RECENT_SECONDS);
   }

@@ -26,7 +26,9 @@ public final class PendingWork {
     UNORDERED,
     /** A held message is next in a group that may continue. */
     NEXT_HELD,
-    MISSING_BROKER
+    MISSING_BROKER,
+    /** A worker has missed a heartbeat, or was declared gone a moment ago. */
+    SILENT_WORKER
   }
 
   /**
@@ -67,7 +69,14 @@ public final class PendingWork {
                              or held.sequence <= known.last_sequence + 1)) as has_next_held,
              exists (select 1 from known_broker
                       where consumer_group = :consumer_group
-                        and missing_since is not null) as has_missing_broker
+                        and missing_since is not null) as has_missing_broker,
+             exists (select 1 from worker
+                      where consumer_group = :consumer_group and state in ('receiving', 'paused')
+                        and case when gone_at >= heartbeat_at
+                                 then gone_at > current_timestamp - interval '3' second
+                                 else beats_each_second
+                                      and heartbeat_at < current_timestamp - interval '2' second
+                            end) as has_silent_worker
       """;
 
   private final Jdbi jdbi;

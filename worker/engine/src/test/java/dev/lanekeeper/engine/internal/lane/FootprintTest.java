@@ -52,7 +52,7 @@ class FootprintTest {
           ProcessingFixture.CONSUMER_GROUP,
           LaneSettings.STRICT,
           fixture.processing(),
-          new CrashDetection(System::nanoTime, () -> false),
+          new CrashDetection(System::nanoTime),
           threads,
           timer,
           System::nanoTime,

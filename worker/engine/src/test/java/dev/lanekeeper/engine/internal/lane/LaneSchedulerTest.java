@@ -45,7 +45,7 @@ class LaneSchedulerTest {
           ProcessingFixture.CONSUMER_GROUP,
           LaneSettings.STRICT,
           fixture.processing(),
-          new CrashDetection(System::nanoTime, () -> false),
+          new CrashDetection(System::nanoTime),
           threads,
           timer,
           System::nanoTime,

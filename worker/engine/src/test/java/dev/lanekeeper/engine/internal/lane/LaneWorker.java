@@ -52,7 +52,7 @@ final class LaneWorker implements AutoCloseable {
             new LaneSettings(
                 connections, Optional.of(Duration.ofMillis(50)), MAX_DEFERRED, maxRate),
             processing,
-            new CrashDetection(System::nanoTime, () -> false),
+            new CrashDetection(System::nanoTime),
             threads,
             timer,
             System::nanoTime,

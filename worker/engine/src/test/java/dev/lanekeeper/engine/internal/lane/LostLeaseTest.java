@@ -12,6 +12,7 @@ import dev.lanekeeper.testing.EachDatabase;
 import dev.lanekeeper.testing.ProcessingFixture;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
@@ -104,7 +105,7 @@ class LostLeaseTest {
         ProcessingFixture.CONSUMER_GROUP,
         LaneSettings.STRICT,
         fixture.processing(),
-        new CrashDetection(System::nanoTime, () -> afterACrash),
+        new CrashDetection(System::nanoTime, () -> afterACrash ? Set.of("crashed") : Set.of(), 32),
         threads,
         timer,
         System::nanoTime,

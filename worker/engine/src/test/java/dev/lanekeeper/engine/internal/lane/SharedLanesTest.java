@@ -14,6 +14,7 @@ import dev.lanekeeper.testing.ProcessingFixture;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
@@ -201,7 +202,7 @@ class SharedLanesTest {
         ProcessingFixture.CONSUMER_GROUP,
         LaneSettings.STRICT,
         fixture.processing(),
-        new CrashDetection(System::nanoTime, () -> afterACrash),
+        new CrashDetection(System::nanoTime, () -> afterACrash ? Set.of("crashed") : Set.of(), 32),
         threads,
         timer,
         nanoTime::get,

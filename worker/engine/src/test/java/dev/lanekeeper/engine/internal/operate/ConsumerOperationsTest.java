@@ -100,7 +100,7 @@ class ConsumerOperationsTest {
             handle ->
                 assertThat(
                         workers.heartbeat(
-                            handle, GROUP, "runs", WorkerState.PAUSED, 0, WorkerHealth.GOOD))
+                            handle, GROUP, "runs", WorkerState.PAUSED, 0, WorkerHealth.GOOD, false))
                     .isTrue());
     assertThat(operations.status(GROUP).unpausedWorkers()).isEmpty();
   }

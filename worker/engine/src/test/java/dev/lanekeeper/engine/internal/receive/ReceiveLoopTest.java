@@ -51,7 +51,7 @@ class ReceiveLoopTest {
           ProcessingFixture.CONSUMER_GROUP,
           LaneSettings.STRICT,
           fixture.processing(),
-          new CrashDetection(System::nanoTime, () -> false),
+          new CrashDetection(System::nanoTime),
           threads,
           timer,
           System::nanoTime,

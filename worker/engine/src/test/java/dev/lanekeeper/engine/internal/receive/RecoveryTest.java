@@ -43,7 +43,7 @@ class RecoveryTest {
           ProcessingFixture.CONSUMER_GROUP,
           LaneSettings.STRICT,
           fixture.processing(),
-          new CrashDetection(System::nanoTime, () -> false),
+          new CrashDetection(System::nanoTime),
           threads,
           timer,
           System::nanoTime,

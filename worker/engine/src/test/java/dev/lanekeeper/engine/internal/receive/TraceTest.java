@@ -187,7 +187,7 @@ class TraceTest {
             ProcessingFixture.CONSUMER_GROUP,
             LaneSettings.STRICT,
             fixture.processing(),
-            new CrashDetection(System::nanoTime, () -> false),
+            new CrashDetection(System::nanoTime),
             threads,
             timer,
             timer::nanoTime,

@@ -6,6 +6,7 @@ import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.engine.internal.operate.ConsumerOperations;
 import dev.lanekeeper.engine.internal.store.consumer.Condition;
 import dev.lanekeeper.engine.internal.store.consumer.ConsumerRules;
+import dev.lanekeeper.engine.internal.store.consumer.Rule;
 import dev.lanekeeper.engine.internal.store.consumer.WorkerHealth;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.testing.EachDatabase;
@@ -74,7 +75,7 @@ class HeartbeatTest {
     assertThat(rows()).containsExactly("receiving 3 1");
 
     heartbeat.run();
-    assertThat(rows()).as("nothing new within five seconds").containsExactly("receiving 3 1");
+    assertThat(rows()).as("nothing new within a second").containsExactly("receiving 3 1");
 
     beat();
     assertThat(rows()).containsExactly("receiving 3 2");
@@ -102,20 +103,20 @@ class HeartbeatTest {
   @Test
   void crashIsSuspectedUntilTheLostWorkersMessagesAreRedelivered() {
     heartbeat.run();
-    assertThat(heartbeat.mayHaveCrashed()).as("nobody was there before").isFalse();
+    assertThat(worker.mayHaveCrashed()).as("nobody was there before").isFalse();
     addAnother("alive", "receiving", "1");
     beat();
-    assertThat(heartbeat.mayHaveCrashed()).isFalse();
+    assertThat(worker.mayHaveCrashed()).isFalse();
     addAnother("clean", "stopped", "-60");
     beat();
-    assertThat(heartbeat.mayHaveCrashed()).isFalse();
+    assertThat(worker.mayHaveCrashed()).isFalse();
 
     addAnother("killed", "receiving", "-60");
     beat();
-    assertThat(heartbeat.mayHaveCrashed()).isTrue();
+    assertThat(worker.mayHaveCrashed()).isTrue();
     hoursPass("alive");
     beat();
-    assertThat(heartbeat.mayHaveCrashed()).isFalse();
+    assertThat(worker.mayHaveCrashed()).isFalse();
     assertThat(state("killed")).isEqualTo("lost");
   }
 
@@ -126,10 +127,90 @@ class HeartbeatTest {
             + " changed_by, changed_at) values ('shop', 'orders', 'A', 'open', 1, 0, 'a',"
             + " current_timestamp)");
     heartbeat.run();
-    assertThat(heartbeat.mayHaveCrashed()).isTrue();
+    assertThat(worker.mayHaveCrashed()).isTrue();
     hoursPass("none");
     beat();
-    assertThat(heartbeat.mayHaveCrashed()).isFalse();
+    assertThat(worker.mayHaveCrashed()).isFalse();
+  }
+
+  @Test
+  void silentWorkerLosesItsClaimsAndItsRulesUntilItsNextHeartbeat() {
+    TestHeartbeat silent = silentWorker(9);
+    execute(
+        "insert into deferred_claim values ('shop', 'orders', 'A', '"
+            + silent.id
+            + "', current_timestamp)");
+    TestHeartbeat changed =
+        new TestHeartbeat(database.jdbi(), "orders", ConsumerRules.DEFAULT.with(Rule.TAGS, "paid"));
+
+    changed.beatSteadily(5);
+    assertThat(changed.admission.isAdmitted()).isFalse();
+    changed.beatSteadily(5);
+    changed.beatSteadily(1);
+
+    assertThat(changed.peers.gone()).containsExactly(silent.id);
+    assertThat(changed.admission.isAdmitted()).isTrue();
+    assertThat(TestDatabases.query(database.jdbi(), "select owner from deferred_claim")).isEmpty();
+    silent.beat();
+    changed.peers.check();
+    assertThat(changed.peers.gone()).isEmpty();
+    assertThat(silent.admission.isAdmitted()).isFalse();
+  }
+
+  @Test
+  void workerThatTheBrokerHasLostTooIsGoneSooner() {
+    TestHeartbeat killed = silentWorker(3);
+    worker.beatSteadily(1);
+    assertThat(worker.peers.gone()).isEmpty();
+
+    worker.disconnected.add(killed.id);
+    worker.peers.check();
+
+    assertThat(worker.peers.gone()).containsExactly(killed.id);
+  }
+
+  @Test
+  void workerWhoseOwnHeartbeatsWereLateJudgesNoOther() {
+    worker.beatSteadily(10);
+    worker.disconnected.add(silentWorker(20).id);
+
+    worker.beat();
+    worker.beatSteadily(7);
+
+    assertThat(worker.peers.gone()).isEmpty();
+  }
+
+  @Test
+  void workerOfAnOlderVersionIsNeverDeclaredGone() {
+    addAnother("older", "receiving", "-20");
+    worker.disconnected.add("older");
+
+    worker.beatSteadily(10);
+
+    assertThat(worker.peers.gone()).isEmpty();
+  }
+
+  @Test
+  void fatalErrorCountsAsACrashAtOnce() {
+    worker.beatSteadily(1);
+    TestHeartbeat failed = silentWorker(0);
+
+    failed.heartbeat.markFailed();
+    failed.heartbeat.end();
+
+    assertThat(worker.mayHaveCrashed()).isTrue();
+  }
+
+  private TestHeartbeat silentWorker(int seconds) {
+    TestHeartbeat other = new TestHeartbeat(database.jdbi(), "orders", ConsumerRules.DEFAULT);
+    other.beatSteadily(1);
+    execute(
+        "update worker set heartbeat_at = heartbeat_at - interval '"
+            + seconds
+            + "' second where id = '"
+            + other.id
+            + "'");
+    return other;
   }
 
   private void addAnother(String id, String state, String heartbeatSeconds) {

@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
@@ -51,7 +52,7 @@ class SmallPoolTest {
           ProcessingFixture.CONSUMER_GROUP,
           LaneSettings.STRICT,
           fixture.processing(),
-          new CrashDetection(System::nanoTime, () -> true),
+          new CrashDetection(System::nanoTime, () -> Set.of("crashed"), 32),
           threads,
           timer,
           System::nanoTime,

@@ -8,7 +8,9 @@ import dev.lanekeeper.engine.internal.store.consumer.WorkerHealth;
 import dev.lanekeeper.engine.internal.store.consumer.WorkerRow;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
 import org.jdbi.v3.core.Jdbi;
@@ -16,7 +18,10 @@ import org.jdbi.v3.core.Jdbi;
 /** The heartbeat of a worker without threads. Each {@link #beat} is five seconds after the last. */
 final class TestHeartbeat implements ConsumerListener {
 
+  final String id = UUID.randomUUID().toString();
+  final Set<String> disconnected = new HashSet<>();
   final Heartbeat heartbeat;
+  final PeerWatch peers;
   final Admission admission;
   final List<String> events = new ArrayList<>();
   boolean paused;
@@ -32,20 +37,29 @@ final class TestHeartbeat implements ConsumerListener {
             identity, rules, UnaryOperator.identity(), () -> events.add("admitted"), this);
     heartbeat =
         new Heartbeat(
-            UUID.randomUUID().toString(),
-            jdbi,
-            identity,
-            admission,
-            () -> paused,
-            () -> running,
-            () -> health,
-            () -> now,
-            Duration.ofMinutes(5));
+            id, jdbi, identity, admission, () -> paused, () -> running, () -> health, () -> now);
+    peers =
+        new PeerWatch(
+            jdbi, "shop", id, heartbeat, disconnected::contains, Duration.ofMinutes(5), () -> now);
   }
 
   void beat() {
     now += Duration.ofSeconds(5).toNanos();
     heartbeat.run();
+  }
+
+  /** Writes a heartbeat in each of several seconds, and then judges the other workers. */
+  void beatSteadily(int seconds) {
+    for (int second = 0; second < seconds; second++) {
+      now += Duration.ofSeconds(1).toNanos();
+      heartbeat.run();
+    }
+    peers.check();
+  }
+
+  boolean mayHaveCrashed() {
+    peers.check();
+    return !peers.crashed().isEmpty();
   }
 
   @Override

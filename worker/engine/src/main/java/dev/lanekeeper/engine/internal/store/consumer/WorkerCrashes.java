@@ -4,8 +4,9 @@ import dev.lanekeeper.common.jdbc.Rows;
 import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
 import org.jdbi.v3.core.Handle;
-import org.jdbi.v3.core.statement.Query;
 
 /**
  * Finds workers that disappeared without a clean stop. A message may have caused such a crash, and
@@ -26,35 +27,12 @@ public final class WorkerCrashes {
          and not exists (select 1 from worker where consumer_group = :consumer_group)
       """;
 
-  private static final String SELECT_OWN_TIMES =
+  private static final String SELECT_UNSTOPPED =
       """
-      select started_at, heartbeat_at as now from worker
-       where consumer_group = :consumer_group
-         and id = :id
-      """;
-
-  /**
-   * Counts suspected crashes. Another worker is suspected if it is registered as running, but has
-   * sent no heartbeat recently or none since the calling worker started.
-   */
-  private static final String COUNT_SUSPECTED =
-      """
-      select count(*)
+      select id, host, process_id, state = 'receiving' as receives, started_at, heartbeat_at, gone_at,
+             coalesce(beats_each_second, false) as beats_each_second, current_timestamp as read_at
         from worker
-       where consumer_group = :consumer_group
-         and id <> :id
-         and state in ('receiving', 'paused')
-         and (heartbeat_at <= :started_at or heartbeat_at < :silent_since or gone_at >= heartbeat_at)
-      """;
-
-  private static final String MARK_LOST =
-      """
-      update worker
-         set state = 'lost'
-       where consumer_group = :consumer_group
-         and id <> :id
-         and state in ('receiving', 'paused')
-         and heartbeat_at < :silent_since
+       where consumer_group = :consumer_group and state in ('receiving', 'paused')
       """;
 
   private static final String DECLARE_GONE =
@@ -64,9 +42,35 @@ public final class WorkerCrashes {
        where consumer_group = :consumer_group and id = :id
       """;
 
-  private static final Duration HEARTBEAT_TIMEOUT = Duration.ofSeconds(10);
+  private static final String MARK_LOST =
+      """
+      update worker
+         set state = 'lost'
+       where consumer_group = :consumer_group and id = :id
+      """;
 
-  private record WorkerTimes(Instant startedAt, Instant now) {}
+  private static final String STILL_SILENT = "   and heartbeat_at <= :heartbeat_at";
+
+  /** A worker that has not stopped. All times are by the database's clock. Immutable. */
+  public record Peer(
+      String id,
+      String host,
+      long processId,
+      boolean receives,
+      boolean beatsEachSecond,
+      Instant startedAt,
+      Instant heartbeatAt,
+      Optional<Instant> goneAt,
+      Instant readAt) {
+    /** Returns whether the worker was declared gone, and has written no heartbeat since. */
+    public boolean isGone() {
+      return goneAt.filter(at -> !at.isBefore(heartbeatAt)).isPresent();
+    }
+
+    public boolean isSilentFor(Duration time) {
+      return heartbeatAt.plus(time).isBefore(readAt);
+    }
+  }
 
   /**
    * Returns whether the consumer group was used only by old workers that did not register, whose
@@ -81,39 +85,18 @@ public final class WorkerCrashes {
         > 0;
   }
 
-  /**
-   * Returns whether a worker may have crashed recently. A crash is ignored once it is older than
-   * {@code window} and the calling worker has run for that long, because the crashed worker's
-   * messages have been redelivered by then.
-   *
-   * @param id the ID of the calling worker, which has just written a heartbeat
-   * @param window the maximum time until a crashed worker's messages are redelivered
-   */
-  public boolean isCrashSuspected(
-      Handle handle,
-      String consumerGroup,
-      String id,
-      Duration window,
-      boolean hadUnregisteredWorkers) {
-    Query times =
-        handle.createQuery(SELECT_OWN_TIMES).bind("consumer_group", consumerGroup).bind("id", id);
-    WorkerTimes own = Rows.of(times, WorkerTimes.class).one();
-    boolean startedRecently = own.startedAt().isAfter(own.now().minus(window));
-    long suspected = countSuspected(handle, consumerGroup, id, own);
-    if (suspected > 0 && !startedRecently) {
-      suspected -=
-          handle
-              .createUpdate(MARK_LOST)
-              .bind("consumer_group", consumerGroup)
-              .bind("id", id)
-              .bind("silent_since", Timestamp.from(own.now().minus(window)))
-              .execute();
-    }
-    return suspected > 0 || (startedRecently && hadUnregisteredWorkers);
+  /** Returns the workers that have neither stopped cleanly nor been lost for long. */
+  public List<Peer> unstopped(Handle handle, String consumerGroup) {
+    return Rows.of(
+            handle.createQuery(SELECT_UNSTOPPED).bind("consumer_group", consumerGroup), Peer.class)
+        .list();
   }
 
-  /** Records that a worker has crashed, so that others need not wait for its next heartbeat. */
-  public void declareGone(Handle handle, String consumerGroup, String id) {
+  /**
+   * Records that the calling worker has failed, so that others need not wait for its next
+   * heartbeat.
+   */
+  public void declareFailed(Handle handle, String consumerGroup, String id) {
     handle
         .createUpdate(DECLARE_GONE)
         .bind("consumer_group", consumerGroup)
@@ -121,15 +104,24 @@ public final class WorkerCrashes {
         .execute();
   }
 
-  private static long countSuspected(
-      Handle handle, String consumerGroup, String id, WorkerTimes own) {
+  /** Declares another worker gone. Returns false if it has written a heartbeat meanwhile. */
+  public boolean declareGone(Handle handle, String consumerGroup, Peer peer) {
+    return ifStillSilent(handle, DECLARE_GONE, consumerGroup, peer);
+  }
+
+  /** Records that the messages of a crashed worker have long been taken over. */
+  public void markLost(Handle handle, String consumerGroup, Peer peer) {
+    ifStillSilent(handle, MARK_LOST, consumerGroup, peer);
+  }
+
+  private static boolean ifStillSilent(
+      Handle handle, String update, String consumerGroup, Peer peer) {
     return handle
-        .createQuery(COUNT_SUSPECTED)
-        .bind("consumer_group", consumerGroup)
-        .bind("id", id)
-        .bind("started_at", Timestamp.from(own.startedAt()))
-        .bind("silent_since", Timestamp.from(own.now().minus(HEARTBEAT_TIMEOUT)))
-        .mapTo(Long.class)
-        .one();
+            .createUpdate(update + STILL_SILENT)
+            .bind("consumer_group", consumerGroup)
+            .bind("id", peer.id())
+            .bind("heartbeat_at", Timestamp.from(peer.heartbeatAt()))
+            .execute()
+        == 1;
   }
 }

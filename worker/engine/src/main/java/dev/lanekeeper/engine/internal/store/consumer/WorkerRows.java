@@ -30,7 +30,8 @@ public final class WorkerRows {
       update worker
          set state = :state,
              running = :running,
-             health = :health, heartbeats = heartbeats + 1,
+             health = :health, beats_each_second = :is_periodic,
+             heartbeats = heartbeats + 1,
              heartbeat_at = current_timestamp
        where consumer_group = :consumer_group
          and id = :id
@@ -85,9 +86,7 @@ public final class WorkerRows {
          and heartbeat_at < current_timestamp - interval '7' day
       """;
 
-  /**
-   * Workers write a heartbeat every five seconds, and count as dead after 30 seconds without one.
-   */
+  /** A worker counts as dead when it is declared gone, or after 30 seconds without a heartbeat. */
   private static final String LIST =
       """
       select topic, host, process_id, version, mode, handlers, state, running, started_at,
@@ -122,6 +121,7 @@ public final class WorkerRows {
   /**
    * Records a heartbeat.
    *
+   * @param isPeriodic whether the next one follows in a second
    * @return false if the worker has no row
    */
   public boolean heartbeat(
@@ -130,10 +130,12 @@ public final class WorkerRows {
       String id,
       WorkerState state,
       int running,
-      WorkerHealth health) {
+      WorkerHealth health,
+      boolean isPeriodic) {
     return update(handle, HEARTBEAT, consumerGroup, id)
             .bind("state", state.label())
             .bind("running", running)
+            .bind("is_periodic", isPeriodic)
             .bind("health", health.toJson())
             .execute()
         == 1;

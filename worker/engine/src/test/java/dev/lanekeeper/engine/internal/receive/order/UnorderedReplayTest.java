@@ -283,7 +283,7 @@ class UnorderedReplayTest {
               CONSUMER_GROUP,
               new LaneSettings(2, Optional.of(Duration.ofMillis(500)), 100, OptionalDouble.empty()),
               fixture.processing(),
-              new CrashDetection(now::get, () -> false),
+              new CrashDetection(now::get),
               threads,
               timer,
               System::nanoTime,
