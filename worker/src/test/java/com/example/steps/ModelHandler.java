@@ -13,6 +13,8 @@ import dev.lanekeeper.api.RejectedMessageException;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -23,9 +25,12 @@ import org.jdbi.v3.core.Handle;
 /**
  * The handler of the model check. It writes each message into the table {@code done}. The body is
  * one instruction: {@code apply}, {@code sleep MILLIS}, {@code fail ATTEMPTS}, {@code
- * fail-until-fixed}, {@code reject} or {@code call URL}.
+ * fail-until-fixed}, {@code crash-until-fixed}, {@code await FILE}, {@code reject} or {@code call
+ * URL}.
  */
-public final class ModelHandler implements HandlerProvider, EffectHandler, BatchHandler {
+public class ModelHandler implements HandlerProvider, EffectHandler {
+
+  public static final String AT_THE_LATCH = "a handler waits at the latch";
 
   public static final List<String> TABLES =
       List.of(
@@ -70,22 +75,25 @@ public final class ModelHandler implements HandlerProvider, EffectHandler, Batch
       case "apply", "call" -> {}
       case "sleep" -> TimeUnit.MILLISECONDS.sleep(Long.parseLong(words[1]));
       case "fail" -> failIf(message.attempt() <= Integer.parseInt(words[1]));
-      case "fail-until-fixed" ->
-          failIf(
-              handle
-                  .select("select id from fixed_event where id = ?", id)
-                  .mapTo(String.class)
-                  .list()
-                  .isEmpty());
+      case "fail-until-fixed" -> failIf(!isFixed(id, handle));
+      case "crash-until-fixed" -> {
+        if (!isFixed(id, handle)) {
+          throw new OutOfMemoryError("as instructed");
+        }
+      }
+      case "await" -> waitFor(Path.of(words[1]));
       default -> throw new RejectedMessageException("as instructed");
     }
     return Optional.empty();
   }
 
-  @Override
-  public void handleBatch(List<Message> messages, Handle handle) throws InterruptedException {
-    for (Message message : messages) {
-      handle(message, handle);
+  /** The same handler as a batch handler. */
+  public static final class Batches extends ModelHandler implements BatchHandler {
+    @Override
+    public void handleBatch(List<Message> messages, Handle handle) throws InterruptedException {
+      for (Message message : messages) {
+        handle(message, handle);
+      }
     }
   }
 
@@ -119,6 +127,21 @@ public final class ModelHandler implements HandlerProvider, EffectHandler, Batch
   @Override
   public boolean mayCallAgain(Message message) {
     return true;
+  }
+
+  private static boolean isFixed(String id, Handle handle) {
+    return !handle
+        .select("select id from fixed_event where id = ?", id)
+        .mapTo(String.class)
+        .list()
+        .isEmpty();
+  }
+
+  private static void waitFor(Path latch) throws InterruptedException {
+    System.err.println(AT_THE_LATCH);
+    while (!Files.exists(latch)) {
+      TimeUnit.MILLISECONDS.sleep(20);
+    }
   }
 
   private static String[] words(Message message) {

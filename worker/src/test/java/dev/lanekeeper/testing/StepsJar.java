@@ -36,15 +36,18 @@ public final class StepsJar {
     return build(folder, StepsHandler.class);
   }
 
-  /** Builds the jar of another handler that consists of one class. */
+  /** Builds the jar of another handler that consists of one class and its nested classes. */
   public static Path build(Path folder, Class<? extends HandlerProvider> provider)
       throws IOException {
     String name = provider.getName();
-    String classFile = name.replace('.', '/') + ".class";
+
     Path jar = folder.resolve("steps.jar");
     try (JarOutputStream entries = new JarOutputStream(Files.newOutputStream(jar))) {
-      entries.putNextEntry(new JarEntry(classFile));
-      Files.copy(Jars.testClasses().resolve(classFile), entries);
+      for (Class<?> member : provider.getNestMembers()) {
+        String classFile = member.getName().replace('.', '/') + ".class";
+        entries.putNextEntry(new JarEntry(classFile));
+        Files.copy(Jars.testClasses().resolve(classFile), entries);
+      }
       entries.putNextEntry(new JarEntry("META-INF/services/" + HandlerProvider.class.getName()));
       entries.write(name.getBytes(UTF_8));
     }

@@ -48,7 +48,7 @@ class FailoverIT {
 
   /** Every second round uses push mode, and every third one kills a worker with the primary. */
   static Stream<Arguments> rounds() {
-    int first = (int) TestOptions.seed().orElse(0);
+    int first = (int) TestOptions.seed(0);
     return IntStream.range(first, first + (TestOptions.isLong() ? 3 : 1))
         .boxed()
         .flatMap(

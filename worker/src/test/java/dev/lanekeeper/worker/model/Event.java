@@ -5,12 +5,14 @@ package dev.lanekeeper.worker.model;
  *
  * @param number its place in its group, from 1
  * @param isSequenced whether the message carries that number
- * @param instruction the body, for {@code ModelHandler}; {@link #CALL} still lacks its URL
+ * @param instruction the body, for {@code ModelHandler}; {@link #CALL} and {@link #AWAIT} still
+ *     lack their argument
  */
 record Event(String group, int number, boolean isSequenced, String instruction, Repair repair) {
 
   static final String APPLY = "apply";
   static final String CALL = "call";
+  static final String AWAIT = "await";
 
   /** What an operator does after the event has parked its group. */
   enum Repair {

@@ -6,12 +6,20 @@ enum Fault {
   RESTART_WORKER,
   /** Suspends a worker until its leases and claims have expired. */
   FREEZE_WORKER,
+  /** Declares a worker gone while it runs, so that the other one takes its work. */
+  SUSPECT_WORKER,
+  /** A message ends each process that attempts it, until it has parked its group. */
+  FATAL_MESSAGE,
+  /** Holds a handler on a latch, in a transaction with as many groups as it can share. */
+  BLOCK_HANDLER,
   LOSE_ACKNOWLEDGEMENTS,
   /** The database commits, but the worker sees a broken connection. */
   LOSE_COMMIT_REPLIES,
   DELIVER_UNORDERED,
   KILL_BROKER,
   RESTART_BROKER,
+  /** The broker loses its last messages, and gives their offsets to new ones. */
+  TRUNCATE_BROKER,
   KILL_DATABASE,
   RESTORE_DATABASE,
   /** Pauses a message group until the next repair. */

@@ -10,15 +10,16 @@ import dev.lanekeeper.testing.LedgerDatabase;
 import dev.lanekeeper.testing.LocalTestBroker;
 import dev.lanekeeper.testing.Programs;
 import dev.lanekeeper.testing.RestartableServer;
-import dev.lanekeeper.testing.Sender;
 import dev.lanekeeper.testing.StepsJar;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
@@ -30,8 +31,12 @@ import java.util.concurrent.Callable;
 final class History implements AutoCloseable {
 
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
-  private static final int QUEUES = 2;
+
+  private static final int WORKERS = 2;
   private static final int LOST_COMMIT_REPLIES = 8;
+
+  /** Less than the time after which the database would end the blocked transaction. */
+  private static final Duration LATCH_TIMEOUT = Duration.ofSeconds(45);
 
   /** The limits of unordered-deliveries.md and lost-commits.md keep some faults this far apart. */
   private static final Duration SEPARATION = Duration.ofSeconds(35);
@@ -74,37 +79,45 @@ final class History implements AutoCloseable {
   private final FaultProxy toDatabase;
   private final Endpoint service = new Endpoint();
   private final OnCallOperator operator;
-  private final Sender sender;
+  private final Topics topics;
+  private final Path latch;
   private final Workers workers;
   private final Set<String> sent = new HashSet<>();
   private Instant lastDisconnect = Instant.EPOCH;
   private Instant lastUnordered = Instant.EPOCH;
+  private Optional<Path> brokerSnapshot = Optional.empty();
   private long justifiedAlarms;
   private int faultsWithDeferredMessages;
 
-  History(
-      Scenario scenario, String mode, Path folder, LocalTestBroker broker, RestartableServer server)
+  History(Scenario scenario, Path folder, LocalTestBroker broker, RestartableServer server)
       throws Exception {
     this.scenario = scenario;
-    this.mode = mode;
+    this.mode = scenario.setup().mode();
+    this.latch = folder.resolve("latch");
     this.name = "model-" + mode + "-" + scenario.seed();
     this.model = new Model(scenario);
     this.broker = broker;
     this.server = server;
-    broker.createTopic(name, QUEUES);
-    broker.createGroup(name, true);
+    this.topics = new Topics(broker, name, scenario.setup().topics());
     this.database = new LedgerDatabase(server);
     database.migrate();
     ModelHandler.TABLES.forEach(database::execute);
     this.toBroker = FaultProxy.forwardingTo(broker.endpoints());
     this.toDatabase = database.faultProxy();
-    Programs programs = new Programs(folder, broker, name, name);
-    this.operator = new OnCallOperator(model, programs, database, folder);
-    this.sender = new Sender(broker.endpoints(), name);
-    String[] options = options(StepsJar.build(folder, ModelHandler.class));
+    Programs programs = new Programs(folder, broker, String.join(",", topics.names()), name);
+    this.operator = new OnCallOperator(model, topics, name, database, folder);
+
+    String[] options =
+        options(
+            StepsJar.build(
+                folder,
+                scenario.setup().handler() == Setup.Handler.BATCH
+                    ? ModelHandler.Batches.class
+                    : ModelHandler.class));
     this.workers =
         new Workers(
-            2, () -> programs.through(toBroker).worker(database.through(toDatabase), options));
+            WORKERS,
+            () -> programs.through(toBroker).worker(database.through(toDatabase), options));
   }
 
   private String[] options(Path handler) {
@@ -117,12 +130,13 @@ final class History implements AutoCloseable {
       "--on-lost-commits=rewind",
       "--invisible-time=10s",
       "--until-idle=1h", // Shortens the long polls of push mode.
-      "--max-attempts=12",
+      "--max-attempts=" + scenario.maxAttempts(),
+      "--concurrency=" + Setup.CONCURRENCY,
       "--backoff-initial=10ms",
       "--backoff-max=100ms",
       "--max-deferred=" + scenario.maxDeferred(),
-      "--messages-per-transaction=" + scenario.messagesPerTransaction(),
-      "--cautious-start=" + (scenario.messagesPerTransaction() > 1 ? "0s" : "5m")
+      "--messages-per-transaction=" + scenario.setup().messagesPerTransaction(),
+      "--cautious-start=30s" // Lets messages share transactions again between the faults.
     };
   }
 
@@ -155,6 +169,10 @@ final class History implements AutoCloseable {
   }
 
   private void play(Scenario.Round round) throws Exception {
+    if (round.fault() == Fault.BLOCK_HANDLER) {
+      blockHandler(round);
+      return;
+    }
     prepare(round.fault());
     send(round.before());
     awaitThat(() -> lag() == 0 || hasDeferredMessages());
@@ -167,11 +185,14 @@ final class History implements AutoCloseable {
       awaitThat(() -> Instant.now().isAfter(lastDisconnect.plus(SEPARATION)));
       // Keeps messages deferred until the unordered ones have arrived.
       database.execute("insert into blocked_group values ('slow')");
+    } else if (fault == Fault.TRUNCATE_BROKER) {
+      brokerSnapshot = Optional.of(broker.snapshot());
     } else if (fault == Fault.RESTORE_DATABASE) {
       awaitThat(() -> Instant.now().isAfter(lastUnordered.plus(SEPARATION)));
       awaitThat(
           () ->
-              database.query("select topic from queue_checkpoint where exact").size() == QUEUES
+              database.query("select topic from queue_checkpoint where exact").size()
+                      == topics.queues()
                   || !lastUnordered.equals(Instant.EPOCH));
     }
   }
@@ -182,6 +203,10 @@ final class History implements AutoCloseable {
       case RESTART_WORKER -> disconnect(send, () -> workers.restart(target));
       case FREEZE_WORKER ->
           disconnect(() -> {}, () -> workers.freeze(target, () -> outlastLeases(send)));
+      case SUSPECT_WORKER -> suspect(target, send);
+      case FATAL_MESSAGE -> disconnect(send, this::awaitFatalMessageParked);
+      case TRUNCATE_BROKER -> disconnect(() -> {}, () -> truncateBroker(send));
+      case BLOCK_HANDLER -> throw new IllegalArgumentException("this fault has its own events");
       case LOSE_ACKNOWLEDGEMENTS -> disconnect(send, this::loseAcknowledgements);
       case KILL_BROKER ->
           disconnect(
@@ -238,9 +263,72 @@ final class History implements AutoCloseable {
 
   private void outlastLeases(Runnable send) {
     send.run();
-    Instant expiry =
-        Instant.now().plusSeconds(Map.of("push", 45, "pull", 70).getOrDefault(mode, 15));
+    Instant expiry = Instant.now().plusSeconds(Map.of("push", 45).getOrDefault(mode, 15));
     awaitThat(() -> Instant.now().isAfter(expiry));
+  }
+
+  /** The pause collects the events, so that they arrive together and can share a transaction. */
+  private void blockHandler(Scenario.Round round) throws IOException {
+    awaitThat(workers::areReceiving);
+    operator.run("pause");
+    send(round.before());
+    operator.run("resume");
+    awaitThat(() -> workers.countInLogs(ModelHandler.AT_THE_LATCH) > 0);
+    send(round.during());
+    await()
+        .atMost(LATCH_TIMEOUT)
+        .untilAsserted(
+            () ->
+                assertThat(database.query(APPLIED))
+                    .as("healthy groups outside the blocked transaction")
+                    .containsAll(round.during().stream().map(Event::id).toList()));
+    Files.createFile(latch);
+  }
+
+  /** The verdict has a time in the future, so that the worker's heartbeats refute it only later. */
+  private void suspect(int target, Runnable send) {
+    database.execute(
+        "update worker set gone_at = heartbeat_at + interval '6' second where process_id = "
+            + workers.pid(target));
+    send.run();
+    awaitThat(
+        () ->
+            database
+                .query(
+                    "select id from worker where gone_at >= heartbeat_at and process_id = "
+                        + workers.pid(target))
+                .isEmpty());
+  }
+
+  private void awaitFatalMessageParked() {
+    awaitThat(
+        () -> {
+          // A worker that does not know of the previous crash yet records nothing in advance.
+          assertThat(workers.fatalErrors())
+              .as("processes that the fatal message has ended")
+              .isLessThanOrEqualTo(scenario.maxAttempts() + 2L * WORKERS);
+          return database
+                  .query("select name from message_group where state = 'parked'")
+                  .contains("fatal")
+              && workers.areReceiving();
+        });
+  }
+
+  /** The workers see the new messages only after these have taken the offsets of the lost ones. */
+  private void truncateBroker(Runnable send) throws Exception {
+    awaitThat(() -> lag() == 0 && workers.areReceiving());
+    workers.setFrozen(true);
+    broker.crashBackTo(brokerSnapshot.orElseThrow());
+    send.run();
+    workers.setFrozen(false);
+    // Until the workers have gone back, the lag proves nothing.
+    await()
+        .atMost(TIMEOUT)
+        .untilAsserted(
+            () ->
+                assertThat(database.query(STORED))
+                    .as("messages after the broker's crash")
+                    .containsAll(sent));
   }
 
   private void loseAcknowledgements() {
@@ -294,13 +382,13 @@ final class History implements AutoCloseable {
 
   private void send(List<Event> events) {
     for (Event event : events) {
-      String body =
-          event.instruction().equals(Event.CALL) ? "call " + service.url() : event.instruction();
-      if (event.isSequenced()) {
-        sender.sendSequenced(event.group(), event.id(), event.number(), body);
-      } else {
-        sender.sendPlain(event.group(), event.id(), body);
-      }
+      topics.send(
+          event,
+          switch (event.instruction()) {
+            case Event.CALL -> "call " + service.url();
+            case Event.AWAIT -> "await " + latch;
+            default -> event.instruction();
+          });
       sent.add(event.id());
     }
   }
@@ -342,13 +430,13 @@ final class History implements AutoCloseable {
   }
 
   private long lag() {
-    return broker.lag(name, name);
+    return topics.lag();
   }
 
   @Override
   public void close() throws IOException {
     workers.close();
-    sender.close();
+    topics.close();
     service.close();
     toBroker.close();
     toDatabase.close();

@@ -1,6 +1,8 @@
 package dev.lanekeeper.worker.model;
 
+import static dev.lanekeeper.worker.model.Fault.BLOCK_HANDLER;
 import static dev.lanekeeper.worker.model.Fault.DELIVER_UNORDERED;
+import static dev.lanekeeper.worker.model.Fault.FATAL_MESSAGE;
 import static dev.lanekeeper.worker.model.Fault.KILL_BROKER;
 import static dev.lanekeeper.worker.model.Fault.KILL_DATABASE;
 import static dev.lanekeeper.worker.model.Fault.KILL_WORKER;
@@ -9,6 +11,8 @@ import static dev.lanekeeper.worker.model.Fault.LOSE_COMMIT_REPLIES;
 import static dev.lanekeeper.worker.model.Fault.PAUSE_GROUP;
 import static dev.lanekeeper.worker.model.Fault.REPAIR;
 import static dev.lanekeeper.worker.model.Fault.RESTORE_DATABASE;
+import static dev.lanekeeper.worker.model.Fault.SUSPECT_WORKER;
+import static dev.lanekeeper.worker.model.Fault.TRUNCATE_BROKER;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.testing.LocalTestBroker;
@@ -19,7 +23,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.concurrent.ThreadLocalRandom;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,8 +30,6 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** Checks real workers against a simple {@link Model}, under seeded faults (CONTRIBUTING.md). */
 @EnabledIfSystemProperty(
@@ -52,47 +53,53 @@ class ModelIT {
             KILL_WORKER,
             REPAIR,
             KILL_BROKER);
-    run(Scenario.draw(2, faults), "simple", DatabaseProduct.POSTGRESQL);
+    run(
+        Scenario.draw(
+            2, new Setup("simple", DatabaseProduct.POSTGRESQL, Setup.Handler.BATCH, 1), faults));
   }
 
   @Test
   void shortHistoryInPushMode() throws Exception {
     List<Fault> faults =
         List.of(RESTORE_DATABASE, KILL_DATABASE, LOSE_COMMIT_REPLIES, DELIVER_UNORDERED);
-    run(Scenario.draw(3, faults), "push", DatabaseProduct.MARIADB);
+    run(
+        Scenario.draw(
+            3, new Setup("push", DatabaseProduct.MARIADB, Setup.Handler.SINGLE, 1), faults));
+  }
+
+  @Test
+  void shortHistoryInPullMode() throws Exception {
+    List<Fault> faults =
+        List.of(BLOCK_HANDLER, TRUNCATE_BROKER, SUSPECT_WORKER, RESTORE_DATABASE, FATAL_MESSAGE);
+    run(
+        Scenario.draw(
+            4, new Setup("pull", DatabaseProduct.POSTGRESQL, Setup.Handler.BATCH, 2), faults));
   }
 
   @Tag("long")
-  @ParameterizedTest
-  @MethodSource("dev.lanekeeper.testing.TestOptions#modes")
-  void randomHistoriesWithEveryFault(String mode) throws Exception {
+  @Test
+  void randomHistoriesWithEveryFault() throws Exception {
     Instant end = Instant.now().plus(TestOptions.duration(Duration.ZERO));
-    long seed = TestOptions.seed().orElse(ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE));
+    long seed = TestOptions.seed(1);
     do {
-      run(Scenario.draw(seed), mode, product(seed));
+      run(Scenario.draw(seed));
       seed++;
     } while (Instant.now().isBefore(end));
   }
 
-  /** Alternates every second seed, because odd and even seeds differ in shared transactions. */
-  private static DatabaseProduct product(long seed) {
-    boolean isPostgres = TestOptions.database().map("postgresql"::equals).orElse(seed / 2 % 2 == 0);
-    return isPostgres ? DatabaseProduct.POSTGRESQL : DatabaseProduct.MARIADB;
-  }
-
-  private void run(Scenario scenario, String mode, DatabaseProduct product) throws Exception {
-    System.out.println("model check in " + mode + " mode on " + product + ": " + scenario);
+  private void run(Scenario scenario) throws Exception {
+    System.out.println("model check: " + scenario);
     try (LocalTestBroker broker = LocalTestBroker.start();
-        RestartableServer server = RestartableServer.start(product);
+        RestartableServer server = RestartableServer.start(scenario.setup().database());
         History history =
-            new History(scenario, mode, Files.createTempDirectory(folder, mode), broker, server)) {
+            new History(scenario, Files.createTempDirectory(folder, "history"), broker, server)) {
       history.run();
     } catch (Exception | AssertionError failure) {
       throw new AssertionError(
           "the history differs from the model: -Dtest.seed="
               + scenario.seed()
-              + " -Dtest.mode="
-              + mode,
+              + ", "
+              + scenario.setup(),
           failure);
     }
   }

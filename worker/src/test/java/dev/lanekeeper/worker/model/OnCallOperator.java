@@ -2,15 +2,16 @@ package dev.lanekeeper.worker.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lanekeeper.testing.InProcessCommands;
 import dev.lanekeeper.testing.JavaProcess;
 import dev.lanekeeper.testing.LedgerDatabase;
-import dev.lanekeeper.testing.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** Repairs the groups of a history with the commands of the runbooks. Not thread-safe. */
 final class OnCallOperator {
@@ -23,23 +24,30 @@ final class OnCallOperator {
       """;
 
   private final Model model;
-  private final Programs programs;
+  private final Topics topics;
+  private final String consumerGroup;
   private final LedgerDatabase database;
   private final Path correctedBody;
   private final Set<String> redrivenGroups = new HashSet<>();
 
-  OnCallOperator(Model model, Programs programs, LedgerDatabase database, Path folder)
+  OnCallOperator(
+      Model model, Topics topics, String consumerGroup, LedgerDatabase database, Path folder)
       throws IOException {
     this.model = model;
-    this.programs = programs;
+    this.topics = topics;
+    this.consumerGroup = consumerGroup;
     this.database = database;
     this.correctedBody = Files.writeString(folder.resolve("corrected"), Event.APPLY);
   }
 
   void run(String... command) {
-    String[] arguments =
-        Stream.concat(Stream.of(command), Stream.of("--reason=model")).toArray(String[]::new);
-    JavaProcess.Result result = programs.operate(database, arguments);
+    List<String> arguments = new ArrayList<>(List.of(command));
+    arguments.addAll(
+        List.of("--reason=model", "--db=" + database.url(), "--group=" + consumerGroup));
+    if (command[0].equals("groups")) {
+      arguments.add("--topic=" + topics.of(command[2]));
+    }
+    JavaProcess.Result result = InProcessCommands.worker(arguments);
     // With 65, a redrive has stopped at the next poison message, or the group was already paused.
     assertThat(result.exitCode()).as(result.stderr()).isIn(0, 65);
   }

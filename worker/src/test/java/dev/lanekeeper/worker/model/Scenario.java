@@ -7,14 +7,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/**
- * The events and faults of one history, generated deterministically from a seed. Immutable.
- *
- * @param messagesPerTransaction the maximum number of messages in one transaction
- */
-record Scenario(long seed, List<Round> rounds, int messagesPerTransaction, int maxDeferred) {
+/** The events and faults of one history, generated deterministically from a seed. Immutable. */
+record Scenario(long seed, Setup setup, List<Round> rounds, int maxDeferred) {
 
   /**
    * Two batches of sends, before and during a fault. The first has slow events, so that the fault
@@ -31,20 +29,29 @@ record Scenario(long seed, List<Round> rounds, int messagesPerTransaction, int m
   static Scenario draw(long seed) {
     List<Fault> faults = new ArrayList<>(List.of(Fault.values()));
     Collections.shuffle(faults, new Random(seed));
-    return draw(seed, faults);
+    Setup setup = Setup.draw(seed);
+    if (!setup.pulls()) {
+      // Without bookmarks, the checkpoints stay ahead for a while; see pull-mode.md.
+      Collections.swap(faults, faults.indexOf(Fault.TRUNCATE_BROKER), faults.size() - 1);
+    }
+    return draw(seed, setup, faults);
   }
 
-  /** Draws the events for the given faults. With even seeds, the handler gets batches. */
-  static Scenario draw(long seed, List<Fault> faults) {
-    Generator events = new Generator(new Random(seed));
-    List<Round> rounds =
-        faults.stream()
-            .map(
-                fault ->
-                    new Round(
-                        events.batch(true), fault, events.random.nextInt(100), events.batch(false)))
-            .toList();
-    return new Scenario(seed, rounds, seed % 2 == 0 ? 32 : 1, seed % 5 == 0 ? 10 : 1000);
+  /** Draws the events for the given faults. */
+  static Scenario draw(long seed, Setup setup, List<Fault> faults) {
+    Generator events = new Generator(new Random(seed), setup.handler() == Setup.Handler.EFFECT);
+    return new Scenario(
+        seed, setup, faults.stream().map(events::round).toList(), seed % 5 == 0 ? 10 : 1000);
+  }
+
+  /**
+   * Returns enough attempts for an event that fails twice, and is then interrupted by each kill.
+   */
+  int maxAttempts() {
+    Set<Fault> kills =
+        Set.of(
+            Fault.KILL_WORKER, Fault.FREEZE_WORKER, Fault.KILL_DATABASE, Fault.LOSE_COMMIT_REPLIES);
+    return 4 + 2 * (int) rounds.stream().map(Round::fault).filter(kills::contains).count();
   }
 
   /** Returns each event once, in the order of its group. */
@@ -58,16 +65,41 @@ record Scenario(long seed, List<Round> rounds, int messagesPerTransaction, int m
 
   @Override
   public String toString() {
-    return "seed " + seed + ", " + rounds.stream().map(Round::fault).toList();
+    return "seed " + seed + ", " + setup + ", " + rounds.stream().map(Round::fault).toList();
   }
 
   private static final class Generator {
     private final Random random;
+    private final boolean callsMostly;
     private final Map<String, Integer> lastNumbers = new HashMap<>();
     private final List<Event> sent = new ArrayList<>();
 
-    Generator(Random random) {
+    Generator(Random random, boolean callsMostly) {
       this.random = random;
+      this.callsMostly = callsMostly;
+    }
+
+    Round round(Fault fault) {
+      if (fault == Fault.BLOCK_HANDLER) {
+        List<Event> blocked = new ArrayList<>(oneEach("neighbour-", 32));
+        blocked.add(16, next("neighbour-latch", false, Event.AWAIT, Event.Repair.NONE));
+        return new Round(blocked, fault, 0, oneEach("neighbour-healthy-", 8));
+      }
+      List<Event> before = batch(true);
+      int target = random.nextInt(100);
+      List<Event> during = new ArrayList<>(batch(false));
+      if (fault == Fault.FATAL_MESSAGE) {
+        during.add(
+            EVENTS_PER_BATCH / 2,
+            next("fatal", false, "crash-until-fixed", Event.Repair.FIX_AND_REDRIVE));
+      }
+      return new Round(before, fault, target, during);
+    }
+
+    private List<Event> oneEach(String prefix, int groups) {
+      return IntStream.range(0, groups)
+          .mapToObj(group -> next(prefix + group, false, Event.APPLY, Event.Repair.NONE))
+          .toList();
     }
 
     List<Event> batch(boolean isSlow) {
@@ -103,7 +135,8 @@ record Scenario(long seed, List<Round> rounds, int messagesPerTransaction, int m
         case 3, 4, 5, 6 ->
             next(group, isSequenced, "fail " + (1 + random.nextInt(2)), Event.Repair.NONE);
         case 7, 8, 9, 10, 11, 12 -> next(group, isSequenced, Event.CALL, Event.Repair.NONE);
-        default -> next(group, isSequenced, Event.APPLY, Event.Repair.NONE);
+        default ->
+            next(group, isSequenced, callsMostly ? Event.CALL : Event.APPLY, Event.Repair.NONE);
       };
     }
 

@@ -59,14 +59,48 @@ final class Workers implements AutoCloseable {
     }
   }
 
-  /** Restarts workers that failed to start because the broker or database was unavailable. */
+  /** Freezes all workers, or lets them continue. */
+  void setFrozen(boolean isFrozen) throws InterruptedException {
+    for (JavaProcess worker : running) {
+      if (isFrozen) {
+        worker.suspend();
+      } else {
+        worker.resume();
+      }
+    }
+  }
+
+  long pid(int number) {
+    return running.get(number % running.size()).pid();
+  }
+
+  /** Returns how many workers a fatal message has ended, or is ending. */
+  long fatalErrors() {
+    return started.stream().filter(Workers::hasFatalError).count();
+  }
+
+  /** Returns whether all workers have started, and none is ending. */
+  boolean areReceiving() {
+    return running.stream()
+        .allMatch(worker -> worker.stderr().contains("receiving:") && !hasFatalError(worker));
+  }
+
+  private static boolean hasFatalError(JavaProcess worker) {
+    return worker.stderr().contains("OutOfMemoryError");
+  }
+
+  /**
+   * Restarts workers after a fatal message, and those that could not reach the broker or database.
+   */
   void keepRunning() {
     for (int i = 0; i < running.size(); i++) {
       JavaProcess worker = running.get(i);
       if (!worker.isAlive()) {
-        assertThat(worker.stderr())
-            .as("a worker that ended by itself")
-            .doesNotContain("receiving:");
+        if (!hasFatalError(worker)) {
+          assertThat(worker.stderr())
+              .as("a worker that ended by itself")
+              .doesNotContain("receiving:");
+        }
         running.set(i, starter.get());
       }
     }

@@ -3,10 +3,12 @@ package dev.lanekeeper.testing;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
+import java.util.Random;
 
 /** The system properties that select how much is tested; see CONTRIBUTING.md. */
 public final class TestOptions {
+
+  private static final long NEW_SEED = new Random().nextInt(1 << 30);
 
   private TestOptions() {}
 
@@ -15,10 +17,16 @@ public final class TestOptions {
     return Boolean.getBoolean("test.long");
   }
 
-  /** Returns {@code -Dtest.seed}, which repeats a randomized test. */
-  public static OptionalLong seed() {
-    Long seed = Long.getLong("test.seed");
-    return seed == null ? OptionalLong.empty() : OptionalLong.of(seed);
+  /**
+   * Returns the seed of a randomized test: {@code -Dtest.seed}, a new one with {@code -Plong}, or
+   * else the given one.
+   */
+  public static long seed(long fixed) {
+    long seed = Long.getLong("test.seed", isLong() ? NEW_SEED : fixed);
+    if (seed != fixed) {
+      System.out.println("repeat with -Dtest.seed=" + seed);
+    }
+    return seed;
   }
 
   /** Returns {@code -Dtest.minutes}, the duration of tests that can run for any time. */
@@ -32,11 +40,14 @@ public final class TestOptions {
    * -Plong}.
    */
   public static List<String> modes() {
+    List<String> all = allModes();
+    return isLong() || all.size() == 1 ? all : List.of("simple", "push");
+  }
+
+  /** Returns the receive mode of {@code -Dtest.mode}, or else all modes. */
+  public static List<String> allModes() {
     String mode = System.getProperty("test.mode");
-    if (mode != null) {
-      return List.of(mode);
-    }
-    return isLong() ? List.of("simple", "push", "pull") : List.of("simple", "push");
+    return mode == null ? List.of("simple", "push", "pull") : List.of(mode);
   }
 
   /** Returns {@code -Dtest.database}: h2, postgresql, mariadb or mysql. */

@@ -39,7 +39,7 @@ class LaneInterleavingsTest {
 
   @Test
   void everyMessageIsAppliedOnceAndInOrder() {
-    long first = TestOptions.seed().orElse(0);
+    long first = TestOptions.seed(0);
     for (long seed = first; seed < first + HISTORIES; seed++) {
       try {
         new History(new Random(seed)).run();

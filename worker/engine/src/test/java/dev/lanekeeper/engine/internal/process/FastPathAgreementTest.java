@@ -39,7 +39,7 @@ class FastPathAgreementTest {
   private static final int GROUPS = 16;
   private static final int MESSAGES_PER_GROUP = 6;
 
-  private final long seed = TestOptions.seed().orElse(1);
+  private final long seed = TestOptions.seed(1);
   private final Random random = new Random(seed);
   private final MessageGroups groups = new MessageGroups();
   private final ProcessingFixture fixture;

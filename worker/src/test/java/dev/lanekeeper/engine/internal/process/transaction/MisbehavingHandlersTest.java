@@ -42,7 +42,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * and once, or it is held with a reason. {@code -Dtest.seed} and {@code -Plong} select other cases.
  */
 class MisbehavingHandlersTest {
-  private static final long SEED = TestOptions.seed().orElse(1);
+  private static final long SEED = TestOptions.seed(1);
   private static final int ROUNDS = TestOptions.isLong() ? 10 : 1;
 
   private static final List<String> HARMLESS =
