@@ -31,6 +31,8 @@ import org.jspecify.annotations.Nullable;
  * @param body the body, as it was sent. For a CloudEvent in structured mode, its data
  * @param messageId the RocketMQ message id. Use it for logs only: a resend can have another one
  * @param attempt the number of this attempt, from 1
+ * @param original the message before it was decoded. Present when the engine asks a handler to
+ *     apply the message
  */
 public record Message(
     String consumerGroup,
@@ -47,14 +49,60 @@ public record Message(
     Map<String, String> properties,
     byte[] body,
     String messageId,
-    int attempt) {
+    int attempt,
+    Optional<BrokerMessage> original) {
 
   public Message {
     properties = Map.copyOf(properties);
   }
 
+  /** Creates a message without its original. */
+  public Message(
+      String consumerGroup,
+      String topic,
+      String messageGroup,
+      DedupKey dedupKey,
+      String type,
+      Optional<String> subject,
+      Optional<OffsetDateTime> time,
+      OptionalLong sequence,
+      boolean lastInSequence,
+      Optional<String> contentType,
+      Optional<String> traceParent,
+      Map<String, String> properties,
+      byte[] body,
+      String messageId,
+      int attempt) {
+    this(
+        consumerGroup,
+        topic,
+        messageGroup,
+        dedupKey,
+        type,
+        subject,
+        time,
+        sequence,
+        lastInSequence,
+        contentType,
+        traceParent,
+        properties,
+        body,
+        messageId,
+        attempt,
+        Optional.empty());
+  }
+
   /** Returns a copy for another attempt. */
   public Message withAttempt(int number) {
+    return copy(number, original);
+  }
+
+  /** Returns a copy with its original. */
+  public Message withOriginal(BrokerMessage delivered) {
+    return copy(attempt, Optional.of(delivered));
+  }
+
+  private Message copy(int number, Optional<BrokerMessage> delivered) {
     return new Message(
         consumerGroup,
         topic,
@@ -70,7 +118,8 @@ public record Message(
         properties,
         body,
         messageId,
-        number);
+        number,
+        delivered);
   }
 
   /** Returns a property by its exact name, such as {@code tracestate}. */

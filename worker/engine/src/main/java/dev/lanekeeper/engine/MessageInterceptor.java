@@ -18,6 +18,15 @@ public interface MessageInterceptor {
    */
   void intercept(Message message, Invocation invocation) throws Exception;
 
+  /**
+   * Returns whether the Spring Boot starter calls this bean again around each after-commit action
+   * of a handler, so that the action has the same context. Return false if the interceptor counts
+   * or records messages.
+   */
+  default boolean surroundsAfterCommit() {
+    return true;
+  }
+
   /** The remaining interceptors and the handler. */
   @FunctionalInterface
   interface Invocation {

@@ -68,4 +68,12 @@ public interface Operations {
   default RedriveResult redriveWithResult(String messageGroup) throws InterruptedException {
     throw new UnsupportedOperationException();
   }
+
+  /**
+   * Redrives all parked groups, one after the other, and waits for the result. A group that fails
+   * again does not stop the others.
+   */
+  default RedriveResult redriveAll() throws InterruptedException {
+    throw new UnsupportedOperationException();
+  }
 }

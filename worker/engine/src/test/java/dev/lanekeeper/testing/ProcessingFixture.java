@@ -80,6 +80,7 @@ public final class ProcessingFixture implements AutoCloseable {
   private final AtomicInteger runs = new AtomicInteger();
   private final List<FailureClassifier.Kind> failures = new CopyOnWriteArrayList<>();
   private final List<Throwable> causes = new CopyOnWriteArrayList<>();
+  private final List<Throwable> lockWaits = new CopyOnWriteArrayList<>();
   private final List<Throwable> undecided = new CopyOnWriteArrayList<>();
   private final List<String> changes = new CopyOnWriteArrayList<>();
   private final List<Integer> attempts = new CopyOnWriteArrayList<>();
@@ -441,6 +442,10 @@ public final class ProcessingFixture implements AutoCloseable {
     return causes;
   }
 
+  public List<Throwable> lockWaits() {
+    return lockWaits;
+  }
+
   public int runs() {
     return runs.get();
   }
@@ -519,6 +524,11 @@ public final class ProcessingFixture implements AutoCloseable {
     public void groupChanged(
         GroupKey key, GroupState from, GroupState to, Optional<String> reason) {
       changes.add(from.label() + " -> " + to.label() + reason.map(text -> ": " + text).orElse(""));
+    }
+
+    @Override
+    public void waitsForLock(RawMessage raw, Throwable cause) {
+      lockWaits.add(cause);
     }
 
     @Override

@@ -6,14 +6,15 @@ import org.apache.rocketmq.remoting.RPCHook;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 
 /**
- * Signs the classic client's requests with the current credentials. RocketMQ's own hook has fixed
- * credentials, and before version 5.3.3 it is in a module that conflicts with the gRPC client.
- * Thread-safe.
+ * Signs the classic client's requests with the current credentials, and adds their namespace.
+ * RocketMQ's own hook has fixed credentials, and before version 5.3.3 it is in a module that
+ * conflicts with the gRPC client. Thread-safe.
  */
 record RequestSigner(NameServers nameServers) implements RPCHook {
 
   @Override
   public void doBeforeRequest(String address, RemotingCommand request) {
+    nameServers.inNamespace(Map.of()).forEach(request::addExtField);
     if (nameServers.credentials().isPresent()) {
       request.makeCustomHeaderToNet();
       Map<String, String> fields =

@@ -54,6 +54,12 @@ public final class EngineOptions {
         option(EngineSetting.ADMIN_ENDPOINT, "HOST:PORT", Section.RARE)
             .converters(new EndpointsConverter.Hosts())
             .description("The earlier name of --name-server."),
+        option(EngineSetting.NAMESPACE_V2, "NAME", Section.RARE)
+            .description(
+                "The namespaceV2 of RocketMQ's classic client, which some hosted services need in pull mode. It is sent with each request, and changes no names. Default: none."),
+        option(EngineSetting.START_FROM, "POSITION", Section.RARE)
+            .description(
+                "Where a new consumer group starts in its topic: first or end. Both need --name-server. A group that has offsets continues from them. Default: ${DEFAULT-VALUE}."),
         option(EngineSetting.ON_LOST_COMMITS, "RECOVERY", Section.CONSUMER_GROUP)
             .description(
                 "What to do if the database has lost commits in a restore or a failover: pause or rewind. With pause, the consumer group waits for an operator. With rewind, the workers receive the lost messages again and continue; this needs --name-server. Default: ${DEFAULT-VALUE}."),

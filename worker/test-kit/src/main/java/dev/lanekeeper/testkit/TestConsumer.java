@@ -10,6 +10,7 @@ import dev.lanekeeper.common.Listeners;
 import dev.lanekeeper.common.jdbc.Proxies;
 import dev.lanekeeper.engine.LaneConsumer;
 import dev.lanekeeper.engine.Lanekeeper;
+import dev.lanekeeper.engine.NonTransactionalHandler;
 import dev.lanekeeper.engine.internal.message.RawMessage;
 import dev.lanekeeper.engine.internal.process.Envelope;
 import dev.lanekeeper.engine.internal.process.HandlerSlot;
@@ -30,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 
 /**
@@ -298,9 +300,9 @@ public final class TestConsumer {
     return (MessageHandler)
         Proxy.newProxyInstance(
             MessageHandler.class.getClassLoader(),
-            handler instanceof BatchHandler
-                ? new Class<?>[] {EffectHandler.class, BatchHandler.class}
-                : new Class<?>[] {EffectHandler.class},
+            Stream.of(EffectHandler.class, BatchHandler.class, NonTransactionalHandler.class)
+                .filter(type -> type.isInstance(handler))
+                .toArray(Class<?>[]::new),
             (proxy, method, arguments) -> {
               Object result = Proxies.call(handler, method, arguments);
               if (failsBeforeCommit && TRANSACTIONAL_METHODS.contains(method.getName())) {

@@ -19,11 +19,20 @@ import org.apache.rocketmq.client.apis.SessionCredentialsProvider;
  * @param endpoints the NameServers, which are tried in this order
  * @param credentials signs the requests to the brokers; empty for a cluster without access control
  * @param namespace the namespace of RocketMQ's classic client, or an empty string
+ * @param namespaceV2 the namespace that each request carries in its fields, or an empty string
  */
 public record NameServers(
-    Endpoints endpoints, Optional<SessionCredentialsProvider> credentials, String namespace) {
+    Endpoints endpoints,
+    Optional<SessionCredentialsProvider> credentials,
+    String namespace,
+    String namespaceV2) {
 
   private static final String SIGNATURE_ALGORITHM = "HmacSHA1";
+
+  public NameServers(
+      Endpoints endpoints, Optional<SessionCredentialsProvider> credentials, String namespace) {
+    this(endpoints, credentials, namespace, "");
+  }
 
   /** Parses the addresses of a cluster without access control; see {@link Endpoints#parseHosts}. */
   public static NameServers parse(String addresses) {
@@ -31,7 +40,7 @@ public record NameServers(
   }
 
   public NameServers withNamespace(String name) {
-    return new NameServers(endpoints, credentials, name);
+    return new NameServers(endpoints, credentials, name, namespaceV2);
   }
 
   /**
@@ -40,6 +49,16 @@ public record NameServers(
    */
   public String qualify(String name) {
     return namespace.isEmpty() ? name : namespace + "%" + name;
+  }
+
+  /** Returns a request's fields with those of RocketMQ's {@code NamespaceRpcHook}. */
+  public Map<String, String> inNamespace(Map<String, String> fields) {
+    Map<String, String> all = new TreeMap<>(fields);
+    if (!namespaceV2.isEmpty()) {
+      all.put("nsd", "true");
+      all.put("ns", namespaceV2);
+    }
+    return all;
   }
 
   /**

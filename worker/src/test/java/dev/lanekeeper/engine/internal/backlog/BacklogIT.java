@@ -128,9 +128,9 @@ class BacklogIT {
     assertThat(brokers.request(stored))
         .as("creating a group stores no offset")
         .containsExactly(OptionalLong.empty(), OptionalLong.empty());
-    assertThat(new StartOffsets(nameServer, name, name).store()).isEqualTo(2);
+    assertThat(new StartOffsets(nameServer, name, name).store(StartFrom.FIRST)).isEqualTo(2);
     assertThat(brokers.request(stored)).containsExactly(OptionalLong.of(0), OptionalLong.of(0));
-    assertThat(new StartOffsets(nameServer, name, name).store()).isZero();
+    assertThat(new StartOffsets(nameServer, name, name).store(StartFrom.FIRST)).isZero();
   }
 
   @Test

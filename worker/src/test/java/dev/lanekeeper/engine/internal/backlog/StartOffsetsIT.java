@@ -39,10 +39,14 @@ class StartOffsetsIT {
       broker.createGroup("without", true);
       broker.createGroup("with", true);
       new StartOffsets(NameServers.parse(broker.nameServer()), TOPIC, "with")
-          .ensureStored(() -> false);
+          .ensureStored(StartFrom.FIRST, () -> false);
+      broker.createGroup("known", true);
+      new StartOffsets(NameServers.parse(broker.nameServer()), TOPIC, "known")
+          .ensureStored(StartFrom.END, () -> true);
 
       assertThat(firstReceived(broker, "without")).as("RocketMQ's own start offset").isEqualTo("3");
       assertThat(firstReceived(broker, "with")).isEqualTo("1");
+      assertThat(firstReceived(broker, "known")).as("a queue that was added later").isEqualTo("1");
     }
   }
 

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.UnaryOperator;
 import tools.jackson.databind.JsonNode;
 
 /** Looks up the brokers of a topic at a NameServer, and queries them. Thread-safe. */
@@ -162,7 +161,9 @@ public final class Brokers {
       throws IOException {
     try (RemotingConnection connection =
         new RemotingConnection(
-            address, REQUEST_TIMEOUT, fields -> nameServers.sign(fields, new byte[0]))) {
+            address,
+            REQUEST_TIMEOUT,
+            fields -> nameServers.sign(nameServers.inNamespace(fields), new byte[0]))) {
       return query.request(broker, queues, connection);
     } catch (IOException cause) {
       throw new IOException(
@@ -179,7 +180,7 @@ public final class Brokers {
     IOException failure = new IOException("no NameServer is configured");
     for (Endpoints.Address nameServer : nameServers.endpoints().addresses()) {
       try (RemotingConnection connection =
-          new RemotingConnection(nameServer, REQUEST_TIMEOUT, UnaryOperator.identity())) {
+          new RemotingConnection(nameServer, REQUEST_TIMEOUT, nameServers::inNamespace)) {
         return requireSuccess(connection.request(code, fields)).json();
       } catch (IOException cause) {
         failure = new IOException("NameServer " + nameServer + ": " + cause.getMessage(), cause);

@@ -10,8 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes a consumer group start at the first message of each queue from which it has never received.
- * Otherwise RocketMQ chooses an offset near the end at the first receive call (see {@code
+ * Chooses where a consumer group starts in each queue from which it has never received. Otherwise
+ * RocketMQ chooses an offset near the end at the first receive call (see {@code
  * PopMessageProcessor.getInitOffset} in RocketMQ 5.5.0). Not thread-safe.
  */
 public final class StartOffsets {
@@ -28,17 +28,21 @@ public final class StartOffsets {
   /**
    * Stores a start offset for each queue in which the group has none, and logs the result.
    *
+   * @param start where a new group starts. A group that has received before starts at the first
+   *     message of an added queue
    * @param receivedBefore whether the group has received messages before. Such a group already has
    *     offsets, so a failure to store them is only logged
    * @throws IOException if the offsets of a new group cannot be stored
    */
-  public void ensureStored(BooleanSupplier receivedBefore) throws IOException {
+  public void ensureStored(StartFrom start, BooleanSupplier receivedBefore) throws IOException {
     try {
-      long waiting = store();
+      boolean skips = start == StartFrom.END && !receivedBefore.getAsBoolean();
+      long waiting = store(skips ? StartFrom.END : StartFrom.FIRST);
       if (waiting > 0) {
         log.info(
-            "consumer group '{}' is new: it starts at the first of {}",
+            "consumer group '{}' is new: it starts {} of {}",
             offsets.consumerGroup(),
+            skips ? "after the last" : "at the first",
             CountText.of(waiting, "message"));
       }
     } catch (IOException cause) {
@@ -46,7 +50,8 @@ public final class StartOffsets {
         throw new IOException(
             "the start offset of the new consumer group '"
                 + offsets.consumerGroup()
-                + "' cannot be set, so it could skip messages: "
+                + "' cannot be set"
+                + (start == StartFrom.FIRST ? ", so it could skip messages: " : ": ")
                 + cause.getMessage(),
             cause);
       }
@@ -64,19 +69,24 @@ public final class StartOffsets {
    * @return the number of messages in the queues that were new to the group
    * @throws IOException if a broker is unreachable or refuses the request
    */
-  long store() throws IOException {
+  long store(StartFrom start) throws IOException {
     brokers.requireMasters();
-    return brokers.request(this::store).stream().mapToLong(Long::longValue).sum();
+    return brokers
+        .request((broker, queues, connection) -> store(start, queues, connection))
+        .stream()
+        .mapToLong(Long::longValue)
+        .sum();
   }
 
-  private List<Long> store(String broker, int queues, RemotingConnection connection)
+  private List<Long> store(StartFrom start, int queues, RemotingConnection connection)
       throws IOException {
     List<Long> waiting = new ArrayList<>();
     for (int queue = 0; queue < queues; queue++) {
       if (offsets.stored(connection, queue).isEmpty()) {
         long begin = offsets.begin(connection, queue);
-        offsets.store(connection, queue, begin);
-        waiting.add(offsets.end(connection, queue) - begin);
+        long end = offsets.end(connection, queue);
+        offsets.store(connection, queue, start == StartFrom.END ? end : begin);
+        waiting.add(end - begin);
       }
     }
     return waiting;

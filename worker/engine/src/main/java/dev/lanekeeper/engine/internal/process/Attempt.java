@@ -1,12 +1,15 @@
 package dev.lanekeeper.engine.internal.process;
 
+import dev.lanekeeper.api.BrokerMessage;
 import dev.lanekeeper.api.Message;
 import dev.lanekeeper.engine.internal.message.Decoder;
+import dev.lanekeeper.engine.internal.message.RawMessage;
 import dev.lanekeeper.engine.internal.process.effect.EffectResult;
 import dev.lanekeeper.engine.internal.store.GroupKey;
 import dev.lanekeeper.engine.internal.store.InboxBody;
 import dev.lanekeeper.engine.internal.store.IncomingMessage;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,7 +52,25 @@ final class Attempt {
 
   /** Returns the message as the handler sees it. */
   Message forHandler() {
-    return message.message().withAttempt(number);
+    return message.message().withAttempt(number).withOriginal(original());
+  }
+
+  private BrokerMessage original() {
+    RawMessage raw = envelope.raw();
+    OptionalLong offset =
+        envelope.source() instanceof Source.Stored stored
+            ? stored.row().queueOffset()
+            : raw.queueOffset()
+                .map(it -> OptionalLong.of(it.offset()))
+                .orElse(OptionalLong.empty());
+    return new BrokerMessage(
+        Optional.ofNullable(raw.tag()),
+        raw.keys(),
+        raw.properties(),
+        raw.body(),
+        raw.bornAt(),
+        raw.queue(),
+        offset);
   }
 
   /** Returns whether a transaction of its own must decide if, and as which attempt, it may run. */

@@ -10,8 +10,10 @@ import dev.lanekeeper.api.RejectedMessageException;
 import dev.lanekeeper.api.TryAgainException;
 import dev.lanekeeper.api.UnknownOutcomeException;
 import dev.lanekeeper.common.Listeners;
+import dev.lanekeeper.engine.NonTransactionalHandler;
 import dev.lanekeeper.engine.internal.fault.FaultPoints;
 import dev.lanekeeper.engine.internal.fault.Step;
+import dev.lanekeeper.engine.internal.process.effect.ClaimRenewals;
 import dev.lanekeeper.engine.internal.process.effect.ClaimedEffectException;
 import dev.lanekeeper.engine.internal.process.effect.EffectOutcome;
 import dev.lanekeeper.engine.internal.process.effect.EffectResult;
@@ -26,6 +28,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 
@@ -46,6 +49,7 @@ record EffectCalls(
     String owner,
     Turns turns,
     HandlerWatchdog watchdog,
+    ClaimRenewals renewals,
     Listeners<ProcessListener> listeners,
     FaultPoints faults) {
 
@@ -201,9 +205,7 @@ record EffectCalls(
     Exception failure;
     boolean didNotHappen = false;
     try {
-      IdempotencyKey key = EffectKey.of(message).idempotencyKey();
-      Optional<String> result =
-          HandlerCode.timed(listeners, () -> effectHandler().call(message, key));
+      Optional<String> result = HandlerCode.timed(listeners, () -> callHandler(message, epoch));
       faults.passed(Step.EFFECT_CALLED);
       report(message, EffectOutcome.HAPPENED);
       return new EffectResult(
@@ -218,8 +220,18 @@ record EffectCalls(
       failure = thrown;
       didNotHappen = !mayHaveHappened && hadNoEffect(thrown);
     }
+    // A handler with its own transactions has rolled back what it must not keep.
+    didNotHappen |= handler instanceof NonTransactionalHandler;
     report(message, didNotHappen ? EffectOutcome.DID_NOT_HAPPEN : EffectOutcome.UNKNOWN);
     throw recordFailure(message, epoch, failure, didNotHappen);
+  }
+
+  private Optional<String> callHandler(Message message, long epoch) throws Exception {
+    EffectKey key = EffectKey.of(message);
+    Callable<Optional<String>> call = () -> effectHandler().call(message, key.idempotencyKey());
+    return handler instanceof NonTransactionalHandler
+        ? renewals.during(key, epoch, claimDuration(message), call)
+        : call.call();
   }
 
   private static boolean hadNoEffect(Exception failure) {

@@ -33,6 +33,9 @@ final class FailureHandler {
 
   private static final Logger log = LoggerFactory.getLogger(FailureHandler.class);
 
+  /** A few deadlocks or lock timeouts of one message are normal under load. */
+  private static final int UNREPORTED_LOCK_FAILURES = 2;
+
   private final FailureClassifier classifier = new FailureClassifier();
   private final LongAdder settled = new LongAdder();
   private final Set<Class<?>> loggedFailures = ConcurrentHashMap.newKeySet();
@@ -150,6 +153,11 @@ final class FailureHandler {
     if (kind == FailureClassifier.Kind.ENVIRONMENT) {
       if (before.waits() == 0 && failure instanceof UnusableTablesException) {
         listeners.notifyListeners(listener -> listener.internalStatementFailed(failure));
+      }
+      if (before.waits() >= UNREPORTED_LOCK_FAILURES
+          && attempt.hasHandlerStarted()
+          && classifier.isCausedBy(EnvironmentFailure.CONTENTION, failure)) {
+        listeners.notifyListeners(it -> it.waitsForLock(attempt.envelope().raw(), failure));
       }
       release(attempt, thrown);
       return waitFor(attempt, before, timeouts, failure, thrown);

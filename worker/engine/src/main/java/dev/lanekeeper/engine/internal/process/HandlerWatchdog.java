@@ -33,6 +33,12 @@ public final class HandlerWatchdog {
   private static final int PROBE_TIMEOUT_SECONDS = 1;
 
   /**
+   * The number of checks after which a handler in one statement is reported. The lock timeout does
+   * not cover this: a second connection of the handler has none.
+   */
+  private static final int LOCK_WAIT_CHECKS = 6;
+
+  /**
    * The time limits of a handler.
    *
    * @param reportAfter the time after which the handler counts as hanging. From then on, the
@@ -89,6 +95,13 @@ public final class HandlerWatchdog {
 
   private void check(RunningHandler handler, Limits limits) {
     long now = nanoTime.getAsLong();
+    if (handler.isInTransaction()
+        && handler.age(now).toSeconds() >= 1
+        && handler.sampleStatement() == LOCK_WAIT_CHECKS) {
+      Throwable stack =
+          handler.snapshot("a statement has not returned for " + LOCK_WAIT_CHECKS + " s");
+      listeners.notifyListeners(listener -> listener.waitsForLock(handler.message().raw(), stack));
+    }
     if (handler.exceeds(limits.reportAfter(), now)) {
       report(handler);
     }

@@ -94,6 +94,13 @@ public interface ProcessListener {
    */
   default void handlerHangs(RawMessage raw, Throwable stack) {}
 
+  /**
+   * Called when a handler keeps waiting for the database, probably for a lock.
+   *
+   * @param cause the database's error, or an exception with the handler's stack trace
+   */
+  default void waitsForLock(RawMessage raw, Throwable cause) {}
+
   /** Called after messages were deferred, with their count. */
   default void deferred(int messages) {}
 

@@ -4,6 +4,7 @@ import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.common.Listeners;
 import dev.lanekeeper.engine.internal.fault.FaultPoints;
 import dev.lanekeeper.engine.internal.message.Decoder;
+import dev.lanekeeper.engine.internal.process.effect.ClaimRenewals;
 import dev.lanekeeper.engine.internal.process.effect.OnUnknownEffect;
 import dev.lanekeeper.engine.internal.process.failure.CircuitBreaker;
 import dev.lanekeeper.engine.internal.process.failure.RetryPolicy;
@@ -31,6 +32,7 @@ public record Processing(
     WaitingMessages waiting,
     Deferrals deferrals,
     HandlerWatchdog watchdog,
+    ClaimRenewals renewals,
     Redrives redrives,
     GapTimeout gapTimeout,
     PendingWrites pendingWrites) {
@@ -82,9 +84,18 @@ public record Processing(
     HandlerWatchdog watchdog = new HandlerWatchdog(jdbi, listeners, System::nanoTime);
     AttemptRecorder attempts = new AttemptRecorder(jdbi, rules.retryPolicy(), faults, self);
     String name = ManagementFactory.getRuntimeMXBean().getName();
+    ClaimRenewals renewals = new ClaimRenewals(jdbi);
     EffectCalls effects =
         new EffectCalls(
-            jdbi, handler, rules.onUnknownEffect(), name, turns, watchdog, listeners, faults);
+            jdbi,
+            handler,
+            rules.onUnknownEffect(),
+            name,
+            turns,
+            watchdog,
+            renewals,
+            listeners,
+            faults);
     PartialCommits partialCommits = new PartialCommits(jdbi, groupRules, store, pendingWrites);
     Processor processor =
         new Processor(
@@ -126,6 +137,7 @@ public record Processing(
         waiting,
         deferrals,
         watchdog,
+        renewals,
         new Redrives(jdbi, decoder, waiting, processor),
         new GapTimeout(jdbi, rules, store),
         pendingWrites);

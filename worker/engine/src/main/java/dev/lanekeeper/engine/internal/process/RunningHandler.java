@@ -4,15 +4,21 @@ import dev.lanekeeper.engine.internal.process.failure.AbandonedAttemptError;
 import dev.lanekeeper.engine.internal.process.failure.HandlerTimeoutException;
 import dev.lanekeeper.engine.internal.store.IncomingMessage;
 import java.time.Duration;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** One call of a handler, which ends either by returning or by a timeout. Thread-safe. */
 final class RunningHandler {
 
+  private static final List<String> DRIVER_PACKAGES =
+      List.of("org.postgresql.", "org.mariadb.", "com.mysql.", "org.h2.");
+
   private final Thread thread = Thread.currentThread();
   private final IncomingMessage message;
   private final HandlerWatchdog.Call call;
   private final long startedAt;
+  private List<StackTraceElement> lastStack = List.of();
+  private int samplesInStatement;
   private boolean returned;
   private volatile boolean reported;
   private boolean abandoned;
@@ -49,6 +55,19 @@ final class RunningHandler {
   /** Returns an exception with the handler's current stack trace. */
   HandlerTimeoutException snapshot(String message) {
     return new HandlerTimeoutException(message, thread.getStackTrace());
+  }
+
+  /**
+   * Samples the thread, and returns how often in a row it was at the same place in a JDBC driver.
+   */
+  synchronized int sampleStatement() {
+    List<StackTraceElement> stack = List.of(thread.getStackTrace());
+    boolean isInDriver =
+        stack.stream()
+            .anyMatch(frame -> DRIVER_PACKAGES.stream().anyMatch(frame.getClassName()::startsWith));
+    samplesInStatement = isInDriver && stack.equals(lastStack) ? samplesInStatement + 1 : 0;
+    lastStack = stack;
+    return samplesInStatement;
   }
 
   /** Marks the call as hanging, and returns false if it already was. */

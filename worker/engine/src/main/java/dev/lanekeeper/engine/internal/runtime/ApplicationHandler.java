@@ -12,6 +12,8 @@ import dev.lanekeeper.api.Reconciliation;
 import dev.lanekeeper.common.jdbc.ApplicationSql;
 import dev.lanekeeper.engine.BatchInterceptor;
 import dev.lanekeeper.engine.MessageInterceptor;
+import dev.lanekeeper.engine.NonTransactionalHandler;
+import dev.lanekeeper.engine.internal.store.EffectKey;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -44,6 +46,9 @@ public sealed class ApplicationHandler implements EffectHandler, AutoCloseable {
   /** Wraps a handler. The result takes batches if the handler and all interceptors do. */
   static ApplicationHandler of(
       MessageHandler handler, ClassLoader classLoader, List<MessageInterceptor> interceptors) {
+    if (handler instanceof NonTransactionalHandler) {
+      return new NonTransactional(handler, classLoader, interceptors);
+    }
     if (handler instanceof BatchHandler) {
       Optional<MessageInterceptor> single =
           interceptors.stream().filter(it -> !(it instanceof BatchInterceptor)).findFirst();
@@ -168,6 +173,26 @@ public sealed class ApplicationHandler implements EffectHandler, AutoCloseable {
       super.intercepted(
           (interceptor, next) -> ((BatchInterceptor) interceptor).interceptBatch(messages, next),
           () -> ApplicationSql.run(handle, call));
+    }
+  }
+
+  private static final class NonTransactional extends ApplicationHandler
+      implements NonTransactionalHandler {
+
+    NonTransactional(
+        MessageHandler handler, ClassLoader loader, List<MessageInterceptor> interceptors) {
+      super(handler, loader, interceptors);
+    }
+
+    @Override
+    public void handle(Message message) throws Exception {
+      call(message, EffectKey.of(message).idempotencyKey());
+    }
+
+    /** Runs no interceptor, because the handler has no code for this step. */
+    @Override
+    public Optional<String> settle(Message message, Optional<String> result, Handle handle) {
+      return result;
     }
   }
 

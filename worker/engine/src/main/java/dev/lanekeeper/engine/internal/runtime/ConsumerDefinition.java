@@ -1,6 +1,7 @@
 package dev.lanekeeper.engine.internal.runtime;
 
 import dev.lanekeeper.api.MessageHandler;
+import dev.lanekeeper.engine.NonTransactionalHandler;
 import dev.lanekeeper.engine.internal.operate.request.KnownTypes;
 import dev.lanekeeper.engine.internal.settings.ConsumerSettings;
 import dev.lanekeeper.engine.internal.store.consumer.ConsumerNames;
@@ -35,5 +36,10 @@ record ConsumerDefinition(
     return subscriptions.size() == 1
         ? consumerGroup
         : ConsumerNames.qualified(consumerGroup, topic);
+  }
+
+  /** Returns whether the handler runs in transactions of the engine, which need its connections. */
+  boolean isTransactional() {
+    return !(handler instanceof NonTransactionalHandler);
   }
 }

@@ -10,6 +10,8 @@ import dev.lanekeeper.common.settings.Suggestion;
 import dev.lanekeeper.common.tracing.MessageSpans;
 import dev.lanekeeper.engine.Lanekeeper;
 import dev.lanekeeper.engine.LanekeeperException;
+import dev.lanekeeper.engine.MessageInterceptor;
+import dev.lanekeeper.engine.NonTransactionalHandler;
 import dev.lanekeeper.engine.TransactionProvider;
 import dev.lanekeeper.engine.internal.operate.request.KnownTypes;
 import dev.lanekeeper.engine.internal.settings.ConsumerSettings;
@@ -195,6 +197,9 @@ public final class EngineBuilder extends ConfigurationScope<Lanekeeper.Builder>
   }
 
   private Optional<TransactionProvider> transactionsOf(ConsumerScope consumer) {
+    if (!consumer.isTransactional()) {
+      return Optional.empty();
+    }
     return consumer.transactions.or(
         () -> hostOf(consumer).equals(host) ? transactions : Optional.empty());
   }
@@ -203,9 +208,15 @@ public final class EngineBuilder extends ConfigurationScope<Lanekeeper.Builder>
     return new SharedPool(
         consumers.stream()
             .filter(consumer -> hostOf(consumer).equals(place))
-            .map(this::settingsOf)
+            .map(this::poolSettingsOf)
             .map(settings -> place.isDedicated() ? withFullConcurrency(settings) : settings)
             .toList());
+  }
+
+  /** Leaves out the concurrency of a handler that holds no connection of the engine. */
+  private ConsumerSettings poolSettingsOf(ConsumerScope consumer) {
+    ConsumerSettings settings = settingsOf(consumer);
+    return consumer.isTransactional() ? settings : settings.without(EngineSetting.CONCURRENCY);
   }
 
   /** A pool keeps half of its connections for the application, unless a concurrency is set. */
@@ -264,7 +275,8 @@ public final class EngineBuilder extends ConfigurationScope<Lanekeeper.Builder>
   }
 
   private ConsumerSettings settingsOf(ConsumerScope consumer) {
-    return settings(concat(entries, consumer.entries));
+    ConsumerSettings given = settings(concat(entries, consumer.entries));
+    return consumer.isTransactional() ? given : given.withoutTransactions();
   }
 
   /** Prometheus requires that all meters of one name have the same tag keys. */
@@ -301,9 +313,7 @@ public final class EngineBuilder extends ConfigurationScope<Lanekeeper.Builder>
     if (!host.isDedicated()) {
       handler =
           ApplicationHandler.of(
-              handler,
-              Thread.currentThread().getContextClassLoader(),
-              concat(interceptors, consumer.interceptors));
+              handler, Thread.currentThread().getContextClassLoader(), interceptorsOf(consumer));
     }
     return new ConsumerDefinition(
         consumer.topic,
@@ -317,8 +327,15 @@ public final class EngineBuilder extends ConfigurationScope<Lanekeeper.Builder>
         List.of(consumer.handlerName.split(",", -1)),
         consumer.knownTypes.map(
             known -> known.and(settings(given).keyRules().keys().ignoredTypes())),
-        settings(given),
+        settingsOf(consumer),
         spelling(given));
+  }
+
+  private List<MessageInterceptor> interceptorsOf(ConsumerScope consumer) {
+    List<MessageInterceptor> given = concat(interceptors, consumer.interceptors);
+    return consumer.isTransactional()
+        ? given
+        : concat(List.of(new CallLimit(settingsOf(consumer).concurrency())), given);
   }
 
   private ConsumerSettings settings(List<Entry> given) {
@@ -365,6 +382,10 @@ public final class EngineBuilder extends ConfigurationScope<Lanekeeper.Builder>
     ConsumerScope(String topic, String group) {
       this.topic = requireNonNull(topic, "topic");
       this.group = requireNonNull(group, "consumerGroup");
+    }
+
+    boolean isTransactional() {
+      return !(handler instanceof NonTransactionalHandler);
     }
 
     @Override

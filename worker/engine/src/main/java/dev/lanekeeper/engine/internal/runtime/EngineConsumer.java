@@ -14,6 +14,7 @@ import dev.lanekeeper.engine.ConsumerHealth;
 import dev.lanekeeper.engine.LaneConsumer;
 import dev.lanekeeper.engine.LanekeeperException;
 import dev.lanekeeper.engine.Operations;
+import dev.lanekeeper.engine.internal.backlog.StartFrom;
 import dev.lanekeeper.engine.internal.backlog.StartOffsets;
 import dev.lanekeeper.engine.internal.doctor.CheckContext;
 import dev.lanekeeper.engine.internal.doctor.Doctor;
@@ -171,8 +172,13 @@ public final class EngineConsumer implements LaneConsumer {
     }
     schema.requireCurrent();
     String name = expectedName();
+    // The calls of a handler without a transaction need no connections that could be checked.
+    ConsumerSettings checked =
+        definition.isTransactional()
+            ? settings
+            : settings.without(EngineSetting.CONCURRENCY).withDefault(EngineSetting.CONCURRENCY, 1);
     CheckContext checkContext =
-        settings.checkContext(
+        checked.checkContext(
             topic(), name, broker, database.isEmbedded(), context.host().databaseFlags());
     if (!context.host().isDedicated()) {
       TrialTransaction.run(database, context.transactions(), name, topic());
@@ -182,7 +188,8 @@ public final class EngineConsumer implements LaneConsumer {
     checkContext
         .nameServers()
         // Pull mode starts at the first message by itself.
-        .filter(nameServers -> settings.mode() != Mode.PULL)
+        .filter(
+            nameServers -> settings.mode() != Mode.PULL || settings.startFrom() == StartFrom.END)
         .ifPresent(nameServers -> storeStartOffsets(nameServers, database, checkContext));
     if (!settings.mode().countsDeliveries()
         && settings.duration(EngineSetting.CAUTIOUS_START).isZero()) {
@@ -253,7 +260,8 @@ public final class EngineConsumer implements LaneConsumer {
       NameServers nameServers, SqlDatabase database, CheckContext checkContext) {
     try {
       new StartOffsets(nameServers, topic(), consumerGroup())
-          .ensureStored(new ReceiveHistory(database, checkContext));
+          .ensureStored(
+              definition.settings().startFrom(), new ReceiveHistory(database, checkContext));
     } catch (IOException failure) {
       throw new ProgramException(
           ExitCode.UNAVAILABLE, "--name-server: " + failure.getMessage(), failure);

@@ -2,6 +2,7 @@ package dev.lanekeeper.engine.internal.runtime;
 
 import dev.lanekeeper.common.Listeners;
 import dev.lanekeeper.common.jdbc.SqlDatabase;
+import dev.lanekeeper.common.output.CountText;
 import dev.lanekeeper.engine.Operations;
 import dev.lanekeeper.engine.ParkedGroupDetails;
 import dev.lanekeeper.engine.RedriveResult;
@@ -95,32 +96,65 @@ record EngineOperations(EngineConsumer consumer, Operator operator, UnaryOperato
     return ApiFailures.call(spelling, () -> redrive(consumer.database(), key(messageGroup)));
   }
 
+  @Override
+  public RedriveResult redriveAll() throws InterruptedException {
+    return ApiFailures.call(spelling, () -> redriveAll(consumer.database()));
+  }
+
+  private RedriveResult redriveAll(SqlDatabase database) throws InterruptedException {
+    List<BlockedGroup> parked =
+        new BlockedGroups(database.reading())
+            .parked(consumer.storedName(), consumer.topic(), Optional.empty(), Optional.empty());
+    if (parked.isEmpty()) {
+      return new Redriven(0, Optional.empty());
+    }
+    List<ItemResult> results = request(database, parked);
+    int left = consumer.parkedGroups().size();
+    return new Redriven(
+        processed(results),
+        left == 0
+            ? Optional.empty()
+            : Optional.of(CountText.of(left, "group") + " still parked: " + firstProblem(results)));
+  }
+
   private RedriveResult redrive(SqlDatabase database, GroupKey key) throws InterruptedException {
     BlockedGroups groups = new BlockedGroups(database.reading());
     BlockedGroup group =
         groups.parked(key).orElseThrow(() -> new NotPossibleException(key + " is not parked"));
+    List<ItemResult> results = request(database, List.of(group));
+    return new Redriven(
+        processed(results), groups.parked(key).map(stillParked -> firstProblem(results)));
+  }
+
+  private List<ItemResult> request(SqlDatabase database, List<BlockedGroup> groups)
+      throws InterruptedException {
     List<ItemResult> results = new ArrayList<>();
     try (RequestClient client =
         new RequestClient(
             database,
-            key.consumerGroup(),
+            consumer.storedName(),
             false,
             () -> consumer.pipeline(UnaryOperator.identity(), Listeners.of()).actions())) {
       client
           .submit(
               Request.of(Request.Kind.REDRIVE, operator, Request.Limits.NONE),
-              List.of(RequestItem.of(group)))
+              groups.stream().map(RequestItem::of).toList())
           .await(results::add);
     }
-    String problem =
-        results.stream()
-            .map(result -> result.outcome().detail())
-            .filter(detail -> !detail.isEmpty())
-            .findFirst()
-            .orElse(results.isEmpty() ? "the redrive was stopped" : "a new message has parked it");
-    return new Redriven(
-        results.stream().mapToInt(ItemResult::processed).sum(),
-        groups.parked(key).map(stillParked -> problem));
+    return results;
+  }
+
+  private String firstProblem(List<ItemResult> results) {
+    return results.stream()
+        .map(result -> result.outcome().detail())
+        .filter(detail -> !detail.isEmpty())
+        .findFirst()
+        .map(spelling)
+        .orElse(results.isEmpty() ? "the redrive was stopped" : "a new message has parked it");
+  }
+
+  private static int processed(List<ItemResult> results) {
+    return results.stream().mapToInt(ItemResult::processed).sum();
   }
 
   private record Redriven(int processedMessages, Optional<String> problem)
@@ -130,7 +164,7 @@ record EngineOperations(EngineConsumer consumer, Operator operator, UnaryOperato
     return ApiFailures.call(
         spelling,
         () -> {
-          ParkedGroups parked = new ParkedGroups(consumer.storedName(), consumer.topic());
+          ParkedGroups parked = new ParkedGroups(consumer.storedName(), consumer.topic(), spelling);
           return consumer.database().reading().withHandle(handle -> query.apply(parked, handle));
         });
   }

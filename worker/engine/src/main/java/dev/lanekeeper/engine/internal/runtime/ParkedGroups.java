@@ -12,10 +12,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.jdbi.v3.core.Handle;
 
 /** Reads a consumer's parked groups in the form of the public API. Takes no locks. Thread-safe. */
-record ParkedGroups(String consumerGroup, String topic) {
+record ParkedGroups(String consumerGroup, String topic, UnaryOperator<String> spelling) {
   private static final GroupHeads HEADS = new GroupHeads();
   private static final BlockedSearch.Filter PARKED =
       new BlockedSearch.Filter(
@@ -61,11 +62,11 @@ record ParkedGroups(String consumerGroup, String topic) {
         .filter(group -> group.state() == GroupState.PARKED);
   }
 
-  private static ParkedGroupDetails details(BlockedGroup group, Instant now) {
+  private ParkedGroupDetails details(BlockedGroup group, Instant now) {
     return new Details(
         group.key().name(),
         group.reason().orElse(""),
-        group.error().map(ErrorText::withoutStackTrace),
+        group.error().map(ErrorText::withoutStackTrace).map(spelling),
         Duration.between(group.changedAt(), now),
         group.heldCount(),
         group.head().map(BlockedGroup.Head::eventId));

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
  * @param fallback returns the name to show for a setting that the user has not given
  */
 record SettingSpelling(Map<String, String> origins, UnaryOperator<String> fallback) {
-  private static final Pattern OPTION = Pattern.compile("(?<![\\w-])--(no-)?([a-z][a-z-]*)");
+  private static final Pattern OPTION = Pattern.compile("(?<![\\w-])--(no-)?([a-z][a-z0-9-]*)");
   private static final Set<String> BROKER_KEYS = Set.of("endpoints", "tls");
 
   String rewrite(String message) {

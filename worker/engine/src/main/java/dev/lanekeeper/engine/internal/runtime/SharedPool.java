@@ -64,7 +64,10 @@ final class SharedPool {
   void logConcurrency(
       ConsumerDefinition consumer, ConsumerSettings settings, SqlDatabase database) {
     int poolSize = PoolSizes.of(settings);
-    int handlers = PoolSizes.handlers(database.product(), settings.concurrency(), poolSize);
+    int handlers =
+        consumer.isTransactional()
+            ? PoolSizes.handlers(database.product(), settings.concurrency(), poolSize)
+            : settings.concurrency();
     log.info(
         "consumer group {} has a concurrency of {}; the handlers on its pool share {} of {} connections",
         consumer.label(),

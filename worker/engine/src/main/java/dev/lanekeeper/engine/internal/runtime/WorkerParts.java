@@ -244,7 +244,10 @@ final class WorkerParts {
     ProcessEvents.registerGauges(registry, processing, lanes::lanes, lanes::busy);
     new WorkerSettings(database.jdbi(), name)
         .record(consumer.handlerNames(), pipeline.rules().onUnknownEffect());
-    this.requests = new RequestRunner(database, name, workerId, this::isPaused);
+    this.requests =
+        consumer.isTransactional()
+            ? new RequestRunner(database, name, workerId, this::isPaused)
+            : new RequestRunner(database, name, workerId, this::isPaused, settings.concurrency());
 
     this.brokers =
         new BrokerWatch(

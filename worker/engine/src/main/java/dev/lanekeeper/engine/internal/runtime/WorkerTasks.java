@@ -11,6 +11,7 @@ import dev.lanekeeper.engine.internal.operate.request.AutomaticRedrives;
 import dev.lanekeeper.engine.internal.operate.request.RequestRunner;
 import dev.lanekeeper.engine.internal.process.HandlerWatchdog;
 import dev.lanekeeper.engine.internal.process.Processing;
+import dev.lanekeeper.engine.internal.process.effect.ClaimRenewals;
 import dev.lanekeeper.engine.internal.receive.order.UnorderedReplay;
 import dev.lanekeeper.engine.internal.restore.LossWatch;
 import dev.lanekeeper.engine.internal.settings.ConsumerSettings;
@@ -66,7 +67,12 @@ final class WorkerTasks {
     this.work = new PendingWork(database.reading(), consumerGroup);
     this.redrives =
         new AutomaticRedrives(
-            database.jdbi(), consumerGroup, parts.requests, parts.actions, settings.redriveAfter());
+            database.jdbi(),
+            consumerGroup,
+            parts.requests,
+            parts.actions,
+            settings.redriveAfter(),
+            consumer.isTransactional() ? 1 : settings.concurrency());
   }
 
   /**
@@ -97,6 +103,8 @@ final class WorkerTasks {
                         "leases of requests",
                         RequestRunner.RENEWAL_INTERVAL,
                         parts.requests::renewLeases)
+                    .always(),
+                urgent("claims of calls", ClaimRenewals.INTERVAL, processing.renewals()::renew)
                     .always(),
                 background("unordered messages", UnorderedReplay.INTERVAL, parts.replay)
                     .onlyIf(

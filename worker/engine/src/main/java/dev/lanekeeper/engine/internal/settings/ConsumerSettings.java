@@ -16,6 +16,7 @@ import dev.lanekeeper.common.send.SendPolicy;
 import dev.lanekeeper.common.settings.Durations;
 import dev.lanekeeper.common.settings.Problems;
 import dev.lanekeeper.common.settings.SessionSettingsParser;
+import dev.lanekeeper.engine.internal.backlog.StartFrom;
 import dev.lanekeeper.engine.internal.doctor.CheckContext;
 import dev.lanekeeper.engine.internal.lane.LaneSettings;
 import dev.lanekeeper.engine.internal.process.OnExhausted;
@@ -71,6 +72,12 @@ public record ConsumerSettings(Map<EngineSetting, String> values) {
   private static final Duration MIN_INVISIBLE_TIME = Duration.ofSeconds(10);
   private static final Duration MAX_INVISIBLE_TIME = Duration.ofHours(12);
 
+  /** The default number of threads of a listener in rocketmq-spring. */
+  private static final int LISTENER_THREADS = 20;
+
+  private static final String LISTENER_REDRIVES =
+      "5s,5s,10s,10s,30s,1m,1m,2m,5m,10m,10m,30m,1h,2h,4h,8h,8h";
+
   public ConsumerSettings {
     values = Map.copyOf(values);
   }
@@ -79,6 +86,31 @@ public record ConsumerSettings(Map<EngineSetting, String> values) {
   public ConsumerSettings withDefault(EngineSetting setting, Object value) {
     Map<EngineSetting, String> copy = new HashMap<>(values);
     copy.putIfAbsent(setting, SettingValues.text(value));
+    return new ConsumerSettings(copy);
+  }
+
+  /**
+   * Returns a copy for a handler that runs outside transactions. Like RocketMQ's ordered listener,
+   * it needs nothing in a message, and recovers without an operator.
+   */
+  public ConsumerSettings withoutTransactions() {
+    Map<EngineSetting, String> copy = new HashMap<>(values);
+    copy.put(EngineSetting.MESSAGES_PER_TRANSACTION, "1");
+    copy.put(EngineSetting.ON_UNKNOWN_EFFECT, "again");
+    if (!values.containsKey(EngineSetting.SEQUENCE_KEY)) {
+      copy.putIfAbsent(EngineSetting.SEQUENCE_RULE, "none");
+    }
+    return new ConsumerSettings(copy)
+        .withDefault(EngineSetting.DEDUP_KEY, "message-id")
+        .withDefault(EngineSetting.CONCURRENCY, LISTENER_THREADS)
+        .withDefault(EngineSetting.HANDLER_TIMEOUT, "1d")
+        .withDefault(EngineSetting.REDRIVE_AFTER, LISTENER_REDRIVES);
+  }
+
+  /** Returns a copy in which one setting is not given. */
+  public ConsumerSettings without(EngineSetting setting) {
+    Map<EngineSetting, String> copy = new HashMap<>(values);
+    copy.remove(setting);
     return new ConsumerSettings(copy);
   }
 
@@ -92,6 +124,7 @@ public record ConsumerSettings(Map<EngineSetting, String> values) {
     copy.remove(EngineSetting.NAME_SERVER);
     copy.remove(EngineSetting.ADMIN_ENDPOINT);
     copy.remove(EngineSetting.ON_LOST_COMMITS);
+    copy.remove(EngineSetting.START_FROM);
     copy.put(EngineSetting.PREFLIGHT, "off");
     return new ConsumerSettings(copy);
   }
@@ -135,6 +168,9 @@ public record ConsumerSettings(Map<EngineSetting, String> values) {
         .require(
             onLostCommits() == OnLostCommits.PAUSE || nameServerAddresses().isPresent(),
             "--on-lost-commits has to be pause, unless --name-server is set")
+        .require(
+            startFrom() == StartFrom.FIRST || nameServerAddresses().isPresent(),
+            "--start-from has to be first, unless --name-server is set")
         .require(
             invisibleTime.compareTo(MIN_INVISIBLE_TIME) >= 0
                 && invisibleTime.compareTo(MAX_INVISIBLE_TIME) <= 0,
@@ -195,7 +231,13 @@ public record ConsumerSettings(Map<EngineSetting, String> values) {
     ClientConfiguration client = broker.clientConfiguration();
     String namespace = mode() == Mode.PULL ? client.getNamespace() : "";
     return nameServerAddresses()
-        .map(endpoints -> new NameServers(endpoints, client.getCredentialsProvider(), namespace));
+        .map(
+            endpoints ->
+                new NameServers(
+                    endpoints,
+                    client.getCredentialsProvider(),
+                    namespace,
+                    values.getOrDefault(EngineSetting.NAMESPACE_V2, "")));
   }
 
   private Optional<Endpoints> nameServerAddresses() {
@@ -513,6 +555,10 @@ public record ConsumerSettings(Map<EngineSetting, String> values) {
 
   public Preflight preflight() {
     return get(EngineSetting.PREFLIGHT, Preflight.class);
+  }
+
+  public StartFrom startFrom() {
+    return get(EngineSetting.START_FROM, StartFrom.class);
   }
 
   public OnLostCommits onLostCommits() {

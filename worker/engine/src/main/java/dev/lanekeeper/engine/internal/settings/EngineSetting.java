@@ -5,6 +5,7 @@ import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.broker.Endpoints;
 import dev.lanekeeper.common.relay.RelaySettings;
 import dev.lanekeeper.common.settings.SessionSettingsParser;
+import dev.lanekeeper.engine.internal.backlog.StartFrom;
 import dev.lanekeeper.engine.internal.process.OnExhausted;
 import dev.lanekeeper.engine.internal.process.OnReordered;
 import dev.lanekeeper.engine.internal.process.effect.OnUnknownEffect;
@@ -39,6 +40,8 @@ public enum EngineSetting {
   NAME_SERVER(Endpoints.class, null),
   /** The earlier name of {@link #NAME_SERVER}. */
   ADMIN_ENDPOINT(Endpoints.class, null),
+  NAMESPACE_V2(String.class, null),
+  START_FROM(StartFrom.class, "first"),
   ON_LOST_COMMITS(OnLostCommits.class, "pause"),
   DEFER_AFTER(String.class, "50ms"),
   MAX_DEFERRED(Integer.class, "1000"),

@@ -139,6 +139,8 @@ public final class Columns {
         .bind("born_at", Timestamp.from(raw.bornAt()))
         .bind("attempts", message.attempts())
         .bind("queue_name", raw.queue().orElse(null))
+        .bindByType(
+            "queue_offset", raw.queueOffset().map(QueueOffset::offset).orElse(null), Long.class)
         .bind("last_error", message.lastError());
   }
 }

@@ -68,6 +68,13 @@ public final class Effects {
       """
           + IF_UNCHANGED;
 
+  private static final String RENEW =
+      """
+      update effect
+         set claimed_until = <clock> + cast(:seconds as double precision) * interval '1' second
+      """
+          + IF_UNCHANGED;
+
   private static final String CHANGE =
       """
       update effect
@@ -141,6 +148,16 @@ public final class Effects {
   public OptionalLong callAgain(
       Handle handle, EffectKey key, long epoch, String owner, Duration claim) {
     return claim(handle, key, EffectState.UNKNOWN, epoch, owner, claim);
+  }
+
+  /** Lets a claim last for the given time from now, unless it was lost or has a result. */
+  public void renew(Handle handle, EffectKey key, long epoch, Duration claim) {
+    bind(handle.createUpdate(RENEW), key)
+        .define("clock", Dialect.of(handle).clock())
+        .bind("from", EffectState.IN_PROGRESS.label())
+        .bind("epoch", epoch)
+        .bind("seconds", claim.toMillis() / 1000.0)
+        .execute();
   }
 
   /**

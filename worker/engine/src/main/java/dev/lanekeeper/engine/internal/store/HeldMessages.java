@@ -37,11 +37,11 @@ public final class HeldMessages {
         (consumer_group, topic, message_group, position, status, why,
          source, event_id, type, sequence, rising_sequence, message_format, fingerprint,
          tag, message_keys, properties, body, message_id, delivery_attempt, born_at,
-         attempts, last_error, queue_name, received_at, held_at)
+         attempts, last_error, queue_name, queue_offset, received_at, held_at)
       select consumer_group, topic, name, coalesce(:position, last_position), :status, :why,
              :source, :event_id, :type, :sequence, :rising_sequence, :message_format, :fingerprint,
              :tag, :message_keys, :properties, :body, :message_id, :delivery_attempt, :born_at,
-             :attempts, :last_error, :queue_name,
+             :attempts, :last_error, :queue_name, :queue_offset,
              current_timestamp - cast(:seconds_here as double precision) * interval '1' second,
              current_timestamp
         from message_group

@@ -18,8 +18,10 @@ import java.util.OptionalLong;
  * @param position a number that increases in the order in which the group's messages were stored,
  *     and is never reused
  * @param receivedAt when the broker delivered it
+ * @param queueOffset its position in the queue that delivered it, if that is known
  */
-public record HeldRow(long position, HeldMessage message, Instant receivedAt) {
+public record HeldRow(
+    long position, HeldMessage message, Instant receivedAt, OptionalLong queueOffset) {
 
   /** Returns whether this row has the same message and content as {@code before}. */
   public boolean isSameAs(HeldRow before) {
@@ -30,7 +32,11 @@ public record HeldRow(long position, HeldMessage message, Instant receivedAt) {
 
   /** Reads a row of {@code held_message}. */
   public static HeldRow read(ResultSet row) throws SQLException {
-    return new HeldRow(row.getLong("position"), message(row), receivedAt(row));
+    return new HeldRow(
+        row.getLong("position"),
+        message(row),
+        receivedAt(row),
+        Columns.optionalLong(row, "queue_offset"));
   }
 
   /**

@@ -62,6 +62,9 @@ public enum LogEvent {
   HANDLER_HANGS(
       Level.ERROR,
       "a handler has run for a minute or past its timeout; the line has its stack trace"),
+  LOCK_WAIT(
+      Level.WARN,
+      "a handler keeps waiting for the database, probably for a lock; at most once a minute"),
   UNDECIDED(Level.ERROR, "a message can be neither applied nor held; logged once for each message"),
   CONNECTION_LOST(
       Level.WARN,

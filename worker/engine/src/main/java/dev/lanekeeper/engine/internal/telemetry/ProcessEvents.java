@@ -73,6 +73,7 @@ public final class ProcessEvents implements ProcessListener {
   private final LogThrottle resentLimiter = new LogThrottle(System::nanoTime);
   private final LogThrottle differingLimiter = new LogThrottle(System::nanoTime);
   private final LogThrottle connectionLostLimiter = new LogThrottle(System::nanoTime);
+  private final LogThrottle lockWaitLimiter = new LogThrottle(System::nanoTime);
   private final LogThrottle refusalLimiter = new LogThrottle(System::nanoTime);
   private final Set<GroupKey> loggedFullGroups = ConcurrentHashMap.newKeySet();
   private volatile boolean hasAppliedByQueue;
@@ -228,7 +229,7 @@ public final class ProcessEvents implements ProcessListener {
             raw.topic(),
             raw.messageGroup(),
             raw.messageId());
-    stackTraces.log(raw, error);
+    stackTraces.log(raw, settingNames.apply(error));
   }
 
   private static LoggingEventBuilder group(LoggingEventBuilder line, GroupKey key) {
@@ -426,6 +427,23 @@ public final class ProcessEvents implements ProcessListener {
               key.topic(),
               key.name(),
               settingNames.apply(Passwords.masked(reason)));
+    }
+  }
+
+  @Override
+  public void waitsForLock(RawMessage raw, Throwable cause) {
+    if (lockWaitLimiter.isDue()) {
+      MessageFields.add(LogEvent.LOCK_WAIT.line(), raw)
+          .log(
+              "lock wait: topic={} message_group={} message_id={}: the handler keeps waiting for the"
+                  + " database: {}. The likely cause is a second transaction of the handler, such as"
+                  + " REQUIRES_NEW, on a row that the first has written. Otherwise, look for another"
+                  + " open transaction or a slow statement",
+              raw.topic(),
+              raw.messageGroup(),
+              raw.messageId(),
+              Passwords.masked(ErrorText.brief(cause)));
+      stackTraces.log(raw, ErrorText.of(cause));
     }
   }
 

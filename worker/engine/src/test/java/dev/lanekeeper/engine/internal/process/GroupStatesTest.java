@@ -182,7 +182,8 @@ class GroupStatesTest {
             message.raw(),
             0,
             Optional.empty()),
-        Instant.EPOCH);
+        Instant.EPOCH,
+        OptionalLong.empty());
   }
 
   private static GroupRules rules(OnExhausted policy) {

@@ -7,6 +7,9 @@ import dev.lanekeeper.engine.internal.store.blocked.RedriveSchedule;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Function;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
@@ -22,28 +25,37 @@ public final class AutomaticRedrives {
   private final RequestRunner runner;
   private final RequestActions actions;
   private final List<Duration> delays;
+  private final int concurrency;
+  private final Queue<CompletableFuture<RequestProgress.State>> running =
+      new ConcurrentLinkedQueue<>();
   private final RedriveSchedule schedule = new RedriveSchedule();
 
   /**
    * Creates an instance for one consumer group.
    *
    * @param delays the delay before each redrive of a group: the first, the second, and so on
+   * @param concurrency how many groups are redriven at once
    */
   public AutomaticRedrives(
       Jdbi jdbi,
       String consumerGroup,
       RequestRunner runner,
       RequestActions actions,
-      List<Duration> delays) {
+      List<Duration> delays,
+      int concurrency) {
     this.jdbi = jdbi;
     this.consumerGroup = consumerGroup;
     this.runner = runner;
     this.actions = actions;
     this.delays = List.copyOf(delays);
+    this.concurrency = concurrency;
   }
 
-  /** Redrives the groups that are due, one at a time. */
+  /** Redrives the groups that are due. Fewer than {@code concurrency} are unfinished afterwards. */
   public void run() {
+    if (!awaitCapacity()) {
+      return;
+    }
     for (int redrives = 0; redrives < delays.size() && runner.mayRun(); redrives++) {
       redriveGroupsWith(redrives);
     }
@@ -89,9 +101,28 @@ public final class AutomaticRedrives {
    */
   private boolean redrive(Operator operator, Function<Handle, Optional<BlockedGroup>> claim) {
     Request request = Request.of(Request.Kind.AUTOMATIC_REDRIVE, operator, Request.Limits.NONE);
-    return !runner.mayRun()
-        || !jdbi.inTransaction(handle -> submit(handle, request, claim.apply(handle)))
-        || RequestRunner.join(runner.start(request, actions)) != RequestProgress.State.UNAVAILABLE;
+    if (runner.mayRun()
+        && jdbi.inTransaction(handle -> submit(handle, request, claim.apply(handle)))) {
+      running.add(runner.start(request, actions));
+    }
+    return awaitCapacity();
+  }
+
+  /** Waits until another redrive may start. Returns false if one has ended because of an outage. */
+  private boolean awaitCapacity() {
+    CompletableFuture<?>[] started = running.toArray(CompletableFuture<?>[]::new);
+    if (started.length >= concurrency) {
+      CompletableFuture.anyOf(started).exceptionally(thrownBelow -> true).join();
+    }
+    boolean isAvailable = true;
+    for (var each = running.iterator(); each.hasNext(); ) {
+      CompletableFuture<RequestProgress.State> redrive = each.next();
+      if (redrive.isDone()) {
+        each.remove();
+        isAvailable &= RequestRunner.join(redrive) != RequestProgress.State.UNAVAILABLE;
+      }
+    }
+    return isAvailable;
   }
 
   /** Stores the redrive request for a claimed group, and reserves it for this worker. */

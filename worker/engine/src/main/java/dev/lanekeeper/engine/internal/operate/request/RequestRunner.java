@@ -54,15 +54,28 @@ public final class RequestRunner {
    */
   public RequestRunner(
       SqlDatabase database, String consumerGroup, String workerId, BooleanSupplier isPaused) {
+    this(
+        database,
+        consumerGroup,
+        workerId,
+        isPaused,
+        Math.max(1, Math.min(MAX_CONCURRENT_STEPS, (database.poolSize() - 1) / 2)));
+  }
+
+  /** Creates a runner whose requests together process up to {@code maxSteps} messages at once. */
+  public RequestRunner(
+      SqlDatabase database,
+      String consumerGroup,
+      String workerId,
+      BooleanSupplier isPaused,
+      int maxSteps) {
     // Operators see the owner, so it starts with the process and the host.
     this.owner = ManagementFactory.getRuntimeMXBean().getName() + "/" + workerId.substring(0, 8);
     this.database = database;
     this.consumerGroup = consumerGroup;
     this.isPaused = isPaused;
     this.rows = new RequestRows(consumerGroup);
-    int connections = (database.poolSize() - 1) / 2;
-    this.stepPermits =
-        new Semaphore(Math.max(1, Math.min(MAX_CONCURRENT_STEPS, connections)), true);
+    this.stepPermits = new Semaphore(maxSteps, true);
   }
 
   /**

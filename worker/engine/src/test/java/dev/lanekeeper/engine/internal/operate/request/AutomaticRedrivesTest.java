@@ -68,7 +68,8 @@ class AutomaticRedrivesTest {
         CONSUMER_GROUP,
         runner,
         TestRequests.actions(fixture),
-        List.of(Duration.ofMinutes(5), Duration.ofMinutes(30)));
+        List.of(Duration.ofMinutes(5), Duration.ofMinutes(30)),
+        1);
   }
 
   @AfterEach
