@@ -14,7 +14,7 @@
   <properties>
     <module.name>dev.lanekeeper.spring</module.name>
     <maven.deploy.skip>false</maven.deploy.skip>
-    <!-- The starter is compiled against the oldest supported version. -->
+    <!-- Use what is new since 3.0 only after a check. The test service "listeners" runs on 3.0. -->
     <spring-boot.version>3.2.0</spring-boot.version>
     <spring-boot4.version>4.2.0</spring-boot4.version>
     <jackson.version>${jackson.libraries.version}</jackson.version>
@@ -114,6 +114,18 @@
       <groupId>org.apache.rocketmq</groupId>
       <artifactId>rocketmq-spring-boot</artifactId>
       <version>2.3.6</version>
+      <optional>true</optional>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.rocketmq</groupId>
+      <artifactId>rocketmq-common</artifactId>
+      <version>${rocketmq.classic-client.version}</version>
       <optional>true</optional>
       <exclusions>
         <exclusion>
@@ -282,6 +294,7 @@
                   <exclude>dev.lanekeeper.spring.LaneListener#transactionManager()</exclude>
                   <exclude>dev.lanekeeper.spring.LaneListener#messagesPerTransaction()</exclude>
                   <exclude>dev.lanekeeper.spring.LaneListener#sqlFilter()</exclude>
+                  <exclude>dev.lanekeeper.spring.LaneListener#transactional()</exclude>
                   <exclude>dev.lanekeeper.spring.LaneHandler#batch()</exclude>
                 </excludes>
               </parameter>

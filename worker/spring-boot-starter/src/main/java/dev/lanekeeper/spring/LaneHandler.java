@@ -11,12 +11,14 @@ import java.lang.annotation.Target;
 
 /**
  * Marks a {@code void} method of a {@link LaneListener} that applies messages. It runs in a Spring
- * transaction, which also records the message. {@link MessageHandler#handle} describes the effect
- * of exceptions.
+ * transaction, which also records the message, unless the listener is not {@linkplain
+ * LaneListener#transactional transactional}. {@link MessageHandler#handle} describes the effect of
+ * exceptions.
  *
  * <p>The method may take a {@link Message} and one payload, in any order. A {@code byte[]} or
- * {@code String} payload is the body as it was sent. The {@link PayloadConverter} reads other
- * types. An unreadable body is not retried, nor is a payload that fails Bean Validation.
+ * {@code String} payload is the body as it was sent. RocketMQ's {@code MessageExt} and {@code
+ * Message} are the whole message. The {@link PayloadConverter} reads other types. An unreadable
+ * body is not retried, nor is a payload that fails Bean Validation.
  */
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)

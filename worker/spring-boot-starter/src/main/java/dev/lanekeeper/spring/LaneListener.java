@@ -13,8 +13,8 @@ import org.springframework.stereotype.Component;
  * Makes a bean the consumer of a topic. The bean either has {@link LaneHandler} methods, or
  * implements {@link MessageHandler} or {@link EffectHandler}. It must be thread-safe.
  *
- * <p>All attributes accept {@code ${...}} placeholders. They override {@code lanekeeper.*}, and are
- * overridden by {@code lanekeeper.consumers.GROUP.*} and {@code
+ * <p>All text attributes accept {@code ${...}} placeholders. They override {@code lanekeeper.*},
+ * and are overridden by {@code lanekeeper.consumers.GROUP.*} and {@code
  * lanekeeper.consumers.GROUP.topics.TOPIC.*}. An empty attribute sets nothing.
  */
 @Target({ElementType.TYPE, ElementType.METHOD})
@@ -28,12 +28,23 @@ public @interface LaneListener {
   /** An ordered RocketMQ consumer group. Listeners of other topics may have the same one. */
   String consumerGroup();
 
+  /**
+   * Whether each message is applied exactly once, in a transaction that surrounds the method and
+   * records the message.
+   *
+   * <p>With {@code false}, the method runs as under rocketmq-spring: it keeps its own transactions,
+   * and needs neither key. A crash between its commit and the record repeats the message. Start
+   * with this for an existing listener.
+   */
+  boolean transactional() default true;
+
   /** The message field that contains the message group, such as {@code json:/customer}. */
   String groupKey() default "";
 
   /**
    * The message field that contains the event's id, such as {@code json:/eventId}. By default,
-   * messages must be CloudEvents, and their source and id are used.
+   * messages must be CloudEvents, and their source and id are used. A listener that is not {@link
+   * #transactional} uses the RocketMQ message id.
    */
   String dedupKey() default "";
 
@@ -57,8 +68,8 @@ public @interface LaneListener {
 
   /**
    * The most messages that share a transaction, such as {@code 32}. This is much faster under load,
-   * if the handlers are quick and use only the database. The messages also share a JPA persistence
-   * context. The default is 1, or 256 for a listener with a batch method.
+   * if the handlers are quick and use only the database. The JPA persistence context is cleared
+   * between them. The default is 1, or 256 for a listener with a batch method.
    */
   String messagesPerTransaction() default "";
 

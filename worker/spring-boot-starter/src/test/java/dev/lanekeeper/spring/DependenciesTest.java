@@ -11,8 +11,7 @@ class DependenciesTest {
   @ValueSource(
       strings = {
         "org.apache.rocketmq.client.producer.DefaultMQProducer",
-        "org.apache.rocketmq.remoting.RPCHook",
-        "org.apache.rocketmq.common.message.Message"
+        "org.apache.rocketmq.remoting.RPCHook"
       })
   void librariesDoNotBringTheClassicClient(String name) {
     assertThat(ClassLoader.getSystemResource(name.replace('.', '/') + ".class")).isNull();

@@ -60,6 +60,9 @@ class RoutingTest {
   @LaneListener(topic = "shop", consumerGroup = "report", dataSource = "report")
   static class ReportListener extends Scripted {}
 
+  @LaneListener(topic = "shop", consumerGroup = "one", transactional = false)
+  static class StepOneListener extends Scripted {}
+
   @LaneListener(topic = "shop", consumerGroup = "managed", transactionManager = "reportManager")
   static class ManagedListener extends Scripted {}
 
@@ -272,9 +275,29 @@ class RoutingTest {
     SpringApplicationBuilder application() {
       DynamicRoutingDataSource router = new DynamicRoutingDataSource(List.of(this::targets));
       router.setPrimary("main");
-      return TestApplications.withoutJpa(MainListener.class, ReportListener.class)
+      return TestApplications.withoutJpa(
+              MainListener.class, ReportListener.class, StepOneListener.class)
           .properties("lanekeeper.replica-keys=replica", "lanekeeper.migrate=true")
           .initializers(bean("router", router, true));
+    }
+
+    @Test
+    void stepOneMaySwitchTheDatabaseAndLeaveItsKeyBehind() {
+      try {
+        assertThat(
+                deliver(
+                    StepOneListener.class,
+                    () -> {
+                      DynamicDataSourceContextHolder.push("report");
+                      write("a");
+                    }))
+            .isEqualTo(DeliveryResult.APPLIED);
+      } finally {
+        DynamicDataSourceContextHolder.clear();
+      }
+
+      assertThat(notes(report)).containsExactly("a");
+      assertThat(inbox(main)).contains("one");
     }
 
     @Test

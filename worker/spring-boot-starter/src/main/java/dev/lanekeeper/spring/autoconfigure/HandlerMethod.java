@@ -1,13 +1,10 @@
 package dev.lanekeeper.spring.autoconfigure;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import dev.lanekeeper.api.Message;
 import dev.lanekeeper.api.RejectedMessageException;
 import dev.lanekeeper.spring.LaneHandler;
-import dev.lanekeeper.spring.PayloadConverter;
-import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
@@ -16,6 +13,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.core.GenericTypeResolver;
@@ -37,48 +35,49 @@ final class HandlerMethod {
           TransactionDefinition.PROPAGATION_NOT_SUPPORTED,
           TransactionDefinition.PROPAGATION_NEVER);
 
-  private static final Set<Type> UNCONVERTED = Set.of(Message.class, byte[].class, String.class);
-
   private final Object bean;
   private final Method method;
   private final boolean takesBatches;
 
-  /** The types of the parameters, or of their elements if the method takes batches. */
-  private final List<Type> parameters;
+  /** The readers of the arguments, or of their elements if the method takes batches. */
+  private final List<Function<Message, @Nullable Object>> readers;
 
-  private final PayloadConverter converter;
+  private final RolledBackCalls rolledBack;
 
   /**
    * Throws a {@link SetupException} if the method has an unsupported signature or would run outside
    * the message's transaction.
    */
-  HandlerMethod(Object bean, Method declared, boolean takesBatches, PayloadConverter converter) {
+  HandlerMethod(
+      Object bean,
+      Method declared,
+      boolean takesBatches,
+      boolean isTransactional,
+      Arguments arguments) {
     Class<?> beanClass = AopProxyUtils.ultimateTargetClass(bean);
     this.bean = bean;
     this.method = AopUtils.selectInvocableMethod(declared, bean.getClass());
     this.takesBatches = takesBatches;
-    this.parameters =
+    this.rolledBack = new RolledBackCalls(ClassUtils.getQualifiedMethodName(declared, beanClass));
+    List<Type> parameters =
         Stream.of(declared.getGenericParameterTypes())
             .map(type -> GenericTypeResolver.resolveType(type, beanClass))
             .map(this::elementType)
             .toList();
-    this.converter = converter;
+
     if (declared.getReturnType() != void.class
         || parameters.stream().filter(type -> !type.equals(Message.class)).count() > 1) {
       throw new SetupException(
           "The signature of " + this + " is not supported.",
           "Return void, and take at most one payload besides " + Message.class.getName() + ".");
     }
-    if (leavesTransaction(declared, beanClass)) {
+    if (isTransactional && leavesTransaction(declared, beanClass)) {
       throw new SetupException(
           this
               + " would run outside the message's transaction, so its work could be repeated or lost.",
-          "Remove @Async, and use the default propagation of @Transactional.");
+          "Remove @Async, and use the default propagation of @Transactional. Or set @LaneListener(transactional = false).");
     }
-    if (converter instanceof JacksonConverter jackson) {
-      // Choose the mappers now, so that the choice and its problems appear at the start.
-      parameters.stream().filter(type -> !UNCONVERTED.contains(type)).forEach(jackson::formatOf);
-    }
+    this.readers = parameters.stream().map(arguments::readerOf).toList();
     ReflectionUtils.makeAccessible(method);
   }
 
@@ -109,19 +108,27 @@ final class HandlerMethod {
         || AnnotatedElementUtils.hasAnnotation(beanClass, Async.class);
   }
 
-  /** Calls a batch method once, and any other method for each message. */
-  void invoke(List<Message> messages) throws Exception {
-    if (takesBatches) {
-      call(type -> messages.stream().map(message -> argument(type, message)).toList());
-    } else {
-      for (Message message : messages) {
-        call(type -> argument(type, message));
-      }
-    }
+  Method method() {
+    return method;
   }
 
-  private void call(Function<Type, Object> argumentOf) throws Exception {
-    Object[] arguments = parameters.stream().map(argumentOf).toArray();
+  /** Calls the method with one message, or with several if it takes batches. */
+  void invoke(List<Message> messages) throws Exception {
+    Object[] arguments =
+        readers.stream()
+            .map(
+                reader ->
+                    takesBatches
+                        ? messages.stream().map(reader).toList()
+                        : reader.apply(messages.get(0)))
+            .toArray();
+    rolledBack.warnIfRepeated(messages);
+    call(arguments);
+    SpringTransaction.current()
+        .ifPresent(transaction -> transaction.afterRollback(() -> rolledBack.add(messages)));
+  }
+
+  private void call(Object[] arguments) throws Exception {
     try {
       method.invoke(bean, arguments);
     } catch (InvocationTargetException thrown) {
@@ -134,24 +141,6 @@ final class HandlerMethod {
         }
       }
       ReflectionUtils.rethrowException(failure);
-    }
-  }
-
-  private Object argument(Type type, Message message) {
-    if (type.equals(Message.class)) {
-      return message;
-    }
-    if (type.equals(byte[].class)) {
-      return message.body().clone();
-    }
-    if (type.equals(String.class)) {
-      return new String(message.body(), UTF_8);
-    }
-    try {
-      return requireNonNull(converter.read(message.body(), type), "its value is null");
-    } catch (IOException | RuntimeException failure) {
-      throw new RejectedMessageException(
-          "the body is not a valid " + type.getTypeName() + ": " + failure.getMessage(), failure);
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.lanekeeper.spring.autoconfigure;
 
+import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.api.OutboxMessage;
 import dev.lanekeeper.engine.Lanekeeper;
 import dev.lanekeeper.engine.MessageInterceptor;
@@ -8,6 +9,7 @@ import dev.lanekeeper.spring.OutboxTemplate;
 import dev.lanekeeper.spring.PayloadConverter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
@@ -39,10 +41,12 @@ public final class LanekeeperAutoConfiguration {
   private final ApplicationContext context;
   private final LanekeeperProperties properties;
   private final ListenerDatabases databases;
+  private final RocketMqFeatures rocketMq;
 
   LanekeeperAutoConfiguration(ApplicationContext context) {
     this.context = context;
     this.properties = new LanekeeperProperties(context.getEnvironment());
+    this.rocketMq = new RocketMqFeatures(properties);
     this.databases = new ListenerDatabases(context, Set.copyOf(properties.list("replica-keys")));
   }
 
@@ -98,8 +102,19 @@ public final class LanekeeperAutoConfiguration {
       builder.relay(properties.list("relay-topics").toArray(String[]::new));
     }
     registry.ifUnique(builder::meterRegistry);
-    interceptors.orderedStream().forEach(builder::interceptor);
-    addListeners(builder, converter);
+    List<MessageInterceptor> interceptorBeans = interceptors.orderedStream().toList();
+    builder.interceptor(new SpringTransaction.Separation());
+    interceptorBeans.forEach(builder::interceptor);
+    List<ListenerBean> listeners = ListenerBean.findAll(context);
+    for (ListenerBean listener : listeners) {
+      if (rocketMq.isEnabled(listener)) {
+        builder.consumer(
+            listener.topic(),
+            listener.consumerGroup(),
+            consumer -> configure(consumer, listener, converter, interceptorBeans));
+      }
+    }
+    warnOfUnusedProperties(listeners);
     customizers.orderedStream().forEach(customizer -> customizer.customize(builder));
 
     Lanekeeper engine = builder.build();
@@ -116,25 +131,31 @@ public final class LanekeeperAutoConfiguration {
     return engine;
   }
 
-  private void addListeners(Lanekeeper.Builder builder, PayloadConverter converter) {
-    List<ListenerBean> listeners = ListenerBean.findAll(context);
-    for (ListenerBean listener : listeners) {
-      builder.consumer(
-          listener.topic(),
-          listener.consumerGroup(),
-          consumer -> {
-            listener.configure(consumer, converter);
-            databases
-                .of(listener)
-                .ifPresent(
-                    own ->
-                        consumer
-                            .dataSource(own.pool())
-                            .transactions(SpringTransaction.provider(own)));
-            properties.configure(consumer, listener.consumerGroup(), listener.topic());
-            consumer.interceptor(new SpringTransaction.Flush());
-          });
+  private void configure(
+      Lanekeeper.ConsumerBuilder consumer,
+      ListenerBean listener,
+      PayloadConverter converter,
+      List<MessageInterceptor> interceptors) {
+    rocketMq.check(listener);
+    MessageHandler handler =
+        MethodDispatcher.handlerOf(listener.bean(), listener.isTransactional(), converter, context);
+    if (listener.isTransactional() && handler instanceof MethodDispatcher methods) {
+      new AdviceCheck(properties.list("harmless-advice")).check(listener, methods);
     }
+    listener.configure(consumer, handler);
+    Optional<ListenerDatabase> database = databases.of(listener);
+    if (listener.isTransactional()) {
+      database.ifPresent(
+          own -> consumer.dataSource(own.pool()).transactions(SpringTransaction.provider(own)));
+    } else {
+      consumer.dataSource(database.orElseGet(databases::primary).fixedPool());
+    }
+    rocketMq.inheritNamespace(listener, consumer);
+    properties.configure(consumer, listener.consumerGroup(), listener.topic());
+    consumer.interceptor(new SpringTransaction.Flush(interceptors));
+  }
+
+  private void warnOfUnusedProperties(List<ListenerBean> listeners) {
     // Properties of a consumer group without a listener cause only a warning, because a profile
     // may have switched the listener off.
     List<String> groups = listeners.stream().map(ListenerBean::consumerGroup).toList();
@@ -157,6 +178,14 @@ public final class LanekeeperAutoConfiguration {
   @Bean
   LanekeeperLifecycle lanekeeperLifecycle(Lanekeeper engine) {
     return new LanekeeperLifecycle(
-        engine, context, properties.find("auto-startup", Boolean.class).orElse(true));
+        engine,
+        context,
+        properties.find("auto-startup", Boolean.class).orElse(true),
+        ListenerBean.findAll(context).stream()
+            .anyMatch(
+                listener ->
+                    !listener.isTransactional()
+                        && properties.isListenerEnabled(
+                            listener.consumerGroup(), listener.topic())));
   }
 }

@@ -128,6 +128,11 @@ class LanekeeperEndpoint {
               yield DONE;
             }
             case "redrive" -> describe(only(topics).redriveWithResult(require(group, "group")));
+            case "redrive-all" -> {
+              Refusal.unless(
+                  group == null, 400, "redrive-all acts on all groups; for one group, use redrive");
+              yield redriveAll(topics);
+            }
             case "skip" ->
                 Map.of(
                     "done",
@@ -137,7 +142,7 @@ class LanekeeperEndpoint {
             default ->
                 throw new Refusal(
                     404,
-                    "the actions are pause, resume, pause-group, resume-group, redrive and skip");
+                    "the actions are pause, resume, pause-group, resume-group, redrive, redrive-all and skip");
           };
         });
   }
@@ -174,6 +179,22 @@ class LanekeeperEndpoint {
     String problem = String.join("; ", refusals);
     Refusal.unless(refusals.size() < topics.size(), 409, problem);
     return refusals.isEmpty() ? DONE : Map.of("done", false, "problem", problem);
+  }
+
+  private static Map<String, Object> redriveAll(List<Operations> topics)
+      throws InterruptedException {
+    record Total(int processedMessages, Optional<String> problem) implements RedriveResult {}
+
+    List<RedriveResult> results = new ArrayList<>();
+    for (Operations topic : topics) {
+      results.add(topic.redriveAll());
+    }
+    return describe(
+        new Total(
+            results.stream().mapToInt(RedriveResult::processedMessages).sum(),
+            results.stream()
+                .flatMap(result -> result.problem().stream())
+                .reduce((first, next) -> first + "; " + next)));
   }
 
   private static Operations only(List<Operations> topics) {

@@ -1,6 +1,7 @@
 package dev.lanekeeper.spring.autoconfigure;
 
 import dev.lanekeeper.engine.Lanekeeper;
+import java.util.concurrent.CompletableFuture;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
@@ -15,10 +16,18 @@ final class LanekeeperLifecycle
   private final Lanekeeper engine;
   private final ApplicationContext context;
   private final boolean startsEngine;
+  private final boolean keepsAlive;
+  private CompletableFuture<Boolean> stopped = CompletableFuture.completedFuture(true);
   private boolean ready;
   private volatile boolean running;
 
-  LanekeeperLifecycle(Lanekeeper engine, ApplicationContext context, boolean startsEngine) {
+  /**
+   * @param keepsAlive whether the JVM runs until the engine stops, as it does with a listener of
+   *     rocketmq-spring. The engine's own threads are daemons
+   */
+  LanekeeperLifecycle(
+      Lanekeeper engine, ApplicationContext context, boolean startsEngine, boolean keepsAlive) {
+    this.keepsAlive = keepsAlive;
     this.engine = engine;
     this.context = context;
     this.startsEngine = startsEngine;
@@ -51,13 +60,23 @@ final class LanekeeperLifecycle
   private void startEngineIfDue() {
     if (startsEngine && ready && running) {
       engine.start();
+      if (keepsAlive && stopped.isDone()) {
+        stopped = new CompletableFuture<>();
+        Thread thread = new Thread(stopped::join, "lanekeeper-keep-alive");
+        thread.setDaemon(false);
+        thread.start();
+      }
     }
   }
 
   @Override
   public synchronized void stop() {
     running = false;
-    engine.stop();
+    try {
+      engine.stop();
+    } finally {
+      stopped.complete(true);
+    }
   }
 
   @Override

@@ -6,6 +6,7 @@ import dev.lanekeeper.engine.Lanekeeper;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -25,6 +26,8 @@ import org.springframework.boot.context.properties.source.IterableConfigurationP
 import org.springframework.boot.context.properties.source.UnboundElementsSourceFilter;
 import org.springframework.boot.origin.PropertySourceOrigin;
 import org.springframework.boot.origin.SystemEnvironmentOrigin;
+import org.springframework.core.ParameterizedTypeReference;
+import org.springframework.core.ResolvableType;
 import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
 
@@ -46,6 +49,7 @@ final class LanekeeperProperties {
           "auto-startup",
           "connect-in-background",
           "endpoints",
+          "harmless-advice",
           "local-delivery",
           "namespace",
           "tls",
@@ -110,6 +114,30 @@ final class LanekeeperProperties {
     return pulls
         && inherited.isPresent()
         && find("name-server", String.class).or(() -> inherited).equals(inherited);
+  }
+
+  /**
+   * Returns the {@code namespaceV2} of rocketmq-spring's listeners, unless Lanekeeper has its own.
+   */
+  Optional<String> inheritedNamespaceV2() {
+    return inheritsConnection() && find("namespace-v2", String.class).isEmpty()
+        ? rocketMq("consumer.namespace-v2")
+        : Optional.empty();
+  }
+
+  /**
+   * Reads {@code rocketmq.consumer.listeners} as a map, so that names match as in rocketmq-spring.
+   */
+  boolean isListenerEnabled(String consumerGroup, String topic) {
+    Bindable<Map<String, Map<String, Boolean>>> groups =
+        Bindable.of(
+            ResolvableType.forType(
+                new ParameterizedTypeReference<Map<String, Map<String, Boolean>>>() {}));
+    return binder
+        .bind("rocketmq.consumer.listeners", groups)
+        .orElse(Map.of())
+        .getOrDefault(consumerGroup, Map.of())
+        .getOrDefault(topic, true);
   }
 
   private Optional<String> rocketMq(String name) {

@@ -2,13 +2,15 @@ package dev.lanekeeper.spring.autoconfigure;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.lanekeeper.api.BatchHandler;
 import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.engine.Lanekeeper;
+import dev.lanekeeper.engine.NonTransactionalHandler;
 import dev.lanekeeper.spring.LaneListener;
-import dev.lanekeeper.spring.PayloadConverter;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.context.ApplicationContext;
 import org.springframework.core.env.Environment;
@@ -36,6 +38,14 @@ record ListenerBean(String name, Object bean, LaneListener annotation, Environme
     return resolve("consumerGroup", annotation.consumerGroup());
   }
 
+  boolean isTransactional() {
+    return annotation.transactional();
+  }
+
+  Class<?> beanClass() {
+    return AopProxyUtils.ultimateTargetClass(bean);
+  }
+
   Optional<String> dataSource() {
     return find("dataSource", annotation.dataSource());
   }
@@ -45,9 +55,8 @@ record ListenerBean(String name, Object bean, LaneListener annotation, Environme
   }
 
   /** Sets the consumer's handler, and the settings from the annotation. */
-  void configure(Lanekeeper.ConsumerBuilder consumer, PayloadConverter converter) {
-    MessageHandler handler = MethodDispatcher.handlerOf(bean, converter, environment);
-    consumer.handler(name, handler);
+  void configure(Lanekeeper.ConsumerBuilder consumer, MessageHandler handler) {
+    consumer.handler(name, isTransactional() ? handler : withoutTransaction(handler));
     if (handler instanceof MethodDispatcher methods) {
       consumer.redriveKnownTypes(MethodDispatcher.UNKNOWN_TYPE, methods::knows);
     }
@@ -58,6 +67,21 @@ record ListenerBean(String name, Object bean, LaneListener annotation, Environme
     set(consumer, "tags", annotation.tags());
     set(consumer, "sqlFilter", annotation.sqlFilter());
     set(consumer, "messagesPerTransaction", annotation.messagesPerTransaction());
+  }
+
+  private NonTransactionalHandler withoutTransaction(MessageHandler handler) {
+    if (handler instanceof NonTransactionalHandler own) {
+      return own;
+    }
+    if (handler instanceof MethodDispatcher methods
+        && !(handler instanceof BatchHandler)
+        && annotation.messagesPerTransaction().isEmpty()) {
+      return methods::dispatch;
+    }
+    throw new SetupException(
+        origin("transactional")
+            + " is false, but a batch method, messagesPerTransaction and a MessageHandler need the transaction.",
+        "Remove transactional = false, or use a method that takes one message.");
   }
 
   private void set(Lanekeeper.ConsumerBuilder consumer, String attribute, String text) {

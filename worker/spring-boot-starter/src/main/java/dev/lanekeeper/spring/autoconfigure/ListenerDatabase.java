@@ -25,6 +25,11 @@ record ListenerDatabase(
     return key.map(name -> router.orElseThrow().selectable().get(name)).orElse(dataSource);
   }
 
+  /** Returns a pool that stays the same if a handler leaves a router's key on its thread. */
+  DataSource fixedPool() {
+    return key.isPresent() ? pool() : router.map(Router::target).orElse(dataSource);
+  }
+
   /** Lets the router select this database, and returns the action that ends the selection. */
   Runnable select() {
     return key.map(name -> router.orElseThrow().select(name)).orElse(() -> {});

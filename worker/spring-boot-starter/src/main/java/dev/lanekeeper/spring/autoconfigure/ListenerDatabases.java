@@ -10,7 +10,6 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import javax.sql.DataSource;
 import org.springframework.context.ApplicationContext;
-import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.transaction.IllegalTransactionStateException;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.util.ReflectionUtils;
@@ -105,11 +104,7 @@ final class ListenerDatabases {
 
   /** Lets the outbox recognize the after-commit actions of all managers of its data source. */
   void watchTransactions(DataSource primary) {
-    for (PlatformTransactionManager manager : managersOf(primary)) {
-      if (manager instanceof ConfigurableTransactionManager configurable) {
-        configurable.addListener(new CompletedTransactions(primary));
-      }
-    }
+    managersOf(primary).forEach(manager -> CompletedTransactions.watch(manager, primary));
   }
 
   private ListenerDatabase checked(

@@ -11,10 +11,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jdbi.v3.core.Handle;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.support.AopUtils;
+import org.springframework.context.ApplicationContext;
 import org.springframework.core.MethodIntrospector;
+import org.springframework.core.MethodParameter;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
@@ -36,7 +39,12 @@ sealed class MethodDispatcher implements MessageHandler {
    * Returns a dispatcher for the methods of a listener, or the listener if it is a handler itself.
    */
   static MessageHandler handlerOf(
-      Object bean, PayloadConverter converter, Environment environment) {
+      Object bean,
+      boolean isTransactional,
+      PayloadConverter converter,
+      ApplicationContext context) {
+    Environment environment = context.getEnvironment();
+    Arguments arguments = Arguments.of(converter);
     Class<?> beanClass = AopProxyUtils.ultimateTargetClass(bean);
     MethodIntrospector.MetadataLookup<LaneHandler> lookup =
         method -> AnnotatedElementUtils.findMergedAnnotation(method, LaneHandler.class);
@@ -45,7 +53,7 @@ sealed class MethodDispatcher implements MessageHandler {
         .forEach(
             (method, annotation) -> {
               HandlerMethod handler =
-                  new HandlerMethod(bean, method, annotation.batch(), converter);
+                  new HandlerMethod(bean, method, annotation.batch(), isTransactional, arguments);
               for (String type :
                   annotation.value().length == 0
                       ? List.of(OTHER_TYPES)
@@ -62,8 +70,14 @@ sealed class MethodDispatcher implements MessageHandler {
     if (methods.isEmpty() && !(bean instanceof MessageHandler)) {
       onMessageOf(beanClass)
           .ifPresent(
-              method ->
-                  methods.put(OTHER_TYPES, new HandlerMethod(bean, method, false, converter)));
+              method -> {
+                MethodParameter payload =
+                    new MethodParameter(method, 0).withContainingClass(beanClass);
+                Arguments reader =
+                    isTransactional ? arguments : new RocketMqArguments(context, payload);
+                methods.put(
+                    OTHER_TYPES, new HandlerMethod(bean, method, false, isTransactional, reader));
+              });
     }
     if (methods.isEmpty() != (bean instanceof MessageHandler)) {
       throw new SetupException(
@@ -82,21 +96,28 @@ sealed class MethodDispatcher implements MessageHandler {
 
   /** Returns the method of a listener of rocketmq-spring, which needs no annotation of its own. */
   private static Optional<Method> onMessageOf(Class<?> beanClass) {
-    return ClassUtils.getAllInterfacesForClassAsSet(beanClass).stream()
-        .filter(type -> type.getName().equals("org.apache.rocketmq.spring.core.RocketMQListener"))
-        .findFirst()
+    ClassLoader loader = beanClass.getClassLoader();
+    return Optional.of("org.apache.rocketmq.spring.core.RocketMQListener")
+        .filter(name -> ClassUtils.isPresent(name, loader))
+        .map(name -> ClassUtils.resolveClassName(name, loader))
+        .filter(type -> type.isAssignableFrom(beanClass))
         .map(type -> ClassUtils.getMethod(type, "onMessage", Object.class))
         .map(method -> AopUtils.getMostSpecificMethod(method, beanClass))
         .map(MethodDispatcher::requirePayload);
   }
 
   private static Method requirePayload(Method method) {
-    if (method.getParameterTypes()[0].getName().startsWith("org.apache.rocketmq.")) {
+    String type = method.getParameterTypes()[0].getName();
+    if (type.startsWith("org.apache.rocketmq.") && !type.matches(ClassicMessages.TYPE_PATTERN)) {
       throw new SetupException(
-          ClassUtils.getQualifiedMethodName(method) + " takes a message of RocketMQ's client.",
-          "Replace it with a @LaneHandler method that takes " + Message.class.getName() + ".");
+          ClassUtils.getQualifiedMethodName(method) + " takes a " + type + ".",
+          "Take a MessageExt instead.");
     }
     return method;
+  }
+
+  Stream<Method> methods() {
+    return methods.values().stream().map(HandlerMethod::method);
   }
 
   boolean knows(String type) {
@@ -105,8 +126,12 @@ sealed class MethodDispatcher implements MessageHandler {
 
   @Override
   public Optional<String> handle(Message message, Handle handle) throws Exception {
-    methodFor(message).invoke(List.of(message));
+    dispatch(message);
     return Optional.empty();
+  }
+
+  void dispatch(Message message) throws Exception {
+    methodFor(message).invoke(List.of(message));
   }
 
   final HandlerMethod methodFor(Message message) {
@@ -130,13 +155,21 @@ sealed class MethodDispatcher implements MessageHandler {
       super(methods);
     }
 
-    /** Passes each run of messages with the same method in one call, which keeps the order. */
+    /**
+     * Passes each run of messages with the same batch method in one call, which keeps the order.
+     */
     @Override
     public void handleBatch(List<Message> messages, Handle handle) throws Exception {
       for (int start = 0, end = 0; start < messages.size(); start = end) {
         HandlerMethod method = methodFor(messages.get(start));
-        while (end < messages.size() && methodFor(messages.get(end)).equals(method)) {
+        end++;
+        while (method.takesBatches()
+            && end < messages.size()
+            && methodFor(messages.get(end)).equals(method)) {
           end++;
+        }
+        if (start > 0) {
+          SpringTransaction.current().ifPresent(SpringTransaction::beginCall);
         }
         method.invoke(messages.subList(start, end));
       }

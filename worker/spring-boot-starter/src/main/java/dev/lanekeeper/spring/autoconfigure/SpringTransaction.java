@@ -43,6 +43,9 @@ final class SpringTransaction
   private final Optional<RoutingGuard> routing;
   private final Runnable endSelection;
   private final TransactionProvider.Callbacks callbacks;
+  private final HandlerActions actions;
+  private final List<Runnable> rollbackActions = new ArrayList<>();
+  private boolean hasCalledHandler;
   private @Nullable Throwable firstFailure;
   private boolean committed;
 
@@ -54,6 +57,7 @@ final class SpringTransaction
     this.manager = database.manager();
     this.endSelection = endSelection;
     this.callbacks = callbacks;
+    this.actions = new HandlerActions(database.dataSource());
     this.status = manager.getTransaction(definition);
     try {
       TransactionSynchronizationManager.setCurrentTransactionIsolationLevel(
@@ -116,32 +120,71 @@ final class SpringTransaction
     return definition;
   }
 
-  /**
-   * Runs a handler and flushes its JPA changes, so that the flush happens within any context that
-   * the enclosing message interceptors have set up.
-   */
-  static final class Flush implements BatchInterceptor {
+  /** Returns the message's transaction, if the current thread is in one. */
+  static Optional<SpringTransaction> current() {
+    return TransactionSynchronizationManager.isSynchronizationActive()
+        ? TransactionSynchronizationManager.getSynchronizations().stream()
+            .filter(SpringTransaction.class::isInstance)
+            .map(SpringTransaction.class::cast)
+            .findFirst()
+        : Optional.empty();
+  }
+
+  /** The outermost interceptor, which separates the calls that share a transaction. */
+  static final class Separation implements BatchInterceptor {
+
     @Override
     public void intercept(Message message, Invocation handler) throws Exception {
-      flushAfter(handler);
+      interceptBatch(List.of(message), handler);
     }
 
     @Override
     public void interceptBatch(List<Message> messages, Invocation handler) throws Exception {
-      flushAfter(handler);
+      current().ifPresent(SpringTransaction::beginCall);
+      handler.proceed();
     }
   }
 
-  private static void flushAfter(MessageInterceptor.Invocation handler) throws Exception {
-    handler.proceed();
-    if (TransactionSynchronizationManager.isSynchronizationActive()) {
-      for (TransactionSynchronization synchronization :
-          TransactionSynchronizationManager.getSynchronizations()) {
-        if (synchronization instanceof SpringTransaction transaction) {
-          transaction.flushChanges();
-        }
-      }
+  /**
+   * The innermost interceptor. Flushes a handler's JPA changes within any context that the others
+   * have set up, and notes the actions that the handler has registered.
+   *
+   * @param interceptors the application's interceptors, the outermost first
+   */
+  record Flush(List<MessageInterceptor> interceptors) implements BatchInterceptor {
+
+    @Override
+    public void intercept(Message message, Invocation handler) throws Exception {
+      interceptBatch(List.of(message), handler);
     }
+
+    @Override
+    public void interceptBatch(List<Message> messages, Invocation handler) throws Exception {
+      SpringTransaction transaction = current().orElse(null);
+      if (transaction == null) {
+        handler.proceed();
+        return;
+      }
+      transaction.actions.collect(
+          messages,
+          interceptors,
+          () -> {
+            handler.proceed();
+            transaction.flushChanges();
+          });
+    }
+  }
+
+  /** Lets the next call of a handler read the database, and not what earlier calls have cached. */
+  void beginCall() {
+    if (hasCalledHandler) {
+      SessionCaches.clear();
+    }
+    hasCalledHandler = true;
+  }
+
+  void afterRollback(Runnable action) {
+    rollbackActions.add(action);
   }
 
   private void flushChanges() {
@@ -217,6 +260,11 @@ final class SpringTransaction
   private TransactionSynchronization guard(TransactionSynchronization target) {
     InvocationHandler handler =
         (proxy, method, arguments) -> {
+          if (HandlerActions.isAfterCommit(method)) {
+            actions.run(
+                target, method, () -> ReflectionUtils.invokeMethod(method, target, arguments));
+            return null;
+          }
           try {
             return method.invoke(target, arguments);
           } catch (InvocationTargetException failure) {
@@ -257,5 +305,8 @@ final class SpringTransaction
   @Override
   public void afterCompletion(int result) {
     committed = result == STATUS_COMMITTED;
+    if (result == STATUS_ROLLED_BACK) {
+      rollbackActions.forEach(Runnable::run);
+    }
   }
 }

@@ -211,6 +211,21 @@ class LanekeeperEndpointTest {
       topics.act(nobody, "points", "redrive", "x", "shop", "ada", null);
       assertThat(both.steps("points", "ada")).containsExactly("1");
 
+      both.send("shop", "bob", "invalid");
+      both.send("shop", "eve", "invalid");
+      await().atMost(TIMEOUT).until(() -> both.query("select why from held_message").size() == 3);
+      both.bean(ShopService.Points.class).acceptedGroups.addAll(List.of("bob", "eve"));
+      assertThat(topics.act(nobody, "points", "redrive-all", "x", null, null, null).getBody())
+          .isEqualTo(
+              Map.of(
+                  "done",
+                  false,
+                  "processedMessages",
+                  2,
+                  "problem",
+                  "1 group still parked: no such order"));
+      assertThat(both.steps("points", "eve")).containsExactly("1");
+
       topics.act(nobody, "points", "pause", "x", null, null, null);
       assertThat(both.query("select reason from consumer_pause")).hasSize(2);
       topics.act(nobody, "points", "resume", "x", "shop", null, null);

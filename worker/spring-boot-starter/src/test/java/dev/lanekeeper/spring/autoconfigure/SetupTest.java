@@ -18,6 +18,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import javax.sql.DataSource;
 import org.apache.rocketmq.client.apis.ClientConfiguration;
+import org.apache.rocketmq.spring.annotation.RocketMQMessageListener;
+import org.apache.rocketmq.spring.core.RocketMQReplyListener;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -82,6 +84,33 @@ class SetupTest {
     void second() {}
   }
 
+  @RocketMQMessageListener(topic = "shop", consumerGroup = "points")
+  @LaneListener(topic = "shop", consumerGroup = "points", transactional = false)
+  static class BothAnnotations {}
+
+  @LaneListener(topic = "shop", consumerGroup = "points", transactional = false)
+  static class Replying implements RocketMQReplyListener<String, String> {
+    @Override
+    public String onMessage(String request) {
+      return request;
+    }
+  }
+
+  @LaneListener(topic = "shop", consumerGroup = "points", transactional = false)
+  static class BatchWithoutTransaction {
+    @LaneHandler(batch = true)
+    void on(List<String> bodies) {}
+  }
+
+  @Test
+  void whatStepOneCannotHonourStopsTheStart() {
+    assertThat(analysis(withoutJpa(BothAnnotations.class)))
+        .contains("BothAnnotations has both", "Remove @RocketMQMessageListener");
+    assertThat(analysis(withoutJpa(Replying.class))).contains("sends no replies");
+    assertThat(analysis(withoutJpa(BatchWithoutTransaction.class)))
+        .contains("Remove transactional = false");
+  }
+
   @Test
   void jpaUnderTheJdbcManagerStopsTheStart() {
     assertThat(analysis(withJpa(JdbcManager.class))).contains("uses JPA", "JpaTransactionManager");
@@ -135,7 +164,7 @@ class SetupTest {
                   assertThatThrownBy(
                           () ->
                               MethodDispatcher.handlerOf(
-                                  bean, new JacksonConverter(context), context.getEnvironment()))
+                                  bean, true, new JacksonConverter(context), context))
                       .isInstanceOf(SetupException.class)
                       .hasMessageContaining(error));
     }
@@ -145,10 +174,10 @@ class SetupTest {
   void springBoot2IsRefusedInOneSentence() {
     assertThatThrownBy(() -> BootVersionCheck.check("2.7.18"))
         .hasMessageStartingWith(
-            "Lanekeeper's starter does not support Spring Boot 2.7.18; it needs 3.2 or later.");
+            "Lanekeeper's starter does not support Spring Boot 2.7.18; it needs 3.0 or later.");
     assertThat(new SpringApplication().getInitializers())
         .hasAtLeastOneElementOfType(BootVersionCheck.class);
-    List.of("3.2.0", "3.10.1", "4.0.0").forEach(BootVersionCheck::check);
+    List.of("3.0.0", "3.1.12", "3.10.1", "4.0.0").forEach(BootVersionCheck::check);
   }
 
   /** Only builds the client's configuration, which opens no connection. */
