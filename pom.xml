@@ -29,6 +29,7 @@
     <module>worker/samples/spring-shop</module>
     <module>worker/spring-boot-starter/test-service/boot3</module>
     <module>worker/spring-boot-starter/test-service/boot4</module>
+    <module>worker/spring-boot-starter/test-service/listeners</module>
     <module>worker/spring-boot-starter/test-producer</module>
     <module>worker</module>
     <module>ops/benchmark/service</module>

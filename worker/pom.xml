@@ -160,6 +160,7 @@
             <lanekeeper.jar.spring-test-producer>${project.basedir}/spring-boot-starter/test-producer/target/spring-test-producer.jar</lanekeeper.jar.spring-test-producer>
             <lanekeeper.jar.spring-test-service-boot3>${project.basedir}/spring-boot-starter/test-service/boot3/target/service.jar</lanekeeper.jar.spring-test-service-boot3>
             <lanekeeper.jar.spring-test-service-boot4>${project.basedir}/spring-boot-starter/test-service/boot4/target/service.jar</lanekeeper.jar.spring-test-service-boot4>
+            <lanekeeper.jar.spring-test-service-listeners>${project.basedir}/spring-boot-starter/test-service/listeners/target/service.jar</lanekeeper.jar.spring-test-service-listeners>
             <lanekeeper.maven>offline ${settings.offline}</lanekeeper.maven>
             <lanekeeper.image.rocketmq>${lanekeeper.image.rocketmq}</lanekeeper.image.rocketmq>
             <!-- The model check uses the RocketMQ client directly, which would log to the terminal and to $HOME/logs. -->
@@ -366,6 +367,19 @@
         <dependency>
           <groupId>com.example</groupId>
           <artifactId>spring-test-service-boot4</artifactId>
+          <version>1.0.0-SNAPSHOT</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <dependency>
+          <groupId>com.example</groupId>
+          <artifactId>spring-test-service-listeners</artifactId>
           <version>1.0.0-SNAPSHOT</version>
           <type>pom</type>
           <scope>test</scope>

@@ -4,7 +4,6 @@
   <parent>
     <groupId>org.springframework.boot</groupId>
     <artifactId>spring-boot-starter-parent</artifactId>
-    <!-- The oldest supported release. -->
     <version>3.2.0</version>
     <relativePath/>
   </parent>

@@ -26,10 +26,13 @@ public final class ClassicProducer implements AutoCloseable {
 
   /** Sends to the first queue. The client compresses bodies of more than 4 kB. */
   public SendResult send(String tag, String keys, String body) throws Exception {
+    return send(new Message(topic, tag, keys, body.getBytes(UTF_8)), 0);
+  }
+
+  /** Sends to the queue that a number selects, as {@code syncSendOrderly} does. */
+  public SendResult send(Message message, int hash) throws Exception {
     return producer.send(
-        new Message(topic, tag, keys, body.getBytes(UTF_8)),
-        (queues, message, argument) -> queues.get(0),
-        null);
+        message, (queues, sent, argument) -> queues.get(hash % queues.size()), null);
   }
 
   /** Sends as rocketmq-spring's {@code syncSendOrderly} does. */

@@ -39,6 +39,11 @@ public final class Jars {
     return jar("spring-test-service-boot" + bootVersion);
   }
 
+  /** Returns the service whose listeners run under rocketmq-spring or under the starter. */
+  public static Path listenerService() {
+    return jar("spring-test-service-listeners");
+  }
+
   /** Returns the folder of the running module's test classes. */
   public static Path testClasses() {
     return Path.of("target", "test-classes").toAbsolutePath();
