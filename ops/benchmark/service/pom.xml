@@ -17,7 +17,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.lanekeeper</groupId>
-      <artifactId>lanekeeper-spring-boot-starter</artifactId>
+      <artifactId>lanekeeper-pull-spring-boot-starter</artifactId>
       <version>0.4.0</version>
     </dependency>
     <dependency>

@@ -154,6 +154,11 @@ public final class BenchmarkCommand implements Callable<Integer> {
               + " and --rounds of two minutes.")
   private boolean retention;
 
+  @Option(
+      names = "--calls",
+      description = "Measures only listeners with a call of 200 ms. Takes --databases, --rounds.")
+  private boolean calls;
+
   @Option(names = "--jmh", description = "Measures only single processing steps, with JMH.")
   private boolean jmh;
 
@@ -239,6 +244,8 @@ public final class BenchmarkCommand implements Callable<Integer> {
       } else if (retention) {
         report(
             new RetentionSeries(environment, workload, contenderSettings(), goals).run(databases));
+      } else if (calls) {
+        report(new CallSeries(environment, workload, contenderSettings(), goals).run(databases));
       } else if (producer) {
         report(new ProducerSeries(environment, workload, producerJar).run());
       } else if (measuresDeployments()) {

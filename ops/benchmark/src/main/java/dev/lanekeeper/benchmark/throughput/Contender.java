@@ -14,6 +14,8 @@ public enum Contender {
   PULL_SINGLE("pull mode", 0.6, 0, "--handler=single", "--mode=pull"),
   PULL_SHARED("pull mode, shared transactions", 1.7, 0, "--handler=shared", "--mode=pull"),
   PULL_BATCH("pull mode, batch handler", 2.5, 5, "--handler=batch", "--mode=pull"),
+  CALLING_LISTENER("classic ordered listener, with a call", 0, 0),
+  STEP_ONE("Spring service in step 1, with a call", 0, 0),
   BASELINE("worker.jar of --baseline", 0, 0, "--handler=single");
 
   private final String label;
@@ -38,7 +40,7 @@ public enum Contender {
   }
 
   public boolean isListener() {
-    return this == LISTENER || this == KNOWN_IDS;
+    return this == LISTENER || this == KNOWN_IDS || this == CALLING_LISTENER;
   }
 
   /** Returns the options of {@code worker.jar}; none if another program runs. */

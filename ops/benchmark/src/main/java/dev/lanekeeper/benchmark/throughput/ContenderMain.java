@@ -6,6 +6,7 @@ import dev.lanekeeper.engine.Lanekeeper;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
 import org.apache.rocketmq.client.apis.ClientConfiguration;
 import org.apache.rocketmq.common.message.MessageExt;
@@ -28,7 +29,10 @@ public final class ContenderMain {
           arguments[1],
           topic,
           concurrency,
-          message -> apply(pool, message, contender == Contender.KNOWN_IDS));
+          message -> {
+            TimeUnit.MILLISECONDS.sleep(contender == Contender.CALLING_LISTENER ? 200 : 0);
+            apply(pool, message, contender == Contender.KNOWN_IDS);
+          });
       return;
     }
     Lanekeeper.builder(pool)

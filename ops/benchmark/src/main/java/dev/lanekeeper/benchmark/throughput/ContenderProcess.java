@@ -51,6 +51,10 @@ public final class ContenderProcess implements AutoCloseable {
       List<String> workerOptions,
       Optional<Duration> delay) {
 
+    public Settings withQueues(int count) {
+      return new Settings(jars, count, concurrency, heap, workerOptions, delay);
+    }
+
     public Settings withWorkerOptions(List<String> options) {
       return new Settings(jars, queues, concurrency, heap, options, delay);
     }
@@ -116,6 +120,15 @@ public final class ContenderProcess implements AutoCloseable {
           "--lanekeeper.endpoints=" + environment.endpoints(),
           "--spring.datasource.url=" + url,
           "--spring.datasource.hikari.maximum-pool-size=" + 2 * settings.concurrency());
+    } else if (contender == Contender.STEP_ONE) {
+      Collections.addAll(
+          arguments,
+          "-jar",
+          settings.jars().apply(Contender.SPRING).toString(),
+          "--topic=" + name,
+          "--spring.profiles.active=calling",
+          "--rocketmq.name-server=" + environment.nameServer(),
+          "--spring.datasource.url=" + url);
     } else if (contender.workerOptions().isEmpty()) {
       String broker = contender.isListener() ? environment.nameServer() : environment.endpoints();
       Collections.addAll(
