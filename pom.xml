@@ -793,7 +793,7 @@
           <groupId>com.github.siom79.japicmp</groupId>
           <artifactId>japicmp-maven-plugin</artifactId>
           <version>0.27.0</version>
-          <!-- Compares each module that declares this plugin with the jar in its folder "released". -->
+          <!-- Compares each module that declares this plugin with the jars in its folder "released". -->
           <executions>
             <execution>
               <id>compatible-with-what-was-published</id>
@@ -801,6 +801,20 @@
               <goals>
                 <goal>cmp</goal>
               </goals>
+            </execution>
+            <execution>
+              <id>compatible-with-0.4.0</id>
+              <phase>verify</phase>
+              <goals>
+                <goal>cmp</goal>
+              </goals>
+              <configuration>
+                <oldVersion>
+                  <file>
+                    <path>${project.basedir}/released/${project.artifactId}-b59f7783.jar</path>
+                  </file>
+                </oldVersion>
+              </configuration>
             </execution>
           </executions>
           <configuration>

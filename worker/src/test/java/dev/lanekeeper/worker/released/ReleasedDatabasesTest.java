@@ -131,7 +131,8 @@ class ReleasedDatabasesTest {
   }
 
   static Stream<Arguments> pausedDatabases() {
-    return Stream.of(ReleasedDatabase.SCHEMA_14, ReleasedDatabase.SCHEMA_23)
+    return Stream.of(
+            ReleasedDatabase.SCHEMA_14, ReleasedDatabase.SCHEMA_23, ReleasedDatabase.SCHEMA_25)
         .flatMap(
             version ->
                 Stream.of(DatabaseProduct.values()).map(product -> Arguments.of(version, product)));

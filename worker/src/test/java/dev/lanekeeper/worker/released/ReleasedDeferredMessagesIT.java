@@ -19,7 +19,7 @@ import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A worker of a released version was killed while it had three deferred messages of one group. */
 @ExtendWith(BrokerExtension.class)
@@ -32,10 +32,16 @@ class ReleasedDeferredMessagesIT {
       """;
 
   @ParameterizedTest
-  @EnumSource(names = {"POSTGRESQL", "MARIADB"})
+  @CsvSource({
+    "6cab21a5, POSTGRESQL",
+    "6cab21a5, MARIADB",
+    "b59f7783, POSTGRESQL",
+    "b59f7783, MARIADB"
+  })
   void newWorkerAppliesThemOnceAndInOrder(
-      DatabaseProduct product, TestBroker broker, @TempDir Path folder) throws Exception {
-    String url = ReleasedDatabase.SCHEMA_23.copy(product, folder);
+      String commit, DatabaseProduct product, TestBroker broker, @TempDir Path folder)
+      throws Exception {
+    String url = new ReleasedDatabase(commit).copy(product, folder);
     String group = "slow-" + product.name().toLowerCase(Locale.ROOT);
     broker.createTopic("slow", 1);
     broker.createGroup(group, true);

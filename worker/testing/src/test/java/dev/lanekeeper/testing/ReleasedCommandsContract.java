@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
@@ -62,10 +64,11 @@ public abstract class ReleasedCommandsContract {
   }
 
   /** The build checks that today's page is current, so it stands for the program. */
-  @Test
-  protected void everyNameInTheReleasedReferenceIsStillThere() throws IOException {
+  @ParameterizedTest
+  @ValueSource(strings = {"6cab21a5", "b59f7783"})
+  protected void everyNameInTheReleasedReferenceIsStillThere(String commit) throws IOException {
     try (InputStream page =
-        requireNonNull(getClass().getResourceAsStream("/released/6cab21a5/reference.txt"))) {
+        requireNonNull(getClass().getResourceAsStream("/released/" + commit + "/reference.txt"))) {
       assertThat(names(Files.readString(Path.of("reference.md"))))
           .containsAll(names(new String(page.readAllBytes(), UTF_8)));
     }
