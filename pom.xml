@@ -49,10 +49,11 @@
     <!-- Tests end before the C2 compiler and a parallel collector pay off. These flags halve the CPU time. -->
     <jvm.of-short-life>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</jvm.of-short-life>
 
-    <!-- Tests with these tags run only with -Plong. So do integration tests, unless -Dit.test names them. -->
-    <test.excluded-tags>long</test.excluded-tags>
-    <it.excluded-tags>long</it.excluded-tags>
-    <test.long>false</test.long>
+    <!-- The basic tier of the tests. The profiles "ci" and "long" select the others; see CONTRIBUTING.md. -->
+    <test.tier>basic</test.tier>
+    <test.tags>!ci &amp; !long</test.tags>
+    <it.tags>basic</it.tags>
+    <shade.skip>false</shade.skip>
 
     <rocketmq.client.version>5.2.2</rocketmq.client.version>
     <!-- The version that rocketmq-spring 2.3 brings, so that an application keeps its own. -->
@@ -435,6 +436,18 @@
         <skipITs>true</skipITs>
       </properties>
     </profile>
+    <profile>
+      <id>named-test</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <test.tier>named</test.tier>
+        <test.tags />
+      </properties>
+    </profile>
     <!-- Runs an explicitly named integration test even if the unit tests are skipped. -->
     <profile>
       <id>named-integration-test</id>
@@ -445,15 +458,25 @@
       </activation>
       <properties>
         <skipITs>false</skipITs>
-        <it.excluded-tags />
+        <test.tier>named</test.tier>
+        <it.tags />
+      </properties>
+    </profile>
+    <!-- Runs what the basic tier leaves out, except the long tests. -->
+    <profile>
+      <id>ci</id>
+      <properties>
+        <test.tier>ci</test.tier>
+        <test.tags>(ci | databases) &amp; !long</test.tags>
+        <it.tags>!basic &amp; !long</it.tags>
       </properties>
     </profile>
     <profile>
       <id>long</id>
       <properties>
-        <test.long>true</test.long>
-        <test.excluded-tags />
-        <it.excluded-tags />
+        <test.tier>long</test.tier>
+        <test.tags />
+        <it.tags />
       </properties>
     </profile>
     <!-- Spotless requires a newer formatter on newer JDKs. Both versions format this code identically. -->
@@ -679,13 +702,13 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <excludedGroups>${test.excluded-tags}</excludedGroups>
+            <groups>${test.tags}</groups>
             <!-- Distributes the test classes over two JVMs, one per core. -->
             <forkCount>2</forkCount>
             <argLine>${jvm.of-short-life}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
-              <test.long>${test.long}</test.long>
+              <test.tier>${test.tier}</test.tier>
             </systemPropertyVariables>
           </configuration>
         </plugin>
@@ -694,12 +717,12 @@
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <excludedGroups>${it.excluded-tags}</excludedGroups>
+            <groups>${it.tags}</groups>
             <forkCount>2</forkCount>
             <argLine>${jvm.of-short-life}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
-              <test.long>${test.long}</test.long>
+              <test.tier>${test.tier}</test.tier>
             </systemPropertyVariables>
           </configuration>
         </plugin>
@@ -728,6 +751,7 @@
           <version>3.6.2</version>
           <!-- Shared configuration. Each executable module binds the goal and names its jar and main class. -->
           <configuration>
+            <skip>${shade.skip}</skip>
             <createDependencyReducedPom>false</createDependencyReducedPom>
             <filters>
               <filter>

@@ -179,7 +179,6 @@
           </properties>
         </configuration>
         <executions>
-          <!-- Runs the suite twice: on the local broker, and in a container if Docker is available. -->
           <execution>
             <id>local-broker</id>
             <goals>
@@ -190,20 +189,6 @@
               <systemPropertyVariables>
                 <lanekeeper.broker>local</lanekeeper.broker>
               </systemPropertyVariables>
-            </configuration>
-          </execution>
-          <execution>
-            <id>testcontainers</id>
-            <goals>
-              <goal>integration-test</goal>
-              <goal>verify</goal>
-            </goals>
-            <configuration>
-              <systemPropertyVariables>
-                <lanekeeper.broker>testcontainers</lanekeeper.broker>
-              </systemPropertyVariables>
-              <reportsDirectory>${project.build.directory}/failsafe-reports-testcontainers</reportsDirectory>
-              <summaryFile>${project.build.directory}/failsafe-reports-testcontainers/summary.xml</summaryFile>
             </configuration>
           </execution>
         </executions>
@@ -474,6 +459,34 @@
                 <goals>
                   <goal>makeBom</goal>
                 </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- Repeats the integration tests on RocketMQ's official image, if Docker is available. -->
+    <profile>
+      <id>long</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>testcontainers</id>
+                <goals>
+                  <goal>integration-test</goal>
+                  <goal>verify</goal>
+                </goals>
+                <configuration>
+                  <systemPropertyVariables>
+                    <lanekeeper.broker>testcontainers</lanekeeper.broker>
+                  </systemPropertyVariables>
+                  <reportsDirectory>${project.build.directory}/failsafe-reports-testcontainers</reportsDirectory>
+                  <summaryFile>${project.build.directory}/failsafe-reports-testcontainers/summary.xml</summaryFile>
+                </configuration>
               </execution>
             </executions>
           </plugin>

@@ -43,10 +43,22 @@ public final class PlainStream implements AutoCloseable {
 
   /** Starts a worker with the handler, and default settings except for these options. */
   public JavaProcess worker(Path workerJar, String... options) {
+    return worker(programs, workerJar, options);
+  }
+
+  /** Starts a worker that kills itself at a fault point: {@code STEP:N}. */
+  public JavaProcess dyingWorker(String fault, String... options) {
+    return worker(
+        programs.with(Map.of("JDK_JAVA_OPTIONS", "-Dlanekeeper.fault=" + fault)),
+        Jars.worker(),
+        options);
+  }
+
+  private JavaProcess worker(Programs starter, Path workerJar, String... options) {
     Stream<String> handler =
         Stream.of(
             "--handlers-path", handlerJar.toString(), "--handler", "steps", "--dedup-key", "key");
-    return programs.worker(
+    return starter.worker(
         workerJar, database, Stream.concat(handler, Stream.of(options)).toArray(String[]::new));
   }
 

@@ -35,6 +35,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -42,6 +43,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** An application that sends through the outbox and runs the relay itself. */
 @ParameterizedClass
 @EnumSource(DatabaseProduct.class)
+@Tag("ci")
 class EmbeddedOutboxTest {
   private static final Duration NEVER = Duration.ofDays(1);
 

@@ -6,7 +6,8 @@ import static java.lang.annotation.RetentionPolicy.RUNTIME;
 
 import java.lang.annotation.Retention;
 import java.lang.annotation.Target;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.provider.ArgumentsSource;
 
 /**
  * Makes a parameterized test a part of the conformance suite: it runs on each {@link TestDatabase},
@@ -14,5 +15,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Target({TYPE, METHOD})
 @Retention(RUNTIME)
-@MethodSource("dev.lanekeeper.testing.TestDatabase#engines")
+@Tag("databases")
+@ArgumentsSource(TierDatabases.class)
 public @interface EachDatabase {}

@@ -244,17 +244,6 @@ public enum TestDatabase {
         .toList();
   }
 
-  /** Returns the arguments for {@link UsualDatabases}. */
-  static List<DatabaseProduct> usualEngines() {
-    return engines().stream()
-        .filter(
-            product ->
-                product != DatabaseProduct.MARIADB
-                    || TestOptions.isLong()
-                    || TestOptions.database().isPresent())
-        .toList();
-  }
-
   public static TestDatabase of(DatabaseProduct product) {
     return Arrays.stream(values())
         .filter(database -> database.product == product)

@@ -6,7 +6,8 @@ import static java.lang.annotation.RetentionPolicy.RUNTIME;
 
 import java.lang.annotation.Retention;
 import java.lang.annotation.Target;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.provider.ArgumentsSource;
 
 /**
  * Like {@link EachDatabase}, for slow tests. They run on MariaDB only with {@code -Plong}, since
@@ -14,5 +15,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Target({TYPE, METHOD})
 @Retention(RUNTIME)
-@MethodSource("dev.lanekeeper.testing.TestDatabase#usualEngines")
+@Tag("databases")
+@ArgumentsSource(TierDatabases.Usual.class)
 public @interface UsualDatabases {}

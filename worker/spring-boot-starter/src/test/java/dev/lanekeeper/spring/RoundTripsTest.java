@@ -8,11 +8,13 @@ import dev.lanekeeper.testing.FaultProxy;
 import dev.lanekeeper.testkit.TestConsumer;
 import dev.lanekeeper.testkit.TestMessage;
 import java.net.URI;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /** Spring's transaction adds no round trip to those of the library on PostgreSQL. */
+@Tag("ci")
 class RoundTripsTest {
   private static final int MESSAGES = 50;
 

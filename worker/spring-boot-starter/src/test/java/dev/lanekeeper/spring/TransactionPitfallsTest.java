@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import org.jdbi.v3.core.Handle;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -34,6 +35,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 @ParameterizedClass
 @MethodSource("applications")
 @Timeout(120)
+@Tag("ci")
 class TransactionPitfallsTest {
   private final ScriptedApplication application;
   private final JdbcTemplate jdbc;

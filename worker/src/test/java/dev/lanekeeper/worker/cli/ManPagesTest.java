@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 import picocli.codegen.docgen.manpage.ManPageGenerator;
@@ -17,6 +18,7 @@ import picocli.codegen.docgen.manpage.ManPageGenerator;
  * Generates AsciiDoc from the commands' help into {@code target/man}, and converts it to man pages
  * if asciidoctor is installed.
  */
+@Tag("ci")
 class ManPagesTest {
   private static final Path FOLDER = Path.of("target", "man");
 

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,6 +28,7 @@ import tools.jackson.dataformat.yaml.YAMLMapper;
  * The deployment files in ops/ have valid settings, minimal privileges and enough time for a
  * graceful shutdown.
  */
+@Tag("ci")
 class PackagingTest {
   private static final Path OPS = Path.of("..", "ops");
   private static final int DRAIN_SECONDS = 30;

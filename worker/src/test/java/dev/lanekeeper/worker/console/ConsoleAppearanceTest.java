@@ -16,12 +16,14 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Every kind of page is readable and accessible, and shows markup of messages as text. Operators
  * see all that readers see, except for commands.
  */
+@Tag("ci")
 class ConsoleAppearanceTest {
   private static final String TOKEN = "correct-horse-battery-staple";
 

@@ -18,9 +18,11 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Operators sign in and change groups in a browser. */
+@Tag("ci")
 class ConsoleChangesTest {
   private static final String TOKEN = "correct-horse-battery-staple";
 

@@ -17,9 +17,11 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** One console serves all consumer groups of a database. */
+@Tag("ci")
 class ConsoleConsumersTest {
   private static final String TOKEN = "correct-horse-battery-staple";
 

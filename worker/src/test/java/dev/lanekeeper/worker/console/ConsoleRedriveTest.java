@@ -20,9 +20,11 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An operator redrives many groups in a browser. */
+@Tag("ci")
 class ConsoleRedriveTest {
   private static final String TOKEN = "correct-horse-battery-staple";
   private static final int GROUPS = 50;

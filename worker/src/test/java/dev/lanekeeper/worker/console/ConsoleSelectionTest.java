@@ -14,9 +14,11 @@ import java.util.Optional;
 import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Operators select groups for a redrive with keys, or without JavaScript. */
+@Tag("ci")
 class ConsoleSelectionTest {
   private static final String TOKEN = "correct-horse-battery-staple";
 

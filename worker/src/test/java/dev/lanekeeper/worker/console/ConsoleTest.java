@@ -7,9 +7,11 @@ import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Operators look at the console in a browser. */
+@Tag("ci")
 class ConsoleTest {
   @AutoClose private static StuckShop shop;
 

@@ -1,11 +1,10 @@
 package dev.lanekeeper.worker.console;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserType;
 import com.microsoft.playwright.Playwright;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
+import dev.lanekeeper.testing.TestOptions;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,7 +42,7 @@ final class TestBrowser {
   static synchronized Browser get() {
     if (running.isEmpty()) {
       Optional<Path> program = program();
-      assumeTrue(program.isPresent(), "there is no chromium on the PATH");
+      TestOptions.require(program.isPresent(), "chromium on the path");
       running = Optional.of(start(program.orElseThrow()));
     }
     return running.orElseThrow();

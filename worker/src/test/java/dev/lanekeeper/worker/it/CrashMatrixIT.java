@@ -2,15 +2,18 @@ package dev.lanekeeper.worker.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.engine.internal.fault.Step;
 import dev.lanekeeper.testing.BrokerExtension;
 import dev.lanekeeper.testing.CrashCell;
 import dev.lanekeeper.testing.CrashTable;
+import dev.lanekeeper.testing.Jars;
 import dev.lanekeeper.testing.JavaProcess;
 import dev.lanekeeper.testing.LedgerDatabase;
 import dev.lanekeeper.testing.OnceAndInOrder;
+import dev.lanekeeper.testing.PlainStream;
 import dev.lanekeeper.testing.Programs;
 import dev.lanekeeper.testing.TestBroker;
 import dev.lanekeeper.testing.TestLedger;
@@ -26,6 +29,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -40,8 +44,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class CrashMatrixIT {
   private static final int SIGKILL = 128 + 9;
 
-  /** Cells in pull mode mostly wait for queue locks. */
-  private static final int PARALLELISM = TestOptions.modes().equals(List.of("pull")) ? 6 : 3;
+  private static final int PARALLELISM = 3;
 
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
@@ -117,6 +120,40 @@ class CrashMatrixIT {
     TestLedger all = new TestLedger();
     List.of(slow, orders, poisonous).forEach(part -> all.entries().addAll(part.entries()));
     OnceAndInOrder.check(database, all);
+  }
+
+  /** Without a cautious start, each of these workers dies with whole batches in progress. */
+  @Execution(ExecutionMode.CONCURRENT)
+  @Test
+  void crashesInBatchesAndWhileDeferringKeepMessagesOnceAndInOrder(TestBroker broker)
+      throws Exception {
+    LedgerDatabase database = new LedgerDatabase(DatabaseProduct.MARIADB, folder);
+    String[] options = {
+      "--mode=pull",
+      "--messages-per-transaction=8",
+      "--cautious-start=0s",
+      "--concurrency=4",
+      "--max-attempts=20"
+    };
+    try (PlainStream stream = new PlainStream(folder, broker, "crash-batches", 1, database)) {
+      for (String fault :
+          List.of(
+              "handler-ran:3", "committed:3", "deferring:1", "deferred:1", "deferred-loaded:1")) {
+        IntStream.range(0, 12).forEach(i -> stream.send("order-" + i % 4, "finish"));
+        if (fault.startsWith("defer")) {
+          stream.send("order-0", "sleep 2000");
+        }
+        JavaProcess.Result crash = stream.dyingWorker(fault, options).await(TIMEOUT);
+        assertThat(crash.exitCode()).as("%s: %s", fault, crash.stderr()).isEqualTo(SIGKILL);
+      }
+      try (JavaProcess worker = stream.worker(Jars.worker(), options)) {
+        await()
+            .atMost(TIMEOUT)
+            .failFast(() -> !worker.isAlive())
+            .until(() -> stream.deferred() == 0);
+        stream.awaitApplied();
+      }
+    }
   }
 
   private static void crashAt(Programs programs, LedgerDatabase database, Step step, int occurrence)

@@ -44,7 +44,7 @@ class KilledWorkerIT {
   @Incident("a-worker-is-down")
   @ParameterizedTest
   @Execution(ExecutionMode.CONCURRENT)
-  @CsvSource({"simple,POSTGRESQL", "push,POSTGRESQL", "simple,MARIADB"})
+  @CsvSource({"push,POSTGRESQL", "simple,MARIADB"}) // ModelIT kills in simple mode on PostgreSQL.
   void survivorFinishesInOrderWhenOneOfTwoWorkersIsKilled(
       String mode, DatabaseProduct product, TestBroker broker) throws InterruptedException {
     String name = "kill-" + mode + "-" + product;

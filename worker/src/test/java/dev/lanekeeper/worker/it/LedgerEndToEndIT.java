@@ -31,11 +31,13 @@ import tools.jackson.databind.json.JsonMapper;
 class LedgerEndToEndIT {
   @TempDir Path folder = Path.of("");
 
+  @Tag("basic")
   @ParameterizedTest
   @Execution(ExecutionMode.CONCURRENT)
   @CsvSource({
     "simple, H2, LC_ALL, C",
-    "push, POSTGRESQL, JDK_JAVA_OPTIONS, -Duser.language=fa -Duser.country=IR"
+    "push, POSTGRESQL, JDK_JAVA_OPTIONS, -Duser.language=fa -Duser.country=IR",
+    "pull, POSTGRESQL, JDK_JAVA_OPTIONS, -Duser.language=tr -Duser.country=TR"
   })
   void packagedProgramsApplyALedgerInAnyLocale(
       String mode, DatabaseProduct product, String variable, String locale, TestBroker broker)

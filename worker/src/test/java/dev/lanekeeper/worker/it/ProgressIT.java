@@ -1,12 +1,12 @@
 package dev.lanekeeper.worker.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 import dev.lanekeeper.testing.BrokerExtension;
 import dev.lanekeeper.testing.Jars;
 import dev.lanekeeper.testing.TestBroker;
 import dev.lanekeeper.testing.TestLedger;
+import dev.lanekeeper.testing.TestOptions;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
@@ -23,7 +23,7 @@ class ProgressIT {
 
   @Test
   void barIsShownOnlyIfStandardErrorIsATerminal(TestBroker broker) throws Exception {
-    assumeThat(SCRIPT).isExecutable();
+    TestOptions.require(Files.isExecutable(SCRIPT), SCRIPT.toString());
     broker.createTopic("progress", 4);
     TestLedger.interleaved(10, 5, 5).write(folder.resolve("ledger.csv"));
 

@@ -18,6 +18,7 @@ import dev.lanekeeper.testing.RestartablePostgres;
 import dev.lanekeeper.testing.Sender;
 import dev.lanekeeper.testing.StepsJar;
 import dev.lanekeeper.testing.TestBroker;
+import dev.lanekeeper.testing.TestOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,15 +32,14 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A database is replaced by its backup, with PostgreSQL's own tools. */
 @ExtendWith(BrokerExtension.class)
-@EnabledIf(value = "hasTools", disabledReason = "no PostgreSQL server with tools is installed")
 class RestoreIT {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -103,8 +103,10 @@ class RestoreIT {
     }
   }
 
-  static boolean hasTools() {
-    return tools().isPresent();
+  @BeforeAll
+  static void requireTools() {
+    TestOptions.require(
+        tools().isPresent(), "a PostgreSQL server with its tools (package postgresql)");
   }
 
   @Incident("the-database-was-restored")

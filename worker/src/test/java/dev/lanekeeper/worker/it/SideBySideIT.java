@@ -21,7 +21,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -40,7 +40,7 @@ class SideBySideIT {
   @TempDir Path folder = Path.of("");
 
   @ParameterizedTest
-  @ValueSource(strings = {"simple", "push"})
+  @MethodSource("dev.lanekeeper.testing.TestOptions#allModes")
   void bothVersionsApplyEachMessageOnceAndInOrder(String mode, TestBroker broker) throws Exception {
     String name = "versions-" + mode;
     broker.createTopic(name, 8);
@@ -81,7 +81,7 @@ class SideBySideIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"simple", "push"})
+  @MethodSource("dev.lanekeeper.testing.TestOptions#allModes")
   void slowGroupsWithoutSequenceNumbersKeepTheirOrder(String mode, TestBroker broker)
       throws Exception {
     LedgerDatabase database = new LedgerDatabase(DatabaseProduct.POSTGRESQL, folder);

@@ -13,11 +13,13 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /** Each alert in ops/ has a runbook and a test case, and queries only existing metrics. */
+@Tag("ci")
 class AlertsTest {
   private static final Path PROMETHEUS = Path.of("..", "ops", "prometheus");
   private static final Pattern METRIC = Pattern.compile("\\b(lanekeeper_[a-z_]+)");

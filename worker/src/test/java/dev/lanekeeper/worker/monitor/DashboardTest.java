@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,6 +18,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Each panel of the dashboard in ops/ queries only metrics that the worker exports. */
+@Tag("ci")
 class DashboardTest {
   private static final Pattern METRIC = Pattern.compile("\\b(lanekeeper_[a-z_]+)");
 

@@ -39,10 +39,12 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The worker exports exactly the metrics of {@link Metric}. */
+@Tag("ci")
 class MetricsTest {
   private static final Pattern TYPE = Pattern.compile("# TYPE (lanekeeper_\\S+) (\\S+)");
   private static final Pattern SERIES = Pattern.compile("(lanekeeper_\\w+)(?:\\{(.*)})? \\S+");

@@ -14,7 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import org.apache.commons.io.FileUtils;
-import org.junit.jupiter.api.Assumptions;
 import org.slf4j.event.Level;
 
 /**
@@ -62,10 +61,10 @@ public final class MariaDbProcess extends DB {
    * @param arguments settings of the server, such as {@code --sync-binlog=1}
    */
   public static synchronized MariaDbProcess launch(String... arguments) {
-    Assumptions.assumeTrue(
+    TestOptions.require(
         System.getProperty("os.name").equals("Linux")
             && System.getProperty("os.arch").equals("amd64"),
-        "tests on MariaDB need Linux on x86-64");
+        "Linux on x86-64 for MariaDB");
     String user = System.getProperty("user.name");
     Path kept = programFolder();
     try {

@@ -1,7 +1,6 @@
 package dev.lanekeeper.testing;
 
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -35,9 +34,9 @@ public final class MySqlServer implements AutoCloseable {
    */
   public static MySqlServer start(String... arguments) throws IOException, InterruptedException {
     Tool program = Tool.onThePath("mysqld", "mysql-server");
-    assumeFalse(
-        program.run(Path.of("."), "--version").contains("MariaDB"),
-        "the mysqld on the path is MariaDB's");
+    TestOptions.require(
+        !program.run(Path.of("."), "--version").contains("MariaDB"),
+        "MySQL's mysqld on the path, not MariaDB's");
     Path folder = Files.createTempDirectory("lanekeeper-mysql");
     String user = "--user=" + System.getProperty("user.name");
     String data = "--datadir=" + folder.resolve("mysql");

@@ -1,6 +1,5 @@
 package dev.lanekeeper.testing;
 
-import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
@@ -39,7 +38,7 @@ public final class PgBouncer implements AutoCloseable {
   /** Starts a pooler that rotates through the given number of server sessions. */
   public static PgBouncer start(Path folder, String serverUrl, String mode, int sessions)
       throws IOException {
-    assumeThat(PROGRAM).exists();
+    TestOptions.require(Files.exists(PROGRAM), "the package pgbouncer");
     int port = Tool.freePort();
     Path settings = folder.resolve("pgbouncer.ini");
     Files.writeString(

@@ -1,7 +1,11 @@
 package dev.lanekeeper.testing;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Random;
 
@@ -10,11 +14,36 @@ public final class TestOptions {
 
   private static final long NEW_SEED = new Random().nextInt(1 << 30);
 
+  /** The selections of tests. */
+  public enum Tier {
+    BASIC,
+    CI,
+    LONG,
+    /** Tests that were selected by name, or in an IDE. */
+    NAMED
+  }
+
   private TestOptions() {}
 
   /** Returns whether {@code -Plong} is active, which adds the slow variants of tests. */
   public static boolean isLong() {
-    return Boolean.getBoolean("test.long");
+    return tier() == Tier.LONG;
+  }
+
+  public static Tier tier() {
+    return Tier.valueOf(System.getProperty("test.tier", "named").toUpperCase(Locale.ROOT));
+  }
+
+  /**
+   * Declares that a test needs more than a JDK and Maven. If that is missing, the test fails in CI,
+   * and is skipped elsewhere.
+   */
+  public static void require(boolean isInstalled, String what) {
+    assertThat(tier())
+        .as("the test needs %s, so it needs @Tag(\"ci\")", what)
+        .isNotEqualTo(Tier.BASIC);
+    assumeTrue(isInstalled || tier() == Tier.CI, "the test needs " + what);
+    assertThat(isInstalled).as("the test needs %s", what).isTrue();
   }
 
   /**

@@ -2,7 +2,6 @@ package dev.lanekeeper.testing;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -15,7 +14,9 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** An external program. The test is skipped if the program is not installed. */
+/**
+ * An external program. If it is not installed, {@link TestOptions#require} decides about the test.
+ */
 public final class Tool {
   private final Path program;
 
@@ -34,7 +35,7 @@ public final class Tool {
             .map(folder -> Path.of(folder, name))
             .filter(Files::isExecutable)
             .toList();
-    assumeTrue(!found.isEmpty(), "no " + name + " on the path (package " + packageName + ")");
+    TestOptions.require(!found.isEmpty(), name + " on the path (package " + packageName + ")");
     return new Tool(found.get(0));
   }
 

@@ -16,11 +16,13 @@ import dev.lanekeeper.testing.TestDatabases;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the doctor's checks of session settings, schema version and pool size. */
+@Tag("ci")
 class DatabaseChecksTest {
 
   @ParameterizedTest

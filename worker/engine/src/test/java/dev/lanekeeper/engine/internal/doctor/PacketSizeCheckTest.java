@@ -7,8 +7,10 @@ import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.testing.TestDatabases;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("ci")
 class PacketSizeCheckTest {
   @Test
   void warnsIfTheLargestMessageDoesNotFit() {

@@ -7,10 +7,12 @@ import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.testing.EachDatabase;
 import dev.lanekeeper.testing.MariaDbProcess;
 import dev.lanekeeper.testing.TestDatabases;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("ci")
 class ServerCheckTest {
   @ParameterizedTest
   @CsvSource({

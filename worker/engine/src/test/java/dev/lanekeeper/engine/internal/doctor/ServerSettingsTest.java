@@ -15,11 +15,13 @@ import java.time.Instant;
 import java.util.List;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Servers whose time zone or SQL mode is not the default. */
+@Tag("ci")
 class ServerSettingsTest {
   private static final Instant TIME = Instant.parse("2026-03-29T02:30:00.123456Z");
 

@@ -17,9 +17,11 @@ import dev.lanekeeper.testing.ProcessingFixture;
 import dev.lanekeeper.testing.TestDelivery;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** One message keeps losing its connection although MariaDB or MySQL is available. */
+@Tag("ci")
 class LostConnectionTest {
   private final ProcessingFixture fixture =
       new ProcessingFixture(DatabaseProduct.MARIADB, OnExhausted.PARK, FirstSequence.ONE);

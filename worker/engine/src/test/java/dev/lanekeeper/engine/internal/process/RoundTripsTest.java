@@ -9,6 +9,7 @@ import dev.lanekeeper.testing.Messages;
 import dev.lanekeeper.testing.ProcessingFixture;
 import dev.lanekeeper.testing.TestDatabases;
 import java.net.URI;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
     named = "session.shared",
     matches = "true",
     disabledReason = "chooses its pool")
+@Tag("ci")
 class RoundTripsTest {
 
   private static final int MESSAGES = 50;

@@ -48,6 +48,7 @@ import java.util.stream.LongStream;
 import org.jdbi.v3.core.statement.SqlLogger;
 import org.jdbi.v3.core.statement.StatementContext;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -59,6 +60,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @EnumSource(
     value = DatabaseProduct.class,
     names = {"POSTGRESQL", "MARIADB"})
+@Tag("ci")
 class LossDetectionTest {
 
   private static final String TOPIC = "test";

@@ -20,12 +20,14 @@ import java.util.Random;
 import java.util.stream.LongStream;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Repeatedly kills a process that writes to an embedded H2. Use {@code -Plong} for a longer run.
  */
+@Tag("ci")
 class H2KillsTest {
   private static final int KILLS = TestOptions.isLong() ? 50 : 5;
   private static final int GROUPS = 8;

@@ -18,10 +18,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks the lists of schema objects. {@code -Dschema.write=true} regenerates them. */
+@Tag("ci")
 class SchemaPartsTest {
   private static final Path LISTS =
       Path.of("src/main/resources/dev/lanekeeper/engine/internal/schema");

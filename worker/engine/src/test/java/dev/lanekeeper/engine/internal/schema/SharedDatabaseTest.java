@@ -19,11 +19,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Lanekeeper is installed into the existing database of an application. */
+@Tag("ci")
 class SharedDatabaseTest {
   private static final String APPLICATION =
       "create table customer (id int primary key); insert into customer values (7)";

@@ -34,10 +34,12 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import org.apache.rocketmq.client.apis.ClientConfiguration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The library on a Druid pool with the default settings of the filters stat and wall. */
+@Tag("ci")
 class WallFilterTest {
   /** Matches the constants that are statements, except templates. */
   private static final Pattern STATEMENT =

@@ -8,10 +8,12 @@ import dev.lanekeeper.testing.TestDatabases;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("ci")
 class MariaDbDialectTest {
   /** A digest of the keys compares bytes anyway; other indexes and conditions must, too. */
   private static final String INEXACT_COLUMNS =

@@ -33,6 +33,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -41,6 +42,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Handlers from a jar misbehave at random. In their own table, each message is applied completely
  * and once, or it is held with a reason. {@code -Dtest.seed} and {@code -Plong} select other cases.
  */
+@Tag("ci")
 class MisbehavingHandlersTest {
   private static final long SEED = TestOptions.seed(1);
   private static final int ROUNDS = TestOptions.isLong() ? 10 : 1;

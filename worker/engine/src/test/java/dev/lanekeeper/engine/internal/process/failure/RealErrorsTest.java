@@ -4,10 +4,12 @@ import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.testing.RealErrors;
 import dev.lanekeeper.testing.TestDatabases;
 import java.sql.SQLException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Classifies the errors of real databases. {@code MySqlIT} does the same on MySQL. */
+@Tag("ci")
 class RealErrorsTest {
   @ParameterizedTest
   @CsvSource({"H2, h2", "POSTGRESQL, postgresql", "MARIADB, mariadb", "MARIADB, mysql"})

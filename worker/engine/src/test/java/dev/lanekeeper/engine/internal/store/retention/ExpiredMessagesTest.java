@@ -10,11 +10,13 @@ import dev.lanekeeper.testing.TestDatabases;
 import java.time.Instant;
 import org.jdbi.v3.core.Handle;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** On MariaDB, a deletion is slow if it takes many statements, and waits for rows that it scans. */
+@Tag("ci")
 class ExpiredMessagesTest {
   private static final String INSERT_RECENT_ROW =
       """
