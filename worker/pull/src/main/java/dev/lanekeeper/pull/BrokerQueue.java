@@ -132,7 +132,7 @@ final class BrokerQueue {
     // A broker deletes its files a moment before it raises the first offset.
     long first =
         message.isEmpty() && offset >= 0 && offset < result.getMaxOffset()
-            ? Math.max(result.getMinOffset(), result.getNextBeginOffset())
+            ? Math.max(result.getMinOffset(), offset + 1)
             : result.getMinOffset();
     return new Lookup(first, result.getMaxOffset(), message);
   }

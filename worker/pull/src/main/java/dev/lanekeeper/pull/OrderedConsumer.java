@@ -74,11 +74,13 @@ final class OrderedConsumer implements AutoCloseable {
     this.threads =
         Executors.newCachedThreadPool(
             new ThreadFactoryImpl("pull-" + parts.settings().topic() + "-", true));
+    BookmarkFailures failures = new BookmarkFailures(parts.nanoTime());
     this.readers =
         new QueueReader.Context(
             parts,
             dispatcher,
-            new PendingOffsets(dispatcher.history()),
+            new PendingOffsets(dispatcher.history(), failures),
+            failures,
             threads,
             () -> parts.maxBytes() / Math.max(1, allocated.map(Set::size).orElse(1)));
   }
@@ -223,9 +225,9 @@ final class OrderedConsumer implements AutoCloseable {
     return allocated.equals(Optional.of(lockedQueues(QueueLock::isCaughtUp)));
   }
 
-  /** Returns the current problem with the brokers, if there is one. */
+  /** Returns the current problem with the brokers or the bookmarks, if there is one. */
   Optional<String> problem() {
-    return client.problem();
+    return client.problem().or(readers.failures()::problem);
   }
 
   /** Starts no further batch, but keeps the queues locked. Does not block. */

@@ -8,7 +8,6 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import org.jdbi.v3.core.JdbiException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,8 +22,10 @@ final class PendingOffsets {
   private final Map<BrokerQueue, Position> pending = new ConcurrentHashMap<>();
   private final Map<BrokerQueue, Bookmark> saved = new HashMap<>();
   private final QueueHistory history;
+  private final BookmarkFailures failures;
 
-  PendingOffsets(QueueHistory history) {
+  PendingOffsets(QueueHistory history, BookmarkFailures failures) {
+    this.failures = failures;
     this.history = history;
   }
 
@@ -49,8 +50,8 @@ final class PendingOffsets {
     Map<BrokerQueue, Position> positions = Map.copyOf(pending);
     try {
       saveBookmarks(positions);
-    } catch (JdbiException unavailable) {
-      log.debug("cannot store the bookmarks", unavailable);
+    } catch (RuntimeException unavailable) {
+      failures.add(unavailable);
       return;
     }
     Set<String> failedBrokers = new HashSet<>();

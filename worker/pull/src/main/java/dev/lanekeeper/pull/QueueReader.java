@@ -17,6 +17,7 @@ import java.util.Collection;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -25,7 +26,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.apache.rocketmq.common.message.MessageExt;
-import org.jdbi.v3.core.JdbiException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,6 +51,7 @@ final class QueueReader implements Runnable {
       Receiver.Parts parts,
       PullDispatcher dispatcher,
       PendingOffsets offsets,
+      BookmarkFailures failures,
       ExecutorService threads,
       LongSupplier maxBytes) {}
 
@@ -88,17 +89,30 @@ final class QueueReader implements Runnable {
 
   private void readUntilFailure() throws InterruptedException {
     try {
-      if (position == null) {
-        position = new Position(queue.storedOffset(), cursor.history().bookmark(queue.name()));
-      }
-      if (isLocked.getAsBoolean()) {
-        readFrom(cursor.locate(position, () -> context.offsets().withdraw(queue)));
+      Optional<Position> start = locate();
+      if (start.isPresent()) {
+        readFrom(start.get());
       }
     } catch (BrokerQueue.OffsetResetException reset) {
       position = new Position(reset.offset, requireNonNull(position).previous());
-    } catch (IOException | JdbiException failure) {
-      // ResponseWatch and the periodic tasks report outages.
+    } catch (IOException failure) {
+      // ResponseWatch reports outages.
       log.debug("cannot read queue {}", queue.name(), failure);
+    }
+  }
+
+  /** Returns the verified position; empty if the lock has ended or the database fails. */
+  private Optional<Position> locate() throws IOException, InterruptedException {
+    try {
+      if (position == null) {
+        position = new Position(queue.storedOffset(), cursor.history().bookmark(queue.name()));
+      }
+      return isLocked.getAsBoolean()
+          ? Optional.of(cursor.locate(position, () -> context.offsets().withdraw(queue)))
+          : Optional.empty();
+    } catch (RuntimeException failure) {
+      context.failures().add(failure);
+      return Optional.empty();
     }
   }
 

@@ -27,6 +27,7 @@ final class ResponseWatch implements RPCHook {
           RequestCode.GET_CONSUMER_LIST_BY_GROUP,
           RequestCode.LOCK_BATCH_MQ,
           RequestCode.QUERY_CONSUMER_OFFSET,
+          RequestCode.UPDATE_CONSUMER_OFFSET,
           RequestCode.PULL_MESSAGE);
 
   private static final Set<Integer> NORMAL_RESPONSES =

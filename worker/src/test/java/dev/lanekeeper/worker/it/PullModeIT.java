@@ -480,6 +480,23 @@ class PullModeIT {
     return registry.get("lanekeeper.outbox." + name).gauge().value();
   }
 
+  /** The next worker could not verify an offset that is beyond the bookmark. */
+  @Test
+  void brokerGetsNoOffsetWhileItsBookmarkCannotBeWritten() throws Exception {
+    database.execute("alter table queue_bookmark add constraint refused check (false)");
+    try (PlainStream stream = new PlainStream(folder, broker, "pull-bookmark", 1, database);
+        JavaProcess worker = stream.worker(Jars.worker(), PULL)) {
+      sendAndAwait(stream);
+      await()
+          .atMost(TIMEOUT)
+          .until(() -> worker.stderr().contains("cannot use the table queue_bookmark"));
+      assertThat(lag("pull-bookmark")).isGreaterThanOrEqualTo(20);
+
+      database.execute("alter table queue_bookmark drop constraint refused");
+      await().atMost(TIMEOUT).until(() -> lag("pull-bookmark") == 0);
+    }
+  }
+
   @Test
   void wrongSetUpIsExplained() throws IOException {
     broker.createTopic("pull-errors", 1);
