@@ -28,6 +28,7 @@ import dev.lanekeeper.engine.internal.telemetry.Activity;
 import dev.lanekeeper.engine.internal.telemetry.BrokerEvents;
 import dev.lanekeeper.engine.internal.telemetry.OutageLog;
 import dev.lanekeeper.engine.internal.telemetry.ProcessEvents;
+import dev.lanekeeper.engine.internal.trace.DeliveryTrace;
 import dev.lanekeeper.engine.internal.trace.MessageTraces;
 import dev.lanekeeper.testing.RecordedSpans;
 import dev.lanekeeper.testing.RecordedStream;
@@ -173,7 +174,7 @@ class LogEventTest {
   void lineWithinASpanNamesItsTraceOnce() {
     try (RecordedSpans recorded = new RecordedSpans()) {
       MessageTraces traces = new MessageTraces(recorded.spans(), "tests");
-      Span span = traces.process(sequenced("A", 3));
+      Span span = traces.process(sequenced("A", 3), DeliveryTrace.NONE);
       try (Scope ignored = span.makeCurrent()) {
         log.givenUp(
             with(

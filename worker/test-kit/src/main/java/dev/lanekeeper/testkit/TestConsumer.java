@@ -24,7 +24,6 @@ import dev.lanekeeper.engine.internal.store.GroupKey;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -146,7 +145,7 @@ public final class TestConsumer {
             .forEach(next -> waiting.replaceAll(it -> it.lease().equals(next.lease()) ? next : it));
       } else {
         waiting.subList(0, batch.size()).clear();
-        results.addAll(Collections.nCopies(batch.size(), resultOf(outcome)));
+        batch.forEach(message -> results.add(resultOf(outcome.of(message))));
         drain();
       }
     }

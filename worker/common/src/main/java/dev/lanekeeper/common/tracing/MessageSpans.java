@@ -7,10 +7,13 @@ import io.opentelemetry.api.OpenTelemetry;
 import io.opentelemetry.api.common.AttributeKey;
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.SpanBuilder;
+import io.opentelemetry.api.trace.SpanContext;
 import io.opentelemetry.api.trace.StatusCode;
 import io.opentelemetry.api.trace.Tracer;
 import io.opentelemetry.context.Context;
 import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -33,6 +36,7 @@ public final class MessageSpans {
       stringKey("messaging.consumer.group.name");
   private static final AttributeKey<String> MESSAGE_ID = stringKey("messaging.message.id");
   private static final AttributeKey<Long> BODY_SIZE = longKey("messaging.message.body.size");
+  private static final AttributeKey<Long> BATCH_SIZE = longKey("messaging.batch.message_count");
   private static final AttributeKey<String> MESSAGE_GROUP =
       stringKey("messaging.rocketmq.message.group");
   private static final AttributeKey<String> MESSAGE_TYPE =
@@ -75,16 +79,34 @@ public final class MessageSpans {
     return builder(operation, parent, message).setStartTimestamp(begin).startSpan();
   }
 
+  /** Starts a trace for the processing of several messages, with one link for each. */
+  public Span beginBatch(String topic, String consumerGroup, List<SpanContext> messages) {
+    SpanBuilder builder =
+        builder(Operation.PROCESS, topic)
+            .setNoParent()
+            .setAttribute(CONSUMER_GROUP, consumerGroup)
+            .setAttribute(BATCH_SIZE, (long) messages.size());
+    // The SDK keeps only the first 128 links by default.
+    messages.stream()
+        .sorted(Comparator.comparing(link -> !link.isSampled()))
+        .forEach(builder::addLink);
+    return builder.startSpan();
+  }
+
+  private SpanBuilder builder(Operation operation, String topic) {
+    return tracer
+        .spanBuilder(operation.label() + " " + topic)
+        .setSpanKind(operation.kind())
+        .setAttribute(SYSTEM, "rocketmq")
+        .setAttribute(OPERATION_NAME, operation.label())
+        .setAttribute(OPERATION_TYPE, operation.label())
+        .setAttribute(DESTINATION, topic);
+  }
+
   private SpanBuilder builder(Operation operation, Context parent, TracedMessage message) {
     SpanBuilder builder =
-        tracer
-            .spanBuilder(operation.label() + " " + message.topic())
-            .setSpanKind(operation.kind())
+        builder(operation, message.topic())
             .setParent(parent)
-            .setAttribute(SYSTEM, "rocketmq")
-            .setAttribute(OPERATION_NAME, operation.label())
-            .setAttribute(OPERATION_TYPE, operation.label())
-            .setAttribute(DESTINATION, message.topic())
             .setAttribute(MESSAGE_GROUP, message.messageGroup())
             .setAttribute(MESSAGE_TYPE, "fifo")
             .setAttribute(BODY_SIZE, (long) message.bodyBytes());

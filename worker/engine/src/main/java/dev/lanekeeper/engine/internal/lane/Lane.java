@@ -151,7 +151,7 @@ final class Lane {
     MessageTask message = (MessageTask) head();
     headSince = now;
     full = false;
-    quick = outcome instanceof Outcome.Applied && runsQuickBatch(load, now);
+    quick = outcome instanceof Outcome.Settled && runsQuickBatch(load, now);
     if (outcome instanceof Outcome.BehindDeferred) {
       mustLoad = true;
       return remove(MessageTask::isDeferred);

@@ -228,16 +228,17 @@ final class Lanes {
         split.next().forEach(message::update);
         continue;
       }
-      for (MessageTask unsettled : lane(message.key()).end(outcome, load, nanoTime.getAsLong())) {
+      Outcome own = outcome.of(message.envelope());
+      for (MessageTask unsettled : lane(message.key()).end(own, load, nanoTime.getAsLong())) {
         unsettled.complete(new Outcome.Unprocessed());
       }
-      if (outcome.isDurable()) {
-        message.complete(outcome);
+      if (own.isDurable()) {
+        message.complete(own);
       }
-    }
-    if (outcome instanceof Outcome.Applied && !stalled.isEmpty()) {
-      stalled.clear();
-      capacity.setStalled(0);
+      if (own instanceof Outcome.Applied && !stalled.isEmpty()) {
+        stalled.clear();
+        capacity.setStalled(0);
+      }
     }
     turn.tasks().stream().map(MessageTask::key).distinct().forEach(key -> proceed(lane(key)));
   }

@@ -121,7 +121,9 @@ final class TurnRunner {
     if (batch.size() == 1 && !(throttle.awaitStart(slot) && batch.get(0).lease().isValid())) {
       return new Outcome.Unprocessed();
     }
-    return turn.tasks().get(0).trace().within(() -> processing.processor().process(batch, slot));
+    return processing
+        .processor()
+        .process(batch, turn.tasks().stream().map(MessageTask::trace).toList(), slot);
   }
 
   private void end(Lanes.Turn.Messages turn, Outcome outcome) {

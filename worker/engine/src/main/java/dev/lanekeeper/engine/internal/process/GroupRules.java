@@ -120,6 +120,21 @@ record GroupRules(
         : Optional.empty();
   }
 
+  /**
+   * Decides about a message that is in the inbox, if it is a duplicate that leaves its group as it
+   * is.
+   */
+  Optional<Decision> ifPlainDuplicate(
+      @Nullable MessageGroup row, IncomingMessage message, KnownMessage settled) {
+    return Optional.ofNullable(row)
+        .map(
+            group ->
+                arrive(start(group, message), message, new Known(Optional.of(settled), List.of())))
+        .filter(
+            decision ->
+                decision.outcome() instanceof Outcome.Duplicate && decision.next().equals(row));
+  }
+
   /** Decides about the first held message of a group that does not wait for a predecessor. */
   Decision resume(MessageGroup group, IncomingMessage message, Source.Stored source, Known known) {
     HeldMessage held = source.row().message();

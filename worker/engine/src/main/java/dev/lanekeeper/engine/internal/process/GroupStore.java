@@ -1,9 +1,11 @@
 package dev.lanekeeper.engine.internal.process;
 
+import dev.lanekeeper.api.DedupKey;
 import dev.lanekeeper.common.Listeners;
 import dev.lanekeeper.engine.internal.fault.FaultPoints;
 import dev.lanekeeper.engine.internal.fault.Step;
 import dev.lanekeeper.engine.internal.store.Attempts;
+import dev.lanekeeper.engine.internal.store.BatchInbox;
 import dev.lanekeeper.engine.internal.store.DeferredMessages;
 import dev.lanekeeper.engine.internal.store.Dialect;
 import dev.lanekeeper.engine.internal.store.FastPath;
@@ -18,6 +20,7 @@ import dev.lanekeeper.engine.internal.store.HeldStatus;
 import dev.lanekeeper.engine.internal.store.Inbox;
 import dev.lanekeeper.engine.internal.store.InboxBody;
 import dev.lanekeeper.engine.internal.store.IncomingMessage;
+import dev.lanekeeper.engine.internal.store.KnownMessage;
 import dev.lanekeeper.engine.internal.store.MessageGroup;
 import dev.lanekeeper.engine.internal.store.MessageGroups;
 import dev.lanekeeper.engine.internal.store.Reason;
@@ -29,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jdbi.v3.core.Handle;
 
 /**
@@ -46,6 +50,7 @@ public final class GroupStore {
 
   private final Dialect dialect;
   private final FastPath fastPath;
+  private final BatchInbox batchInbox;
   private final GroupRules rules;
   private final InboxBody inboxBody;
   private final Listeners<ProcessListener> listeners;
@@ -59,6 +64,7 @@ public final class GroupStore {
       FaultPoints faults) {
     this.dialect = dialect;
     this.fastPath = dialect.fastPath(rules.sequences());
+    this.batchInbox = new BatchInbox(dialect);
     this.rules = rules;
     this.inboxBody = inboxBody;
     this.listeners = listeners;
@@ -119,18 +125,7 @@ public final class GroupStore {
       message.heldPosition().ifPresent(position -> HELD.remove(handle, message.key(), position));
     }
     if (outcome instanceof Outcome.Duplicate) {
-      HISTORY.record(
-          handle,
-          message,
-          GroupEvent.DUPLICATE,
-          decision.note(),
-          0,
-          decision.difference().orElse(""));
-      if (decision.difference().isPresent()) {
-        report(handle, it -> it.duplicateDiffers(message.message(), decision.difference().get()));
-      } else if (decision.note().equals(Decision.SENT_AGAIN)) {
-        report(handle, it -> it.resent(message.message()));
-      }
+      recordDuplicates(handle, List.of(message), decision);
     }
     if (decision.entersInbox()) {
       // Only a message that was applied or ignored may lose its body (worker/design.md, G5).
@@ -145,6 +140,25 @@ public final class GroupStore {
       change(handle, message.key(), decision.next(), WORKER); // A redrive has parked it again.
     } else {
       change(handle, message.key(), before, decision.next());
+    }
+  }
+
+  /** Records and reports duplicates of one group for which the decision has the same reason. */
+  private void recordDuplicates(Handle handle, List<IncomingMessage> messages, Decision decision) {
+    HISTORY.record(
+        handle,
+        messages.get(messages.size() - 1),
+        GroupEvent.DUPLICATE,
+        decision.note(),
+        0,
+        decision.difference().orElse(""),
+        messages.size());
+    for (IncomingMessage message : messages) {
+      if (decision.difference().isPresent()) {
+        report(handle, it -> it.duplicateDiffers(message.message(), decision.difference().get()));
+      } else if (decision.note().equals(Decision.SENT_AGAIN)) {
+        report(handle, it -> it.resent(message.message()));
+      }
     }
   }
 
@@ -181,7 +195,8 @@ public final class GroupStore {
 
   /**
    * Locks the groups of delivered messages and records them as applied, if each is new and next in
-   * an open group. The number of statements does not depend on the number of messages.
+   * an open group. A batch may also contain duplicates, which are marked. Without them, the number
+   * of statements does not depend on the number of messages.
    *
    * @param batch messages of one topic, sorted by group and in the order of each group
    * @return false if the caller must roll back. The messages that are not next are then marked
@@ -192,12 +207,60 @@ public final class GroupStore {
       return fastPath.tryRecord(handle, messages.get(0), batch.get(0).number())
           && !INBOX.hasOtherKeyOrder(handle, messages.get(0));
     }
-    if (!precedesDeferred(handle, batch) || !advanceGroups(handle, batch)) {
+    if (!precedesDeferred(handle, batch)) {
       return false;
     }
-    List<IncomingMessage> known = INBOX.applyAll(handle, dialect, messages);
-    known.forEach(message -> batch.get(messages.indexOf(message)).markAtFault());
-    return known.isEmpty();
+    Map<String, MessageGroup> locked = GROUPS.lockAll(handle, dialect, keys(batch));
+    if (markAtFault(
+        batch, it -> isBlocked(locked.getOrDefault(it.key().name(), MessageGroup.NEW)))) {
+      return false;
+    }
+    Optional<Map<DedupKey, KnownMessage>> known = batchInbox.addMissing(handle, messages);
+    if (known.isEmpty()
+        || !advanceGroups(handle, batch, locked, known.get())
+        || markAtFault(
+            batch,
+            it -> it.duplicate().isEmpty() && INBOX.hasOtherKeyOrder(handle, it.message()))) {
+      return false;
+    }
+    settleDuplicates(handle, batch.stream().filter(it -> it.duplicate().isPresent()).toList());
+    return true;
+  }
+
+  private static boolean isBlocked(MessageGroup group) {
+    return group.state() != GroupState.OPEN && group.state() != GroupState.ENDED;
+  }
+
+  /** Marks the messages that match, and returns whether there are any. */
+  private static boolean markAtFault(List<Attempt> batch, Predicate<Attempt> condition) {
+    batch.stream().filter(condition).forEach(Attempt::markAtFault);
+    return batch.stream().anyMatch(Attempt::isAtFault);
+  }
+
+  private void settleDuplicates(Handle handle, List<Attempt> duplicates) {
+    if (duplicates.isEmpty()) {
+      return;
+    }
+    record Kind(GroupKey group, String note, Optional<String> difference) {}
+    Map<Kind, List<Attempt>> byKind = new LinkedHashMap<>();
+    for (Attempt attempt : duplicates) {
+      Decision decision = attempt.duplicate().orElseThrow();
+      byKind
+          .computeIfAbsent(
+              new Kind(attempt.key(), decision.note(), decision.difference()),
+              kind -> new ArrayList<>())
+          .add(attempt);
+    }
+    SettledOffsets.recordAll(
+        handle,
+        duplicates.get(0).key().consumerGroup(),
+        duplicates.stream().map(it -> it.message().raw()).toList());
+    for (List<Attempt> alike : byKind.values()) {
+      recordDuplicates(
+          handle,
+          alike.stream().map(Attempt::message).toList(),
+          alike.get(0).duplicate().orElseThrow());
+    }
   }
 
   /** Returns whether no group has a deferred message before its first message in the batch. */
@@ -214,16 +277,33 @@ public final class GroupStore {
     return batch.stream().noneMatch(Attempt::isAtFault);
   }
 
-  private boolean advanceGroups(Handle handle, List<Attempt> batch) {
-    Map<String, MessageGroup> locked = GROUPS.lockAll(handle, dialect, keys(batch));
+  private boolean advanceGroups(
+      Handle handle,
+      List<Attempt> batch,
+      Map<String, MessageGroup> locked,
+      Map<DedupKey, KnownMessage> inInbox) {
+    Map<DedupKey, Attempt> applied = new HashMap<>();
     Map<GroupKey, MessageGroup> next = new LinkedHashMap<>();
 
     for (Attempt attempt : batch) {
       GroupKey key = attempt.key();
       MessageGroup group = next.getOrDefault(key, locked.get(key.name()));
-      rules
-          .advanceIfNext(group, attempt.message())
-          .ifPresentOrElse(row -> next.put(key, row), attempt::markAtFault);
+      DedupKey dedupKey = attempt.message().message().dedupKey();
+      KnownMessage known = inInbox.get(dedupKey);
+      Attempt original = known == null ? applied.putIfAbsent(dedupKey, attempt) : null;
+      if (original != null) {
+        known = KnownMessage.applied(original.message());
+      }
+      if (known == null) {
+        rules
+            .advanceIfNext(group, attempt.message())
+            .ifPresentOrElse(row -> next.put(key, row), attempt::markAtFault);
+      } else {
+        rules
+            .ifPlainDuplicate(group, attempt.message(), known)
+            .ifPresentOrElse(
+                decision -> attempt.markDuplicate(decision, original), attempt::markAtFault);
+      }
     }
     List<MessageGroups.Row> created = new ArrayList<>();
     List<MessageGroups.Row> changed = new ArrayList<>();

@@ -12,6 +12,7 @@ import dev.lanekeeper.engine.internal.process.transaction.MessageTransaction;
 import dev.lanekeeper.engine.internal.store.Attempts;
 import dev.lanekeeper.engine.internal.store.Inbox;
 import dev.lanekeeper.engine.internal.store.TransactionCheck;
+import io.opentelemetry.context.Scope;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -31,12 +32,17 @@ record HandlerCall(
     FaultPoints faults) {
 
   /**
-   * Runs the handler for messages whose inbox rows are written.
+   * Runs the handler for messages whose inbox rows are written, except for duplicates.
    *
    * @throws Exception what the handler threw, or why the transaction cannot commit
    */
-  void run(MessageTransaction transaction, List<Attempt> batch, HandlerThread thread)
+  void run(MessageTransaction transaction, List<Attempt> entered, HandlerThread thread)
       throws Exception {
+    List<Attempt> batch = entered.stream().filter(it -> it.duplicate().isEmpty()).toList();
+    if (batch.isEmpty()) {
+      Turns.removeDeferred(transaction.handle(), entered);
+      return;
+    }
     Consumer<Throwable> onUnverified = failure -> partialCommits.suspect(batch, failure);
     HandlerWatchdog.Call call =
         new HandlerWatchdog.Call(
@@ -61,7 +67,7 @@ record HandlerCall(
             EventIds.clear(); // Later sends could belong to any of the messages.
           }
           // The rows of deferred messages go last, so that they are not locked while handlers run.
-          Turns.removeDeferred(handle, batch);
+          Turns.removeDeferred(handle, entered);
         },
         onUnverified);
   }
@@ -71,9 +77,10 @@ record HandlerCall(
   }
 
   /** Runs an action for each message, and marks the message for which it fails. */
+  @SuppressWarnings("try") // The scope only sets the current span.
   private static void forEach(List<Attempt> batch, Action action) throws Exception {
     for (Attempt attempt : batch) {
-      try {
+      try (Scope scope = AttemptSpans.enter(attempt)) {
         action.run(attempt);
       } catch (Exception failure) {
         attempt.markAtFault();
@@ -131,6 +138,7 @@ record HandlerCall(
                 throw new IllegalStateException(problem);
               });
       new Inbox().storeResult(handle, message, result.get());
+      attempt.setResult(result);
     }
     // To save a statement, the count of attempts is deleted only if it can exist: the attempt was
     // counted in advance, or the message has an effect, which another worker may have attempted.
@@ -142,6 +150,11 @@ record HandlerCall(
   private Optional<String> handle(Handle handle, Message message) throws Exception {
     MisroutedMessageException.requireOwnGroup(handler, message);
     return HandlerCode.timed(listeners, () -> handler.handle(message, handle));
+  }
+
+  /** Returns whether the handler gets the messages of a transaction in one call. */
+  boolean takesBatches() {
+    return handler instanceof BatchHandler;
   }
 
   /** Passes the stored result of a duplicate to the handler. A failure is only reported. */

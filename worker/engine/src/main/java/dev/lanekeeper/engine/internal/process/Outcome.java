@@ -4,6 +4,7 @@ import dev.lanekeeper.engine.internal.store.Fate;
 import dev.lanekeeper.engine.internal.store.Reason;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The result of one attempt on a message. A message is settled once its fate is committed. */
@@ -12,6 +13,20 @@ public sealed interface Outcome {
   /** Returns whether the database has the message or its result, so that it may be acknowledged. */
   default boolean isDurable() {
     return this instanceof Settled || this instanceof Deferred;
+  }
+
+  /** Returns the outcome of one of the messages that were attempted together. */
+  default Outcome of(Envelope message) {
+    return this;
+  }
+
+  /** The messages have committed together. They are applied, except for the given duplicates. */
+  record WithDuplicates(Map<MessageLease, Duplicate> duplicates) implements Outcome {
+    @Override
+    public Outcome of(Envelope message) {
+      Duplicate duplicate = duplicates.get(message.lease());
+      return duplicate == null ? new Applied(false) : duplicate;
+    }
   }
 
   /**

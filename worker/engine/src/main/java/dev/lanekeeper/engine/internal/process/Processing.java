@@ -132,8 +132,7 @@ public record Processing(
     WaitingMessages waiting = new WaitingMessages(jdbi, rules.consumerGroup(), deferrals, rekeying);
     return new Processing(
         processor,
-        // Tracing disables sharing, because each message's span must enclose its own transaction.
-        traces.isEnabled() ? 1 : rules.messagesPerTransaction(),
+        rules.messagesPerTransaction(),
         waiting,
         deferrals,
         watchdog,

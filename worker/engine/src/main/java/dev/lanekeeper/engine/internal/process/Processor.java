@@ -5,9 +5,13 @@ import dev.lanekeeper.engine.internal.fault.FaultPoints;
 import dev.lanekeeper.engine.internal.fault.Step;
 import dev.lanekeeper.engine.internal.message.Decoder;
 import dev.lanekeeper.engine.internal.process.transaction.MessageTransaction;
+import dev.lanekeeper.engine.internal.trace.DeliveryTrace;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jdbi.v3.core.Handle;
@@ -35,23 +39,30 @@ public record Processor(
     FaultPoints faults) {
 
   /**
-   * Applies all messages in one transaction, or none of them. A single message that is not next in
-   * its group gets another fate, such as duplicate or held.
+   * Applies all messages in one transaction, or none of them; duplicates among them are skipped. A
+   * single message that is not next in its group gets another fate, such as duplicate or held.
    *
    * @param envelopes messages of one topic; those of one group in their order
    * @return the outcome of all messages. Failures of a message or of the database are outcomes too
    */
   public Outcome process(List<Envelope> envelopes, HandlerSlot slot) {
+    return process(envelopes, Collections.nCopies(envelopes.size(), DeliveryTrace.NONE), slot);
+  }
+
+  /** Makes the same attempt, and continues the trace of each message's delivery. */
+  public Outcome process(List<Envelope> envelopes, List<DeliveryTrace> traces, HandlerSlot slot) {
     List<Attempt> batch = new ArrayList<>(envelopes.size());
     for (Envelope envelope : envelopes) {
       batch.add(new Attempt(envelope, decoder));
       faults.passed(Step.DECODED);
     }
+    AttemptSpans.Started started =
+        spans.start(batch, traces, batch.size() > 1 && handler.takesBatches());
     // Two workers lock groups, and their handlers lock rows, in the same order.
     batch.sort(Comparator.comparing(attempt -> attempt.key().name()));
     HandlerThread thread =
         new HandlerThread(slot, timeout -> end(batch, failures.outcome(batch, timeout)));
-    return end(batch, spans.around(batch.get(0), () -> attempt(batch, thread)));
+    return end(batch, started.around(() -> attempt(batch, thread)));
   }
 
   /** The life of a message. */
@@ -94,12 +105,22 @@ public record Processor(
             transaction.setRollbackOnly();
           } else if (outcome.get() instanceof Outcome.Applied) {
             handler.run(transaction, batch, thread);
+            return Optional.of(withDuplicates(batch, outcome.get()));
           } else {
             // An effect that has happened is recorded even if its message is not applied.
             effects.record(transaction.handle(), batch.get(0));
           }
           return outcome;
         });
+  }
+
+  private static Outcome withDuplicates(List<Attempt> batch, Outcome applied) {
+    Map<MessageLease, Outcome.Duplicate> duplicates = new HashMap<>();
+    batch.forEach(
+        it ->
+            it.duplicateOutcome()
+                .ifPresent(outcome -> duplicates.put(it.envelope().lease(), outcome)));
+    return duplicates.isEmpty() ? applied : new Outcome.WithDuplicates(duplicates);
   }
 
   private Optional<Outcome> enterIfNext(Handle handle, List<Attempt> batch) {
@@ -124,17 +145,20 @@ public record Processor(
   private Outcome end(List<Attempt> batch, Outcome outcome) {
     attempts.ended(batch.get(0));
     if (batch.size() > 1) {
-      listeners.notifyListeners(listener -> listener.shared(outcome instanceof Outcome.Applied));
+      listeners.notifyListeners(
+          listener ->
+              listener.shared(
+                  outcome instanceof Outcome.Applied || outcome instanceof Outcome.WithDuplicates));
     }
-    if (outcome instanceof Outcome.Settled settled) {
-      for (Attempt attempt : batch) {
+    for (Attempt attempt : batch) {
+      if (outcome.of(attempt.envelope()) instanceof Outcome.Settled settled) {
         faults.passed(settledStep(attempt.envelope().source()));
         failures.settled();
         listeners.notifyListeners(
             it -> it.settled(attempt.envelope().raw(), attempt.number(), settled));
-      }
-      if (settled instanceof Outcome.Duplicate duplicate) {
-        duplicate.result().ifPresent(result -> handler.repeated(batch.get(0), result));
+        if (settled instanceof Outcome.Duplicate duplicate) {
+          duplicate.result().ifPresent(result -> handler.repeated(attempt, result));
+        }
       }
     }
     return outcome;

@@ -105,16 +105,20 @@ public final class Columns {
     return statement;
   }
 
-  /**
-   * Binds groups of one topic, with their names as the list {@code names}. The list is padded to a
-   * power of two, so that only a few different statements are prepared.
-   */
+  /** Binds groups of one topic, with their names as the list {@code names}. */
   static Query bindGroups(Query query, List<GroupKey> keys) {
-    int size = Integer.highestOneBit(2 * keys.size() - 1);
     return bindGroup(query, keys.get(0))
-        .bindList(
-            "names",
-            IntStream.range(0, size).mapToObj(i -> keys.get(i % keys.size()).name()).toList());
+        .bindList("names", padded(keys.stream().map(GroupKey::name).toList()));
+  }
+
+  /**
+   * Pads a list of parameters to a power of two, so that only a few different statements are
+   * prepared.
+   */
+  static List<String> padded(List<String> values) {
+    return IntStream.range(0, Integer.highestOneBit(2 * values.size() - 1))
+        .mapToObj(i -> values.get(i % values.size()))
+        .toList();
   }
 
   /** Binds the columns of a held message, except its group and position. */

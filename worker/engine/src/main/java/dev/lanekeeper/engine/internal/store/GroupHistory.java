@@ -20,7 +20,7 @@ public final class GroupHistory {
   private static final String COUNT =
       """
       update group_history
-         set times = times + 1,
+         set times = times + :times,
              source = :source,
              event_id = :event_id,
              sequence = :sequence,
@@ -47,7 +47,7 @@ public final class GroupHistory {
          error, times, first_at, last_at)
       values
         (:consumer_group, :topic, :message_group, :event, :why, :source, :event_id, :sequence,
-         :attempts, :error, 1, current_timestamp, current_timestamp)
+         :attempts, :error, :times, current_timestamp, current_timestamp)
       """;
 
   private static final String DELETE_OLDEST =
@@ -72,11 +72,28 @@ public final class GroupHistory {
       String why,
       int attempts,
       String error) {
+    record(handle, message, event, why, attempts, error, 1);
+  }
+
+  /** Records the same event for several messages of a group, of which the given one is the last. */
+  public void record(
+      Handle handle,
+      IncomingMessage message,
+      GroupEvent event,
+      String why,
+      int attempts,
+      String error,
+      int times) {
     boolean counted =
         event.isAggregated()
-            && bind(handle.createUpdate(COUNT), message, event, why, attempts, error).execute() > 0;
+            && bind(handle.createUpdate(COUNT), message, event, why, attempts, error)
+                    .bind("times", times)
+                    .execute()
+                > 0;
     if (!counted) {
-      bind(handle.createUpdate(INSERT), message, event, why, attempts, error).execute();
+      bind(handle.createUpdate(INSERT), message, event, why, attempts, error)
+          .bind("times", times)
+          .execute();
       deleteOldest(handle, message.key());
     }
   }
@@ -91,6 +108,7 @@ public final class GroupHistory {
         .bind("sequence", missing)
         .bind("attempts", 0)
         .bind("error", "")
+        .bind("times", 1)
         .execute();
     deleteOldest(handle, key);
   }

@@ -4,7 +4,7 @@ import dev.lanekeeper.api.DedupKey;
 import dev.lanekeeper.api.Message;
 import java.sql.Timestamp;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -60,9 +60,10 @@ public final class Inbox {
           Columns.INBOX,
           Map.of("fate", "'applied'", "attempts", "1", "settled_at", "current_timestamp"));
 
-  private static final String FIND_ATTEMPTS =
+  private static final String FIND_ALL =
       """
-      select source, event_id, attempt_id from inbox
+      select topic, source, event_id, type, message_id, fingerprint, fate, result, json_fingerprint,
+             body, attempt_id from inbox
        where consumer_group = :consumer_group and source in (<sources>) and event_id in (<ids>)
       """;
 
@@ -160,35 +161,38 @@ public final class Inbox {
   /**
    * Records delivered messages as applied at their first attempt, with one statement.
    *
-   * @return the messages that have a row already. Unless there are none, the caller must roll back
+   * @return the number of new rows; see {@link RowSet#insert}
    */
-  public List<IncomingMessage> applyAll(
-      Handle handle, Dialect dialect, List<IncomingMessage> messages) {
-    if (APPLIED.insert(handle, dialect, messages)) {
-      return messages.stream().filter(message -> hasOtherKeyOrder(handle, message)).toList();
-    }
-    List<DedupKey> keys = messages.stream().map(it -> it.message().dedupKey()).toList();
-    Map<DedupKey, Long> attemptIds =
-        handle
-            .createQuery(FIND_ATTEMPTS)
-            .bind("consumer_group", messages.get(0).message().consumerGroup())
-            .bindList("sources", keys.stream().map(DedupKey::source).distinct().toList())
-            .bindList("ids", keys.stream().map(DedupKey::id).toList())
-            .map(
-                (row, context) ->
-                    Map.entry(
-                        new DedupKey(row.getString("source"), row.getString("event_id")),
-                        row.getLong("attempt_id")))
-            .collectToMap(Map.Entry::getKey, Map.Entry::getValue);
-    List<IncomingMessage> known = new ArrayList<>();
-    for (IncomingMessage message : messages) {
-      // The first of two copies in the list counts as the row's writer.
-      if (attemptIds.computeIfAbsent(message.message().dedupKey(), key -> message.attemptId())
-          != message.attemptId()) {
-        known.add(message);
-      }
-    }
-    return known.isEmpty() ? messages : known;
+  int applyAll(Handle handle, Dialect dialect, List<IncomingMessage> messages) {
+    return APPLIED.insert(handle, dialect, messages);
+  }
+
+  /**
+   * Returns the rows with the dedup keys of messages, except those that these attempts have
+   * written.
+   */
+  Map<DedupKey, KnownMessage> findAll(Handle handle, List<IncomingMessage> messages) {
+    Map<DedupKey, Long> attemptIds = new HashMap<>();
+    messages.forEach(it -> attemptIds.put(it.message().dedupKey(), it.attemptId()));
+    return handle
+        .createQuery(FIND_ALL)
+        .bind("consumer_group", messages.get(0).message().consumerGroup())
+        .bindList(
+            "sources",
+            Columns.padded(attemptIds.keySet().stream().map(DedupKey::source).distinct().toList()))
+        .bindList(
+            "ids",
+            Columns.padded(attemptIds.keySet().stream().map(DedupKey::id).distinct().toList()))
+        .reduceResultSet(
+            new HashMap<>(),
+            (found, row, context) -> {
+              DedupKey key = new DedupKey(row.getString("source"), row.getString("event_id"));
+              Long attemptId = attemptIds.get(key);
+              if (attemptId != null && attemptId != row.getLong("attempt_id")) {
+                found.put(key, KnownMessage.settled(row));
+              }
+              return found;
+            });
   }
 
   /**

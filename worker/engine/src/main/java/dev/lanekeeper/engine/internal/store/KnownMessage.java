@@ -3,6 +3,7 @@ package dev.lanekeeper.engine.internal.store;
 import dev.lanekeeper.api.DedupKey;
 import dev.lanekeeper.engine.internal.message.MessageBody;
 import dev.lanekeeper.engine.internal.message.MessageKeys;
+import dev.lanekeeper.engine.internal.message.RawMessage;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Optional;
@@ -49,6 +50,23 @@ public record KnownMessage(
         body,
         Fate.ofLabel(row.getString("fate")),
         Optional.ofNullable(row.getString("result")));
+  }
+
+  /**
+   * Returns the row of a message that the current transaction applies, still without its result.
+   */
+  public static KnownMessage applied(IncomingMessage message) {
+    RawMessage raw = message.raw();
+    return new KnownMessage(
+        raw.topic(),
+        message.message().dedupKey(),
+        Optional.of(message.decoded().recordedType()),
+        raw.messageId(),
+        message.fingerprint(),
+        raw.content()::jsonFingerprint,
+        Optional.of(raw.content()),
+        Fate.APPLIED,
+        Optional.empty());
   }
 
   public static KnownMessage held(HeldMessage message) {

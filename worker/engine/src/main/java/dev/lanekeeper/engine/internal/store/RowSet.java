@@ -29,13 +29,21 @@ import org.jdbi.v3.core.statement.Update;
  */
 record RowSet<T>(String table, List<Column<T>> columns, Map<String, String> constants) {
 
-  /** Inserts the rows. Returns false if one exists, in which case the caller must roll back. */
-  boolean insert(Handle handle, Dialect dialect, List<T> rows) {
-    String ifAbsent = dialect.bindsArrays() ? " on conflict do nothing" : "";
-    return rows.isEmpty()
-        || SqlFailures.unlessDuplicate(
-            () ->
-                execute(handle, dialect, rows, "insert into %s (%s) %s" + ifAbsent) == rows.size());
+  /**
+   * Returns how many rows it has inserted. If one exists, PostgreSQL inserts the others, and other
+   * databases none.
+   */
+  int insert(Handle handle, Dialect dialect, List<T> rows) {
+    String insert = "insert into %s (%s) %s";
+    if (rows.isEmpty()) {
+      return 0;
+    }
+    if (dialect.bindsArrays()) {
+      return execute(handle, dialect, rows, insert + " on conflict do nothing");
+    }
+    return SqlFailures.unlessDuplicate(() -> execute(handle, dialect, rows, insert) == rows.size())
+        ? rows.size()
+        : 0;
   }
 
   /**

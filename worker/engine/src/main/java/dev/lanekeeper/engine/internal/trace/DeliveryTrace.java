@@ -8,10 +8,8 @@ import dev.lanekeeper.common.tracing.TracedMessage;
 import io.opentelemetry.api.common.AttributeKey;
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.context.Context;
-import io.opentelemetry.context.Scope;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /**
  * The trace of one delivery of a message, starting when the message is received. Immutable and
@@ -37,15 +35,9 @@ public final class DeliveryTrace {
     this.context = context;
   }
 
-  /** Runs work with this trace as the thread's current context. */
-  @SuppressWarnings("try") // The scope is never referenced; it only sets Context.current().
-  public <T> T within(Supplier<T> work) {
-    if (!spans.isEnabled()) {
-      return work.get();
-    }
-    try (Scope ignored = context.makeCurrent()) {
-      return work.get();
-    }
+  /** Returns the context with the receive span. */
+  Context context() {
+    return context;
   }
 
   /** Returns whether the message is traced. */

@@ -6,8 +6,11 @@ import dev.lanekeeper.common.tracing.TraceContext;
 import dev.lanekeeper.common.tracing.TracedMessage;
 import dev.lanekeeper.engine.internal.message.RawMessage;
 import io.opentelemetry.api.trace.Span;
+import io.opentelemetry.api.trace.SpanContext;
 import io.opentelemetry.context.Context;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -60,14 +63,29 @@ public final class MessageTraces {
   }
 
   /**
-   * Starts a processing span. Its parent is the thread's current span. If there is none, as for a
-   * held message, the parent is the trace context in the message's properties.
+   * Starts a processing span. Its parent is the delivery's span, or else the thread's current one.
+   * If there is none, as for a held message, the parent is the trace context in the message's
+   * properties.
    */
-  public Span process(RawMessage raw) {
-    Context current = Context.current();
+  public Span process(RawMessage raw, DeliveryTrace delivery) {
+    Context current = delivery.isEnabled() ? delivery.context() : Context.current();
     boolean delivered = Span.fromContext(current).getSpanContext().isValid();
     Context parent = delivered ? current : TraceContext.of(raw.properties());
     return spans.begin(Operation.PROCESS, parent, traced(raw));
+  }
+
+  /** Starts the span of a batch, with a link to each message's sender, or else to its delivery. */
+  public Span processBatch(List<RawMessage> messages, List<DeliveryTrace> deliveries) {
+    List<SpanContext> links = new ArrayList<>();
+    for (int i = 0; i < messages.size(); i++) {
+      SpanContext sender =
+          Span.fromContext(TraceContext.of(messages.get(i).properties())).getSpanContext();
+      links.add(
+          sender.isValid()
+              ? sender
+              : Span.fromContext(deliveries.get(i).context()).getSpanContext());
+    }
+    return spans.beginBatch(messages.get(0).topic(), consumerGroup, links);
   }
 
   private TracedMessage traced(RawMessage raw) {

@@ -17,6 +17,7 @@ import dev.lanekeeper.engine.internal.process.failure.HandlerTimeoutException;
 import dev.lanekeeper.engine.internal.store.FirstSequence;
 import dev.lanekeeper.engine.internal.store.MessageGroups;
 import dev.lanekeeper.testing.EachDatabase;
+import dev.lanekeeper.testing.Messages;
 import dev.lanekeeper.testing.ProcessingFixture;
 import java.time.Duration;
 import java.util.List;
@@ -127,15 +128,56 @@ class SharedTransactionTest {
   }
 
   @Test
-  void earlyDuplicateOrUndecodableMessageRollsBackAllMessages() {
+  void earlyConflictingOrUndecodableMessageRollsBackAllMessages() {
     assertThat(apply(sequenced("A", 1), sequenced("B", 2))).isFalse();
     assertThat(apply(sequenced("A", 1), with(sequenced("B", 1), "CE_source", ""))).isFalse();
     assertNothingCommitted();
 
     fixture.process(sequenced("B", 1));
-    assertThat(apply(sequenced("A", 1), sequenced("B", 1))).isFalse();
+    assertThat(apply(sequenced("A", 1), sequenced("B", 1, "{}"))).isFalse();
     assertThat(fixture.effects("A")).isEmpty();
     assertThat(fixture.effects("B")).containsExactly("1");
+  }
+
+  /**
+   * The first batch finds the duplicates when it inserts, and the second one looks for them first.
+   */
+  @Test
+  void duplicatesCommitWithTheirBatchAndReachNoHandler() {
+    fixture.process(unsequenced("A", "old"));
+    fixture.process(sequenced("B", 1));
+
+    for (int round = 2; round <= 3; round++) {
+      RawMessage fresh = unsequenced("A", "new-" + round);
+      fixture.processTogether(
+          List.of(
+              fresh,
+              unsequenced("A", "old"),
+              Messages.sentTo("a/0", round, fresh),
+              sequenced("B", 1),
+              sequenced("B", round)));
+    }
+    fixture.processTogether(List.of(sequenced("B", 2), sequenced("B", 3)));
+
+    assertThat(fixture.shared()).containsExactly(true, true, true);
+    assertThat(fixture.effects("A")).containsExactly("old", "new-2", "new-3");
+    assertThat(fixture.effects("B")).containsExactly("1", "2", "3");
+    assertThat(fixture.query("select queue_offset from settled_offset"))
+        .containsExactlyInAnyOrder("2", "3");
+    assertThat(fixture.query("select sum(times) from group_history")).containsExactly("8");
+    assertThat(fixture.resent()).hasSize(6);
+  }
+
+  @Test
+  void duplicateGetsTheResultOfItsOriginalInTheSameBatch() {
+    fixture.handlerDoes((message, handle) -> Optional.of("booked"));
+
+    assertThat(fixture.processTogether(List.of(sequenced("A", 1), sequenced("A", 1))))
+        .isInstanceOfSatisfying(
+            Outcome.WithDuplicates.class,
+            outcome ->
+                assertThat(outcome.duplicates().values())
+                    .containsExactly(new Outcome.Duplicate(Optional.of("booked"))));
   }
 
   @Test
@@ -213,7 +255,7 @@ class SharedTransactionTest {
     assertThat(fixture.runs()).isZero();
 
     fixture.process(unsequenced("D", "known"));
-    assertThat(excluded(sequenced("A", 1), unsequenced("D", "known"), sequenced("C", 1)))
+    assertThat(excluded(sequenced("A", 1), unsequenced("D", "known", "{}"), sequenced("C", 1)))
         .containsExactly("D");
 
     fixture.handlerDoes(failing("C"));
@@ -239,8 +281,8 @@ class SharedTransactionTest {
   }
 
   @Test
-  void copyWithinTheSameTransactionIsExcluded() {
-    assertThat(excluded(unsequenced("A", "x"), unsequenced("B", "y"), unsequenced("B", "y")))
+  void conflictingCopyWithinTheSameTransactionIsExcluded() {
+    assertThat(excluded(unsequenced("A", "x"), unsequenced("B", "y"), unsequenced("B", "y", "{}")))
         .containsExactly("B");
     assertNothingCommitted();
   }

@@ -10,6 +10,8 @@ import dev.lanekeeper.common.Listeners;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.common.tracing.SendSpan;
 import dev.lanekeeper.common.tracing.TracedMessage;
+import dev.lanekeeper.engine.internal.lane.Batch;
+import dev.lanekeeper.engine.internal.lane.DeliveredMessage;
 import dev.lanekeeper.engine.internal.lane.LaneScheduler;
 import dev.lanekeeper.engine.internal.lane.LaneSettings;
 import dev.lanekeeper.engine.internal.message.RawMessage;
@@ -32,6 +34,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -139,6 +142,60 @@ class TraceTest {
   }
 
   @Test
+  void eachMessageOfASharedTransactionKeepsItsSpan() {
+    List<String> handlerTraces = new ArrayList<>();
+    fixture.handlerDoes(
+        (message, handle) -> {
+          handlerTraces.add(Span.current().getSpanContext().getTraceId());
+          return Optional.empty();
+        });
+
+    List<SpanData> spans = receiveTogether();
+
+    List<String> senderTraces = named("send test").stream().map(SpanData::getTraceId).toList();
+    assertThat(handlerTraces).containsExactly(senderTraces.get(1), senderTraces.get(0));
+    assertThat(spans)
+        .map(SpanData::getParentSpanId)
+        .hasSameElementsAs(named("receive test").stream().map(SpanData::getSpanId).toList());
+  }
+
+  @Test
+  void batchHandlerGetsOneSpanWithLinks() {
+    fixture.useBatchHandler(
+        (messages, handle) -> handlerSpanId.set(Span.current().getSpanContext().getSpanId()));
+
+    List<SpanData> spans = receiveTogether();
+
+    assertThat(spans).map(SpanData::getSpanId).containsExactly(handlerSpanId.get());
+    assertThat(spans.get(0).getLinks())
+        .map(link -> link.getSpanContext().getSpanId())
+        .isEqualTo(named("send test").stream().map(SpanData::getSpanId).toList());
+  }
+
+  /** Returns the processing spans of two messages that have shared a transaction. */
+  private List<SpanData> receiveTogether() {
+    fixture.traced(traces);
+    fixture.setMessagesPerTransaction(8);
+    Batch batch =
+        lanes()
+            .submit(
+                Stream.of("B", "A")
+                    .map(group -> sent(sequenced(group, 1)))
+                    .map(
+                        raw ->
+                            new DeliveredMessage(
+                                raw, () -> true, traces.received(raw, traces.now())))
+                    .toList());
+    await().atMost(TIMEOUT).until(batch::hasEnded);
+    assertThat(fixture.shared()).containsExactly(true);
+    return named("process test");
+  }
+
+  private List<SpanData> named(String name) {
+    return recorded.ended().stream().filter(span -> span.getName().equals(name)).toList();
+  }
+
+  @Test
   void nothingIsTracedWhenTracingIsOff() throws InterruptedException {
     receive(sequenced("A", 1), MessageTraces.OFF);
     assertThat(fixture.effects("A")).containsExactly("1");
@@ -181,17 +238,19 @@ class TraceTest {
     assertThat(receiver.close(TIMEOUT, TIMEOUT)).isTrue();
   }
 
+  private LaneScheduler lanes() {
+    return new LaneScheduler(
+        ProcessingFixture.CONSUMER_GROUP,
+        LaneSettings.STRICT,
+        fixture.processing(),
+        new CrashDetection(System::nanoTime),
+        threads,
+        timer,
+        timer::nanoTime,
+        fatal::add);
+  }
+
   private SimpleReceiver receiver(MessageTraces messageTraces) {
-    LaneScheduler lanes =
-        new LaneScheduler(
-            ProcessingFixture.CONSUMER_GROUP,
-            LaneSettings.STRICT,
-            fixture.processing(),
-            new CrashDetection(System::nanoTime),
-            threads,
-            timer,
-            timer::nanoTime,
-            fatal::add);
-    return ScriptedReceiver.create(lanes, timer, Listeners.of(), messageTraces, fatal::add);
+    return ScriptedReceiver.create(lanes(), timer, Listeners.of(), messageTraces, fatal::add);
   }
 }
