@@ -30,6 +30,7 @@ import java.util.stream.Stream;
 import org.apache.rocketmq.common.message.Message;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -64,6 +65,7 @@ class SwitchIT {
     broker.createGroup(topic, false);
   }
 
+  @Tag("basic")
   @Test
   void eachShapeWritesTheSameRowsAsUnderRocketMqSpring() throws Exception {
     for (String shape : Stream.concat(SHAPES.stream(), Stream.of("disabled", "two")).toList()) {

@@ -109,9 +109,7 @@ class ProcessorTest {
     assertThat(fixture.query("select why || ' ' || status from held_message"))
         .containsExactly("conflict dead");
     assertThat(fixture.query("select last_error from held_message").get(0))
-        .contains("same dedup key")
-        .contains(fixture.query("select fingerprint from inbox").get(0))
-        .contains(fixture.query("select fingerprint from held_message").get(0));
+        .contains("same dedup key", "the bodies differ at \"/amount\"");
   }
 
   @Test

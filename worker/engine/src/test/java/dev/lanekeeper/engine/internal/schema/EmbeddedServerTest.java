@@ -26,10 +26,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import org.jdbi.v3.core.JdbiException;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An embedded H2 runs one transaction at a time, including those of clients of its TCP server. */
+@Tag("ci")
 class EmbeddedServerTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
 

@@ -17,9 +17,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Every wait for the database, or for another worker's transaction, has a timeout. */
+@Tag("ci")
 class TimeoutsTest {
   private static final int CONNECTIONS = 3;
 
