@@ -511,6 +511,16 @@ class PullModeIT {
         programs.run(database, PULL, "--sql-filter=a = = 1"),
         78,
         "--sql-filter is not valid SQL92");
+    assertFails(
+        programs.run(database, PULL, "--preflight=off", "--sql-filter=a = = 1"),
+        78,
+        "--sql-filter is not valid SQL92");
+    broker.createGroup("pull-errors-simple", true);
+    assertFails(
+        new Programs(folder, broker, "pull-errors", "pull-errors-simple")
+            .run(database, nameServer, "--sql-filter=a = = 1"),
+        78,
+        "--sql-filter is not valid SQL92");
     try (ClosedPort closed = new ClosedPort()) {
       assertFails(
           programs.run(database, PULL, "--name-server=" + closed.address()),

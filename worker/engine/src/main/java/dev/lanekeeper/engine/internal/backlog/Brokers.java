@@ -163,7 +163,7 @@ public final class Brokers {
         new RemotingConnection(
             address,
             REQUEST_TIMEOUT,
-            fields -> nameServers.sign(nameServers.inNamespace(fields), new byte[0]))) {
+            (fields, body) -> nameServers.sign(nameServers.inNamespace(fields), body))) {
       return query.request(broker, queues, connection);
     } catch (IOException cause) {
       throw new IOException(
@@ -180,7 +180,8 @@ public final class Brokers {
     IOException failure = new IOException("no NameServer is configured");
     for (Endpoints.Address nameServer : nameServers.endpoints().addresses()) {
       try (RemotingConnection connection =
-          new RemotingConnection(nameServer, REQUEST_TIMEOUT, nameServers::inNamespace)) {
+          new RemotingConnection(
+              nameServer, REQUEST_TIMEOUT, (given, body) -> nameServers.inNamespace(given))) {
         return requireSuccess(connection.request(code, fields)).json();
       } catch (IOException cause) {
         failure = new IOException("NameServer " + nameServer + ": " + cause.getMessage(), cause);

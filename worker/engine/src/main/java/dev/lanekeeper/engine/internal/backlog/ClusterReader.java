@@ -1,5 +1,6 @@
 package dev.lanekeeper.engine.internal.backlog;
 
+import dev.lanekeeper.api.internal.JsonTrees;
 import dev.lanekeeper.common.broker.ClientFailure;
 import dev.lanekeeper.common.broker.GroupSettings;
 import dev.lanekeeper.common.broker.NameServers;
@@ -13,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
  * Reads a consumer group's settings from every broker of a topic's cluster. All brokers matter,
@@ -27,6 +29,8 @@ public final class ClusterReader {
   private static final int GET_ALL_GROUPS = 201;
 
   private static final int GET_CONSUMERS = 38;
+  private static final int CHECK_CLIENT_CONFIG = 46;
+  private static final int SUBSCRIPTION_PARSE_FAILED = 23;
 
   private final Brokers brokers;
   private final Offsets offsets;
@@ -76,6 +80,37 @@ public final class ClusterReader {
     return brokers.request(
         (broker, queues, connection) ->
             BrokerConfig.read(connection).allowsSqlFilters() ? List.of() : List.of(broker));
+  }
+
+  /**
+   * Returns what the brokers object to in the syntax of an SQL92 filter.
+   *
+   * @throws IOException if a broker is unreachable
+   */
+  public Optional<String> syntaxError(String filter) throws IOException {
+    byte[] body =
+        JsonTrees.STANDARD.bytes(
+            JsonNodeFactory.instance
+                .objectNode()
+                .put("group", consumerGroup)
+                .set(
+                    "subscriptionData",
+                    JsonTrees.object(
+                        Map.of(
+                            "topic",
+                            offsets.topic(),
+                            "subString",
+                            filter,
+                            "expressionType",
+                            "SQL92"))));
+    return brokers
+        .request(
+            (broker, queues, connection) ->
+                List.of(connection.request(CHECK_CLIENT_CONFIG, Map.of(), body)))
+        .stream()
+        .filter(response -> response.code() == SUBSCRIPTION_PARSE_FAILED)
+        .map(response -> response.remark().lines().findFirst().orElse(""))
+        .findFirst();
   }
 
   /** Returns the topic's route. Asks only the NameServer. */

@@ -13,7 +13,6 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.Map;
-import java.util.function.UnaryOperator;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.json.JsonFactory;
 import tools.jackson.core.json.JsonReadFeature;
@@ -36,8 +35,13 @@ public final class RemotingConnection implements AutoCloseable {
           JsonFactory.builder().enable(JsonReadFeature.ALLOW_UNQUOTED_PROPERTY_NAMES).build());
 
   private final Socket socket = new Socket();
-  private final UnaryOperator<Map<String, String>> signer;
+  private final Signer signer;
   private int requestId;
+
+  /** Returns the fields of a request with those that authenticate it. */
+  interface Signer {
+    Map<String, String> sign(Map<String, String> fields, byte[] body);
+  }
 
   /**
    * Opens the connection.
@@ -45,8 +49,7 @@ public final class RemotingConnection implements AutoCloseable {
    * @param timeout the timeout for connecting and for each response
    * @param signer signs the fields of each request
    */
-  RemotingConnection(
-      Endpoints.Address address, Duration timeout, UnaryOperator<Map<String, String>> signer)
+  RemotingConnection(Endpoints.Address address, Duration timeout, Signer signer)
       throws IOException {
     this.signer = signer;
     int millis = (int) timeout.toMillis();
@@ -78,6 +81,10 @@ public final class RemotingConnection implements AutoCloseable {
 
   /** Sends a request and waits for its response. */
   public Response request(int code, Map<String, String> fields) throws IOException {
+    return request(code, fields, new byte[0]);
+  }
+
+  Response request(int code, Map<String, String> fields, byte[] body) throws IOException {
     requestId++;
 
     byte[] header =
@@ -89,11 +96,12 @@ public final class RemotingConnection implements AutoCloseable {
                 .put("version", 0)
                 .put("opaque", requestId)
                 .put("flag", 0)
-                .set("extFields", JsonTrees.object(signer.apply(fields))));
+                .set("extFields", JsonTrees.object(signer.sign(fields, body))));
     DataOutputStream out = new DataOutputStream(new BufferedOutputStream(socket.getOutputStream()));
-    out.writeInt(4 + header.length);
+    out.writeInt(4 + header.length + body.length);
     out.writeInt(header.length);
     out.write(header);
+    out.write(body);
     out.flush();
     return read(new DataInputStream(socket.getInputStream()));
   }

@@ -4,10 +4,12 @@ import dev.lanekeeper.engine.internal.backlog.ClusterReader;
 import dev.lanekeeper.engine.internal.store.consumer.Mode;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 
 /**
- * Checks that the topic's brokers allow SQL92 filters. A broker refuses only pulls without that
- * setting (see {@code PullMessageProcessor} in RocketMQ 5.5.0), so other modes get a warning.
+ * Checks that the topic's brokers allow SQL92 filters, and can read this one. A broker refuses only
+ * pulls without that setting (see {@code PullMessageProcessor} in RocketMQ 5.5.0), so other modes
+ * get a warning.
  */
 record SqlFilterCheck(CheckContext context) implements Check {
   private static final String NAME = "SQL filter";
@@ -25,10 +27,17 @@ record SqlFilterCheck(CheckContext context) implements Check {
       return List.of(unknown("only a NameServer leads to the brokers' settings", "--name-server"));
     }
     try {
-      List<String> refusing =
-          new ClusterReader(context.nameServers().get(), context.topic(), context.consumerGroup())
-              .withoutSqlFilters();
-      return List.of(evaluate(refusing, context.mode()));
+      ClusterReader cluster =
+          new ClusterReader(context.nameServers().get(), context.topic(), context.consumerGroup());
+      Optional<String> syntaxError = cluster.syntaxError(context.filter().getExpression());
+      if (syntaxError.isPresent()) {
+        return List.of(
+            error(
+                "--sql-filter is not valid SQL92; the broker reports: " + syntaxError.get(),
+                "nothing can be received",
+                "correct the expression, as in region = 'eu' AND amount > 10"));
+      }
+      return List.of(evaluate(cluster.withoutSqlFilters(), context.mode()));
     } catch (IOException failure) {
       return List.of(
           unknown(
@@ -50,6 +59,9 @@ record SqlFilterCheck(CheckContext context) implements Check {
   }
 
   private Finding unknown(String reason, String remedy) {
-    return note("not known: " + reason, "the brokers need enablePropertyFilter=true", remedy);
+    return note(
+        "not known: " + reason,
+        "the brokers need enablePropertyFilter=true, and a wrong expression looks like an outage",
+        remedy);
   }
 }

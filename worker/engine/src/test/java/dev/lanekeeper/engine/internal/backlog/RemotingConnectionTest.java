@@ -11,7 +11,6 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.Map;
-import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
 class RemotingConnectionTest {
@@ -24,7 +23,7 @@ class RemotingConnectionTest {
                 new Endpoints.Address(
                     server.getInetAddress().getHostAddress(), server.getLocalPort()),
                 Duration.ofSeconds(30),
-                UnaryOperator.identity());
+                (fields, body) -> fields);
         Socket accepted = server.accept()) {
       DataOutputStream response = new DataOutputStream(accepted.getOutputStream());
       response.writeInt(Integer.BYTES + header.length + 100);
