@@ -18,6 +18,10 @@ final class StatementTranslator implements TemplateEngine.Parsing {
 
   private static final Pattern TEMPLATE_SYNTAX = Pattern.compile("<\\w|\\\\");
 
+  /** Statements can name an index for MariaDB and MySQL. The other databases take no hints. */
+  private static final Pattern INDEX_HINT = Pattern.compile(" force index \\(\\w+\\)");
+
+  private final boolean keepsHints;
   private final UnaryOperator<String> syntax;
   private final Optional<TableQualifier> qualifier;
 
@@ -32,6 +36,7 @@ final class StatementTranslator implements TemplateEngine.Parsing {
 
   StatementTranslator(
       DatabaseProduct product, Optional<SchemaName> schema, UnaryOperator<String> syntax) {
+    this.keepsHints = product == DatabaseProduct.MARIADB;
     this.syntax = syntax;
     this.qualifier = schema.map(name -> new TableQualifier(product, name));
   }
@@ -48,6 +53,6 @@ final class StatementTranslator implements TemplateEngine.Parsing {
 
   String translate(String sql) {
     String qualified = qualifier.map(tables -> tables.qualify(sql)).orElse(sql);
-    return syntax.apply(qualified);
+    return syntax.apply(keepsHints ? qualified : INDEX_HINT.matcher(qualified).replaceAll(""));
   }
 }

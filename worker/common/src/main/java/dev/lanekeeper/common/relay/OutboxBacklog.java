@@ -9,6 +9,8 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 import org.jdbi.v3.core.statement.Query;
@@ -25,17 +27,13 @@ public record OutboxBacklog(
   /** Twice the default lease, so that the takeover from a crashed relay is not reported. */
   private static final Duration STUCK_AFTER = Duration.ofMinutes(1);
 
-  private static final String TOPICS =
-      """
-      select distinct topic
-        from outbox
-       where sent_at is null
-      """;
+  /** One lookup for each topic. A {@code select distinct} may read every row. */
+  private static final String NEXT_TOPIC = "select min(topic) from outbox where topic > :previous";
 
   private static final String OLDEST =
       """
       select written_at, current_timestamp as now
-        from outbox
+        from outbox force index (outbox_by_state)
        where topic = :topic
          and sent_at is null
        order by number
@@ -45,7 +43,7 @@ public record OutboxBacklog(
   private static final String COUNT =
       """
       select count(*)
-        from outbox
+        from outbox force index (outbox_by_state)
        where topic = :topic
          and sent_at is null
       """;
@@ -63,11 +61,14 @@ public record OutboxBacklog(
 
   private record Failures(long failedSends, String lastError) {}
 
-  /** Reads the topics that have unsent rows, sorted by name. Needs one statement if none has. */
+  /**
+   * Reads the topics that have unsent rows, sorted by name. Needs one statement if the outbox is
+   * empty.
+   */
   public static List<OutboxBacklog> read(Jdbi jdbi) {
     return jdbi.withHandle(
         handle ->
-            topics(handle).stream()
+            allTopics(handle).stream()
                 .sorted()
                 .flatMap(
                     topic -> oldest(handle, topic).map(row -> read(handle, topic, row)).stream())
@@ -91,7 +92,17 @@ public record OutboxBacklog(
 
   /** Returns the topics that have unsent rows. */
   static List<String> topics(Handle handle) {
-    return handle.createQuery(TOPICS).mapTo(String.class).list();
+    return allTopics(handle).stream().filter(topic -> oldest(handle, topic).isPresent()).toList();
+  }
+
+  /** Returns the topics that have any rows. */
+  public static List<String> allTopics(Handle handle) {
+    Function<String, Optional<String>> after =
+        previous ->
+            handle.createQuery(NEXT_TOPIC).bind("previous", previous).mapTo(String.class).findOne();
+    return Stream.iterate(after.apply(""), Optional::isPresent, topic -> topic.flatMap(after))
+        .map(Optional::orElseThrow)
+        .toList();
   }
 
   static Optional<Oldest> oldest(Handle handle, String topic) {

@@ -1,5 +1,6 @@
 package dev.lanekeeper.common.relay;
 
+import dev.lanekeeper.common.jdbc.IndexScans;
 import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
@@ -10,8 +11,9 @@ import org.jdbi.v3.core.statement.PreparedBatch;
 
 /**
  * Deletes sent outbox rows in small batches once their retention has expired by the database's
- * clock. Each group's last sent sequence number is kept. A separate query selects the rows, because
- * H2 2.5 deleted one row too many when the row limit was in a subquery of the delete. Thread-safe.
+ * clock. It keeps each group's last sent sequence number. A separate query selects the rows,
+ * because H2 2.5 deleted one row too many when the row limit was in a subquery of the delete.
+ * Thread-safe.
  */
 record OutboxPurge(String topic, Duration retention) {
 
@@ -26,7 +28,7 @@ record OutboxPurge(String topic, Duration retention) {
   private static final String FIND =
       """
       select message_group, sequence
-        from outbox
+        from outbox force index (outbox_by_state)
        where topic = :topic
          and sent_at < :before
        order by sent_at
@@ -39,14 +41,15 @@ record OutboxPurge(String topic, Duration retention) {
        where topic = :topic
          and message_group = :message_group
          and sequence = :sequence
-         and sent_at < :before
+         and (sent_at < :before) is true
       """;
 
   private record Key(String messageGroup, long sequence) {}
 
   /** Removes one batch; returns its size. */
   int purge(Handle handle) {
-    return handle.inTransaction(
+    return IndexScans.call(
+        handle,
         transaction -> {
           Instant now = transaction.createQuery(NOW).mapTo(Instant.class).one();
           Timestamp before = Timestamp.from(now.minus(retention));

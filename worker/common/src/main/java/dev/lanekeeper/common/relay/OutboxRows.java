@@ -1,5 +1,6 @@
 package dev.lanekeeper.common.relay;
 
+import dev.lanekeeper.common.jdbc.IndexScans;
 import dev.lanekeeper.common.jdbc.Rows;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -15,31 +16,34 @@ import org.jdbi.v3.core.statement.Query;
 
 /** Reads unsent rows from the outbox. Thread-safe. */
 record OutboxRows(String topic) {
+  /** The last sent sequence number in the group of the row {@code unsent}. */
+  static final String LAST_SENT =
+      """
+      coalesce((select sent.last_sequence
+                  from outbox_sent sent
+                 where sent.topic = unsent.topic and sent.message_group = unsent.message_group), 0)
+      """;
+
+  /** With joins instead of scalar subqueries, a planner may read and sort the whole backlog. */
   private static final String UNSENT =
       """
-      select unsent.number, unsent.message_group, unsent.sequence, unsent.source, unsent.event_id,
-             unsent.type, unsent.subject, unsent.event_time, unsent.content_type, unsent.tag,
-             unsent.last_in_sequence, unsent.trace_parent, unsent.body,
-             sent.last_sequence as last_sent
-        from outbox unsent
-        left join outbox_sent sent
-          on sent.topic = unsent.topic
-         and sent.message_group = unsent.message_group
-       where unsent.topic = :topic
-         and unsent.sent_at is null
-         and unsent.number > :after
-         and unsent.sequence > coalesce(sent.last_sequence, 0)
-         and unsent.sequence <= coalesce(sent.last_sequence, 0) + :page
-         and unsent.message_group not in (<excluded>)
-         and exists (select 1
-                       from outbox head
-                      where head.topic = unsent.topic
-                        and head.message_group = unsent.message_group
-                        and head.sequence = coalesce(sent.last_sequence, 0) + 1
-                        and head.sent_at is null)
-       order by unsent.number
+      select number, message_group, sequence, source, event_id, type, subject, event_time,
+             content_type, tag, last_in_sequence, trace_parent, body, LAST_SENT as last_sent
+        from outbox unsent force index (outbox_by_state)
+       where topic = :topic
+         and sent_at is null
+         and number > :after
+         and message_group not in (<excluded>)
+         and (select head.sent_at is null
+                     and unsent.sequence - head.sequence between 0 and :page - 1
+                from outbox head force index (primary)
+               where head.topic = unsent.topic
+                 and head.message_group = unsent.message_group
+                 and head.sequence = LAST_SENT + 1)
+       order by number
        fetch first :page rows only
-      """;
+      """
+          .replace("LAST_SENT", LAST_SENT);
 
   private static final String IS_UNSENT =
       """
@@ -48,7 +52,7 @@ record OutboxRows(String topic) {
        where topic = :topic
          and message_group = :message_group
          and sequence = :sequence
-         and sent_at is null
+         and (sent_at is null) is true
       """;
 
   /** The JDBC fetch size is small because bodies may be large. */
@@ -73,7 +77,8 @@ record OutboxRows(String topic) {
    * @param excluded the message groups to omit
    */
   List<OutboxRow> unsent(Handle handle, long after, int page, Collection<String> excluded) {
-    return handle.inTransaction(
+    return IndexScans.call(
+        handle,
         transaction -> {
           List<OutboxRow> rows = new ArrayList<>();
           long bytes = 0;

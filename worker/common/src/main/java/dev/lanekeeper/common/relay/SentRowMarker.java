@@ -14,6 +14,7 @@ import org.jdbi.v3.core.statement.PreparedBatch;
  * (ops/adr/0006). Thread-safe.
  */
 record SentRowMarker(String topic) {
+  /** {@code is true} keeps the condition from selecting the index of all unsent rows. */
   private static final String MARK =
       """
       update outbox
@@ -21,7 +22,7 @@ record SentRowMarker(String topic) {
        where topic = :topic
          and message_group = :message_group
          and sequence = :sequence
-         and sent_at is null
+         and (sent_at is null) is true
       """;
 
   private static final String BEGIN_GROUP =

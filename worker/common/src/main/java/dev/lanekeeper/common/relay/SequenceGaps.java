@@ -16,16 +16,15 @@ final class SequenceGaps {
   private static final String WAITING =
       """
       select count(*) as message_groups, coalesce(min(missing), 0) as first_missing
-        from (select coalesce(sent.last_sequence, 0) + 1 as missing
-                from outbox unsent
-                left join outbox_sent sent
-                  on sent.topic = unsent.topic
-                 and sent.message_group = unsent.message_group
-               where unsent.topic = :topic
-                 and unsent.sent_at is null
-               group by unsent.message_group, sent.last_sequence
-              having min(unsent.sequence) > coalesce(sent.last_sequence, 0) + 1) waiting
-      """;
+        from (select first_unsent, LAST_SENT + 1 as missing
+                from (select topic, message_group, min(sequence) as first_unsent
+                        from outbox force index (outbox_by_state)
+                       where topic = :topic
+                         and sent_at is null
+                       group by topic, message_group) unsent) heads
+       where first_unsent > missing
+      """
+          .replace("LAST_SENT", OutboxRows.LAST_SENT);
 
   private final String topic;
   private GapCount latestCount = new GapCount(0, 0);
