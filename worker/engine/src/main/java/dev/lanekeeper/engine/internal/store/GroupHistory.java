@@ -1,6 +1,7 @@
 package dev.lanekeeper.engine.internal.store;
 
 import dev.lanekeeper.engine.internal.message.ErrorText;
+import java.util.Optional;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.Update;
 
@@ -26,19 +27,16 @@ public final class GroupHistory {
              sequence = :sequence,
              attempts = :attempts,
              last_at = current_timestamp
-       where number = (select number
-                         from (select max(number) as number
-                                 from group_history
-      """
-          + OF_GROUP
-          + """
-                              ) newest)
+       where number = :number
          and event = :event
          and why = :why
          and error = :error
-             and (event <> 'failed' or (source = :source and event_id = :event_id))
+         and (event <> 'failed' or (source = :source and event_id = :event_id))
          and first_at > current_timestamp - interval '1' hour
       """;
+
+  /** As a subquery of the update, this would make MariaDB read the whole table. */
+  private static final String NEWEST = "select max(number) from group_history" + OF_GROUP;
 
   private static final String INSERT =
       """
@@ -86,10 +84,15 @@ public final class GroupHistory {
       int times) {
     boolean counted =
         event.isAggregated()
-            && bind(handle.createUpdate(COUNT), message, event, why, attempts, error)
-                    .bind("times", times)
-                    .execute()
-                > 0;
+            && newest(handle, message.key())
+                .map(
+                    number ->
+                        bind(handle.createUpdate(COUNT), message, event, why, attempts, error)
+                                .bind("number", number)
+                                .bind("times", times)
+                                .execute()
+                            > 0)
+                .orElse(false);
     if (!counted) {
       bind(handle.createUpdate(INSERT), message, event, why, attempts, error)
           .bind("times", times)
@@ -111,6 +114,10 @@ public final class GroupHistory {
         .bind("times", 1)
         .execute();
     deleteOldest(handle, key);
+  }
+
+  private static Optional<Long> newest(Handle handle, GroupKey key) {
+    return Columns.bindGroup(handle.createQuery(NEWEST), key).mapTo(Long.class).findOne();
   }
 
   private static void deleteOldest(Handle handle, GroupKey key) {
