@@ -246,6 +246,14 @@ groups:
           summary: "{{ $labels.instance }}: {{ $value }} threads wait for a database connection"
           runbook: ops/README.md#threads-wait-for-a-connection
 
+      - alert: LanekeeperPurgeBehind
+        expr: max by (job) (lanekeeper_purge_lag_seconds) > 3600
+        for: 30m
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.job }}: rows that expired {{ $value | humanizeDuration }} ago are still stored"
+          runbook: ops/README.md#the-purge-is-behind
+
       - alert: LanekeeperOutboxStuck
         expr: max by (job) (lanekeeper_outbox_oldest_seconds) > 60
         for: 4m

@@ -526,6 +526,21 @@ tests:
             exp_annotations:
               summary: "one: 3 threads wait for a database connection"
               runbook: ops/README.md#threads-wait-for-a-connection
+  - name: LanekeeperPurgeBehind
+    interval: 1m
+    input_series:
+      - series: 'lanekeeper_purge_lag_seconds{job="lanekeeper", instance="one"}'
+        values: '7200x40'
+      - series: 'lanekeeper_purge_lag_seconds{job="catching-up", instance="two"}'
+        values: '7200-180x40'
+    alert_rule_test:
+      - eval_time: 35m
+        alertname: LanekeeperPurgeBehind
+        exp_alerts:
+          - exp_labels: {severity: ticket, job: lanekeeper}
+            exp_annotations:
+              summary: "lanekeeper: rows that expired 2h 0m 0s ago are still stored"
+              runbook: ops/README.md#the-purge-is-behind
   - name: LanekeeperOutboxStuck
     interval: 1m
     input_series:

@@ -80,6 +80,13 @@ final class RelayOptions {
   private Duration retention = Duration.ZERO;
 
   @Option(
+      names = "--outbox-group-retention",
+      paramLabel = "DURATION",
+      description =
+          "How long to keep the sequence counter of a group after its last row was deleted. A group that returns later starts at 1 again, which its consumers may refuse. Default: for ever.")
+  private @Nullable Duration groupRetention;
+
+  @Option(
       names = "--until-idle",
       paramLabel = "DURATION",
       description =
@@ -120,6 +127,14 @@ final class RelayOptions {
         "--orderly needs --name-server, because a proxy chooses the queues itself");
     problems.throwIfAny();
     return RelaySettings.checked(
-        "--", topic, selector(), batch, poll, lease, retention, Optional.ofNullable(untilIdle));
+        "--",
+        topic,
+        selector(),
+        batch,
+        poll,
+        lease,
+        retention,
+        Optional.ofNullable(groupRetention),
+        Optional.ofNullable(untilIdle));
   }
 }

@@ -215,6 +215,7 @@ class EmbeddedOutboxTest {
                         NEVER,
                         NEVER,
                         Optional.empty(),
+                        Optional.empty(),
                         Optional.empty())),
             System::nanoTime);
     relay.start();

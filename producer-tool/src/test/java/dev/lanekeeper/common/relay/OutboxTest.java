@@ -9,6 +9,7 @@ import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.producer.RecordingSender;
 import dev.lanekeeper.producer.cli.ReconnectingOutbox;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
@@ -138,5 +139,57 @@ class OutboxTest {
           .isInstanceOf(ProgramException.class)
           .hasMessageContaining("has no outbox; create it: java -jar worker.jar migrate --db ");
     }
+  }
+
+  @Test
+  void busyRelayDeletesOldRows() throws Exception {
+    fixture.write("A", 1);
+    fixture.relay("r", 1).run();
+    outbox.execute("update outbox set sent_at = timestamp '2020-01-01 00:00:00'");
+    fixture.write("B", 2);
+    List<String> beforeTheLastRow = new ArrayList<>();
+    sender.after(
+        3, () -> beforeTheLastRow.addAll(outbox.query("select message_group from outbox")));
+
+    fixture.relay("r", 1).run();
+
+    assertThat(beforeTheLastRow).containsExactly("B", "B");
+  }
+
+  @Test
+  void onlyAGroupThatStayedIdleForItsRetentionStartsAgainAtOne() throws Exception {
+    List<String> groups = List.of("idle", "returned", "writing");
+    outbox.migrateForGroupRetention();
+    fixture.setGroupRetention(Duration.ofDays(30));
+    groups.forEach(group -> fixture.write(group, 1));
+    sendAndExpireRows();
+    fixture.relay("r", 10).run();
+    assertThat(outbox.query("select message_group from outbox_group")).hasSize(3);
+    fixture.write("returned", 1);
+    fixture.mark(fixture.unsent());
+    outbox.execute("delete from outbox");
+    outbox.execute("update outbox_sent set idle_since = idle_since - interval '31' day");
+
+    outbox
+        .elsewhere()
+        .useTransaction(
+            application -> {
+              TestOutbox.write(application, "writing", "{}");
+              fixture.relay("r", 10).run();
+            });
+
+    assertThat(outbox.query("select message_group from outbox_sent"))
+        .containsExactlyInAnyOrder("returned", "writing");
+    sender.forget();
+    groups.forEach(group -> fixture.write(group, 1));
+    fixture.relay("r", 10).run();
+    assertThat(sender.names())
+        .containsExactlyInAnyOrder("idle 1", "returned 3", "writing 2", "writing 3");
+  }
+
+  private void sendAndExpireRows() throws InterruptedException {
+    fixture.mark(fixture.unsent());
+    outbox.execute("update outbox set sent_at = timestamp '2020-01-01 00:00:00'");
+    fixture.relay("r", 10).run();
   }
 }

@@ -29,6 +29,8 @@ final class RelayFixture implements AutoCloseable {
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final AtomicLong skippedNanos = new AtomicLong();
 
+  private Optional<Duration> groupRetention = Optional.empty();
+
   RelayFixture(DatabaseProduct product) {
     outbox = new TestOutbox(product);
   }
@@ -43,6 +45,10 @@ final class RelayFixture implements AutoCloseable {
 
   ExecutorService threads() {
     return threads;
+  }
+
+  void setGroupRetention(Duration time) {
+    groupRetention = Optional.of(time);
   }
 
   void write(String group, int rows) {
@@ -86,6 +92,7 @@ final class RelayFixture implements AutoCloseable {
             Duration.ofMillis(20),
             Duration.ofSeconds(30),
             Optional.of(Duration.ofDays(7)),
+            groupRetention,
             Optional.of(idleTime));
     return new Relay(
         new ReconnectingOutbox(outbox.settings(1)),

@@ -78,6 +78,13 @@ final class TestOutbox implements AutoCloseable {
     }
   }
 
+  /** Adds the columns that only the deletion of groups needs. */
+  void migrateForGroupRetention() {
+    run(
+        "../sql/%s/V27_5__idle_outbox_groups.sql"
+            .formatted(database.product() == DatabaseProduct.MARIADB ? "mariadb" : "common"));
+  }
+
   private void run(String file) {
     try {
       String script = Files.readString(Path.of(file)).replace("${collation}", "utf8mb4_nopad_bin");

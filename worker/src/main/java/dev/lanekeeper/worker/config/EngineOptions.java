@@ -155,7 +155,10 @@ public final class EngineOptions {
                 "How long to keep the record of an applied message. After that, the worker recognizes a repeated message only by its sequence number. A repeated message without a sequence number is applied again. Default: ${DEFAULT-VALUE}."),
         option(EngineSetting.GROUP_RETENTION, "DURATION", Section.RARE)
             .description(
-                "How long to keep the record of a message group that has ended. Other groups are kept forever. Default: ${DEFAULT-VALUE}."),
+                "How long to keep the record of a message group that has ended, or that is idle and has no sequence numbers. Default: ${DEFAULT-VALUE}."),
+        option(EngineSetting.SEQUENCE_RETENTION, "DURATION", Section.RARE)
+            .description(
+                "How long to keep an idle open group that has sequence numbers. After that, its old messages can be applied again, and its next message waits for the first number. Default: for ever."),
         option(EngineSetting.REDELIVERY_HORIZON, "DURATION", Section.RARE)
             .description(
                 "How long after the first delivery a message can arrive again. No retention time may be shorter. Increase it if the broker keeps messages for longer than 72 hours (fileReservedTime). Default: ${DEFAULT-VALUE}."));

@@ -24,6 +24,7 @@ class RetentionOptionsTest {
   @Test
   void retentionShorterThanTheRedeliveryHorizonIsRefused() {
     assertRefused("--inbox-retention 3 d 23 h", retention("--inbox-retention", "95h"));
+    assertRefused("--sequence-retention 1 d", retention("--sequence-retention", "1d"));
     assertRefused(
         "--group-retention 7 d",
         retention(

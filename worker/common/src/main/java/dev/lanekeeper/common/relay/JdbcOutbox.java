@@ -111,7 +111,7 @@ public final class JdbcOutbox implements Outbox {
               + message
               + " without a transaction; send it in the transaction that changes your data");
     }
-    updateGroup(transaction, beginGroup, message);
+
     long sequence = lockGroup(transaction, message) + 1;
     String id = message.id();
     while (EventIds.isDerived(id)) {
@@ -164,11 +164,12 @@ public final class JdbcOutbox implements Outbox {
   }
 
   private long lockGroup(Connection transaction, OutboxMessage message) throws SQLException {
+    updateGroup(transaction, beginGroup, message);
     try (PreparedStatement statement = transaction.prepareStatement(lockGroup)) {
       bindGroup(statement, message);
       try (ResultSet row = statement.executeQuery()) {
-        row.next();
-        return row.getLong("last_sequence");
+        // The relay may have deleted an idle group between the two statements.
+        return row.next() ? row.getLong("last_sequence") : lockGroup(transaction, message);
       }
     }
   }

@@ -8,22 +8,28 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The periodic tasks that the outbox relay runs while it has nothing to send: purging old rows, and
- * counting the message groups that wait for a missing sequence number. Not thread-safe.
+ * The periodic tasks of the outbox relay: purging old rows, and counting the message groups that
+ * wait for a missing sequence number. Not thread-safe.
  */
 final class OutboxMaintenance {
   private static final Logger log = LoggerFactory.getLogger(Relay.class);
   private static final Duration COUNT_INTERVAL = Duration.ofSeconds(30);
   private static final Duration PURGE_INTERVAL = Duration.ofMinutes(1);
-  private static final Duration PURGE_BACKLOG_INTERVAL = Duration.ofMillis(100);
+
+  /** A walk through the groups is followed by a pause that is this many times as long. */
+  private static final int WALK_PAUSE_FACTOR = 10;
 
   private final OutboxDatabase database;
   private final OutboxRows rows;
   private final BlockedGroups blocked;
   private final SequenceGaps gaps;
   private final Optional<OutboxPurge> outboxPurge;
+  private final Optional<OutboxGroupPurge> groupPurge;
+  private final int batchesPerPage;
   private final LongSupplier nanoTime;
   private long nextPurge;
+  private long nextGroupPurge;
+  private long walkNanos;
   private long nextCount;
 
   OutboxMaintenance(
@@ -37,26 +43,57 @@ final class OutboxMaintenance {
     this.blocked = blocked;
     this.gaps = new SequenceGaps(settings.topic());
     this.outboxPurge = settings.retention().map(age -> new OutboxPurge(settings.topic(), age));
+    this.groupPurge =
+        settings.groupRetention().map(age -> new OutboxGroupPurge(settings.topic(), age));
+    this.batchesPerPage = 1 + settings.pageSize() / OutboxPurge.BATCH_SIZE;
     this.nanoTime = nanoTime;
     this.nextPurge = nanoTime.getAsLong();
     this.nextCount = nextPurge;
+    this.nextGroupPurge = nextPurge;
   }
 
-  /** Runs the tasks that are due. */
-  void run() throws UnreachableException {
-    purge();
+  /** Counts the waiting groups if that is due. Reads all unsent rows, so a busy relay skips it. */
+  void countIfDue() throws UnreachableException {
     if (nanoTime.getAsLong() - nextCount >= 0) {
       countWaiting();
     }
   }
 
-  private void purge() throws UnreachableException {
-    if (outboxPurge.isEmpty() || nanoTime.getAsLong() - nextPurge < 0) {
-      return;
+  /** Deletes up to a little more than a page of old rows, and returns whether more may be left. */
+  boolean purge() throws UnreachableException {
+    boolean hasMore = true;
+    for (int batch = 0; hasMore && batch < batchesPerPage; batch++) {
+      boolean hasMoreRows = purgeRows();
+      hasMore = purgeGroups() || hasMoreRows;
     }
-    int removed = database.execute(outboxPurge.get()::purge);
-    Duration pause = removed == OutboxPurge.BATCH_SIZE ? PURGE_BACKLOG_INTERVAL : PURGE_INTERVAL;
-    nextPurge = nanoTime.getAsLong() + pause.toNanos();
+    return hasMore;
+  }
+
+  private boolean purgeRows() throws UnreachableException {
+    long now = nanoTime.getAsLong();
+    if (outboxPurge.isEmpty() || now - nextPurge < 0) {
+      return false;
+    }
+    nextPurge = now + PURGE_INTERVAL.toNanos(); // Also after a failure, so that sending continues.
+    boolean hasMore = database.execute(outboxPurge.get()::purge) == OutboxPurge.BATCH_SIZE;
+    if (hasMore) {
+      nextPurge = now;
+    }
+    return hasMore;
+  }
+
+  private boolean purgeGroups() throws UnreachableException {
+    long now = nanoTime.getAsLong();
+    if (groupPurge.isEmpty() || now - nextGroupPurge < 0) {
+      return false;
+    }
+    nextGroupPurge = now + Math.max(PURGE_INTERVAL.toNanos(), WALK_PAUSE_FACTOR * walkNanos);
+    boolean hasMore = database.execute(groupPurge.get()::purge);
+    walkNanos = hasMore ? walkNanos + nanoTime.getAsLong() - now : 0;
+    if (hasMore) {
+      nextGroupPurge = now;
+    }
+    return hasMore;
   }
 
   /** Updates the counts for the summary that is printed when the relay stops. */

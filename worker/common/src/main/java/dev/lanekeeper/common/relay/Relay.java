@@ -145,9 +145,9 @@ public final class Relay {
     boolean idleTimeElapsed = idleTimer.hasExpired();
     List<OutboxRow> readyRows = nextReadyRows();
     if (readyRows.isEmpty()) {
-      maintenance.run();
+      maintenance.countIfDue();
       idle = idleTimeElapsed;
-      return false;
+      return maintenance.purge();
     }
     PageSender.Result result = send(readyRows);
     database.execute(
@@ -163,6 +163,7 @@ public final class Relay {
     if (cause.isPresent() && leadership.acquire()) {
       brokerBackoff.awaitRetry(cause.get());
     }
+    maintenance.purge();
     return true;
   }
 

@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param pollInterval the pause if there is nothing to send or another relay is active
  * @param lease the time after which a relay's exclusive right to send expires without renewal
  * @param retention how long sent rows are kept; empty to keep them forever
+ * @param groupRetention how long the counters of a group without rows are kept; empty for ever
  * @param untilIdle the idle time after which an active relay exits; empty for never
  */
 public record RelaySettings(
@@ -22,6 +23,7 @@ public record RelaySettings(
     Duration pollInterval,
     Duration lease,
     Optional<Duration> retention,
+    Optional<Duration> groupRetention,
     Optional<Duration> untilIdle) {
 
   public static final String DEFAULT_POLL = "500ms";
@@ -50,6 +52,7 @@ public record RelaySettings(
       Duration poll,
       Duration lease,
       Duration retention,
+      Optional<Duration> groupRetention,
       Optional<Duration> untilIdle) {
     require(batch >= 1 && batch <= MAX_ROWS, prefix + "batch", "from 1 to " + MAX_ROWS);
     require(
@@ -66,6 +69,12 @@ public record RelaySettings(
         !retention.isNegative() && retention.compareTo(MAX_DURATION) < 0,
         "--outbox-retention",
         "from 0s to 3650d");
+    groupRetention.ifPresent(
+        time ->
+            require(
+                time.toSeconds() >= 1 && time.compareTo(MAX_DURATION) < 0 && !retention.isZero(),
+                "--outbox-group-retention",
+                "from 1s to 3650d, with an --outbox-retention above 0s"));
     return new RelaySettings(
         topic,
         selector,
@@ -73,6 +82,7 @@ public record RelaySettings(
         poll,
         lease,
         retention.isZero() ? Optional.empty() : Optional.of(retention),
+        groupRetention,
         untilIdle);
   }
 

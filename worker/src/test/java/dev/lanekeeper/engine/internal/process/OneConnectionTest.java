@@ -14,6 +14,7 @@ import dev.lanekeeper.engine.internal.process.failure.FailureClassifier;
 import dev.lanekeeper.engine.internal.store.FirstSequence;
 import dev.lanekeeper.engine.internal.store.GroupQueries;
 import dev.lanekeeper.engine.internal.store.retention.Purge;
+import dev.lanekeeper.engine.internal.store.retention.PurgeResult;
 import dev.lanekeeper.engine.internal.store.retention.Retention;
 import dev.lanekeeper.testing.EachDatabase;
 import dev.lanekeeper.testing.ProcessingFixture;
@@ -84,8 +85,9 @@ class OneConnectionTest {
 
     Purge purge =
         new Purge(jdbi, CONSUMER_GROUP, "this", new Retention(Duration.ZERO, Duration.ZERO));
-    assertThat(purge.next().inboxRows()).isEqualTo(7);
-    assertThat(purge.next().groups()).isEqualTo(1);
+    PurgeResult purged = purge.next();
+    assertThat(purged.inboxRows()).isEqualTo(7);
+    assertThat(purged.groups()).isEqualTo(1);
     assertThat(fixture.database().dataSource().getHikariPoolMXBean().getTotalConnections())
         .isEqualTo(1);
     assertThat(fixture.failures()).doesNotContain(FailureClassifier.Kind.ENVIRONMENT);

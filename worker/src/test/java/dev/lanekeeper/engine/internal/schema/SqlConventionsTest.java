@@ -82,4 +82,25 @@ class SqlConventionsTest {
       }
     }
   }
+
+  @Test
+  void everyTableHasARuleForDeletionOrABound() throws IOException {
+    List<String> firstCells =
+        Files.readAllLines(Path.of("../sql/README.md")).stream()
+            .dropWhile(line -> !line.equals("## What is deleted"))
+            .skip(1)
+            .takeWhile(line -> !line.startsWith("## "))
+            .filter(line -> line.startsWith("| `") && !line.contains("never"))
+            .map(line -> line.substring(0, line.indexOf(" | ")))
+            .toList();
+
+    assertThat(
+            Files.readAllLines(
+                Path.of("common/src/main/resources/dev/lanekeeper/common/jdbc/tables.txt")))
+        .isNotEmpty()
+        .filteredOn(
+            table -> firstCells.stream().noneMatch(cell -> cell.contains("`" + table + "`")))
+        .as("tables that sql/README.md lacks under 'What is deleted'")
+        .isEmpty();
+  }
 }

@@ -3,6 +3,7 @@ package dev.lanekeeper.engine.internal.doctor;
 import dev.lanekeeper.common.broker.NameServers;
 import dev.lanekeeper.engine.internal.store.consumer.ConsumerNames;
 import dev.lanekeeper.engine.internal.store.consumer.Mode;
+import dev.lanekeeper.engine.internal.store.retention.Retention;
 import java.time.Duration;
 import java.util.Optional;
 import org.apache.rocketmq.client.apis.consumer.FilterExpression;
@@ -12,6 +13,7 @@ import org.apache.rocketmq.client.apis.consumer.FilterExpression;
  *
  * @param topic the topic to receive from
  * @param consumerName the name under which the topic is stored; see {@link ConsumerNames}
+ * @param retention how long rows are kept; empty if they are never deleted
  * @param filter the filter by which the broker selects messages
  * @param mode how the worker receives messages
  * @param concurrency the maximum number of concurrent handlers
@@ -29,6 +31,7 @@ import org.apache.rocketmq.client.apis.consumer.FilterExpression;
 public record CheckContext(
     String topic,
     String consumerName,
+    Optional<Retention> retention,
     FilterExpression filter,
     Mode mode,
     int concurrency,

@@ -64,6 +64,7 @@ public final class Doctor {
     if (!starting) {
       checks.add(new RulesCheck(database, context));
       checks.add(new SpeedCheck(database, context.consumerName()));
+      checks.add(new ForecastCheck(database, context));
     }
     checks.addAll(settingChecks(context));
     return new Doctor(checks).examine();

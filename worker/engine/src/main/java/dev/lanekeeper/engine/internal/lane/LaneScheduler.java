@@ -141,6 +141,11 @@ public final class LaneScheduler {
     }
   }
 
+  /** Runs other work on the database in the place of a handler, as soon as one is free. */
+  public void runAsHandler(Runnable work) {
+    workerPool.execute(slot -> work.run());
+  }
+
   /** Returns how many more groups could be processed now. */
   public int idleHandlers() {
     return capacity.idleHandlers();

@@ -210,7 +210,7 @@ public final class GroupStore {
     if (!precedesDeferred(handle, batch)) {
       return false;
     }
-    Map<String, MessageGroup> locked = GROUPS.lockAll(handle, dialect, keys(batch));
+    Map<String, MessageGroup> locked = GROUPS.lockAll(handle, keys(batch));
     if (markAtFault(
         batch, it -> isBlocked(locked.getOrDefault(it.key().name(), MessageGroup.NEW)))) {
       return false;

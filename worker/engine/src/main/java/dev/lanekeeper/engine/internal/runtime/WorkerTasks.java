@@ -16,6 +16,7 @@ import dev.lanekeeper.engine.internal.receive.order.UnorderedReplay;
 import dev.lanekeeper.engine.internal.restore.LossWatch;
 import dev.lanekeeper.engine.internal.settings.ConsumerSettings;
 import dev.lanekeeper.engine.internal.settings.EngineSetting;
+import dev.lanekeeper.engine.internal.settings.PoolSizes;
 import dev.lanekeeper.engine.internal.store.Dialect;
 import dev.lanekeeper.engine.internal.store.GroupCounts;
 import dev.lanekeeper.engine.internal.store.GroupQueries;
@@ -24,6 +25,7 @@ import dev.lanekeeper.engine.internal.store.LongestBlockedGroup;
 import dev.lanekeeper.engine.internal.store.PendingWork;
 import dev.lanekeeper.engine.internal.store.PendingWork.Kind;
 import dev.lanekeeper.engine.internal.store.consumer.BrokerWatch;
+import dev.lanekeeper.engine.internal.store.retention.Batches;
 import dev.lanekeeper.engine.internal.store.retention.Purge;
 import dev.lanekeeper.engine.internal.telemetry.ConsumerEvents;
 import dev.lanekeeper.engine.internal.telemetry.HeadOfLine;
@@ -166,13 +168,28 @@ final class WorkerTasks {
                     .atStop(this::recordStop)));
     settings
         .retention()
-        .map(retention -> new Purge(database.jdbi(), consumerGroup, parts.workerId, retention))
-        .ifPresent(purge -> tasks.add(purging(purge, parts.consumerEvents)));
+        .map(
+            retention ->
+                new Purge(
+                    database.jdbi(),
+                    consumerGroup,
+                    parts.workerId,
+                    retention,
+                    Batches.sharing(
+                        PoolSizes.handlers(
+                            database.product(), settings.concurrency(), PoolSizes.of(settings)),
+                        parts.lanes::runAsHandler)))
+        .ifPresent(purge -> tasks.addAll(purging(purge, parts.consumerEvents)));
     return tasks;
   }
 
-  static Task purging(Purge purge, ConsumerEvents events) {
-    return new Task("old rows", false, purge::interval, () -> events.purged(purge.next()));
+  static List<Task> purging(Purge purge, ConsumerEvents events) {
+    return List.of(
+        background(
+            "statistics of old rows",
+            SECOND.multipliedBy(30),
+            () -> events.setPurgeLag(purge.measureLag())),
+        new Task("old rows", false, purge::interval, () -> events.purged(purge.next())));
   }
 
   /**

@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.HandleCallback;
 import org.jdbi.v3.core.JdbiException;
@@ -237,5 +238,10 @@ public final class Schema {
   /** Describes the location of the tables for log lines and errors. */
   public String describeLocation() {
     return database.reading().withHandle(dialect::describeLocation);
+  }
+
+  /** Returns the names of the tables and other objects that the migrations create. */
+  public Set<String> names() {
+    return SchemaParts.ofMigrations(database.product()).names();
   }
 }

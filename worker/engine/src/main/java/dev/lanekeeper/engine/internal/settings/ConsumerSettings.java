@@ -414,13 +414,18 @@ public record ConsumerSettings(Map<EngineSetting, String> values) {
     if (!get(EngineSetting.PURGE, Boolean.class)) {
       return Optional.empty();
     }
+    Optional<Duration> sequences = find(EngineSetting.SEQUENCE_RETENTION, Duration.class);
     new Problems()
         .collect(() -> requireHorizon(EngineSetting.INBOX_RETENTION))
         .collect(() -> requireHorizon(EngineSetting.GROUP_RETENTION))
+        .collect(
+            () -> sequences.ifPresent(time -> requireHorizon(EngineSetting.SEQUENCE_RETENTION)))
         .throwIfAny();
     return Optional.of(
         new Retention(
-            duration(EngineSetting.INBOX_RETENTION), duration(EngineSetting.GROUP_RETENTION)));
+            duration(EngineSetting.INBOX_RETENTION),
+            duration(EngineSetting.GROUP_RETENTION),
+            sequences));
   }
 
   private void requireHorizon(EngineSetting retention) {
@@ -458,6 +463,7 @@ public record ConsumerSettings(Map<EngineSetting, String> values) {
         duration(EngineSetting.RELAY_POLL),
         duration(EngineSetting.RELAY_LEASE),
         duration(EngineSetting.OUTBOX_RETENTION),
+        find(EngineSetting.OUTBOX_GROUP_RETENTION, Duration.class),
         Optional.empty());
   }
 
@@ -522,6 +528,7 @@ public record ConsumerSettings(Map<EngineSetting, String> values) {
     return new CheckContext(
         topic,
         name,
+        retention(),
         filter(),
         mode(),
         concurrency(),

@@ -71,6 +71,7 @@ public enum EngineSetting {
   PURGE(Boolean.class, "true"),
   INBOX_RETENTION(Duration.class, Retention.DEFAULT_INBOX.toDays() + "d"),
   GROUP_RETENTION(Duration.class, "90d"),
+  SEQUENCE_RETENTION(Duration.class, null),
   REDELIVERY_HORIZON(Duration.class, "4d"),
   DRAIN_TIMEOUT(Duration.class, "30s"),
   OUTAGE_THRESHOLD(Duration.class, "10s"),
@@ -88,6 +89,7 @@ public enum EngineSetting {
   RELAY_BATCH(Integer.class, RelaySettings.DEFAULT_BATCH),
   RELAY_IN_FLIGHT(Integer.class, RelaySettings.DEFAULT_IN_FLIGHT),
   RELAY_ORDERLY_TOPICS(String.class, null),
+  OUTBOX_GROUP_RETENTION(Duration.class, null),
   OUTBOX_RETENTION(Duration.class, RelaySettings.DEFAULT_RETENTION);
 
   private final Class<?> type;

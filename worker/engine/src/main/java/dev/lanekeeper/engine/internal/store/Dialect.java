@@ -63,11 +63,11 @@ public interface Dialect {
   String upsert(List<String> key, List<String> changed);
 
   /**
-   * Returns what follows a table's name, so that a locking query visits only the rows with the
-   * given primary keys.
+   * Returns the start of a statement that deletes rows by their primary keys, and waits for no
+   * other row.
    */
-  default String primaryKeyHint() {
-    return "";
+  default String deleteByPrimaryKey(String table) {
+    return "delete from " + table;
   }
 
   /** Returns an SQL expression for the time that lies some seconds back. */
@@ -112,6 +112,14 @@ public interface Dialect {
    */
   default OptionalLong inboxBytes(Handle handle) {
     return OptionalLong.empty();
+  }
+
+  /**
+   * Returns a query for the {@code name}, {@code bytes} and {@code row_count} of the schema's
+   * tables, if the database has such statistics.
+   */
+  default Optional<String> tableSizesQuery() {
+    return Optional.empty();
   }
 
   /** Describes the database and schema that contain the tables, for log lines and errors. */

@@ -44,6 +44,13 @@ final class MariaDbDialect implements Dialect {
                     '`.* to ''', replace(current_user(), '@', '''@'''), '''')
       """;
 
+  private static final String TABLE_SIZES =
+      """
+      select table_name as name, data_length + index_length as bytes, table_rows as row_count
+        from information_schema.tables
+       where table_schema = current_schema and table_type = 'BASE TABLE'
+      """;
+
   private static final String INBOX_BYTES =
       """
       select data_length + index_length
@@ -89,12 +96,9 @@ final class MariaDbDialect implements Dialect {
     return "settlement";
   }
 
-  /** Only the syntax for several tables accepts an index hint. */
   @Override
   public String deleteInboxRows() {
-    return "delete from inbox using inbox "
-        + primaryKeyHint()
-        + " where settlement in (<addresses>)";
+    return deleteByPrimaryKey("inbox") + " where settlement in (<addresses>)";
   }
 
   @Override
@@ -103,10 +107,13 @@ final class MariaDbDialect implements Dialect {
         + changed.stream().map(name -> name + " = values(" + name + ")").collect(joining(", "));
   }
 
-  /** InnoDB waits for the lock of each row that it scans, even if the row does not match. */
+  /**
+   * InnoDB waits for the lock of each row that it scans, even if the row does not match. Only the
+   * syntax for several tables accepts an index hint.
+   */
   @Override
-  public String primaryKeyHint() {
-    return "force index (primary)";
+  public String deleteByPrimaryKey(String table) {
+    return "delete from " + table + " using " + table + " force index (primary)";
   }
 
   @Override
@@ -166,6 +173,11 @@ final class MariaDbDialect implements Dialect {
           Optional.of(EnvironmentFailure.TABLE_CHANGED);
       default -> Optional.empty();
     };
+  }
+
+  @Override
+  public Optional<String> tableSizesQuery() {
+    return Optional.of(TABLE_SIZES);
   }
 
   @Override

@@ -9,7 +9,6 @@ import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -49,7 +48,7 @@ public final class MessageGroups {
       """
       select name, state, first_sequence, last_sequence, sent_millis, held_count, reason,
              origin_queue, origin_millis
-        from message_group %s
+        from message_group force index (primary)
        where consumer_group = :consumer_group and topic = :topic and name in (<names>)
        order by name
          for update
@@ -61,6 +60,7 @@ public final class MessageGroups {
          set state = :state, first_sequence = :first_sequence, last_sequence = :last_sequence,
              sent_millis = :sent_millis, held_count = :held_count, reason = :reason,
              origin_queue = :origin_queue, origin_millis = :origin_millis,
+             active_at = current_timestamp,
              changed_by = coalesce(:changed_by, changed_by),
              changed_at = case when cast(:changed_by as varchar) is null then changed_at
                                else current_timestamp end
@@ -83,12 +83,24 @@ public final class MessageGroups {
               text("origin_queue", row -> row.group().origin().map(Origin::queue).orElse(null)),
               number(
                   "origin_millis", row -> row.group().origin().map(Origin::millis).orElse(null))),
-          Map.of("changed_by", "'worker'", "changed_at", "current_timestamp"));
+          Map.of(
+              "changed_by",
+              "'worker'",
+              "changed_at",
+              "current_timestamp",
+              "active_at",
+              "current_timestamp"));
 
   private static final List<String> KEY = List.of("consumer_group", "topic", "name");
 
   private static final List<String> PROGRESS =
-      List.of("first_sequence", "last_sequence", "sent_millis", "origin_queue", "origin_millis");
+      List.of(
+          "first_sequence",
+          "last_sequence",
+          "sent_millis",
+          "origin_queue",
+          "origin_millis",
+          "active_at");
 
   private static final List<String> PROGRESS_AND_STATE =
       Stream.concat(PROGRESS.stream(), Stream.of("state", "changed_at")).toList();
@@ -175,9 +187,9 @@ public final class MessageGroups {
   }
 
   /** Locks those groups of one topic that exist, in the order of their names, and returns them. */
-  public Map<String, MessageGroup> lockAll(Handle handle, Dialect dialect, List<GroupKey> keys) {
-    String sql = String.format(Locale.ROOT, LOCK_ALL, dialect.primaryKeyHint());
-    return Columns.bindGroups(handle.createQuery(sql), keys)
+  public Map<String, MessageGroup> lockAll(Handle handle, List<GroupKey> keys) {
+
+    return Columns.bindGroups(handle.createQuery(LOCK_ALL), keys)
         .map((row, context) -> Map.entry(row.getString("name"), group(row)))
         .collectToMap(Map.Entry::getKey, Map.Entry::getValue);
   }

@@ -27,6 +27,7 @@ final class PlainFastPath implements FastPath {
              sent_millis = greatest(sent_millis, :sent_millis),
              origin_queue = coalesce(:origin_queue, origin_queue),
              origin_millis = coalesce(:origin_millis, origin_millis),
+             active_at = current_timestamp,
              state = :state
        where consumer_group = :consumer_group
          and topic = :topic

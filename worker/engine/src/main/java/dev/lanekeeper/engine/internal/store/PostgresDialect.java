@@ -90,6 +90,14 @@ final class PostgresDialect implements Dialect {
   private static final String INBOX_BYTES =
       "select pg_total_relation_size(quote_ident(current_schema()) || '.inbox')";
 
+  private static final String TABLE_SIZES =
+      """
+      select relname as name, pg_total_relation_size(oid) as bytes,
+             greatest(cast(reltuples as bigint), pg_stat_get_live_tuples(oid)) as row_count
+        from pg_class
+       where relnamespace = to_regnamespace(quote_ident(current_schema())) and relkind = 'r'
+      """;
+
   private static final String SETTINGS =
       "select name from pg_settings where name = any(:names) and setting = :value order by name";
 
@@ -191,6 +199,11 @@ final class PostgresDialect implements Dialect {
   @Override
   public OptionalLong inboxBytes(Handle handle) {
     return OptionalLong.of(handle.createQuery(INBOX_BYTES).mapTo(Long.class).one());
+  }
+
+  @Override
+  public Optional<String> tableSizesQuery() {
+    return Optional.of(TABLE_SIZES);
   }
 
   @Override

@@ -48,6 +48,7 @@ final class PostgresFastPath implements FastPath {
                sent_millis = greatest(known.sent_millis, excluded.sent_millis),
                origin_queue = coalesce(excluded.origin_queue, known.origin_queue),
                origin_millis = coalesce(excluded.origin_millis, known.origin_millis),
+               active_at = current_timestamp,
                changed_at = case when excluded.state = known.state then known.changed_at
                                  else excluded.changed_at end
          where known.state = 'open'
@@ -67,6 +68,7 @@ final class PostgresFastPath implements FastPath {
                sent_millis = greatest(sent_millis, :sent_millis),
                origin_queue = coalesce(:origin_queue, origin_queue),
                origin_millis = coalesce(:origin_millis, origin_millis),
+               active_at = current_timestamp,
                changed_at = case when state = :state then changed_at else current_timestamp end
          where consumer_group = :consumer_group
            and topic = :topic
@@ -92,6 +94,7 @@ final class PostgresFastPath implements FastPath {
            set state = excluded.state,
                origin_queue = coalesce(excluded.origin_queue, known.origin_queue),
                origin_millis = coalesce(excluded.origin_millis, known.origin_millis),
+               active_at = current_timestamp,
                changed_at = case when excluded.state = known.state then known.changed_at
                                  else excluded.changed_at end
          where known.state = 'open'

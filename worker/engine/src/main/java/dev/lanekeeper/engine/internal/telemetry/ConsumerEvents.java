@@ -13,6 +13,7 @@ import dev.lanekeeper.engine.internal.store.consumer.LossCause;
 import dev.lanekeeper.engine.internal.store.consumer.Mode;
 import dev.lanekeeper.engine.internal.store.retention.PurgeResult;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Duration;
 import java.util.EnumSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
@@ -35,6 +36,7 @@ public final class ConsumerEvents implements ConsumerListener {
   private volatile long countedAt = System.nanoTime();
   private volatile long exhaustedRedrives;
   private volatile long inboxBytes;
+  private volatile Duration purgeLag = Duration.ZERO;
 
   /** The rows that the current purge has deleted. Guarded by {@code this}. */
   private PurgeResult purged = PurgeResult.EMPTY;
@@ -59,6 +61,7 @@ public final class ConsumerEvents implements ConsumerListener {
     Metric.DEAD_LETTERS.gauge(registry, () -> counts.dead());
     Metric.REDRIVEN.gauge(registry, () -> counts.redriven());
     Metric.INBOX_BYTES.gauge(registry, () -> inboxBytes);
+    Metric.PURGE_LAG.gauge(registry, () -> purgeLag.toSeconds());
     Metric.REDRIVES_EXHAUSTED.gauge(registry, () -> exhaustedRedrives);
     Metric.HELD_OLDEST.gauge(registry, this::oldestHeld);
     Metric.BROKERS_MISSING.gauge(registry, missingBrokers::get);
@@ -80,6 +83,10 @@ public final class ConsumerEvents implements ConsumerListener {
     inboxBytes = bytes;
   }
 
+  public void setPurgeLag(Duration lag) {
+    purgeLag = lag;
+  }
+
   /** Returns an age in seconds, which keeps growing while the database is unreachable. */
   private double oldestHeld() {
     double ageWhenCounted = counts.oldestHeld().toMillis() / 1e3;
@@ -92,7 +99,7 @@ public final class ConsumerEvents implements ConsumerListener {
     counters.count(Metric.GROUPS_PURGED, batch.groups());
     counters.count(Metric.EFFECTS_PURGED, batch.effects());
     if (batch.moreMayFollow()) {
-      if (purged.isEmpty()) {
+      if (purged.isEmpty() && !batch.isEmpty()) {
         log.info("removing records that are older than their retention");
       }
       purged = purged.plus(batch);
@@ -100,7 +107,7 @@ public final class ConsumerEvents implements ConsumerListener {
       log.info(
           "removed {}, {} and {}",
           CountText.of(purged.inboxRows(), "inbox row"),
-          CountText.of(purged.groups(), "ended message group"),
+          CountText.of(purged.groups(), "message group"),
           CountText.of(purged.effects(), "effect record"));
       purged = PurgeResult.EMPTY;
     }

@@ -163,7 +163,9 @@ public enum Metric {
       "size of the table `inbox` with its indexes; on H2, of the database file"),
   INBOX_PURGED(
       Type.COUNTER, "inbox.purged", "inbox rows of applied messages that were removed by age"),
-  GROUPS_PURGED(Type.COUNTER, "groups.purged", "ended groups that were removed by age"),
+  GROUPS_PURGED(Type.COUNTER, "groups.purged", "ended and idle groups that were removed by age"),
+  PURGE_LAG(
+      Type.SECONDS, "purge.lag", "how long ago the oldest row that is still stored has expired"),
   EFFECTS_PURGED(
       Type.COUNTER,
       "effects.purged",

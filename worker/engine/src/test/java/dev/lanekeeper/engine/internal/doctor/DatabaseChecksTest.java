@@ -216,6 +216,7 @@ class DatabaseChecksTest {
     return new CheckContext(
         defaults.topic(),
         defaults.consumerName(),
+        defaults.retention(),
         defaults.filter(),
         defaults.mode(),
         16,

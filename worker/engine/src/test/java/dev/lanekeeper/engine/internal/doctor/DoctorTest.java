@@ -31,6 +31,7 @@ class DoctorTest {
       new CheckContext(
           "topic",
           "group",
+          Optional.empty(),
           FilterExpression.SUB_ALL,
           Mode.SIMPLE,
           16,
@@ -244,6 +245,7 @@ class DoctorTest {
         new CheckContext(
             "topic",
             "group",
+            Optional.empty(),
             FilterExpression.SUB_ALL,
             Mode.SIMPLE,
             16,

@@ -12,6 +12,7 @@ import dev.lanekeeper.engine.internal.store.FirstSequence;
 import dev.lanekeeper.engine.internal.store.retention.Purge;
 import dev.lanekeeper.engine.internal.store.retention.Retention;
 import dev.lanekeeper.engine.internal.telemetry.OutageLog;
+import dev.lanekeeper.testing.Incident;
 import dev.lanekeeper.testing.ProcessingFixture;
 import dev.lanekeeper.testing.TestEvents;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -35,7 +36,7 @@ class PurgeTaskTest {
       new Purge(fixture.database().jdbi(), CONSUMER_GROUP, "this", new Retention(DAY, DAY));
   private final Housekeeping task =
       new Housekeeping(
-          List.of(WorkerTasks.purging(purge, TestEvents.consumer(registry))),
+          WorkerTasks.purging(purge, TestEvents.consumer(registry)),
           new Threads(""),
           () -> false,
           outage,
@@ -85,6 +86,20 @@ class PurgeTaskTest {
     assertThat(purge.interval()).isEqualTo(Purge.BATCH_INTERVAL);
     task.runOnce();
     assertThat(purge.interval()).isEqualTo(Duration.ofMinutes(1));
+  }
+
+  @Incident("the-purge-is-behind")
+  @Test
+  void lagIsReportedUntilTheExpiredRowsAreGone() {
+    fixture.process(sequenced("A", 1));
+    execute("update inbox set settled_at = settled_at - interval '26' hour");
+    execute("insert into purge_turn values ('tests', 'another worker', current_timestamp)");
+    runOften();
+    assertThat(registry.get("lanekeeper.purge.lag").gauge().value()).isBetween(7200.0, 7500.0);
+
+    execute("delete from purge_turn");
+    runOften();
+    assertThat(registry.get("lanekeeper.purge.lag").gauge().value()).isZero();
   }
 
   private void runOften() {

@@ -10,17 +10,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.api.RejectedMessageException;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.engine.internal.operate.Action;
 import dev.lanekeeper.engine.internal.operate.DeadLetters;
 import dev.lanekeeper.engine.internal.operate.GroupOperations;
 import dev.lanekeeper.engine.internal.operate.Operator;
+import dev.lanekeeper.engine.internal.operate.OperatorActions;
 import dev.lanekeeper.engine.internal.process.OnExhausted;
 import dev.lanekeeper.engine.internal.process.Outcome;
 import dev.lanekeeper.engine.internal.store.FirstSequence;
+import dev.lanekeeper.testing.DeferredRows;
 import dev.lanekeeper.testing.EachDatabase;
 import dev.lanekeeper.testing.Messages;
 import dev.lanekeeper.testing.ProcessingFixture;
 import dev.lanekeeper.testing.RecordedStream;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import org.jdbi.v3.core.Jdbi;
 import org.jdbi.v3.core.statement.SqlStatements;
 import org.jdbi.v3.core.statement.TemplateEngine;
@@ -82,8 +87,7 @@ class RetentionTest {
     assertThat(purgeAt("- interval '8' day").next()).isEqualTo(PurgeResult.EMPTY);
     assertThat(purgeAt("- interval '2' day").next()).isEqualTo(PurgeResult.EMPTY);
     Purge ahead = purgeAt("+ interval '91' day");
-    assertThat(ahead.next()).isEqualTo(new PurgeResult(2, 0, true));
-    assertThat(ahead.next()).isEqualTo(new PurgeResult(0, 1, true));
+    assertThat(ahead.next()).isEqualTo(new PurgeResult(2, 1, true));
     assertThat(groups()).isEqualTo("A open 1");
   }
 
@@ -253,6 +257,67 @@ class RetentionTest {
 
     assertThat(groups()).isEqualTo("A ended 1");
     assertThat(fixture.query("select why from held_message")).containsExactly("ended");
+  }
+
+  @Test
+  void idleTimeStartsAtTheUpgradeAndAtEachMessage() {
+    List.of("idle", "single", "batch", "retried", "deferred")
+        .forEach(group -> fixture.process(unsequenced(group, "1")));
+    fixture.process(sequenced("numbered", 1));
+    DeferredRows.add(fixture, unsequenced("deferred", "2"));
+    daysPass(400);
+    purgeAll();
+    daysPass(80);
+    purgeAll();
+    assertThat(groups()).contains("idle");
+
+    fixture.process(unsequenced("single", "2"));
+    fixture.applyTogether(List.of(unsequenced("batch", "2"), unsequenced("batch", "3")));
+    fixture.processWithRetries(redelivered(unsequenced("retried", "2"), 2));
+    fixture.process(unsequenced("new", "1"));
+    daysPass(11);
+    purgeAll();
+    assertThat(fixture.query("select name from message_group")).hasSize(6).doesNotContain("idle");
+
+    daysPass(80);
+    purgeAll();
+    assertThat(groups()).isEqualTo("deferred open 0, numbered open 1");
+    assertThat(fixture.process(unsequenced("idle", "2"))).isInstanceOf(Outcome.Applied.class);
+  }
+
+  @Test
+  void groupWithASequenceIsForgottenOnlyWithItsOwnRetention() {
+    Retention optedIn =
+        new Retention(RETENTION.inbox(), RETENTION.groups(), Optional.of(Duration.ofDays(200)));
+    Purge forgetting = new Purge(fixture.database().jdbi(), CONSUMER_GROUP, "this", optedIn);
+    fixture.process(sequenced("A", 1));
+    fixture.process(sequenced("B", 1));
+    forgetting.next();
+    daysPass(100);
+    fixture.process(sequenced("B", 2));
+    daysPass(101);
+
+    forgetting.next();
+
+    assertThat(groups()).isEqualTo("B open 2");
+    assertThat(fixture.process(sequenced("A", 2))).isInstanceOf(Outcome.Held.class);
+    assertThat(fixture.process(sequenced("A", 1))).isInstanceOf(Outcome.Applied.class);
+  }
+
+  @Test
+  void automaticRedrivesExpireButThoseOfOperatorsStay() {
+    for (Operator author : List.of(OPERATOR, new Operator("worker", "--redrive-after"))) {
+      fixture
+          .database()
+          .jdbi()
+          .useHandle(
+              handle -> new OperatorActions().record(handle, key("A"), Action.REDRIVE, author, 1));
+    }
+    daysPass(91);
+
+    purgeAll();
+
+    assertThat(fixture.query("select author from operator_action")).containsExactly("ada");
   }
 
   private void purgeAll() {

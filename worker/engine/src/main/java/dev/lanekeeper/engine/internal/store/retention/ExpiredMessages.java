@@ -4,6 +4,8 @@ import dev.lanekeeper.common.jdbc.Rows;
 import dev.lanekeeper.engine.internal.store.Dialect;
 import java.sql.Timestamp;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +26,7 @@ final class ExpiredMessages {
   static final String FIND_MESSAGES =
       """
       select <address> as address, settled_at
-        from inbox known
+        from inbox known force index (inbox_old)
        where consumer_group = :consumer_group
          and fate = 'applied'
          and settled_at >= :from and settled_at < :before
@@ -61,14 +63,15 @@ final class ExpiredMessages {
             and fate in ('applied', 'stale', 'ignored')) is true
       """;
 
-  /** MariaDB turns a list of 1,000 values into a join, which may scan the table. */
-  private static final int ROWS_PER_STATEMENT = 500;
+  private static final List<String> QUERIES = List.of(FIND_MESSAGES, FIND_STALE, FIND_IGNORED);
 
   record Row(String address, Instant settledAt) {}
 
   private final String consumerGroup;
-  private final Instant before;
+
   private final Map<String, Instant> positions = new HashMap<>();
+  private Instant progress = Instant.EPOCH;
+  private Instant before;
   private long total;
 
   ExpiredMessages(String consumerGroup, Instant before) {
@@ -76,45 +79,66 @@ final class ExpiredMessages {
     this.before = before;
   }
 
-  /** Deletes the next batch, and returns its number of rows. */
-  int purge(Handle handle) {
-    Dialect dialect = Dialect.of(handle);
-    int removed = 0;
-    for (String find : List.of(FIND_MESSAGES, FIND_STALE, FIND_IGNORED)) {
-      if (removed < ExpiredRows.BATCH_SIZE) {
-        removed += delete(handle, dialect, next(handle, dialect, find));
+  /** Returns the addresses of the next rows, up to the limit for each fate. */
+  List<String> next(Handle handle, int limit) {
+    List<String> addresses = new ArrayList<>();
+    progress = before;
+    for (String query : QUERIES) {
+      List<Row> rows = find(handle, query, limit);
+      rows.forEach(row -> addresses.add(row.address()));
+      if (!rows.isEmpty()) {
+        Instant last = rows.get(rows.size() - 1).settledAt();
+        positions.put(query, last);
+        if (rows.size() == limit && last.isBefore(progress)) {
+          progress = last;
+        }
       }
     }
-    total += removed;
-    return removed;
+    total += addresses.size();
+    return addresses;
   }
 
-  /** Returns how many rows the pass has deleted so far. */
+  /** Includes the rows that have expired since the pass began. */
+  void extendTo(Instant cutoff) {
+    before = cutoff;
+  }
+
+  /** Returns the time up to which {@link #next} has returned all rows. */
+  Instant progress() {
+    return progress;
+  }
+
+  /** Returns the time of the oldest expired row, or the cutoff if there is none. */
+  Instant oldest(Handle handle) {
+    return QUERIES.stream()
+        .flatMap(query -> find(handle, query, 1).stream())
+        .map(Row::settledAt)
+        .min(Comparator.naturalOrder())
+        .orElse(before);
+  }
+
+  /** Returns how many rows the pass has found so far. */
   long total() {
     return total;
   }
 
-  private List<String> next(Handle handle, Dialect dialect, String find) {
+  private List<Row> find(Handle handle, String sql, int limit) {
     Query query =
-        ExpiredRows.find(handle, find, consumerGroup, before, ExpiredRows.BATCH_SIZE)
-            .define("address", dialect.inboxAddress())
-            .bind("from", Timestamp.from(positions.getOrDefault(find, Instant.EPOCH)));
-    List<Row> rows = Rows.of(query, Row.class).list();
-    if (!rows.isEmpty()) {
-      positions.put(find, rows.get(rows.size() - 1).settledAt());
-    }
-    return rows.stream().map(Row::address).toList();
+        ExpiredRows.find(handle, sql, consumerGroup, before, limit)
+            .define("address", Dialect.of(handle).inboxAddress())
+            .bind("from", Timestamp.from(positions.getOrDefault(sql, Instant.EPOCH)));
+    return Rows.of(query, Row.class).list();
   }
 
-  /** On MariaDB, a statement for each row would take six times as long. */
-  private int delete(Handle handle, Dialect dialect, List<String> addresses) {
+  /** Deletes rows, in any thread. On MariaDB, a statement for each would take six times as long. */
+  int delete(Handle handle, List<String> addresses) {
+    Dialect dialect = Dialect.of(handle);
     int removed = 0;
-    for (int first = 0; first < addresses.size(); first += ROWS_PER_STATEMENT) {
-      int end = Math.min(addresses.size(), first + ROWS_PER_STATEMENT);
+    for (List<String> part : Batches.split(addresses, ExpiredRows.ROWS_PER_STATEMENT)) {
       removed +=
           handle
               .createUpdate(dialect.deleteInboxRows() + STILL_EXPIRED)
-              .bindList("addresses", addresses.subList(first, end))
+              .bindList("addresses", part)
               .bind("consumer_group", consumerGroup)
               .bind("before", Timestamp.from(before))
               .execute();

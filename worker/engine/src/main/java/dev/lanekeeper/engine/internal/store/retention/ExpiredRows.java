@@ -1,11 +1,8 @@
 package dev.lanekeeper.engine.internal.store.retention;
 
-import dev.lanekeeper.common.jdbc.Rows;
-import dev.lanekeeper.engine.internal.store.Columns;
-import dev.lanekeeper.engine.internal.store.GroupKey;
 import java.sql.Timestamp;
+import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -14,16 +11,16 @@ import org.jdbi.v3.core.statement.PreparedBatch;
 import org.jdbi.v3.core.statement.Query;
 
 /**
- * Deletes expired rows, one batch at a time. Rows that an operator may still need are kept,
- * regardless of their age. Each method returns how many rows it removed. Stateless and thread-safe.
+ * Finds and deletes the rows outside the inbox and the groups that had expired at one time. Rows
+ * that an operator may still need are kept, regardless of their age. Immutable.
  */
-final class ExpiredRows {
+record ExpiredRows(String consumerGroup, Retention retention, Instant now) {
 
   /** The maximum number of rows in a batch, which keeps its transaction short. */
   static final int BATCH_SIZE = 2000;
 
-  /** The maximum number of groups in a batch. Each group takes three statements. */
-  private static final int GROUP_BATCH_SIZE = 100;
+  /** MariaDB turns a list of 1,000 values into a join, which may scan the table. */
+  static final int ROWS_PER_STATEMENT = 500;
 
   /**
    * Selects expired records of external calls. Keeps the records of calls made for held messages
@@ -31,8 +28,8 @@ final class ExpiredRows {
    */
   static final String FIND_EFFECTS =
       """
-      select source, event_id, name
-        from effect known
+      select source, event_id, name, changed_at as since
+        from effect known force index (effect_by_age)
        where consumer_group = :consumer_group
          and state = 'done'
          and changed_at < :before
@@ -62,8 +59,8 @@ final class ExpiredRows {
    */
   private static final String FIND_HISTORY =
       """
-      select number
-        from group_history known
+      select number, last_at as since
+        from group_history known force index (group_history_by_age)
        where consumer_group = :consumer_group
          and first_at < :before
          and last_at < :before
@@ -76,70 +73,25 @@ final class ExpiredRows {
        fetch first :batch rows only
       """;
 
-  private static final String DELETE_HISTORY =
-      "delete from group_history where consumer_group = :consumer_group and number = :number";
+  private static final String DELETE_HISTORY = "delete from group_history where number = :number";
 
-  /**
-   * Matches expired ended groups without stored messages. Ignores the inbox rows that mark sequence
-   * numbers skipped by an operator. Those rows are needed to recognize late arrivals, so they are
-   * deleted only with their group.
-   */
-  private static final String ENDED_AND_EMPTY =
+  /** Selects automatic redrives. What operators have done is kept. */
+  private static final String FIND_ACTIONS =
       """
-         and state = 'ended'
-         and changed_at < :before
-         and not exists (select 1
-                           from inbox
-                          where inbox.consumer_group = message_group.consumer_group
-                            and inbox.topic = message_group.topic
-                            and inbox.message_group = message_group.name
-                            and inbox.source <> 'lanekeeper:skipped-gap')
-         and not exists (select 1
-                           from held_message held
-                          where held.consumer_group = message_group.consumer_group
-                            and held.topic = message_group.topic
-                            and held.message_group = message_group.name)
-      """;
-
-  static final String FIND_GROUPS =
-      """
-      select consumer_group, topic, name
-        from message_group
-       where consumer_group = :consumer_group
-      """
-          + ENDED_AND_EMPTY
-          + """
-       order by changed_at
+      select number, done_at as since
+        from operator_action force index (operator_action_by_author)
+       where author = 'worker' and consumer_group = :consumer_group and done_at < :before
+         and action = 'redrive'
+       order by done_at
        fetch first :batch rows only
       """;
 
-  private static final String LOCK_GROUP =
-      """
-      select 1
-        from message_group
-       where consumer_group = :consumer_group and topic = :topic and name = :message_group
-         for update skip locked
-      """;
-
-  private static final String DELETE_GROUP =
-      """
-      delete from message_group
-       where consumer_group = :consumer_group and topic = :topic and name = :message_group
-      """
-          + ENDED_AND_EMPTY;
-
-  private static final String DELETE_SKIPPED_GAPS =
-      """
-      delete from inbox
-       where consumer_group = :consumer_group
-         and topic = :topic
-         and message_group = :message_group
-         and source = 'lanekeeper:skipped-gap'
-      """;
+  private static final String DELETE_ACTION = "delete from operator_action where number = :number";
 
   private static final String FIND_DISCARDED =
       """
-      select held.topic, held.message_group, held.position, held.source, held.event_id
+      select held.topic, held.message_group, held.position, held.source, held.event_id,
+             action.done_at as since
         from held_message held
         join operator_action action
           on action.number = held.discarded_by
@@ -174,69 +126,60 @@ final class ExpiredRows {
                             and held.event_id = inbox.event_id)
       """;
 
-  /** Deletes discarded dead letters, and their inbox rows. */
-  int purgeDeadLetters(Handle handle, String consumerGroup, Instant before) {
-    return purge(handle, consumerGroup, before, FIND_DISCARDED, DELETE_DISCARDED, DELETE_INBOX_ROW);
+  enum Kind {
+    HISTORY,
+    EFFECTS,
+    DISCARDED,
+    AUTOMATIC_REDRIVES
   }
 
-  /** Removes the rows of {@code group_history} whose last event was before the cutoff. */
-  int purgeHistory(Handle handle, String consumerGroup, Instant before) {
-    return purge(handle, consumerGroup, before, FIND_HISTORY, DELETE_HISTORY);
+  /** Returns the keys of expired rows. */
+  List<Map<String, Object>> find(Handle handle, Kind kind, int limit) {
+    return query(handle, kind, limit).mapToMap().list();
   }
 
-  /** Deletes the records of external effects that were completed before the cutoff. */
-  int purgeEffects(Handle handle, String consumerGroup, Instant before) {
-    return purge(handle, consumerGroup, before, FIND_EFFECTS, DELETE_EFFECT);
+  /** Returns how long ago the oldest row has expired, or zero. */
+  Duration lag(Handle handle, Kind kind) {
+    return query(handle, kind, 1)
+        .map(
+            (row, context) -> Duration.between(row.getTimestamp("since").toInstant(), cutoff(kind)))
+        .findOne()
+        .orElse(Duration.ZERO);
   }
 
-  /** Runs the deletions for each row that is found, and returns the first one's number of rows. */
-  private static int purge(
-      Handle handle, String consumerGroup, Instant before, String find, String... deletions) {
-    List<Map<String, Object>> keys =
-        find(handle, find, consumerGroup, before, BATCH_SIZE).mapToMap().list();
-    if (keys.isEmpty()) {
-      return 0;
-    }
-    List<Integer> counts = new ArrayList<>();
-    for (String delete : deletions) {
-      PreparedBatch batch = handle.prepareBatch(delete);
-      keys.forEach(key -> batch.bindMap(key).bind("consumer_group", consumerGroup).add());
-      counts.add(Arrays.stream(batch.execute()).sum());
-    }
-    return counts.get(0);
+  /** Deletes rows that {@link #find} has returned, and returns their number. */
+  int delete(Handle handle, Kind kind, List<Map<String, Object>> keys) {
+    return switch (kind) {
+      case HISTORY -> delete(handle, DELETE_HISTORY, keys);
+      case EFFECTS -> delete(handle, DELETE_EFFECT, keys);
+      case AUTOMATIC_REDRIVES -> delete(handle, DELETE_ACTION, keys);
+      case DISCARDED -> {
+        int letters = delete(handle, DELETE_DISCARDED, keys);
+        delete(handle, DELETE_INBOX_ROW, keys);
+        yield letters;
+      }
+    };
   }
 
-  /**
-   * Deletes groups that ended before the cutoff and have no inbox rows or held messages left. Skips
-   * locked groups.
-   */
-  int purgeGroups(Handle handle, String consumerGroup, Instant before) {
-    Query ended = find(handle, FIND_GROUPS, consumerGroup, before, GROUP_BATCH_SIZE);
-    return Rows.of(ended, GroupKey.class).list().stream()
-        .mapToInt(key -> purgeGroup(handle, key, before))
-        .sum();
+  private int delete(Handle handle, String sql, List<Map<String, Object>> keys) {
+    PreparedBatch batch = handle.prepareBatch(sql);
+    keys.forEach(key -> batch.bindMap(key).bind("consumer_group", consumerGroup).add());
+    return Arrays.stream(batch.execute()).sum();
   }
 
-  /**
-   * Locks a group, and deletes it if it still qualifies. It may have changed since it was found.
-   */
-  private static int purgeGroup(Handle handle, GroupKey key, Instant before) {
-    boolean locked =
-        Columns.bindGroup(handle.createQuery(LOCK_GROUP), key)
-            .mapTo(Integer.class)
-            .findOne()
-            .isPresent();
-    if (!locked) {
-      return 0;
-    }
-    int deleted =
-        Columns.bindGroup(handle.createUpdate(DELETE_GROUP), key)
-            .bind("before", Timestamp.from(before))
-            .execute();
-    if (deleted > 0) {
-      Columns.bindGroup(handle.createUpdate(DELETE_SKIPPED_GAPS), key).execute();
-    }
-    return deleted;
+  private Query query(Handle handle, Kind kind, int limit) {
+    String sql =
+        switch (kind) {
+          case HISTORY -> FIND_HISTORY;
+          case EFFECTS -> FIND_EFFECTS;
+          case DISCARDED -> FIND_DISCARDED;
+          case AUTOMATIC_REDRIVES -> FIND_ACTIONS;
+        };
+    return find(handle, sql, consumerGroup, cutoff(kind), limit);
+  }
+
+  private Instant cutoff(Kind kind) {
+    return now.minus(kind == Kind.AUTOMATIC_REDRIVES ? retention.groups() : retention.inbox());
   }
 
   static Query find(Handle handle, String sql, String consumerGroup, Instant before, int limit) {

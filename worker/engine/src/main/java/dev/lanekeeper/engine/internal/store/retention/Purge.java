@@ -1,10 +1,15 @@
 package dev.lanekeeper.engine.internal.store.retention;
 
+import dev.lanekeeper.common.jdbc.IndexScans;
 import dev.lanekeeper.common.jdbc.Rows;
+import dev.lanekeeper.engine.internal.store.GroupKey;
 import dev.lanekeeper.engine.internal.store.Leases;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
@@ -13,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Deletes rows whose retention period has passed according to the database's clock, one small batch
  * per transaction. Never deletes unfinished or held messages, or dead letters that no operator has
- * discarded. A group keeps its last sequence number, so duplicates with a sequence number are still
- * detected afterwards (sql/README.md). Thread-safe.
+ * discarded. Each round gives every table a turn. While the purge is behind, it uses handlers for
+ * further batches (sql/README.md). Thread-safe.
  */
 public final class Purge {
   /** The pause between two batches, in which other transactions get the connection. */
@@ -22,90 +27,158 @@ public final class Purge {
 
   private static final Duration IDLE_INTERVAL = Duration.ofMinutes(1);
 
+  /** Rows wait for up to one idle interval anyway. After twice that time, the purge is behind. */
+  private static final Duration MAX_LAG = IDLE_INTERVAL.multipliedBy(2);
+
   private final Jdbi jdbi;
   private final String consumerGroup;
   private final Retention retention;
   private final Leases leases;
-  private final ExpiredRows expired = new ExpiredRows();
-
+  private final Batches batches;
   private volatile Duration interval = BATCH_INTERVAL;
+  private volatile Duration lag = Duration.ZERO;
   private @Nullable Pass unfinished;
 
-  /**
-   * The batches that delete what had expired at one time. Without this limit, steady traffic would
-   * keep the purge busy with the inbox, and the other tables would never get their turn.
-   */
-  private record Pass(Instant start, ExpiredMessages messages) {
-    boolean wasLarge() {
-      return messages.total() > ExpiredRows.BATCH_SIZE;
-    }
+  /** Creates a purge that uses only its caller's thread. */
+  public Purge(Jdbi jdbi, String consumerGroup, String holder, Retention retention) {
+    this(jdbi, consumerGroup, holder, retention, Batches.SERIAL);
   }
 
   /** Creates a purge for the process that {@code holder} uniquely identifies. */
-  public Purge(Jdbi jdbi, String consumerGroup, String holder, Retention retention) {
+  public Purge(
+      Jdbi jdbi, String consumerGroup, String holder, Retention retention, Batches batches) {
     this.jdbi = jdbi;
     this.consumerGroup = consumerGroup;
     this.retention = retention;
     this.leases = new Leases(consumerGroup, holder);
+    this.batches = batches;
   }
 
-  /** Deletes the next batch, unless nothing has expired or another process is purging. */
+  /** Runs the next round, unless another process is purging. */
   public synchronized PurgeResult next() {
     Optional<Pass> previous = Optional.ofNullable(unfinished);
     unfinished = null;
     interval = IDLE_INTERVAL;
-    Optional<Pass> pass =
-        jdbi.inTransaction(this::takeLease).map(now -> previous.orElseGet(() -> newPass(now)));
-    PurgeResult result = pass.map(this::next).orElse(PurgeResult.EMPTY);
+    Optional<Instant> now = jdbi.inTransaction(this::takeLease);
+    if (now.isEmpty()) {
+      return PurgeResult.EMPTY;
+    }
+    Pass pass = previous.orElseGet(() -> new Pass(now.get()));
+    PurgeResult result =
+        pass.round(now.get(), lag.compareTo(MAX_LAG) > 0 ? batches : batches.withoutHelpers());
     if (result.moreMayFollow()) {
-      unfinished = pass.orElseThrow();
+      unfinished = pass;
+    }
+    // More rows have expired during a large pass, so a pause would fall behind.
+    if (result.moreMayFollow() || pass.messages.total() > batches.size()) {
       interval = BATCH_INTERVAL;
-    } else if (pass.filter(Pass::wasLarge).isPresent()) {
-      interval = BATCH_INTERVAL; // More rows have expired meanwhile, so a pause would fall behind.
     }
     return result;
   }
 
-  private Pass newPass(Instant now) {
-    return new Pass(now, new ExpiredMessages(consumerGroup, now.minus(retention.inbox())));
-  }
-
-  /** Returns how long to wait before the next batch. */
+  /** Returns how long to wait before the next round. */
   public Duration interval() {
     return interval;
+  }
+
+  /**
+   * Returns how long ago the oldest row that may be deleted has expired, whichever process purges.
+   * The result decides whether the next rounds use handlers. Idle groups have no index, and do not
+   * count.
+   */
+  public Duration measureLag() {
+    lag = IndexScans.call(jdbi, this::readLag);
+    return lag;
+  }
+
+  private Duration readLag(Handle handle) {
+    Instant now = now(handle);
+    Instant cutoff = now.minus(retention.inbox());
+    Instant inboxStart = new ExpiredMessages(consumerGroup, cutoff).oldest(handle);
+    List<Duration> lags = new ArrayList<>(List.of(Duration.between(inboxStart, cutoff)));
+    // A group stays at least as long as its messages.
+    Duration kept = Collections.max(List.of(retention.groups(), retention.inbox()));
+    new ExpiredGroups(consumerGroup, retention, now, now)
+        .ended(handle, Instant.EPOCH, inboxStart, 1)
+        .forEach(group -> lags.add(Duration.between(group.since().plus(kept), now)));
+    for (ExpiredRows.Kind kind : ExpiredRows.Kind.values()) {
+      lags.add(new ExpiredRows(consumerGroup, retention, now).lag(handle, kind));
+    }
+    return Collections.max(lags);
   }
 
   /** Returns the database's time, or empty if another worker has the lease. */
   private Optional<Instant> takeLease(Handle handle) {
     return leases.tryTake(handle, Leases.Kind.PURGE, List.of())
-        ? Rows.of(handle.createQuery("select current_timestamp"), Instant.class).findOne()
+        ? Optional.of(now(handle))
         : Optional.empty();
   }
 
-  private PurgeResult next(Pass pass) {
-    Instant inboxLimit = pass.start().minus(retention.inbox());
-    int history = batch(inboxLimit, expired::purgeHistory);
-    int rows = jdbi.inTransaction(pass.messages()::purge);
-    if (rows > 0) {
-      return new PurgeResult(rows, 0, true);
-    }
-    int ended = batch(pass.start().minus(retention.groups()), expired::purgeGroups);
-    if (ended > 0) {
-      return new PurgeResult(0, ended, true);
-    }
-    int done = batch(inboxLimit, expired::purgeEffects);
-    if (done > 0) {
-      return new PurgeResult(0, 0, done, true);
-    }
-    int discarded = batch(inboxLimit, expired::purgeDeadLetters);
-    return discarded > 0 || history > 0 ? new PurgeResult(0, 0, true) : PurgeResult.EMPTY;
+  private static Instant now(Handle handle) {
+    return Rows.of(handle.createQuery("select current_timestamp"), Instant.class).one();
   }
 
-  private interface Batch {
-    int purge(Handle handle, String consumerGroup, Instant before);
-  }
+  /**
+   * The rounds that delete what had expired at one time. Without this limit, steady traffic would
+   * never let the purge pause. The time advances only while another table has a backlog.
+   */
+  private final class Pass {
+    private final ExpiredMessages messages;
+    private Instant start;
+    private Instant endedFrom = Instant.EPOCH;
 
-  private int batch(Instant before, Batch batch) {
-    return jdbi.inTransaction(handle -> batch.purge(handle, consumerGroup, before));
+    private boolean hasBacklog;
+
+    Pass(Instant start) {
+      this.start = start;
+      this.messages = new ExpiredMessages(consumerGroup, start.minus(retention.inbox()));
+    }
+
+    PurgeResult round(Instant now, Batches share) {
+      if (hasBacklog) {
+        start = now;
+        messages.extendTo(now.minus(retention.inbox()));
+      }
+      hasBacklog = false;
+      int others =
+          purge(ExpiredRows.Kind.HISTORY, share)
+              + purge(ExpiredRows.Kind.DISCARDED, share)
+              + purge(ExpiredRows.Kind.AUTOMATIC_REDRIVES, share);
+      int effects = purge(ExpiredRows.Kind.EFFECTS, share);
+      int inbox =
+          share.delete(
+              jdbi,
+              IndexScans.call(jdbi, handle -> messages.next(handle, share.capacity())),
+              messages::delete);
+      int groups = purgeGroups(now, share);
+      return new PurgeResult(
+          inbox, groups, effects, hasBacklog || inbox + groups + effects + others > 0);
+    }
+
+    private int purge(ExpiredRows.Kind kind, Batches share) {
+      ExpiredRows rows = new ExpiredRows(consumerGroup, retention, start);
+      List<Map<String, Object>> keys =
+          IndexScans.call(jdbi, handle -> rows.find(handle, kind, share.capacity()));
+      hasBacklog |= keys.size() == share.capacity();
+      return share.delete(jdbi, keys, (handle, batch) -> rows.delete(handle, kind, batch));
+    }
+
+    private int purgeGroups(Instant now, Batches share) {
+      GroupSweep sweep = jdbi.inTransaction(handle -> GroupSweep.read(handle, consumerGroup, now));
+      ExpiredGroups groups = new ExpiredGroups(consumerGroup, retention, start, sweep.createdAt());
+      List<GroupKey> keys = new ArrayList<>();
+      for (ExpiredGroups.Ended ended :
+          IndexScans.call(
+              jdbi,
+              handle -> groups.ended(handle, endedFrom, messages.progress(), share.capacity()))) {
+        keys.add(ended.key());
+        endedFrom = ended.since();
+      }
+      GroupSweep.Step step =
+          IndexScans.call(jdbi, handle -> sweep.advance(handle, groups, now, share.capacity()));
+      hasBacklog |= step.hasMore() || keys.size() == share.capacity();
+      keys.addAll(step.idle());
+      return share.delete(jdbi, keys, groups::delete);
+    }
   }
 }

@@ -4,7 +4,7 @@ package dev.lanekeeper.engine.internal.store.retention;
  * The numbers of expired rows that were deleted in one batch. Immutable.
  *
  * @param inboxRows inbox rows of applied, stale and ignored messages
- * @param groups ended message groups
+ * @param groups ended and idle message groups
  * @param effects records of completed calls to external services
  * @param moreMayFollow whether another batch may find more rows
  */

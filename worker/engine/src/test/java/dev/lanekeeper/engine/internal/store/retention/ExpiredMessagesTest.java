@@ -44,7 +44,7 @@ class ExpiredMessagesTest {
         Handle purge = database.jdbi().open()) {
       handler.begin().execute(INSERT_RECENT_ROW, CONSUMER_GROUP);
 
-      assertThat(purge.inTransaction(expired::purge)).isEqualTo(rows);
+      assertThat(purge.inTransaction(this::purge)).isEqualTo(rows);
 
       handler.commit();
     }
@@ -58,10 +58,14 @@ class ExpiredMessagesTest {
     try (Handle handle = database.jdbi().open()) {
       long before = deletions(handle);
 
-      assertThat(handle.inTransaction(expired::purge)).isEqualTo(ExpiredRows.BATCH_SIZE);
+      assertThat(handle.inTransaction(this::purge)).isEqualTo(ExpiredRows.BATCH_SIZE);
 
       assertThat(deletions(handle) - before).isBetween(1L, 10L);
     }
+  }
+
+  private int purge(Handle handle) {
+    return expired.delete(handle, expired.next(handle, ExpiredRows.BATCH_SIZE));
   }
 
   private void insertExpired(int rows) {

@@ -49,6 +49,9 @@ final class OldRows {
           "inbox.settled_at",
           "held_message.held_at",
           "message_group.changed_at",
+          "message_group.active_at",
+          "group_sweep.created_at",
+          "group_sweep.starts_at",
           "attempt.last_started_at",
           "operator_action.done_at",
           "purge_turn.taken_at"

@@ -8,10 +8,12 @@ import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.engine.internal.process.OnExhausted;
 import dev.lanekeeper.engine.internal.store.FirstSequence;
 import dev.lanekeeper.engine.internal.store.Leases;
+import dev.lanekeeper.testing.Messages;
 import dev.lanekeeper.testing.ProcessingFixture;
 import dev.lanekeeper.testing.TestDatabase;
 import dev.lanekeeper.testing.UsualDatabases;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.jdbi.v3.core.Handle;
 import org.junit.jupiter.api.AfterEach;
@@ -122,6 +124,55 @@ class PurgeBatchesTest {
     assertThat(purge.next().inboxRows()).isEqualTo(1);
     assertThat(purgeAs("other").next()).isEqualTo(PurgeResult.EMPTY);
     assertThat(fixture.query("select holder from purge_turn")).containsExactly("this");
+  }
+
+  @Test
+  void inboxIsPurgedWhileExpiredGroupsAreLeft() {
+    insertOld(100);
+    Purge small =
+        purge(new Batches(2, 0, Runnable::run), new Retention(Duration.ZERO, Duration.ZERO));
+    fixture.database().jdbi().useHandle(handle -> handle.execute("delete from inbox"));
+    assertThat(small.next()).isEqualTo(new PurgeResult(0, 2, true));
+
+    fixture.process(sequenced("A", 1));
+
+    assertThat(small.next()).isEqualTo(new PurgeResult(1, 2, true));
+  }
+
+  @Test
+  void purgeUsesHandlersOnlyWhileItIsBehindAndDoesNotWaitForThem() {
+    insertOld(100);
+    List<Runnable> neverStarted = new ArrayList<>();
+    Purge sharing = purge(new Batches(10, 3, neverStarted::add), RETENTION);
+    assertThat(sharing.next().inboxRows()).isEqualTo(10);
+
+    assertThat(sharing.measureLag()).isGreaterThan(Duration.ofDays(1));
+
+    assertThat(sharing.next().inboxRows()).isEqualTo(40);
+    assertThat(neverStarted).hasSize(3);
+  }
+
+  @Test
+  void searchForIdleGroupsContinuesAfterARestartAndThenPauses() {
+    List.of("A", "B").forEach(group -> fixture.process(sequenced(group, 1)));
+    fixture.process(Messages.unsequenced("C", "x"));
+    finishPass();
+    daysPass(91);
+    Batches small = new Batches(2, 0, Runnable::run);
+
+    assertThat(purge(small, RETENTION).next().groups()).isZero();
+    daysPass(1);
+    assertThat(purge(small, RETENTION).next().groups()).isEqualTo(1);
+    assertThat(purge(small, RETENTION).next()).isEqualTo(PurgeResult.EMPTY);
+  }
+
+  private Purge purge(Batches batches, Retention retention) {
+    return new Purge(fixture.database().jdbi(), CONSUMER_GROUP, "this", retention, batches);
+  }
+
+  private void insertOld(int rows) {
+    String numbers = TestDatabase.of(fixture.database().product()).numbersTo(rows);
+    fixture.database().jdbi().useHandle(handle -> OldRows.insert(handle, numbers));
   }
 
   private void finishPass() {

@@ -4,6 +4,7 @@ import static dev.lanekeeper.testing.ProcessingFixture.CONSUMER_GROUP;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.common.jdbc.IndexScans;
 import dev.lanekeeper.engine.internal.store.Dialect;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.testing.EachDatabase;
@@ -67,7 +68,7 @@ class PurgePlanTest {
 
   @Test
   void oldGroupsAreFoundByIndex() {
-    assertThat(plan(ExpiredRows.FIND_GROUPS))
+    assertThat(plan(ExpiredGroups.FIND_ENDED))
         .containsPattern("(?i)message_group_(old|ended)")
         .containsIgnoringCase("inbox_by_sequence")
         .doesNotContain("Seq Scan on message_group")
@@ -89,11 +90,9 @@ class PurgePlanTest {
             .replace(":before", "timestamp '2026-01-01 00:00:00'")
             .replace(":from", "timestamp '1970-01-01 00:00:00'")
             .replace(":batch", "500");
-    return database
-        .jdbi()
-        .withHandle(
-            handle ->
-                String.join(
-                    "\n", handle.createQuery(explain + literal).mapTo(String.class).list()));
+    return IndexScans.call(
+        database.jdbi(),
+        handle ->
+            String.join("\n", handle.createQuery(explain + literal).mapTo(String.class).list()));
   }
 }

@@ -1,0 +1,2 @@
+-- Since when a group has had no row in the outbox, and its last sequence at that time. Only --outbox-group-retention writes them.
+alter table outbox_sent add column idle_since datetime(6), add column idle_sequence bigint;
