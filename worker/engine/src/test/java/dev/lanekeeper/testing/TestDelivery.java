@@ -63,7 +63,7 @@ public final class TestDelivery {
     return new Deferrals.Request(first().envelope(message), Duration.ZERO);
   }
 
-  Envelope envelope(RawMessage raw) {
+  public Envelope envelope(RawMessage raw) {
     GroupKey key = new GroupKey(ProcessingFixture.CONSUMER_GROUP, raw.topic(), raw.messageGroup());
     return next != null ? next : Envelope.of(key, raw, lease, isSuspect);
   }
