@@ -129,16 +129,6 @@ public final class BenchmarkCommand implements Callable<Integer> {
   private boolean scaling;
 
   @Option(
-      names = "--growth",
-      split = ",",
-      paramLabel = "GROUPS",
-      description =
-          "Measures only backlogs with these numbers of groups, such as"
-              + " 1000,100000,1000000. A backlog has --messages messages, and at least one for"
-              + " each group.")
-  private List<Integer> growth = List.of();
-
-  @Option(
       names = "--inbox",
       split = ",",
       paramLabel = "ROWS",
@@ -150,9 +140,18 @@ public final class BenchmarkCommand implements Callable<Integer> {
   @Option(
       names = "--retention",
       description =
-          "Measures only whether the inbox stops growing in the fastest mode. Takes --databases,"
-              + " and --rounds of two minutes.")
+          "Runs only a soak: whether tables, heap, threads and open files stop growing. Takes"
+              + " --databases, --minutes, --rate.")
   private boolean retention;
+
+  @Option(names = "--minutes", defaultValue = "30", description = "The duration of --retention.")
+  private int minutes;
+
+  @Option(
+      names = "--rate",
+      defaultValue = "1000",
+      description = "The messages a second of --retention, if the workers can apply that many.")
+  private int rate;
 
   @Option(
       names = "--calls",
@@ -239,11 +238,11 @@ public final class BenchmarkCommand implements Callable<Integer> {
     try (BenchmarkEnvironment environment = startEnvironment(/* brokers= */ 1)) {
       if (!inbox.isEmpty()) {
         report(new InboxSeries(environment, workload, inbox).run());
-      } else if (!growth.isEmpty()) {
-        report(new GrowthSeries(environment, workload, growth).run());
       } else if (retention) {
         report(
-            new RetentionSeries(environment, workload, contenderSettings(), goals).run(databases));
+            new RetentionSeries(
+                    environment, contenderSettings(), Duration.ofMinutes(minutes), rate, goals)
+                .run(databases));
       } else if (calls) {
         report(new CallSeries(environment, workload, contenderSettings(), goals).run(databases));
       } else if (producer) {
@@ -352,7 +351,7 @@ public final class BenchmarkCommand implements Callable<Integer> {
       }
     }
     require(workload.hasValidHeap(), "--heap: give a number and m or g, such as 512m");
-    require(growth.stream().allMatch(groups -> groups >= 1), "--growth: give groups from 1");
+
     require(inbox.stream().allMatch(rows -> rows >= 0), "--inbox: give rows from 0");
     require(!databases.contains(DatabaseProduct.H2), "--databases: give postgresql or mariadb");
     require(delay == null || delay >= 0, "--delay: give milliseconds from 0");

@@ -3,72 +3,116 @@ package dev.lanekeeper.benchmark;
 import static dev.lanekeeper.benchmark.Table.format;
 
 import dev.lanekeeper.benchmark.environment.BenchmarkEnvironment;
-import dev.lanekeeper.benchmark.throughput.Backlog;
-import dev.lanekeeper.benchmark.throughput.Contender;
+import dev.lanekeeper.benchmark.environment.JavaProcess;
 import dev.lanekeeper.benchmark.throughput.ContenderProcess;
-import dev.lanekeeper.benchmark.throughput.Drain;
+import dev.lanekeeper.benchmark.throughput.Soak;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
-import java.util.LongSummaryStatistics;
-import java.util.concurrent.TimeUnit;
+import java.util.Map;
+import java.util.TreeMap;
 
-/** Shows whether the purge keeps up with the fastest mode, when inbox rows expire at once. */
+/**
+ * Runs a soak, and compares the means of its last third with those of its middle third.
+ *
+ * @param rate the highest number of messages a second
+ */
 record RetentionSeries(
     BenchmarkEnvironment environment,
-    Workload workload,
     ContenderProcess.Settings settings,
+    Duration duration,
+    int rate,
     Goals goals) {
+  private static final double MAX_GROWTH = 1.2;
 
-  private static final List<String> SHORT_RETENTION =
-      List.of("--inbox-retention=10s", "--redelivery-horizon=10s");
-  private static final int BACKLOG = 50_000;
-  private static final double MIN_DELETED_SHARE = 0.9;
+  /** Not a divisor of the minute for which the purge rests, so that samples meet all its phases. */
+  private static final Duration SAMPLE_INTERVAL = Duration.ofSeconds(13);
 
-  /** A pass of the purge and its pause take less time, so each period sees the inbox's peak. */
-  private static final long PERIOD_NANOS = TimeUnit.MINUTES.toNanos(2);
+  /** The rows of a smaller table vary by chance, so they count only in the sum. */
+  private static final int MIN_ROWS = 1000;
 
-  /** Runs a period for each round, and returns a Markdown table. */
+  private static final String TABLE = "rows of the table ";
+
+  /** Returns a Markdown table. */
   String run(List<DatabaseProduct> products) throws Exception {
-    Table table = new Table("database | minutes | messages/s | applied so far | inbox rows");
-    try (Backlog backlog = new Backlog(environment.nameServer())) {
-      for (DatabaseProduct product : products) {
-        try (ContenderProcess worker =
-            new ContenderProcess(
-                environment,
-                Contender.PULL_BATCH,
-                product,
-                settings.withWorkerOptions(SHORT_RETENTION),
-                backlog)) {
-          measure(Deployment.displayName(product), worker, backlog, table);
-        }
+    Table table = new Table("database | figure | middle third | last third");
+    for (DatabaseProduct product : products) {
+      try (Soak soak = new Soak(environment, product, settings)) {
+        measure(Deployment.displayName(product), soak, table);
       }
     }
-    return table.toString();
+    return table.below(
+        format("%d minutes; %s.", duration.toMinutes(), environment.conditions().text()));
   }
 
-  private void measure(String database, ContenderProcess worker, Backlog backlog, Table table)
-      throws Exception {
-    long applied = 0;
-    long rowsLeft = 0;
-    for (int period = 0; period < workload.rounds; period++) {
-      Drain total = Drain.NONE;
-      LongSummaryStatistics rows = new LongSummaryStatistics();
-      for (long start = System.nanoTime(); System.nanoTime() - start < PERIOD_NANOS; ) {
-        total = total.plus(worker.drain(backlog, BACKLOG, workload.groups));
-        rows.accept(worker.inboxRows());
+  private void measure(String database, Soak soak, Table table) throws Exception {
+    runThird(soak);
+    Third middle = runThird(soak);
+    Third last = runThird(soak);
+    if (!soak.appliesAllOnceAndInOrder()) {
+      throw new IllegalStateException(database + ": messages are missing, repeated or reordered");
+    }
+    table.row(
+        database, "messages/s", format("%,d", middle.perSecond), format("%,d", last.perSecond));
+    for (String figure : last.samples.keySet()) {
+      if (!figure.startsWith(TABLE) || last.mean(figure) >= MIN_ROWS) {
+        table.row(
+            database,
+            figure,
+            format("%,.0f", middle.mean(figure)),
+            format("%,.0f", last.mean(figure)));
+        goals.atMost(
+            MAX_GROWTH,
+            last.mean(figure) / middle.mean(figure),
+            database + ", growth of " + figure);
       }
-      applied += total.messages();
-      table.row(
-          database,
-          format("%d to %d", 2 * period, 2 * period + 2),
-          format("%,.0f", total.perSecond()),
-          format("%,d", applied),
-          format("%,d to %,d", rows.getMin(), rows.getMax()));
-      if (period > 1) { // The first period starts with an empty inbox.
-        double growth = (double) (rows.getMin() - rowsLeft) / total.messages();
-        goals.atLeast(MIN_DELETED_SHARE, 1 - growth, database + ", deleted rows ÷ messages");
+    }
+  }
+
+  private Third runThird(Soak soak) throws Exception {
+    Third third = new Third();
+    long sentBefore = soak.sent();
+    long start = System.nanoTime();
+    long nextSample = SAMPLE_INTERVAL.toNanos() / 2;
+    for (long elapsed = 0; elapsed < duration.toNanos() / 3; elapsed = System.nanoTime() - start) {
+      soak.sendUpTo(sentBefore + (long) (rate * (elapsed / 1e9)));
+      if (elapsed >= nextSample) {
+        third.sample(soak);
+        nextSample = System.nanoTime() - start + SAMPLE_INTERVAL.toNanos();
       }
-      rowsLeft = rows.getMin();
+    }
+    third.perSecond = 3 * (soak.sent() - sentBefore) / duration.toSeconds();
+    environment.report(
+        "%,d messages are sent; rows: %s",
+        soak.sent(), soak.rows().entrySet().stream().filter(rows -> rows.getValue() > 0).toList());
+    return third;
+  }
+
+  private static final class Third {
+    private final Map<String, DoubleSummaryStatistics> samples = new TreeMap<>();
+    private long perSecond;
+
+    void sample(Soak soak) throws IOException, InterruptedException {
+      Map<String, Long> rows = soak.rows();
+      rows.forEach((table, count) -> figure(TABLE + table).accept(count.doubleValue()));
+      figure("rows of all tables")
+          .accept(rows.values().stream().mapToDouble(Long::doubleValue).sum());
+      for (JavaProcess worker : soak.workers()) {
+        String name = "worker " + (soak.workers().indexOf(worker) + 1);
+        figure(name + ", MiB of heap after collection").accept(worker.liveHeapMib());
+        figure(name + ", threads").accept((double) worker.threads());
+        figure(name + ", open files").accept((double) worker.openFiles());
+      }
+    }
+
+    double mean(String name) {
+      return figure(name).getAverage();
+    }
+
+    private DoubleSummaryStatistics figure(String name) {
+      return samples.computeIfAbsent(name, added -> new DoubleSummaryStatistics());
     }
   }
 }

@@ -123,11 +123,6 @@ final class WorkerSet implements AutoCloseable {
     environment.sender().burst(name, operations.random(distribution), pause, messages);
   }
 
-  /** Sends messages to all groups in round-robin order. */
-  void sendRoundRobin(int messages) throws InterruptedException {
-    environment.sender().burst(name, operations.roundRobin(), Duration.ZERO, messages);
-  }
-
   /**
    * Sends a backlog while the processes are suspended, and measures how fast they then drain it.
    *
@@ -234,11 +229,6 @@ final class WorkerSet implements AutoCloseable {
   /** Returns the first process. */
   JavaProcess process() {
     return processes.get(0);
-  }
-
-  /** Returns the commit log of the first process. */
-  CommitLog log() {
-    return logs.get(0);
   }
 
   @Override

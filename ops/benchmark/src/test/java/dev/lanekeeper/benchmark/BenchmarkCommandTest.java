@@ -27,7 +27,7 @@ class BenchmarkCommandTest {
           --concurrency 0        | --concurrency: give at least 1
           --heap much            | --heap: give a number and m or g, such as 512m
           --broker-jar none.jar  | none.jar does not exist; build it
-          --growth 1000,0        | --growth: give groups from 1
+          --minutes 0            | --minutes: give at least 1
           --inbox -1             | --inbox: give rows from 0
           --workers 0            | --workers: give at least 1
           --http --databases h2  | --databases: give postgresql or mariadb

@@ -77,6 +77,12 @@ class BenchmarkIT {
         .withMessageContaining("the goal is at most 0.1");
   }
 
+  @Test
+  void soakAppliesEachMessageOnceAndReportsItsFigures() throws Exception {
+    assertThat(run("--retention", "--minutes=1", "--rate=200", "--databases=postgresql"))
+        .contains("| rows of all tables |", "| worker 2, open files |");
+  }
+
   private static String[] hotGroup(String... options) {
     return Stream.concat(
             Stream.of(

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** A child JVM that uses the same JDK as this one. {@link #close} kills it. Thread-safe. */
 public record JavaProcess(Process process, Path log) implements AutoCloseable {
@@ -105,16 +106,25 @@ public record JavaProcess(Process process, Path log) implements AutoCloseable {
     return process.info().totalCpuDuration().orElseThrow().toNanos() / 1e9;
   }
 
-  /** Returns the peak resident memory in MiB. */
-  public double peakMib() throws IOException {
-    return mib("VmHWM:\\s+(\\d+) kB", Files.readString(Path.of("/proc", pid(), "status")));
-  }
-
   /** Runs a full garbage collection and returns the remaining heap usage in MiB. */
   public double liveHeapMib() throws IOException, InterruptedException {
     String jcmd = JDK_BIN.resolve("jcmd").toString();
     run(jcmd, pid(), "GC.run");
     return mib("\\bused (\\d+)K", run(jcmd, pid(), "GC.heap_info"));
+  }
+
+  public long threads() throws IOException {
+    return countEntries("task");
+  }
+
+  public long openFiles() throws IOException {
+    return countEntries("fd");
+  }
+
+  private long countEntries(String folder) throws IOException {
+    try (Stream<Path> entries = Files.list(Path.of("/proc", pid(), folder))) {
+      return entries.count();
+    }
   }
 
   private String pid() {

@@ -1,7 +1,6 @@
 package dev.lanekeeper.benchmark.environment;
 
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import org.apache.commons.math3.distribution.IntegerDistribution;
 import org.apache.commons.math3.distribution.UniformIntegerDistribution;
 import org.apache.commons.math3.distribution.ZipfDistribution;
@@ -32,12 +31,6 @@ public final class Operations {
           case ZIPF -> new ZipfDistribution(random, sequences.length, 1);
         };
     return () -> next(orders.sample() - 1);
-  }
-
-  /** Returns a supplier that cycles through the orders and generates the next operation of each. */
-  public Supplier<Operation> roundRobin() {
-    var orders = IntStream.iterate(0, order -> (order + 1) % sequences.length).iterator();
-    return () -> next(orders.nextInt());
   }
 
   private Operation next(int order) {

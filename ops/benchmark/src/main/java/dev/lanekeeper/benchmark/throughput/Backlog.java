@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.apache.rocketmq.client.exception.MQClientException;
 import org.apache.rocketmq.client.producer.DefaultMQProducer;
 import org.apache.rocketmq.common.message.Message;
@@ -21,6 +22,8 @@ public final class Backlog implements AutoCloseable {
 
   static final int NUMBER_LENGTH = 10;
   private static final int BATCH_SIZE = 50;
+  private static final int MESSAGES_PER_ORDER = 4;
+  private static final int BATCHES_PER_DUPLICATE = 20;
   private static final String PADDING = "x".repeat(200);
 
   private final DefaultMQProducer producer = new DefaultMQProducer("benchmark");
@@ -50,6 +53,27 @@ public final class Backlog implements AutoCloseable {
       }
     }
     return sent;
+  }
+
+  /**
+   * Sends new groups of four messages to each queue, and now and then a duplicate.
+   *
+   * @return the number of different messages
+   */
+  int sendOrders(String topic) throws Exception {
+    int first = number;
+    for (MessageQueue queue : producer.fetchPublishMessageQueues(topic)) {
+      List<Message> batch = new ArrayList<>();
+      while (batch.size() < BATCH_SIZE) {
+        String order = Long.toHexString(random.nextLong());
+        Stream.generate(() -> message(topic, order)).limit(MESSAGES_PER_ORDER).forEach(batch::add);
+      }
+      if (random.nextInt(BATCHES_PER_DUPLICATE) == 0) {
+        batch.add(batch.get(0));
+      }
+      producer.send(batch, queue);
+    }
+    return number - first;
   }
 
   private Message message(String topic, String group) {

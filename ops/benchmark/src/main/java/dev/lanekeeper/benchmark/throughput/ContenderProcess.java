@@ -26,10 +26,10 @@ public final class ContenderProcess implements AutoCloseable {
 
   private static final Duration STALL_TIMEOUT = Duration.ofMinutes(1);
 
-  private static final String HIGHEST_ID = "select coalesce(max(id), 0) from done";
+  static final String HIGHEST_ID = "select coalesce(max(id), 0) from done";
 
   /** Counts the rows that repeat a message, or follow a later message of their group. */
-  private static final String VIOLATIONS =
+  static final String VIOLATIONS =
       """
       select count(*)
         from (select number, lag(number) over (partition by message_group order by id) as previous
@@ -53,10 +53,6 @@ public final class ContenderProcess implements AutoCloseable {
 
     public Settings withQueues(int count) {
       return new Settings(jars, count, concurrency, heap, workerOptions, delay);
-    }
-
-    public Settings withWorkerOptions(List<String> options) {
-      return new Settings(jars, queues, concurrency, heap, options, delay);
     }
   }
 
@@ -89,8 +85,7 @@ public final class ContenderProcess implements AutoCloseable {
             ? server.create(name)
             : environment.createDatabase(product, name);
     this.table = Jdbi.open(url);
-    table.execute(
-        "create table done (id serial primary key, message_group varchar(99), number integer)");
+    table.execute(InsertHandlers.CREATE_TABLE);
     table.execute("create table known (id varchar(99) primary key)");
     int port = URI.create(url.substring("jdbc:".length())).getPort();
     this.proxy =
@@ -211,10 +206,6 @@ public final class ContenderProcess implements AutoCloseable {
   /** Returns whether the handler's table has each message once, in the order of its group. */
   public boolean hasAppliedOnceAndInOrder() {
     return query("select count(*) from done") == sent && query(VIOLATIONS) == 0;
-  }
-
-  public long inboxRows() {
-    return query("select count(*) from inbox");
   }
 
   private long query(String sql) {

@@ -17,6 +17,8 @@ import org.jdbi.v3.core.Handle;
 /** The handlers that {@code worker.jar} loads from the benchmark's jar. */
 public final class InsertHandlers {
 
+  static final String CREATE_TABLE =
+      "create table done (id serial primary key, message_group varchar(99), number integer)";
   static final String INSERT = "insert into done (message_group, number) values ";
   static final String ROW = "(?, ?)";
 
@@ -73,7 +75,7 @@ public final class InsertHandlers {
   }
 
   /** A class of its own, so that workers without batch handlers can load the providers. */
-  private static final class Inserts implements BatchHandler {
+  static final class Inserts implements BatchHandler {
     @Override
     public void handleBatch(List<Message> messages, Handle handle) {
       handle.execute(

@@ -33,7 +33,6 @@ class OperationsTest {
 
     assertThat(operations.random(Distribution.UNIFORM).get().sequence()).isEqualTo(1);
     assertThat(operations.random(Distribution.ZIPF).get().sequence()).isEqualTo(2);
-    assertThat(operations.roundRobin().get().sequence()).isEqualTo(3);
   }
 
   private static Map<String, Long> counts(Distribution distribution) {

@@ -1,0 +1,112 @@
+package dev.lanekeeper.benchmark.throughput;
+
+import dev.lanekeeper.benchmark.environment.BenchmarkEnvironment;
+import dev.lanekeeper.benchmark.environment.DatabaseServer;
+import dev.lanekeeper.benchmark.environment.JavaProcess;
+import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import java.lang.ProcessBuilder.Redirect;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.Jdbi;
+
+/** Two {@link SoakWorker}s with their topics and database. Not thread-safe. */
+public final class Soak implements AutoCloseable {
+  private static final int WORKERS = 2;
+  private static final int MAX_BACKLOG = 50_000;
+  private static final Duration DRAIN_TIMEOUT = Duration.ofMinutes(5);
+  private static final String TABLES =
+      "select table_name from information_schema.tables where table_schema in ('public', ?)";
+
+  private final List<JavaProcess> workers = new ArrayList<>();
+  private final DatabaseServer server;
+  private final String name;
+  private final Backlog backlog;
+  private final Handle database;
+  private final List<String> tables;
+  private long sent;
+
+  /** Starts the workers. */
+  public Soak(
+      BenchmarkEnvironment environment, DatabaseProduct product, ContenderProcess.Settings settings)
+      throws Exception {
+    this.server = environment.server(product).orElseThrow();
+    this.name = environment.createTopic(settings.queues());
+    this.backlog = new Backlog(environment.nameServer());
+    String url = environment.createDatabase(product, name);
+    this.database = Jdbi.open(url);
+    this.tables = database.select(TABLES, name).mapTo(String.class).list();
+    database.execute(InsertHandlers.CREATE_TABLE);
+    List<String> arguments = JavaProcess.consumerOptions(settings.heap());
+    Collections.addAll(
+        arguments,
+        "-cp",
+        System.getProperty("java.class.path"),
+        SoakWorker.class.getName(),
+        environment.nameServer(),
+        name,
+        environment.createTopic(settings.queues()),
+        url,
+        Integer.toString(settings.concurrency()));
+    for (int number = 0; number < WORKERS; number++) {
+      Path log = environment.file(name + "-" + number + ".log");
+      workers.add(
+          JavaProcess.start(
+              log, Redirect.appendTo(log.toFile()), environment.compilerPriority(), arguments));
+    }
+  }
+
+  /**
+   * Sends a few hundred messages, or waits briefly if enough are sent or the workers are behind.
+   */
+  public void sendUpTo(long total) throws Exception {
+    workers.forEach(JavaProcess::requireAlive);
+    if (sent < total && sent - query(ContenderProcess.HIGHEST_ID) < MAX_BACKLOG) {
+      sent += backlog.sendOrders(name);
+    } else {
+      TimeUnit.MILLISECONDS.sleep(50);
+    }
+  }
+
+  public long sent() {
+    return sent;
+  }
+
+  /** Counts the rows of each of Lanekeeper's tables. */
+  public Map<String, Long> rows() {
+    return tables.stream()
+        .collect(Collectors.toMap(table -> table, table -> query("select count(*) from " + table)));
+  }
+
+  public List<JavaProcess> workers() {
+    return List.copyOf(workers);
+  }
+
+  /** Waits for the remaining messages, and checks the handler's table. */
+  public boolean appliesAllOnceAndInOrder() throws InterruptedException {
+    String applied = "select count(*) from done";
+    long start = System.nanoTime();
+    while (query(applied) < sent && System.nanoTime() - start < DRAIN_TIMEOUT.toNanos()) {
+      TimeUnit.SECONDS.sleep(1);
+    }
+    return query(applied) == sent && query(ContenderProcess.VIOLATIONS) == 0;
+  }
+
+  private long query(String sql) {
+    return database.select(sql).mapTo(Long.class).one();
+  }
+
+  @Override
+  public void close() {
+    workers.forEach(JavaProcess::close);
+    backlog.close();
+    database.close();
+    server.drop(name);
+  }
+}
