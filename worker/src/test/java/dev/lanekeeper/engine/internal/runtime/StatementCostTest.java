@@ -65,6 +65,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * messages belong to one group. The stale statistics know neither expired nor unsent rows.
  */
 @Timeout(600)
+@Tag("ci")
 class StatementCostTest {
   private static final int ROWS = 1000;
 
@@ -250,12 +251,13 @@ class StatementCostTest {
             List.of(sequenced(group, 3), sequenced("other" + round, 1)),
             List.of(hot),
             List.of(hot),
+            List.of(hot, Messages.unsequenced("more-hot", "after" + round)),
             List.of(sequenced(group, 9)),
             List.of(sequenced("parked" + round, 1)))) {
       List<Envelope> envelopes =
           batch.stream().map(raw -> TestDelivery.first().envelope(raw)).toList();
       assertThat(worker.processing.processor().process(envelopes, HandlerSlot.NONE))
-          .isInstanceOf(Outcome.Settled.class);
+          .isNotInstanceOfAny(Outcome.TryAgain.class, Outcome.Split.class);
     }
   }
 

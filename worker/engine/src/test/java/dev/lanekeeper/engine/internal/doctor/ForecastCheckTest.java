@@ -21,6 +21,7 @@ import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 import org.apache.rocketmq.client.apis.ClientConfiguration;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @EnumSource(
     value = DatabaseProduct.class,
     names = {"POSTGRESQL", "MARIADB"})
+@Tag("ci")
 class ForecastCheckTest {
   @AutoClose private final ProcessingFixture fixture;
 
