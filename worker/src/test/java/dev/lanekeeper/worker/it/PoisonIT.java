@@ -40,7 +40,10 @@ class PoisonIT {
   @Test
   void messageThatExhaustsTheHeapIsParkedInPullMode(TestBroker broker) throws Exception {
     LedgerDatabase database = new LedgerDatabase(DatabaseProduct.POSTGRESQL, folder);
-    String[] options = {"--mode=pull", "--max-attempts=2", "--messages-per-transaction=32"};
+    // A deferred message would be a suspect anyway.
+    String[] options = {
+      "--mode=pull", "--defer-after=off", "--max-attempts=2", "--messages-per-transaction=32"
+    };
     try (PlainStream stream = new PlainStream(folder, broker, "poison-heap", 1, database)) {
       stream.sendUnexpected("poison", "plain", "exhaust-heap");
       IntStream.range(0, 100).forEach(i -> stream.send("order-" + i % 30, "finish"));

@@ -10,6 +10,8 @@ enum Fault {
   SUSPECT_WORKER,
   /** A message ends each process that attempts it, until it has parked its group. */
   FATAL_MESSAGE,
+  /** The same with one worker that defers nothing, so that only its own last stop can warn it. */
+  FATAL_MESSAGE_ALONE,
   /** Holds a handler on a latch, in a transaction with as many groups as it can share. */
   BLOCK_HANDLER,
   LOSE_ACKNOWLEDGEMENTS,

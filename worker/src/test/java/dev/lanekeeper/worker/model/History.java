@@ -87,6 +87,8 @@ final class History implements AutoCloseable {
   private Instant lastUnordered = Instant.EPOCH;
   private Optional<Path> brokerSnapshot = Optional.empty();
   private long justifiedAlarms;
+  private long earlierFatalErrors;
+  private boolean defers = true;
   private int faultsWithDeferredMessages;
 
   History(Scenario scenario, Path folder, LocalTestBroker broker, RestartableServer server)
@@ -107,17 +109,17 @@ final class History implements AutoCloseable {
     Programs programs = new Programs(folder, broker, String.join(",", topics.names()), name);
     this.operator = new OnCallOperator(model, topics, name, database, folder);
 
-    String[] options =
-        options(
-            StepsJar.build(
-                folder,
-                scenario.setup().handler() == Setup.Handler.BATCH
-                    ? ModelHandler.Batches.class
-                    : ModelHandler.class));
+    Path handler =
+        StepsJar.build(
+            folder,
+            scenario.setup().handler() == Setup.Handler.BATCH
+                ? ModelHandler.Batches.class
+                : ModelHandler.class);
     this.workers =
         new Workers(
             WORKERS,
-            () -> programs.through(toBroker).worker(database.through(toDatabase), options));
+            () ->
+                programs.through(toBroker).worker(database.through(toDatabase), options(handler)));
   }
 
   private String[] options(Path handler) {
@@ -134,6 +136,7 @@ final class History implements AutoCloseable {
       "--concurrency=" + Setup.CONCURRENCY,
       "--backoff-initial=10ms",
       "--backoff-max=100ms",
+      "--defer-after=" + (defers ? "50ms" : "off"),
       "--max-deferred=" + scenario.maxDeferred(),
       "--messages-per-transaction=" + scenario.setup().messagesPerTransaction(),
       "--cautious-start=30s" // Lets messages share transactions again between the faults.
@@ -204,7 +207,8 @@ final class History implements AutoCloseable {
       case FREEZE_WORKER ->
           disconnect(() -> {}, () -> workers.freeze(target, () -> outlastLeases(send)));
       case SUSPECT_WORKER -> suspect(target, send);
-      case FATAL_MESSAGE -> disconnect(send, this::awaitFatalMessageParked);
+      case FATAL_MESSAGE -> disconnect(send, () -> awaitParked(fault));
+      case FATAL_MESSAGE_ALONE -> disconnect(() -> {}, () -> crashAlone(send));
       case TRUNCATE_BROKER -> disconnect(() -> {}, () -> truncateBroker(send));
       case BLOCK_HANDLER -> throw new IllegalArgumentException("this fault has its own events");
       case LOSE_ACKNOWLEDGEMENTS -> disconnect(send, this::loseAcknowledgements);
@@ -300,18 +304,31 @@ final class History implements AutoCloseable {
                 .isEmpty());
   }
 
-  private void awaitFatalMessageParked() {
+  private void crashAlone(Runnable send) throws InterruptedException {
+    awaitThat(workers::areReceiving);
+    workers.stopAll();
+    send.run();
+    defers = false;
+    workers.start(1);
+    awaitParked(Fault.FATAL_MESSAGE_ALONE);
+    workers.stopAll();
+    defers = true;
+    workers.start(WORKERS);
+  }
+
+  private void awaitParked(Fault fatal) {
     awaitThat(
         () -> {
           // A worker that does not know of the previous crash yet records nothing in advance.
-          assertThat(workers.fatalErrors())
+          assertThat(workers.fatalErrors() - earlierFatalErrors)
               .as("processes that the fatal message has ended")
               .isLessThanOrEqualTo(scenario.maxAttempts() + 2L * WORKERS);
           return database
                   .query("select name from message_group where state = 'parked'")
-                  .contains("fatal")
+                  .contains(fatal.name())
               && workers.areReceiving();
         });
+    earlierFatalErrors = workers.fatalErrors();
   }
 
   /** The workers see the new messages only after these have taken the offsets of the lost ones. */

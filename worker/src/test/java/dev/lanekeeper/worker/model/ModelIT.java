@@ -2,7 +2,7 @@ package dev.lanekeeper.worker.model;
 
 import static dev.lanekeeper.worker.model.Fault.BLOCK_HANDLER;
 import static dev.lanekeeper.worker.model.Fault.DELIVER_UNORDERED;
-import static dev.lanekeeper.worker.model.Fault.FATAL_MESSAGE;
+import static dev.lanekeeper.worker.model.Fault.FATAL_MESSAGE_ALONE;
 import static dev.lanekeeper.worker.model.Fault.KILL_BROKER;
 import static dev.lanekeeper.worker.model.Fault.KILL_DATABASE;
 import static dev.lanekeeper.worker.model.Fault.KILL_WORKER;
@@ -70,7 +70,8 @@ class ModelIT {
   @Test
   void shortHistoryInPullMode() throws Exception {
     List<Fault> faults =
-        List.of(BLOCK_HANDLER, TRUNCATE_BROKER, SUSPECT_WORKER, RESTORE_DATABASE, FATAL_MESSAGE);
+        List.of(
+            BLOCK_HANDLER, TRUNCATE_BROKER, SUSPECT_WORKER, RESTORE_DATABASE, FATAL_MESSAGE_ALONE);
     run(
         Scenario.draw(
             4, new Setup("pull", DatabaseProduct.POSTGRESQL, Setup.Handler.BATCH, 2), faults));

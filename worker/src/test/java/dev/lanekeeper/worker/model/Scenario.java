@@ -88,10 +88,10 @@ record Scenario(long seed, Setup setup, List<Round> rounds, int maxDeferred) {
       List<Event> before = batch(true);
       int target = random.nextInt(100);
       List<Event> during = new ArrayList<>(batch(false));
-      if (fault == Fault.FATAL_MESSAGE) {
+      if (fault == Fault.FATAL_MESSAGE || fault == Fault.FATAL_MESSAGE_ALONE) {
         during.add(
             EVENTS_PER_BATCH / 2,
-            next("fatal", false, "crash-until-fixed", Event.Repair.FIX_AND_REDRIVE));
+            next(fault.name(), false, "crash-until-fixed", Event.Repair.FIX_AND_REDRIVE));
       }
       return new Round(before, fault, target, during);
     }

@@ -24,10 +24,16 @@ final class Workers implements AutoCloseable {
           started.add(worker);
           return worker;
         };
-    for (int i = 0; i < count; i++) {
-      running.add(this.starter.get());
-    }
+    start(count);
     running.forEach(worker -> await().atMost(TIMEOUT).until(() -> isReceiving(worker)));
+  }
+
+  /** Starts workers in the place of those that {@link #stopAll} has ended. */
+  void start(int count) {
+    running.clear();
+    for (int i = 0; i < count; i++) {
+      running.add(starter.get());
+    }
   }
 
   /** Kills a worker with SIGKILL and starts a replacement. */
