@@ -263,7 +263,7 @@ public final class BenchmarkCommand implements Callable<Integer> {
     return new BenchmarkEnvironment(
         brokerJar,
         List.of("--brokers=" + brokers, "--batch-ack=" + batchAck),
-        isolation || twoBrokers ? CompilerPriority.NORMAL : CompilerPriority.HIGH,
+        isolation || twoBrokers || calls ? CompilerPriority.NORMAL : CompilerPriority.HIGH,
         inbox.isEmpty() ? Map.of() : InboxSeries.POSTGRES_SETTINGS,
         spec.commandLine().getErr());
   }
