@@ -51,8 +51,9 @@ record RetentionSeries(
     runThird(soak);
     Third middle = runThird(soak);
     Third last = runThird(soak);
-    if (!soak.appliesAllOnceAndInOrder()) {
-      throw new IllegalStateException(database + ": messages are missing, repeated or reordered");
+    List<String> violations = soak.violations();
+    if (!violations.isEmpty()) {
+      throw new IllegalStateException(database + ": " + String.join("; ", violations));
     }
     table.row(
         database, "messages/s", format("%,d", middle.perSecond), format("%,d", last.perSecond));

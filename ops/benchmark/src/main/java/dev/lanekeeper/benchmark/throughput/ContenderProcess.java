@@ -29,7 +29,7 @@ public final class ContenderProcess implements AutoCloseable {
   static final String HIGHEST_ID = "select coalesce(max(id), 0) from done";
 
   /** Counts the rows that repeat a message, or follow a later message of their group. */
-  static final String VIOLATIONS =
+  private static final String VIOLATIONS =
       """
       select count(*)
         from (select number, lag(number) over (partition by message_group order by id) as previous

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -23,6 +24,17 @@ public final class Soak implements AutoCloseable {
   private static final Duration DRAIN_TIMEOUT = Duration.ofMinutes(5);
   private static final String TABLES =
       "select table_name from information_schema.tables where table_schema in ('public', ?)";
+
+  private static final String REPEATS =
+      "select min(applied_at), max(applied_at) from done group by number having count(*) > 1";
+  private static final String REORDERED =
+      """
+      select count(*)
+        from (select number, lag(number) over (partition by message_group order by id) as previous
+                from (select message_group, number, min(id) as id
+                        from done group by message_group, number) first_copies) applied
+       where number < previous
+      """;
 
   private final List<JavaProcess> workers = new ArrayList<>();
   private final DatabaseServer server;
@@ -43,6 +55,7 @@ public final class Soak implements AutoCloseable {
     this.database = Jdbi.open(url);
     this.tables = database.select(TABLES, name).mapTo(String.class).list();
     database.execute(InsertHandlers.CREATE_TABLE);
+    database.execute("alter table done add column applied_at timestamp default current_timestamp");
     List<String> arguments = JavaProcess.consumerOptions(settings.heap());
     Collections.addAll(
         arguments,
@@ -88,14 +101,41 @@ public final class Soak implements AutoCloseable {
     return List.copyOf(workers);
   }
 
-  /** Waits for the remaining messages, and checks the handler's table. */
-  public boolean appliesAllOnceAndInOrder() throws InterruptedException {
-    String applied = "select count(*) from done";
+  /** Waits for the remaining messages, and describes what is wrong in the handler's table. */
+  public List<String> violations() throws InterruptedException {
+    String applied = "select count(distinct number) from done";
     long start = System.nanoTime();
     while (query(applied) < sent && System.nanoTime() - start < DRAIN_TIMEOUT.toNanos()) {
       TimeUnit.SECONDS.sleep(1);
     }
-    return query(applied) == sent && query(ContenderProcess.VIOLATIONS) == 0;
+    long missing = sent - query(applied);
+    long reordered = query(REORDERED);
+    List<Long> repeatedAfter =
+        database
+            .select(REPEATS)
+            .map(
+                (row, context) ->
+                    Duration.between(
+                            row.getTimestamp(1).toInstant(), row.getTimestamp(2).toInstant())
+                        .toSeconds())
+            .list();
+    List<String> violations = new ArrayList<>();
+    if (missing != 0) {
+      violations.add(missing + " missing");
+    }
+    if (reordered > 0) {
+      violations.add(reordered + " reordered");
+    }
+    if (!repeatedAfter.isEmpty()) {
+      violations.add(
+          String.format(
+              Locale.ROOT,
+              "%d repeated, the soonest after %ds with a retention of %s",
+              repeatedAfter.size(),
+              Collections.min(repeatedAfter),
+              SoakWorker.RETENTION));
+    }
+    return violations;
   }
 
   private long query(String sql) {

@@ -13,7 +13,7 @@ import org.jdbi.v3.core.Handle;
 public final class SoakWorker {
   private static final int MESSAGES_PER_FAILURE = 10_000;
   private static final int MESSAGES_PER_EVENT = 100;
-  private static final String RETENTION = "30s";
+  static final String RETENTION = "30s";
 
   private final String events;
   private final BatchHandler inserts = new InsertHandlers.Inserts();
