@@ -54,14 +54,6 @@ public record QueueHistory(Jdbi jdbi, LossGuard guard, Decoder decoder, Consumer
        where consumer_group = :consumer_group and topic = :topic and queue_name = :queue_name
       """;
 
-  private static final String SELECT_INBOX_OFFSET =
-      """
-      select queue_offset
-        from inbox
-       where consumer_group = :consumer_group and source = :source and event_id = :event_id
-         and message_id = :message_id and queue_name = :queue_name
-      """;
-
   /** Returns the last message of a queue that a worker is known to have finished. */
   public Optional<Bookmark> bookmark(String queue) {
     return jdbi.withHandle(
@@ -95,17 +87,10 @@ public record QueueHistory(Jdbi jdbi, LossGuard guard, Decoder decoder, Consumer
 
   /** Returns whether the inbox has this message, at the offset at which the broker has it now. */
   public boolean isRecorded(RawMessage message) {
-    QueueOffset offset = message.queueOffset().orElseThrow();
+
     DedupKey key = decoder.decode(decoder.grouped(message)).message().dedupKey();
     return jdbi.withHandle(
-        handle ->
-            bind(handle.createQuery(SELECT_INBOX_OFFSET), offset.queue())
-                .bind("source", key.source())
-                .bind("event_id", key.id())
-                .bind("message_id", message.messageId())
-                .mapTo(Long.class)
-                .list()
-                .contains(offset.offset()));
+        handle -> guard.settings().settledOffsets().isInInbox(handle, key, message));
   }
 
   /**

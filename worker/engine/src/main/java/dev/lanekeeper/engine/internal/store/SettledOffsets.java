@@ -1,5 +1,6 @@
 package dev.lanekeeper.engine.internal.store;
 
+import dev.lanekeeper.api.DedupKey;
 import dev.lanekeeper.engine.internal.message.QueueOffset;
 import dev.lanekeeper.engine.internal.message.RawMessage;
 import java.sql.Timestamp;
@@ -45,6 +46,14 @@ public record SettledOffsets(String consumerGroup, String topic) {
         from inbox
        where consumer_group = :consumer_group and fate = 'applied'
          and settled_at >= :since and settled_at < :until
+      """;
+
+  private static final String SELECT_OF_MESSAGE =
+      """
+      select queue_offset
+        from inbox
+       where consumer_group = :consumer_group and source = :source and event_id = :event_id
+         and message_id = :message_id and queue_name = :queue_name
       """;
 
   private static final String DELETE_BELOW =
@@ -142,6 +151,21 @@ public record SettledOffsets(String consumerGroup, String topic) {
               }
               return complete && queue != null;
             });
+  }
+
+  /** Returns whether the inbox has a delivered message at the offset of this delivery. */
+  public boolean isInInbox(Handle handle, DedupKey key, RawMessage message) {
+    QueueOffset offset = message.queueOffset().orElseThrow();
+    return handle
+        .createQuery(SELECT_OF_MESSAGE)
+        .bind("consumer_group", consumerGroup)
+        .bind("source", key.source())
+        .bind("event_id", key.id())
+        .bind("message_id", message.messageId())
+        .bind("queue_name", offset.queue())
+        .mapTo(Long.class)
+        .list()
+        .contains(offset.offset());
   }
 
   private void update(Handle handle, String sql, List<QueueOffset> offsets) {
