@@ -314,6 +314,7 @@ final class History implements AutoCloseable {
     workers.stopAll();
     defers = true;
     workers.start(WORKERS);
+    awaitThat(workers::areReceiving);
   }
 
   private void awaitParked(Fault fatal) {
