@@ -15,7 +15,7 @@ import org.jdbi.v3.core.Handle;
 
 /**
  * The optional indexes of the inbox, named like their columns. No migration creates them, because
- * each adds a write to every message (worker/docs/search.md).
+ * each adds a write to every message (worker/docs/console.md).
  */
 public enum SearchIndex {
   EVENT_ID("event_id = :text"),

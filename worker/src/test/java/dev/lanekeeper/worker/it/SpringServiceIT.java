@@ -129,7 +129,7 @@ class SpringServiceIT {
     }
   }
 
-  /** Follows the steps in docs/spring-boot.md. */
+  /** Follows the steps in docs/pull-mode.md. */
   @Test
   @Tag("long")
   void listenerContinuesAtThePositionOfTheOldOne(TestBroker broker) throws Exception {

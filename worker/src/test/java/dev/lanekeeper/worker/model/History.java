@@ -38,7 +38,7 @@ final class History implements AutoCloseable {
   /** Less than the time after which the database would end the blocked transaction. */
   private static final Duration LATCH_TIMEOUT = Duration.ofSeconds(45);
 
-  /** The limits of unordered-deliveries.md and lost-commits.md keep some faults this far apart. */
+  /** The limits of clusters.md and lost-commits.md keep some faults this far apart. */
   private static final Duration SEPARATION = Duration.ofSeconds(35);
 
   /**

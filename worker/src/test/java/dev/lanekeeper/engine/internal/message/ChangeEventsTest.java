@@ -82,7 +82,7 @@ class ChangeEventsTest {
 
   @Test
   void guideHasTheseSettings() {
-    assertThat(Path.of("docs/existing-producers.md")).content(UTF_8).contains(CANAL, DEBEZIUM);
+    assertThat(Path.of("docs/keys.md")).content(UTF_8).contains(CANAL, DEBEZIUM);
   }
 
   @ParameterizedTest

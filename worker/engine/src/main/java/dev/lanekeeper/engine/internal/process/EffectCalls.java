@@ -38,7 +38,7 @@ import org.jdbi.v3.core.Jdbi;
  * <p>First, this process commits a <em>claim</em>: the exclusive, time-limited right to make the
  * call. It then makes the call without a transaction or lock. Finally, it writes the result in the
  * transaction that settles the message. Claims are numbered (their <em>epoch</em>), so that a
- * result is rejected if its claim was lost. See worker/docs/effects.md.
+ * result is rejected if its claim was lost. See worker/docs/handlers.md.
  *
  * @param owner the name of this process, as shown to operators
  */

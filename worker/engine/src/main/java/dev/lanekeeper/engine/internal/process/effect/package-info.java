@@ -1,6 +1,6 @@
 /**
  * Makes a handler's calls to external services, called effects, and records their outcomes
- * (worker/docs/effects.md).
+ * (worker/docs/handlers.md).
  */
 @NullMarked
 package dev.lanekeeper.engine.internal.process.effect;
