@@ -38,7 +38,7 @@ import picocli.CommandLine.Mixin;
     description = {
       "Split ledger messages into one message per record.",
       "",
-      "A ledger message is a batch of records of many orders. This command receives ledger messages from one FIFO topic and sends each record to another, in the message group of its order. It acknowledges a ledger message after all its records are confirmed.",
+      "A ledger message contains records of many orders. This command receives ledger messages from one FIFO topic and sends each record to another, in the message group of its order. It acknowledges a ledger message after all its records are confirmed.",
       "",
       "On SIGTERM, the command finishes the current record and exits. A second signal stops it immediately."
     },

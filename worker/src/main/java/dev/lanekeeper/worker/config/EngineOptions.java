@@ -46,7 +46,7 @@ public final class EngineOptions {
                 "How long the broker reserves a message for this worker, from 10s to 12h. The worker extends the time while it processes the message. After a crash, other workers wait until the time is over. Default: ${DEFAULT-VALUE}."),
         option(EngineSetting.RECEIVE_BATCH, "N", Section.CONSUMER_GROUP)
             .description(
-                "How many messages to receive at once in simple mode, from 1 to 32. Use 1 for messages of several megabytes, because the worker keeps a batch of each queue in memory. Default: 1 to 32, as many as the worker can soon process. In pull mode, how many messages of a queue are processed at once, from 1 to 1024; 256 by default."),
+                "How many messages to receive at once in simple mode, from 1 to 32. Use 1 for messages of several megabytes, because the worker keeps that many of each queue in memory. Default: 1 to 32, as many as the worker can soon process. In pull mode, how many messages of a queue are processed at once, from 1 to 1024; 256 by default."),
         option(EngineSetting.NAME_SERVER, "HOST:PORT", Section.CONSUMER_GROUP)
             .converters(new EndpointsConverter.Hosts())
             .description(
@@ -110,13 +110,13 @@ public final class EngineOptions {
         option(EngineSetting.MESSAGES_PER_TRANSACTION, "N", Section.PROCESSING)
             .description(
                 "How many messages may share one transaction, from 1 to 1000. More than 1 is faster when handlers only use the database. If one message fails, all are rolled back, and it is retried alone. Default: 256 for a batch handler, 32 if the handler allows sharing, as the ledger handler does, or else 1."),
-        option(EngineSetting.DEDUP_KEY, "RULE", Section.RARE)
+        option(EngineSetting.DEDUP_KEY, "RULE", Section.PROCESSING)
             .description(
                 "Where to find the stable ID of a message: cloudevents (source and id), message-id, or fields. Fields are key, tag, property:NAME and json:/pointer, or several of them separated by commas. With message-id, an event that the application sends twice is applied twice. Default: ${DEFAULT-VALUE}."),
         option(EngineSetting.DEDUP_COMPARE, "content|id", Section.RARE)
             .description(
                 "What a message with a known dedup key is compared by: content or id. With content, another body or type is a conflict that parks the group. With id, it is a duplicate. Use id if a resend has a new timestamp, and ids are never reused. Default: ${DEFAULT-VALUE}."),
-        option(EngineSetting.GROUP_KEY, "RULE", Section.RARE)
+        option(EngineSetting.GROUP_KEY, "RULE", Section.PROCESSING)
             .description(
                 "The message group of messages that were sent without one: queue, message, or fields as for --dedup-key. With queue, each queue keeps its order. With message, there is no order. Default: queue, or message if the consumer group already uses it."),
         option(EngineSetting.SEQUENCE_KEY, "RULE", Section.RARE)
@@ -136,7 +136,7 @@ public final class EngineOptions {
                 "The types to settle without running the handler, separated by commas. These messages still advance the sequence."),
         option(EngineSetting.CAUTIOUS_START, "DURATION", Section.RARE)
             .description(
-                "How long after a crash of any worker the first batch of each queue is processed carefully. One of its messages may have caused the crash, so each attempt is recorded before it begins. Default: ${DEFAULT-VALUE}."),
+                "How long after a crash of any worker the first messages of each queue are processed carefully. One of them may have caused the crash, so each attempt is recorded before it begins. Default: ${DEFAULT-VALUE}."),
         option(EngineSetting.INBOX_BODY, "keep|hash", Section.PROCESSING)
             .description(
                 "What to store of the content of an applied message: keep or hash. With hash, the database needs much less space for large messages. Repeats and conflicts are still recognized, but only the new content of a conflict can be shown. Default: ${DEFAULT-VALUE}."));

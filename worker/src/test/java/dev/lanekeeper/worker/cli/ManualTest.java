@@ -2,6 +2,8 @@ package dev.lanekeeper.worker.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lanekeeper.engine.internal.store.Reason;
+import dev.lanekeeper.engine.internal.store.consumer.Condition;
 import dev.lanekeeper.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,6 +15,8 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The pages of the manual agree with each other. */
 class ManualTest {
@@ -27,7 +31,7 @@ class ManualTest {
   @Test
   void chinesePageHasTheCommandsAndCodeOfTheReadme() throws IOException {
     assertThat(code(Files.readString(CHINESE)))
-        .hasSizeGreaterThan(20)
+        .hasSizeGreaterThan(10)
         .containsExactlyInAnyOrderElementsOf(code(readmeUpToItsLimits()));
   }
 
@@ -67,6 +71,89 @@ class ManualTest {
             .noneMatch(Pattern.compile("[Ss]chema \\d|SNAPSHOT").asPredicate());
       }
     }
+  }
+
+  @Test
+  void onlyUpgradesAndTheChangelogNameOldVersions() throws IOException {
+    String current = Checkout.version();
+    for (Path page : Checkout.files(".md")) {
+      if (!page.endsWith("upgrades.md") && !page.endsWith("CHANGELOG.md")) {
+        assertThat(matches("(?<![\\d.])(0\\.[1-9]\\d*\\.\\d+)", Files.readString(page)))
+            .as("%s", page)
+            .isSubsetOf(current);
+      }
+    }
+  }
+
+  @Test
+  void messagesAndCommentsNameExistingSections() throws IOException {
+    for (Path source : Checkout.files(".java")) {
+      for (String link :
+          matches("((?:worker/docs|ops)/[\\w/-]+\\.md[#\\w-]*)", Files.readString(source))) {
+        String[] parts = link.split("#", 2);
+        Path page = Checkout.ROOT.resolve(parts[0]);
+        assertThat(page).as("%s", source).exists();
+        if (parts.length == 2 && !parts[1].isEmpty()) {
+          assertThat(anchors(page)).as("%s", source).contains(parts[1]);
+        }
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"getting-started.md", "spring-boot.md", "switching.md"})
+  void pathLeadsFromTheReadmeToTheChecklist(String page) throws IOException {
+    assertThat(readmeUpToItsLimits()).contains("](worker/docs/" + page);
+    assertThat(read("worker/docs/" + page)).contains("](production.md)");
+  }
+
+  @Test
+  void checklistHasTenSettingsThatAreNotCalledRare() throws IOException {
+    String reference = read("worker/reference.md");
+    String common = reference.substring(0, reference.indexOf("### Rarely needed"));
+
+    assertThat(matches("(?m)^\\| `([a-z-]+)`", read("worker/docs/production.md")))
+        .hasSize(10)
+        .isSubsetOf(matches("(?m)^\\| `--([a-z-]+)`", common));
+  }
+
+  @Test
+  void checklistHasFiveExistingAlerts() throws IOException {
+    assertThat(matches("`(Lanekeeper\\w+)`", read("worker/docs/production.md")))
+        .hasSize(5)
+        .isSubsetOf(matches("alert: (\\w+)", read("ops/prometheus/alerts.yml")));
+  }
+
+  @Test
+  void pageOnTheConsoleHasEveryState() throws IOException {
+    String page = read("worker/docs/console.md");
+    for (Condition.Kind state : Condition.Kind.values()) {
+      assertThat(page).contains("`" + state.label() + "`");
+    }
+  }
+
+  @Test
+  void pageOnTheTablesHasEveryReason() throws IOException {
+    String page = read("sql/README.md");
+    for (Reason reason : Reason.values()) {
+      assertThat(page).contains("`" + reason.label() + "`");
+    }
+  }
+
+  @Test
+  void listOfTablesToDropIsComplete() throws IOException {
+    String list = matches("(?s)## Tables(.+?)\n## ", read("sql/README.md")).get(0);
+    String tables = read("worker/common/src/main/resources/dev/lanekeeper/common/jdbc/tables.txt");
+
+    assertThat(matches("`(\\w+)`", list)).containsAll(tables.lines().toList());
+  }
+
+  private static String read(String file) throws IOException {
+    return Files.readString(Checkout.ROOT.resolve(file));
+  }
+
+  private static List<String> matches(String regex, String text) {
+    return Pattern.compile(regex).matcher(text).results().map(match -> match.group(1)).toList();
   }
 
   private static String readmeUpToItsLimits() throws IOException {

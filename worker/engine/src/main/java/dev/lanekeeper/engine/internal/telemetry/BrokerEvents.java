@@ -181,7 +181,7 @@ public final class BrokerEvents implements ReceiveListener, OrderListener, Block
       LogEvent.UNORDERED_NOT_STORED
           .line()
           .log(
-              "cannot store the unordered batch that starts with {}; retrying. If the worker"
+              "cannot store the unordered messages that start with {}; retrying. If the worker"
                   + " stops first, see ops/README.md#messages-are-in-the-retry-topic ({})",
               batch.get(0).message(),
               SqlFailures.reason(cause).orElseGet(() -> ErrorText.brief(cause)));

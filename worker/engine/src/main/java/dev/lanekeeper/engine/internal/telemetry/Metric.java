@@ -23,8 +23,8 @@ public enum Metric {
   SHARED_TRANSACTIONS(
       Type.COUNTER,
       "shared.transactions",
-      "transactions of several messages, `committed` or `undone`; after the latter, each message runs"
-          + " in its own transaction",
+      "batches, `committed` or `undone`; after the latter, the message at fault runs alone, and the"
+          + " others share again",
       "result"),
   HANDLER(Type.HISTOGRAM, "handler", "how long the handler took"),
   END_TO_END(

@@ -94,7 +94,7 @@ public final class QueueOrder {
               }
             });
       } catch (JdbiException failure) {
-        log.debug("cannot read the queue positions; the batch returns to the broker", failure);
+        log.debug("cannot read the queue positions; the messages return to the broker", failure);
       }
     }
     offsets.keySet().removeAll(postponed);
