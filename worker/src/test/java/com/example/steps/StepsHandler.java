@@ -85,6 +85,12 @@ public final class StepsHandler implements HandlerProvider, MessageHandler {
       case "raw" -> call(rest, handle.getConnection());
       case "unwrapped" -> call(rest, handle.getConnection().unwrap(Connection.class));
       case "sleep" -> TimeUnit.MILLISECONDS.sleep(Long.parseLong(rest));
+      case "await" -> {
+        System.err.println("waiting for " + rest);
+        while (!Files.exists(Path.of(rest))) {
+          TimeUnit.MILLISECONDS.sleep(20);
+        }
+      }
       case "interrupt" -> Thread.currentThread().interrupt();
       case "throw" -> throw new IllegalStateException("the step failed");
       case "service" -> {

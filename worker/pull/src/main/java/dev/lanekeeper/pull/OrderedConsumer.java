@@ -23,6 +23,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.rocketmq.client.apis.consumer.FilterExpression;
+import org.apache.rocketmq.client.exception.MQBrokerException;
 import org.apache.rocketmq.common.ThreadFactoryImpl;
 import org.apache.rocketmq.common.message.MessageQueue;
 import org.slf4j.Logger;
@@ -60,6 +61,7 @@ final class OrderedConsumer implements AutoCloseable {
   private volatile List<String> members = List.of();
   private volatile boolean isStopping;
   private volatile boolean isAbandoned;
+  private boolean hasReportedRefusal;
 
   OrderedConsumer(
       NameServers nameServers,
@@ -175,7 +177,7 @@ final class OrderedConsumer implements AutoCloseable {
     Set<MessageQueue> missing = new HashSet<>(queues);
     missing.removeAll(locks.keySet());
     for (String worker : missing.isEmpty() ? Set.<String>of() : gone()) {
-      client.unlock(broker, missing, worker);
+      unlockFor(worker, broker, missing);
     }
     long requestedAt = parts.nanoTime().getAsLong();
     Set<MessageQueue> granted = client.lock(broker, queues);
@@ -187,6 +189,26 @@ final class OrderedConsumer implements AutoCloseable {
         lock.renewed(requestedAt);
       } else if (lock != null) {
         lock.end();
+      }
+    }
+  }
+
+  /** Releases the locks of a worker that is gone. If the broker refuses that, they expire. */
+  private void unlockFor(String worker, String broker, Set<MessageQueue> queues)
+      throws IOException, InterruptedException {
+    try {
+      client.unlock(broker, queues, worker);
+    } catch (IOException failure) {
+      if (!(failure.getCause() instanceof MQBrokerException)) {
+        throw failure;
+      }
+      if (!hasReportedRefusal) {
+        hasReportedRefusal = true;
+        log.warn(
+            "broker {} refuses to release the queues of a worker that is gone, so they wait until"
+                + " their locks expire: {}",
+            broker,
+            failure.getMessage());
       }
     }
   }

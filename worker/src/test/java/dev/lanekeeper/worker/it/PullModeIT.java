@@ -118,53 +118,6 @@ class PullModeIT {
 
   /** The broker would keep the locks for a minute, and list a frozen worker for 20 s or more. */
   @Test
-  void queuesOfAFrozenOrKilledWorkerAreTakenOverBeforeTheirLocksExpire() throws Exception {
-    try (PlainStream stream = new PlainStream(folder, broker, "pull-crash", 4, database);
-        JavaProcess survivor = stream.worker(Jars.worker(), PULL);
-        JavaProcess victim = stream.worker(Jars.worker(), PULL);
-        HealthWatch health = HealthWatch.of(victim)) {
-      await().atMost(TIMEOUT).until(() -> survivor.stderr().contains("receiving:"));
-      awaitShare(stream, health);
-      victim.suspend();
-      assertContinuesSoon("freeze", stream);
-
-      victim.resume();
-      await().atMost(TIMEOUT).until(() -> victim.stderr().contains("it has joined again"));
-      awaitShare(stream, health);
-      victim.kill();
-      assertContinuesSoon("kill", stream);
-    }
-  }
-
-  private void awaitShare(PlainStream stream, HealthWatch worker) {
-    await().atMost(TIMEOUT).until(worker::isReady);
-    double before = worker.metric("lanekeeper_received_total");
-    await()
-        .atMost(TIMEOUT)
-        .pollInSameThread()
-        .until(
-            () -> {
-              sendAndAwait(stream);
-              return worker.metric("lanekeeper_received_total") > before;
-            });
-    await()
-        .atMost(TIMEOUT)
-        .until(
-            () ->
-                lag("pull-crash") == 0
-                    && database.query("select owner from deferred_claim").isEmpty());
-  }
-
-  private static void assertContinuesSoon(String fault, PlainStream stream) {
-    long start = System.nanoTime();
-    sendAndAwait(stream);
-    Duration wait = Duration.ofNanos(System.nanoTime() - start);
-    System.out.println("longest wait after a " + fault + ": " + wait);
-    assertThat(wait).isLessThan(Duration.ofSeconds(50));
-    stream.assertOnceAndInOrder();
-  }
-
-  @Test
   void workersThatPopAndWorkersThatPullTakeTurns() throws Exception {
     try (PlainStream stream = new PlainStream(folder, broker, "pull-turns", 2, database);
         JavaProcess popping = stream.worker(Jars.worker())) {

@@ -26,6 +26,7 @@ final class BorrowedMariaDbSession implements InvocationHandler {
   private final String changeSql;
   private final String restoreSql;
   private final int previousIsolation;
+  private String unmark = "";
   private boolean isChanged;
   private boolean isGivenBack;
 
@@ -75,7 +76,8 @@ final class BorrowedMariaDbSession implements InvocationHandler {
 
   private void change(String moreAssignments) throws SQLException {
     if (!isChanged && !isGivenBack) {
-      execute(connection, changeSql + moreAssignments); // If it fails, no variable changes.
+      // If it fails, no variable changes.
+      unmark = MariaDbMarking.setAndMark(connection, changeSql + moreAssignments);
       isChanged = true;
       reportIsolation(TRANSACTION_READ_COMMITTED);
     }
@@ -83,7 +85,7 @@ final class BorrowedMariaDbSession implements InvocationHandler {
 
   private void restore(String moreAssignments) throws SQLException {
     if (isChanged) {
-      execute(connection, restoreSql + moreAssignments);
+      execute(connection, restoreSql + moreAssignments + unmark);
       reportIsolation(previousIsolation);
       isChanged = false;
     }

@@ -1,6 +1,5 @@
 package dev.lanekeeper.common.jdbc;
 
-import static dev.lanekeeper.common.jdbc.PlainStatements.execute;
 
 import java.math.BigDecimal;
 import java.sql.Connection;
@@ -24,7 +23,7 @@ record MariaDbSessionSetup(SessionSettings settings) implements SessionSetup {
   @Override
   public void initialize(Connection connection) throws SQLException {
     connection.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
-    execute(connection, set(variables(connection), MariaDbSessionSetup::assign));
+    MariaDbMarking.setAndMark(connection, set(variables(connection), MariaDbSessionSetup::assign));
   }
 
   /** Saves the previous values in user variables, which spares a round trip to read them. */

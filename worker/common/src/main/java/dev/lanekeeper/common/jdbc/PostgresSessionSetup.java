@@ -59,6 +59,7 @@ final class PostgresSessionSetup implements SessionSetup {
         .schema()
         .map(schema -> schema.expression(DatabaseProduct.POSTGRESQL))
         .ifPresent(name -> sql.add(String.format(Locale.ROOT, APPEND_TO_SEARCH_PATH, name, local)));
+    sql.add(SessionMark.OWN.postgresLock(local));
     return List.copyOf(sql);
   }
 

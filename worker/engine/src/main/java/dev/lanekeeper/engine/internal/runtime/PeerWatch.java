@@ -1,9 +1,12 @@
 package dev.lanekeeper.engine.internal.runtime;
 
+import dev.lanekeeper.common.jdbc.SessionMark;
+import dev.lanekeeper.engine.internal.message.ErrorText;
 import dev.lanekeeper.engine.internal.store.DeferredClaims;
 import dev.lanekeeper.engine.internal.store.consumer.WorkerCrashes;
 import dev.lanekeeper.engine.internal.store.consumer.WorkerCrashes.Peer;
 import dev.lanekeeper.engine.internal.telemetry.LogEvent;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
@@ -14,6 +17,9 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Decides that other workers are gone, and frees what they held. The verdict only saves waiting:
@@ -22,6 +28,8 @@ import org.jdbi.v3.core.Jdbi;
  * an outage expels none. One thread runs this task; any thread may read its results.
  */
 final class PeerWatch {
+  private static final Logger log = LoggerFactory.getLogger(PeerWatch.class);
+
   static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
   private static final Duration QUIET_INTERVAL = Duration.ofSeconds(5);
@@ -50,6 +58,7 @@ final class PeerWatch {
   private final Set<String> freed = new HashSet<>();
   private Optional<Instant> ownVerdict = Optional.empty();
   private long checkedAt;
+  private boolean hasReportedRefusal;
   private volatile Set<String> crashed = Set.of();
   private volatile Set<String> gone = Set.of();
 
@@ -151,6 +160,7 @@ final class PeerWatch {
   }
 
   private boolean declareGone(Handle handle, Peer peer) {
+    endTransactions(handle, peer); // First, because one of them may have locked its row.
     boolean isDeclared = crashes.declareGone(handle, consumerGroup, peer);
     if (isDeclared) {
       LogEvent.WORKER_GONE
@@ -161,6 +171,24 @@ final class PeerWatch {
               peer.processId());
     }
     return isDeclared;
+  }
+
+  /** The open transactions of a frozen worker keep their groups locked. */
+  private void endTransactions(Handle handle, Peer peer) {
+    SessionMark mark = SessionMark.of(peer.id());
+    if (mark.equals(SessionMark.OWN)) {
+      return;
+    }
+    try {
+      mark.endStalledSessions(handle.getConnection());
+    } catch (SQLException failure) {
+      log.atLevel(hasReportedRefusal ? Level.DEBUG : Level.WARN)
+          .log(
+              "cannot end the transactions of a worker that is gone, so their groups wait for"
+                  + " --idle-in-transaction-timeout. All workers need the same database user: {}",
+              ErrorText.brief(failure));
+      hasReportedRefusal = true;
+    }
   }
 
   /** Effects keep their claims, because their calls may still be running. */

@@ -5,6 +5,7 @@ import dev.lanekeeper.common.broker.BrokerConnection;
 import dev.lanekeeper.common.broker.ClientStart;
 import dev.lanekeeper.common.broker.NameServers;
 import dev.lanekeeper.common.broker.TopicRoute;
+import dev.lanekeeper.common.jdbc.SessionMark;
 import dev.lanekeeper.common.jdbc.SqlDatabase;
 import dev.lanekeeper.engine.internal.backlog.BacklogReader;
 import dev.lanekeeper.engine.internal.backlog.BacklogWatch;
@@ -71,7 +72,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -93,7 +93,7 @@ final class WorkerParts {
   final Health health;
   final ScheduledExecutorService timer;
 
-  final String workerId = UUID.randomUUID().toString();
+  final String workerId = SessionMark.OWN.newId();
   final Activity activity = new Activity(System::nanoTime);
   final ProcessEvents processEvents;
   final ConsumerEvents consumerEvents;

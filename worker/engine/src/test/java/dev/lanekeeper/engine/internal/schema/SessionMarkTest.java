@@ -1,0 +1,67 @@
+package dev.lanekeeper.engine.internal.schema;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.common.jdbc.PlainStatements;
+import dev.lanekeeper.common.jdbc.SessionMark;
+import dev.lanekeeper.common.jdbc.SessionSettings;
+import dev.lanekeeper.common.jdbc.SessionTimeZone;
+import dev.lanekeeper.common.jdbc.SqlDatabase;
+import dev.lanekeeper.testing.ApplicationPool;
+import dev.lanekeeper.testing.TestDatabases;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.time.Duration;
+import java.util.Optional;
+import org.jdbi.v3.core.Jdbi;
+import org.jdbi.v3.core.JdbiException;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Ends the sessions of this process, as another worker would after this one has frozen. */
+@Tag("ci")
+class SessionMarkTest {
+
+  @ParameterizedTest
+  @EnumSource(names = {"POSTGRESQL", "MARIADB"})
+  void borrowedSessionEndsButATransactionOfTheApplicationDoesNot(DatabaseProduct product)
+      throws Exception {
+    String url = TestDatabases.newUrl(product);
+    Duration limit = Duration.ofMinutes(5);
+    try (ApplicationPool pool = ApplicationPool.open(ApplicationPool.Kind.DRUID_WITH_WALL, url, 2);
+        Connection otherWorker = DriverManager.getConnection(url)) {
+      Jdbi jdbi =
+          SqlDatabase.borrowing(
+                  pool.dataSource(),
+                  new SessionSettings(
+                      Optional.empty(), SessionTimeZone.DEFAULT, limit, limit, limit))
+              .jdbi();
+      jdbi.useTransaction(handle -> handle.execute("select 1"));
+      try (Connection application = pool.dataSource().getConnection()) {
+        application.setAutoCommit(false);
+        PlainStatements.execute(application, "select 1");
+
+        assertThatThrownBy(
+                () ->
+                    jdbi.useTransaction(
+                        frozen -> {
+                          frozen.execute("select 1");
+                          await().pollDelay(Duration.ofSeconds(3)).until(() -> true);
+                          SessionMark.of(SessionMark.OWN.newId()).endStalledSessions(otherWorker);
+                          await()
+                              .pollInSameThread()
+                              .until(
+                                  () -> frozen.select("select 1").mapTo(Integer.class).one() == 0);
+                        }))
+            .isInstanceOf(JdbiException.class);
+
+        assertThat(PlainStatements.query(application, "select 1")).isEqualTo("1");
+        application.rollback();
+      }
+    }
+  }
+}
