@@ -61,7 +61,7 @@ class DoctorIT {
     report.assertFinding("ok", "consumer group", "'doctor' is orderly");
     report.assertFinding("ok", "retryMaxTimes", "10000");
     report.assertFinding("note", "database", "does not exist yet");
-    report.assertFinding("ok", "invisible time", "30s");
+    report.assertFinding("ok", "invisible time", "10s");
     report.assertFinding("note", "retention", "getBrokerConfig");
     report.assertFinding("ok", "versions", "rocketmq-client-java 5.");
     // The check must not create an empty database, which would apply every message again.
@@ -160,7 +160,7 @@ class DoctorIT {
       assertThat(report.exitCode()).as(report.text()).isEqualTo(69);
       report.assertFinding("unreachable", "endpoints", "no RocketMQ proxy at " + closed.address());
       report.assertFinding("note", "topic", "not checked");
-      report.assertFinding("ok", "invisible time", "30s");
+      report.assertFinding("ok", "invisible time", "10s");
 
       String text =
           InProcessCommands.worker(

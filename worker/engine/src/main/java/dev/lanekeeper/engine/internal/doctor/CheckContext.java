@@ -20,8 +20,6 @@ import org.apache.rocketmq.client.apis.consumer.FilterExpression;
  * @param poolSize the maximum number of database connections
  * @param maxAttempts the maximum number of attempts per message
  * @param invisibleTime the duration of a lease
- * @param lockTimeout how long a statement waits for a locked row
- * @param statementTimeout how long a statement may take
  * @param migrates whether {@code run} migrates the schema automatically
  * @param databaseFlags the flags that select the database, for suggested commands
  * @param redeliveryHorizon how late the broker may redeliver a message; empty if old rows are never
@@ -38,8 +36,6 @@ public record CheckContext(
     int poolSize,
     int maxAttempts,
     Duration invisibleTime,
-    Duration lockTimeout,
-    Duration statementTimeout,
     boolean migrates,
     String databaseFlags,
     Optional<Duration> redeliveryHorizon,

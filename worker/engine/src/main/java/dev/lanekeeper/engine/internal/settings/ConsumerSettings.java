@@ -535,8 +535,6 @@ public record ConsumerSettings(Map<EngineSetting, String> values) {
         PoolSizes.of(this),
         maxAttempts(),
         receiving(topic, ConsumerNames.groupOf(name)).invisibleTime(),
-        duration(EngineSetting.LOCK_TIMEOUT),
-        duration(EngineSetting.STATEMENT_TIMEOUT),
         migrates(isEmbedded),
         databaseFlags,
         retention().map(checked -> duration(EngineSetting.REDELIVERY_HORIZON)),

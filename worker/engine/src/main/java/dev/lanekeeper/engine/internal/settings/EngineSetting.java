@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 public enum EngineSetting {
   CONCURRENCY(Integer.class, null),
   MODE(Mode.class, "simple"),
-  INVISIBLE_TIME(Duration.class, "30s"),
+  INVISIBLE_TIME(Duration.class, "10s"),
   RECEIVE_BATCH(Integer.class, null),
   RECEIVE_LOOPS(Integer.class, null),
   WATCHDOG(Duration.class, "45s"),

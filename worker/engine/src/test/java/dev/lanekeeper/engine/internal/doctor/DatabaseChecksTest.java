@@ -223,8 +223,6 @@ class DatabaseChecksTest {
         poolSize,
         defaults.maxAttempts(),
         defaults.invisibleTime(),
-        defaults.lockTimeout(),
-        defaults.statementTimeout(),
         defaults.migrates(),
         defaults.databaseFlags(),
         defaults.redeliveryHorizon(),

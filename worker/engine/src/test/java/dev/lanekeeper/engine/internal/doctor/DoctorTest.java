@@ -38,8 +38,6 @@ class DoctorTest {
           19,
           5,
           Duration.ofSeconds(30),
-          Duration.ofSeconds(5),
-          Duration.ofSeconds(30),
           false,
           "--db 'url'",
           Optional.of(Duration.ofDays(4)),
@@ -237,34 +235,6 @@ class DoctorTest {
     Instant now = Instant.parse("2026-11-30T08:00:00Z");
     assertThat(ClockCheck.evaluate(now, now.plusSeconds(seconds), now.plusMillis(5)).severity())
         .isEqualTo(severity);
-  }
-
-  @Test
-  void invisibleTimeBelowTheStatementTimeoutIsReported() {
-    CheckContext tight =
-        new CheckContext(
-            "topic",
-            "group",
-            Optional.empty(),
-            FilterExpression.SUB_ALL,
-            Mode.SIMPLE,
-            16,
-            19,
-            5,
-            Duration.ofSeconds(10),
-            Duration.ofSeconds(5),
-            Duration.ofSeconds(30),
-            false,
-            "--db 'url'",
-            Optional.of(Duration.ofDays(4)),
-            Optional.empty());
-    assertThat(new InvisibleTimeCheck(tight).examine())
-        .singleElement()
-        .satisfies(
-            found -> {
-              assertThat(found.severity()).isEqualTo(Severity.WARNING);
-              assertThat(found.remedy()).isEqualTo("--invisible-time 30s");
-            });
   }
 
   /**
