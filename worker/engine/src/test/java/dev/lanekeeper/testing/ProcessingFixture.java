@@ -18,6 +18,7 @@ import dev.lanekeeper.engine.internal.process.OnReordered;
 import dev.lanekeeper.engine.internal.process.Outcome;
 import dev.lanekeeper.engine.internal.process.ProcessListener;
 import dev.lanekeeper.engine.internal.process.Processing;
+import dev.lanekeeper.engine.internal.process.SuspectSlot;
 import dev.lanekeeper.engine.internal.process.effect.EffectOutcome;
 import dev.lanekeeper.engine.internal.process.effect.OnUnknownEffect;
 import dev.lanekeeper.engine.internal.process.failure.CircuitBreaker;
@@ -159,7 +160,16 @@ public final class ProcessingFixture implements AutoCloseable {
     return wire();
   }
 
+  /** Shares this slot with other consumers from now on. */
+  public void uses(SuspectSlot suspects) {
+    processing = wire(suspects);
+  }
+
   private Processing wire() {
+    return wire(new SuspectSlot());
+  }
+
+  private Processing wire(SuspectSlot suspects) {
     return Processing.of(
         jdbi,
         handlerJdbi,
@@ -182,6 +192,7 @@ public final class ProcessingFixture implements AutoCloseable {
         CircuitBreaker.neverOpen(),
         traces,
         FaultPoints.NONE,
+        suspects,
         UUID.randomUUID().toString());
   }
 

@@ -61,6 +61,7 @@ final class QueueReader implements Runnable {
   private final BooleanSupplier isLocked;
   private final CountDownLatch stopped = new CountDownLatch(1);
   private volatile boolean isCaughtUp;
+  private long finishedMessages;
 
   /** The position after the last durable message; null until it is read from the broker. */
   private @Nullable Position position;
@@ -135,10 +136,11 @@ final class QueueReader implements Runnable {
   }
 
   private QueueCursor.Page read(Position start) throws IOException, InterruptedException {
-    return cursor.read(
-        start,
-        context.parts().settings().batch().orElse(Mode.PULL.defaultBatch()),
-        context.maxBytes().getAsLong());
+    return cursor.read(start, batchSize(), context.maxBytes().getAsLong());
+  }
+
+  private int batchSize() {
+    return context.parts().settings().batch().orElse(Mode.PULL.defaultBatch());
   }
 
   private static QueueCursor.Page resultOf(Future<QueueCursor.Page> page)
@@ -199,7 +201,13 @@ final class QueueReader implements Runnable {
     }
 
     @Override
-    public void advanceTo(long offset) throws InterruptedException {
+    public boolean isPastTakeover() {
+      return finishedMessages >= batchSize();
+    }
+
+    @Override
+    public void advanceTo(long offset, long newMessages) throws InterruptedException {
+      finishedMessages += newMessages;
       MessageExt last;
       do {
         last = rest.removeFirst();

@@ -21,10 +21,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests a message whose handler crashes the process. */
 @ExtendWith(BrokerExtension.class)
@@ -42,12 +38,12 @@ class PoisonIT {
     LedgerDatabase database = new LedgerDatabase(DatabaseProduct.POSTGRESQL, folder);
     // A deferred message would be a suspect anyway.
     String[] options = {
-      "--mode=pull", "--defer-after=off", "--max-attempts=2", "--messages-per-transaction=32"
+      "--mode=pull", "--defer-after=off", "--max-attempts=1", "--messages-per-transaction=32"
     };
     try (PlainStream stream = new PlainStream(folder, broker, "poison-heap", 1, database)) {
       stream.sendUnexpected("poison", "plain", "exhaust-heap");
       IntStream.range(0, 100).forEach(i -> stream.send("order-" + i % 30, "finish"));
-      // Nothing is recorded before the first crash, so that one does not count.
+      // Only from the third start does the message run in isolation, so that its crashes count.
       for (int start = 0; start < 3; start++) {
         JavaProcess.Result crash = stream.worker(Jars.worker(), options).await(TIMEOUT);
         assertThat(crash.exitCode()).as(crash.stderr()).isEqualTo(70);
@@ -67,20 +63,18 @@ class PoisonIT {
     }
   }
 
-  /** Messages that run during the crash are suspected too, but lose at most one attempt. */
+  /** Messages that run during the crash are suspected too, but keep their attempts. */
   @Tag("long")
-  @Execution(ExecutionMode.CONCURRENT)
-  @ParameterizedTest
-  @CsvSource({"1,1", "4,2"})
-  void crashingMessageIsParkedAfterMaxAttemptsAndItsBatchIsApplied(
-      int concurrency, int maxHealthyAttempts, TestBroker broker) throws Exception {
-    String name = "poison-" + concurrency;
+  @Test
+  void crashingMessageIsParkedAfterMaxAttemptsAndItsBatchIsApplied(TestBroker broker)
+      throws Exception {
+    String name = "poison";
     broker.createTopic(name, 1);
     broker.createGroup(name, true);
     Programs programs = new Programs(folder, broker, name, name);
     String[] arguments = {
       "--receive-batch", "16", // Puts healthy messages into the same batch.
-      "--concurrency", String.valueOf(concurrency),
+      "--concurrency", "4",
       "--invisible-time", "10s",
       "--max-attempts", String.valueOf(MAX_ATTEMPTS),
       "--until-idle", "14s"
@@ -92,12 +86,12 @@ class PoisonIT {
         ledger.add("create", "K", "t1", 1, 1, "halt:300");
         ledger.add("add", "K", "t2", 2, 1, "");
       }
-      ledger.add("create", "M-" + number, "t1", 1, number, concurrency == 1 ? "" : "pause:500");
+      ledger.add("create", "M-" + number, "t1", 1, number, "pause:500");
     }
     programs.replay(ledger);
 
-    // Nothing is recorded before the first crash, so that one does not count.
-    for (int start = 0; start <= MAX_ATTEMPTS; start++) {
+    // Only from the third start does the message run in isolation, so that its crashes count.
+    for (int start = 0; start < 2 + MAX_ATTEMPTS; start++) {
       JavaProcess.Result crash = programs.faultyWorker(database, arguments).await(TIMEOUT);
       assertThat(crash.exitCode()).as("start %d: %s", start, crash.stderr()).isEqualTo(HALTED);
     }
@@ -115,8 +109,7 @@ class PoisonIT {
     assertThat(database.query("select count(*) from inbox where fate = 'applied'"))
         .containsExactly(String.valueOf(HEALTHY_MESSAGES));
     assertThat(database.query("select distinct attempts from inbox order by 1"))
-        .containsExactlyElementsOf(
-            IntStream.rangeClosed(1, maxHealthyAttempts).mapToObj(String::valueOf).toList());
+        .containsExactly("1");
     assertThat(database.query("select event_id from attempt")).isEmpty();
 
     programs.groups(database, "redrive", "K", "--reason", "mended");

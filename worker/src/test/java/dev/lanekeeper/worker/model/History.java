@@ -323,7 +323,7 @@ final class History implements AutoCloseable {
           // A worker that does not know of the previous crash yet records nothing in advance.
           assertThat(workers.fatalErrors() - earlierFatalErrors)
               .as("processes that the fatal message has ended")
-              .isLessThanOrEqualTo(scenario.maxAttempts() + 2L * WORKERS);
+              .isLessThanOrEqualTo(scenario.maxAttempts() + 1 + 2L * WORKERS);
           return database
                   .query("select name from message_group where state = 'parked'")
                   .contains(fatal.name())

@@ -11,6 +11,7 @@ import dev.lanekeeper.engine.internal.operate.WorkerSettings;
 import dev.lanekeeper.engine.internal.operate.request.RequestActions;
 import dev.lanekeeper.engine.internal.operate.request.RequestClient;
 import dev.lanekeeper.engine.internal.process.Processing;
+import dev.lanekeeper.engine.internal.process.SuspectSlot;
 import dev.lanekeeper.engine.internal.process.effect.OnUnknownEffect;
 import dev.lanekeeper.engine.internal.process.failure.CircuitBreaker;
 import dev.lanekeeper.engine.internal.settings.ConsumerSettings;
@@ -109,6 +110,7 @@ public final class LocalHandler implements AutoCloseable {
                 CircuitBreaker.Side.SETTLING, OUTAGE_THRESHOLD, System::nanoTime, new OutageLog()),
             MessageTraces.OFF,
             FaultPoints.ofThisProcess(),
+            new SuspectSlot(),
             UUID.randomUUID().toString());
     return new RequestActions(database.jdbi(), processing, decoder, handler);
   }

@@ -10,8 +10,15 @@ import java.util.function.BooleanSupplier;
  * @param hasLease whether the broker still reserves the message for this worker; checked before
  *     each attempt, and again before the handler runs
  * @param trace the trace of this delivery
+ * @param isExclusive whether it is certain that no other worker has received the message
  */
-public record DeliveredMessage(RawMessage raw, BooleanSupplier hasLease, DeliveryTrace trace) {
+public record DeliveredMessage(
+    RawMessage raw, BooleanSupplier hasLease, DeliveryTrace trace, boolean isExclusive) {
+
+  /** Creates a message that another worker may have received before. */
+  public DeliveredMessage(RawMessage raw, BooleanSupplier hasLease, DeliveryTrace trace) {
+    this(raw, hasLease, trace, false);
+  }
 
   /** Creates a message that is not traced. */
   public DeliveredMessage(RawMessage raw, BooleanSupplier hasLease) {

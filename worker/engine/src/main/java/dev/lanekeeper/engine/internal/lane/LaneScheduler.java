@@ -108,7 +108,10 @@ public final class LaneScheduler {
     GroupKey key = new GroupKey(consumerGroup, raw.topic(), raw.messageGroup());
     MessageTask task =
         new MessageTask(
-            crashDetection.delivered(key, raw, delivered.hasLease()), delivered.trace());
+            delivered.isExclusive()
+                ? crashDetection.exclusive(key, raw, delivered.hasLease())
+                : crashDetection.delivered(key, raw, delivered.hasLease()),
+            delivered.trace());
     if (task.envelope().isSuspect()) {
       task.outcome().thenAccept(outcome -> crashDetection.ended(raw, outcome));
     }

@@ -16,10 +16,8 @@ import dev.lanekeeper.engine.internal.store.IncomingMessage;
 import dev.lanekeeper.engine.internal.store.Reason;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Records attempts in the database (ops/adr/0003). A failed attempt is recorded afterwards. If the
@@ -34,22 +32,18 @@ final class AttemptRecorder {
   private final Jdbi jdbi;
   private final RetryPolicy retryPolicy;
   private final FaultPoints faults;
+  private final SuspectSlot suspects;
   private final String self;
-
-  /**
-   * The running attempt on a message that is suspected of having crashed a worker, because its last
-   * attempt never ended. Suspects run one at a time, so that another crash is counted only against
-   * the message that caused it. Correctness does not depend on this field.
-   */
-  private final AtomicReference<@Nullable Attempt> suspect = new AtomicReference<>();
 
   /**
    * @param self the unique id of this process
    */
-  AttemptRecorder(Jdbi jdbi, RetryPolicy retryPolicy, FaultPoints faults, String self) {
+  AttemptRecorder(
+      Jdbi jdbi, RetryPolicy retryPolicy, FaultPoints faults, SuspectSlot suspects, String self) {
     this.jdbi = jdbi;
     this.retryPolicy = retryPolicy;
     this.faults = faults;
+    this.suspects = suspects;
     this.self = self;
   }
 
@@ -67,8 +61,8 @@ final class AttemptRecorder {
           turn.giveUp(Reason.REJECTED, 0, ErrorText.of(message.decoded().problem().get())));
     }
     Attempts.Recorded known = new Attempts(message).read(handle);
-    boolean mayHaveCrashed = known.started() > envelope.failures().counted();
-    if (mayHaveCrashed && known.owner().is(self)) {
+    boolean hasUnknownAttempts = known.started() > envelope.failures().counted();
+    if (hasUnknownAttempts && known.owner().is(self)) {
       // The commit of this process's earlier record has succeeded despite an error.
       attempt.setNumber(known.started(), true);
       return Optional.empty();
@@ -76,6 +70,8 @@ final class AttemptRecorder {
     if (known.owner().isOtherLiveProcess(self)) {
       return Optional.of(Outcome.TryAgain.elsewhere(envelope));
     }
+    boolean wasInterrupted = known.owner().process().isPresent() && !known.owner().is(self);
+    boolean mayHaveCrashed = hasUnknownAttempts || wasInterrupted;
     if (mayHaveCrashed) {
       requireUnclaimed(handle, message);
     }
@@ -86,16 +82,19 @@ final class AttemptRecorder {
         String error = envelope.failures().lastError().orElseGet(() -> unfinished(known));
         return Optional.of(turn.giveUp(Reason.ATTEMPTS, before, error));
       }
-      if (mayHaveCrashed && !suspect.compareAndSet(null, attempt)) {
+      if (mayHaveCrashed && !suspects.tryEnter(attempt)) {
         String reason = "another message suspected of crashing a worker is running in isolation";
         return Optional.of(
             new Outcome.TryAgain(RECHECK_INTERVAL, new IllegalStateException(reason), envelope));
       }
     }
-    if (mayHaveCrashed && known.owner().process().isPresent()) {
+    if (wasInterrupted) {
       history.record(handle, message, GroupEvent.FAILED, "", known.started(), unfinished(known));
     }
-    new Attempts(message).start(handle, before + 1, envelope.failures().lastError(), self);
+    // A crash counts only against a message that ran in isolation, so its neighbours lose nothing.
+    boolean countsCrash = mayHaveCrashed || envelope.source().getsOneAttempt();
+    new Attempts(message)
+        .start(handle, countsCrash ? before + 1 : before, envelope.failures().lastError(), self);
     handle.afterCommit(
         () -> {
           attempt.setNumber(before + 1, true);
@@ -114,15 +113,14 @@ final class AttemptRecorder {
   }
 
   private static String unfinished(Attempts.Recorded known) {
-    return "attempt "
-        + known.started()
+    return (known.started() == 0 ? "an attempt" : "attempt " + known.started())
         + " did not end: the worker stopped or crashed"
         + known.lastError().map(error -> "\nbefore that: " + error).orElse("");
   }
 
   /** Lets the next suspect run, if this attempt was the running suspect. */
   void ended(Attempt attempt) {
-    suspect.compareAndSet(attempt, null);
+    suspects.leave(attempt);
   }
 
   /** Releases a recorded attempt that does not count. Idempotent. */

@@ -50,6 +50,11 @@ public final class CrashDetection {
     return Envelope.of(key, raw, lease(hasLease, Duration.ZERO), isSuspect(raw));
   }
 
+  /** Returns the envelope of a message that no other worker has received. */
+  public Envelope exclusive(GroupKey key, RawMessage raw, BooleanSupplier hasLease) {
+    return Envelope.of(key, raw, lease(hasLease, Duration.ZERO), false);
+  }
+
   /**
    * Returns the envelope of a deferred message that was read from the database.
    *

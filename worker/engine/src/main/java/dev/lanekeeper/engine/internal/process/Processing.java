@@ -74,6 +74,7 @@ public record Processing(
       CircuitBreaker breaker,
       MessageTraces traces,
       FaultPoints faults,
+      SuspectSlot suspects,
       String self) {
     PendingWrites pendingWrites = new PendingWrites();
     GroupRules groupRules =
@@ -82,7 +83,8 @@ public record Processing(
     GroupStore store = new GroupStore(dialect, groupRules, rules.inboxBody(), listeners, faults);
     Turns turns = new Turns(jdbi, groupRules, store, faults);
     HandlerWatchdog watchdog = new HandlerWatchdog(jdbi, listeners, System::nanoTime);
-    AttemptRecorder attempts = new AttemptRecorder(jdbi, rules.retryPolicy(), faults, self);
+    AttemptRecorder attempts =
+        new AttemptRecorder(jdbi, rules.retryPolicy(), faults, suspects, self);
     String name = ManagementFactory.getRuntimeMXBean().getName();
     ClaimRenewals renewals = new ClaimRenewals(jdbi);
     EffectCalls effects =

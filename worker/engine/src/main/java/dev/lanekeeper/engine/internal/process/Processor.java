@@ -62,7 +62,11 @@ public record Processor(
     batch.sort(Comparator.comparing(attempt -> attempt.key().name()));
     HandlerThread thread =
         new HandlerThread(slot, timeout -> end(batch, failures.outcome(batch, timeout)));
-    return end(batch, started.around(() -> attempt(batch, thread)));
+    try {
+      return end(batch, started.around(() -> attempt(batch, thread)));
+    } finally {
+      attempts.ended(batch.get(0)); // After a fatal error, other consumers may continue.
+    }
   }
 
   /** The life of a message. */

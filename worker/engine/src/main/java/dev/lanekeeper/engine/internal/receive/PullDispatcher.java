@@ -6,6 +6,7 @@ import dev.lanekeeper.engine.internal.lane.Batch;
 import dev.lanekeeper.engine.internal.lane.DeliveredMessage;
 import dev.lanekeeper.engine.internal.message.QueueOffset;
 import dev.lanekeeper.engine.internal.message.RawMessage;
+import dev.lanekeeper.engine.internal.process.Outcome;
 import dev.lanekeeper.engine.internal.receive.order.QueueOrder;
 import dev.lanekeeper.engine.internal.restore.LossGuard;
 import dev.lanekeeper.engine.internal.restore.QueueHistory;
@@ -41,8 +42,17 @@ public final class PullDispatcher {
     /** Returns whether the lock is still valid. Thread-safe. */
     boolean isLocked();
 
-    /** Sets the offset at which the consumer group continues. */
-    void advanceTo(long offset) throws InterruptedException;
+    /**
+     * Returns whether the messages that the queue's previous owner may have started are finished.
+     */
+    boolean isPastTakeover();
+
+    /**
+     * Sets the offset at which the consumer group continues.
+     *
+     * @param newMessages how many of the passed messages were not duplicates
+     */
+    void advanceTo(long offset, long newMessages) throws InterruptedException;
   }
 
   private final Receiver.Parts parts;
@@ -113,7 +123,11 @@ public final class PullDispatcher {
         messages.stream()
             .map(
                 raw ->
-                    new DeliveredMessage(raw, queue::isLocked, parts.traces().received(raw, now)))
+                    new DeliveredMessage(
+                        raw,
+                        queue::isLocked,
+                        parts.traces().received(raw, now),
+                        queue.isPastTakeover()))
             .toList();
     Batch batch = parts.lanes().submit(deliveries);
     int done = 0;
@@ -123,7 +137,11 @@ public final class PullDispatcher {
         int durable = batch.durableCount();
         if (durable > done) {
           positions.subList(done, durable).forEach(order::settled);
-          queue.advanceTo(positions.get(durable - 1).queueOffset() + 1);
+          queue.advanceTo(
+              positions.get(durable - 1).queueOffset() + 1,
+              batch.outcomes().subList(done, durable).stream()
+                  .filter(outcome -> !(outcome.join() instanceof Outcome.Duplicate))
+                  .count());
           deliveries.subList(done, durable).forEach(this::reportAcknowledged);
           done = durable;
         }

@@ -14,6 +14,7 @@ import dev.lanekeeper.engine.MessageInterceptor;
 import dev.lanekeeper.engine.NonTransactionalHandler;
 import dev.lanekeeper.engine.TransactionProvider;
 import dev.lanekeeper.engine.internal.operate.request.KnownTypes;
+import dev.lanekeeper.engine.internal.process.SuspectSlot;
 import dev.lanekeeper.engine.internal.settings.ConsumerSettings;
 import dev.lanekeeper.engine.internal.settings.EngineSetting;
 import dev.lanekeeper.engine.internal.store.UnorderedMessages.Entry;
@@ -156,6 +157,7 @@ public final class EngineBuilder extends ConfigurationScope<Lanekeeper.Builder>
     Optional<BrokerConnection> relayBroker =
         ApiFailures.call(spelling, () -> relayClient.map(BrokerConnection::of)).or(() -> broker);
     Map<Host, SharedPool> pools = new HashMap<>();
+    SuspectSlot suspects = new SuspectSlot();
     BiFunction<Host, Optional<TransactionProvider>, EngineContext> context =
         (place, provider) ->
             new EngineContext(
@@ -166,6 +168,7 @@ public final class EngineBuilder extends ConfigurationScope<Lanekeeper.Builder>
                 provider,
                 onFatal,
                 pools.computeIfAbsent(place, this::pool),
+                suspects,
                 consumers.size(),
                 deliversLocally);
     return new EngineRuntime(

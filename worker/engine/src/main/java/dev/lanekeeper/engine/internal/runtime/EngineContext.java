@@ -10,6 +10,7 @@ import dev.lanekeeper.common.broker.TopicRoute;
 import dev.lanekeeper.common.tracing.MessageSpans;
 import dev.lanekeeper.engine.TransactionProvider;
 import dev.lanekeeper.engine.internal.backlog.ClusterReader;
+import dev.lanekeeper.engine.internal.process.SuspectSlot;
 import dev.lanekeeper.engine.internal.store.consumer.Mode;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.Optional;
@@ -24,6 +25,7 @@ record EngineContext(
     Optional<TransactionProvider> transactions,
     Consumer<Throwable> onFatal,
     SharedPool pool,
+    SuspectSlot suspects,
     int consumerCount,
     boolean deliversLocally) {
   EngineContext withBroker(Optional<BrokerConnection> connection) {
@@ -35,6 +37,7 @@ record EngineContext(
         transactions,
         onFatal,
         pool,
+        suspects,
         consumerCount,
         deliversLocally);
   }

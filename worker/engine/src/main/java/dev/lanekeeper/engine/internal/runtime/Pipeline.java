@@ -76,6 +76,7 @@ public record Pipeline(
             breaker,
             traces,
             faults,
+            context.suspects(),
             workerId);
     return new Pipeline(
         keyRules,

@@ -57,8 +57,7 @@ public record Attempts(IncomingMessage message) {
        where consumer_group = :consumer_group
          and source = :source
          and event_id = :event_id
-         and started = :started
-         and started_by = :started_by
+         and started in (:started, :started - 1) and started_by = :started_by
       """;
 
   private static final String DELETE =
@@ -87,12 +86,12 @@ public record Attempts(IncomingMessage message) {
          set last_error = coalesce(:last_error, last_error), started_by = null, attempts = :counted
       """
           + HeldMessages.AT_POSITION
-          + "   and attempts = :started and started_by = :started_by";
+          + "   and attempts in (:started, :started - 1) and started_by = :started_by";
 
   /**
    * The recorded attempts of a message.
    *
-   * @param started how many attempts were started
+   * @param started how many attempts count
    * @param lastError the error of the last failed attempt
    * @param owner the process that started the last attempt, unless that attempt has ended
    */
@@ -113,7 +112,7 @@ public record Attempts(IncomingMessage message) {
   /**
    * Records that an attempt is about to start.
    *
-   * @param number the number of the attempt, starting at 1
+   * @param number how many attempts count if this one never ends
    * @param lastError the error of the previous attempt, which may not be recorded yet
    */
   public void start(Handle handle, int number, Optional<String> lastError, String process) {

@@ -163,12 +163,14 @@ class ProcessorTest {
   @Test
   void attemptsAreCountedAcrossCrashes() {
     RawMessage poison = redelivered(sequenced("A", 1), 2);
-    for (int crash = 1; crash <= ProcessingFixture.MAX_ATTEMPTS; crash++) {
+    for (int crash = 0; crash <= ProcessingFixture.MAX_ATTEMPTS; crash++) {
+      int counted = crash; // The first crash may have been caused by a neighbour.
+
       fixture.handlerDoes(
           (message, handle) -> {
             // What another connection sees now is what would be left if the process died here.
             assertThat(fixture.query("select started from attempt"))
-                .containsExactly(String.valueOf(message.attempt()));
+                .containsExactly(String.valueOf(counted));
             throw new SimulatedCrash();
           });
       assertThatThrownBy(() -> fixture.process(poison, TestDelivery.repeated()))
@@ -177,9 +179,38 @@ class ProcessorTest {
     }
     assertThat(fixture.process(poison, TestDelivery.repeated()))
         .isEqualTo(new Outcome.DeadLettered(Fate.DEAD_LETTERED, Reason.ATTEMPTS, false));
-    assertThat(fixture.runs()).isEqualTo(ProcessingFixture.MAX_ATTEMPTS);
+    assertThat(fixture.runs()).isEqualTo(1 + ProcessingFixture.MAX_ATTEMPTS);
     assertThat(fixture.query("select last_error from held_message").get(0)).contains("did not end");
     assertThat(fixture.attempts()).last().isEqualTo(ProcessingFixture.MAX_ATTEMPTS);
+  }
+
+  @Test
+  void neighbourOfACrashKeepsItsAttemptsAndWaitsForTheSuspectOfAnotherConsumer() {
+    RawMessage fatal = redelivered(sequenced("A", 1), 2);
+    RawMessage neighbour = redelivered(sequenced("B", 1), 2);
+    fixture.handlerDoes(
+        (message, handle) -> {
+          throw new SimulatedCrash();
+        });
+    for (RawMessage running : List.of(fatal, neighbour)) {
+      assertThatThrownBy(() -> fixture.process(running, TestDelivery.repeated()))
+          .isInstanceOf(SimulatedCrash.class);
+    }
+    fixture.simulateCrash();
+    SuspectSlot slot = new SuspectSlot();
+    Attempt ofOtherTopic =
+        new Attempt(
+            TestDelivery.toDefer(fatal).message(), fixture.processing().processor().decoder());
+    assertThat(slot.tryEnter(ofOtherTopic)).isTrue();
+    fixture.uses(slot);
+    fixture.handlerSucceeds();
+
+    assertThat(fixture.process(neighbour, TestDelivery.repeated()))
+        .isInstanceOf(Outcome.TryAgain.class);
+    slot.leave(ofOtherTopic);
+    assertThat(fixture.process(neighbour, TestDelivery.repeated()))
+        .isInstanceOf(Outcome.Applied.class);
+    assertThat(fixture.query("select attempts from inbox")).containsExactly("1");
   }
 
   @Test
