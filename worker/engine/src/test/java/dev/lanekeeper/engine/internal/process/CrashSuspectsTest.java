@@ -58,7 +58,7 @@ class CrashSuspectsTest {
     assertThat(fixture.process(sequenced("B", 1), runOfB)).isInstanceOf(Outcome.Applied.class);
 
     assertThat(fixture.query("select message_group || attempts from inbox order by message_group"))
-        .containsExactly("A2", "B2", "C1");
+        .containsExactly("A1", "B1", "C1");
     assertThat(fixture.failures()).isEmpty();
   }
 

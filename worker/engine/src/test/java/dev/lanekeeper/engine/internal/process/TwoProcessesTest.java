@@ -174,7 +174,9 @@ class TwoProcessesTest {
     assertThat(first.process(sequenced("A", 1), TestDelivery.repeated()))
         .isInstanceOf(Outcome.Duplicate.class);
 
-    assertThat(first.query("select attempts from inbox")).containsExactly("2");
+    assertThat(first.query("select attempts from inbox")).containsExactly("1");
+    assertThat(first.query("select error from group_history"))
+        .anyMatch(error -> error.contains("did not end"));
     assertThat(first.query("select count(*) from attempt")).containsExactly("0");
   }
 
@@ -200,7 +202,7 @@ class TwoProcessesTest {
     first.setSqlLogger(new OutageAfterRecord());
     assertThat(first.process(sequenced("A", 1), given)).isInstanceOf(Outcome.TryAgain.class);
     first.setSqlLogger(SqlLogger.NOP_SQL_LOGGER);
-    assertThat(first.query("select started from attempt")).containsExactly("1");
+    assertThat(first.query("select count(started_by) from attempt")).containsExactly("1");
 
     assertThat(first.process(sequenced("A", 1), TestDelivery.repeated()))
         .isInstanceOf(Outcome.Applied.class);
