@@ -56,3 +56,7 @@ insert into operator_request
    failed, processed, crashes, created_at)
 select id, 'tests', 'redrive', 'ann', '', 'stopped', false, false, 1, 1, 0, 1, 0, at
   from <numbers>;
+
+insert into request_item (request_id, position, topic, message_group, target, is_started, processed)
+select id, 0, 'test', grp, id, true, 1
+  from <numbers>;

@@ -52,6 +52,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jdbi.v3.core.Handle;
 import org.junit.jupiter.api.Tag;
@@ -112,6 +113,28 @@ class StatementCostTest {
   void costDoesNotGrowOnMySql() throws Exception {
     try (MySqlServer server = MySqlServer.start("--cte-max-recursion-depth=100000")) {
       assertConstantCost(server.url("mysql", "cost") + "&createDatabaseIfNotExist=true");
+    }
+  }
+
+  /** PostgreSQL keeps the plan of a prepared statement until its table is analyzed. */
+  @Test
+  void batchesStayCheapWithPlansForEmptyTables() throws Exception {
+    try (ExaminedRows examined =
+            new ExaminedRows(TestDatabases.newUrl(DatabaseProduct.POSTGRESQL));
+        Lanekeeper keeper = engine(examined.database())) {
+      WorkerParts worker = ((EngineConsumer) keeper.consumer("tests")).prepare().parts;
+      examined.observe(worker.database);
+      for (int first = 0; first < ROWS; first += BATCH / 2) { // Half of each batch are duplicates.
+        List<Envelope> batch =
+            IntStream.range(first, first + BATCH)
+                .mapToObj(order -> TestDelivery.first().envelope(sequenced("order-" + order, 1)))
+                .toList();
+        assertThat(worker.processing.processor().process(batch, HandlerSlot.NONE))
+            .isNotInstanceOf(Outcome.Split.class);
+      }
+      assertThat(examined.take())
+          .isNotEmpty()
+          .allSatisfy((sql, rows) -> assertThat(rows).as(sql).isLessThan(10L * BATCH));
     }
   }
 
@@ -200,14 +223,7 @@ class StatementCostTest {
   private Map<String, Long> measure(ExaminedRows examined) throws Exception {
     Database database = examined.database();
     round++;
-    try (Lanekeeper keeper =
-        Lanekeeper.builder(database.dataSource())
-            .localDelivery(true)
-            .set("db-pool-size", 8)
-            .set("purge", false)
-            .set("redrive-after", "1h")
-            .consumer("test", "tests", consumer -> consumer.handler(StatementCostTest::handle))
-            .build()) {
+    try (Lanekeeper keeper = engine(database)) {
       EngineConsumer consumer = (EngineConsumer) keeper.consumer("tests");
       WorkerParts worker = consumer.prepare().parts;
       examined.observe(worker.database);
@@ -231,6 +247,16 @@ class StatementCostTest {
       showStatus(database);
       return examined.take();
     }
+  }
+
+  private static Lanekeeper engine(Database database) {
+    return Lanekeeper.builder(database.dataSource())
+        .localDelivery(true)
+        .set("db-pool-size", 8)
+        .set("purge", false)
+        .set("redrive-after", "1h")
+        .consumer("test", "tests", consumer -> consumer.handler(StatementCostTest::handle))
+        .build();
   }
 
   private static Optional<String> handle(Message message, Handle handle) {

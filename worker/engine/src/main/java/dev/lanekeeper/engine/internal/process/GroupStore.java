@@ -143,16 +143,9 @@ public final class GroupStore {
     }
   }
 
-  /** Records and reports duplicates of one group for which the decision has the same reason. */
+  /** Records and reports duplicates for which the decision has the same reason. */
   private void recordDuplicates(Handle handle, List<IncomingMessage> messages, Decision decision) {
-    HISTORY.record(
-        handle,
-        messages.get(messages.size() - 1),
-        GroupEvent.DUPLICATE,
-        decision.note(),
-        0,
-        decision.difference().orElse(""),
-        messages.size());
+    HISTORY.recordDuplicates(handle, messages, decision.note(), decision.difference().orElse(""));
     for (IncomingMessage message : messages) {
       if (decision.difference().isPresent()) {
         report(handle, it -> it.duplicateDiffers(message.message(), decision.difference().get()));
@@ -241,14 +234,13 @@ public final class GroupStore {
     if (duplicates.isEmpty()) {
       return;
     }
-    record Kind(GroupKey group, String note, Optional<String> difference) {}
+    record Kind(String note, Optional<String> difference) {}
     Map<Kind, List<Attempt>> byKind = new LinkedHashMap<>();
     for (Attempt attempt : duplicates) {
       Decision decision = attempt.duplicate().orElseThrow();
       byKind
           .computeIfAbsent(
-              new Kind(attempt.key(), decision.note(), decision.difference()),
-              kind -> new ArrayList<>())
+              new Kind(decision.note(), decision.difference()), kind -> new ArrayList<>())
           .add(attempt);
     }
     SettledOffsets.recordAll(

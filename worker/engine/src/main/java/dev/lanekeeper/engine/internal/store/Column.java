@@ -47,6 +47,11 @@ record Column<T>(String name, Kind kind, Function<T, @Nullable Object> value) {
     return new Column<>(name, Kind.NUMBER, value);
   }
 
+  /** Returns this column for rows that contain a row of this type. */
+  <R> Column<R> within(Function<R, T> part) {
+    return new Column<>(name, kind, row -> value.apply(part.apply(row)));
+  }
+
   static @Nullable Long orNull(OptionalLong number) {
     return number.isPresent() ? number.getAsLong() : null;
   }
@@ -73,12 +78,15 @@ record Column<T>(String name, Kind kind, Function<T, @Nullable Object> value) {
 
   /** Returns the values of all rows as one PostgreSQL array. */
   Argument array(List<T> rows) {
-    return (position, statement, context) ->
-        statement.setArray(
-            position,
-            context
-                .getConnection()
-                .createArrayOf(kind.postgresType, rows.stream().map(value).toArray(kind.array)));
+    return (position, statement, context) -> setArray(statement, position, rows);
+  }
+
+  void setArray(PreparedStatement statement, int position, List<T> rows) throws SQLException {
+    statement.setArray(
+        position,
+        statement
+            .getConnection()
+            .createArrayOf(kind.postgresType, rows.stream().map(value).toArray(kind.array)));
   }
 
   /** Returns the value as a literal of MariaDB. Text is hexadecimal, so it needs no escaping. */

@@ -13,9 +13,7 @@ import java.sql.SQLException;
 import java.sql.Timestamp;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jdbi.v3.core.statement.Query;
 import org.jdbi.v3.core.statement.SqlStatement;
 
 /** Binds parameters that are named like their columns, and reads nullable columns. */
@@ -103,22 +101,6 @@ public final class Columns {
   static <S extends SqlStatement<S>, T> S bind(S statement, List<Column<T>> columns, T row) {
     columns.forEach(column -> statement.bind(column.name(), column.argument(row)));
     return statement;
-  }
-
-  /** Binds groups of one topic, with their names as the list {@code names}. */
-  static Query bindGroups(Query query, List<GroupKey> keys) {
-    return bindGroup(query, keys.get(0))
-        .bindList("names", padded(keys.stream().map(GroupKey::name).toList()));
-  }
-
-  /**
-   * Pads a list of parameters to a power of two, so that only a few different statements are
-   * prepared.
-   */
-  static List<String> padded(List<String> values) {
-    return IntStream.range(0, Integer.highestOneBit(2 * values.size() - 1))
-        .mapToObj(i -> values.get(i % values.size()))
-        .toList();
   }
 
   /** Binds the columns of a held message, except its group and position. */

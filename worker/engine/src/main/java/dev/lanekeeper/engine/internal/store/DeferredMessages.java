@@ -80,13 +80,14 @@ public final class DeferredMessages {
       """
           + OF_COPY;
 
-  private static final String EXTENTS =
-      """
+  private static final KeyLookup EXTENTS =
+      new KeyLookup(
+          """
       select message_group, count(*) as messages, min(position) as first_position
         from deferred_message
-       where consumer_group = :consumer_group and topic = :topic and message_group in (<names>)
+       where consumer_group = :consumer_group and topic = :topic and message_group in (<keys>)
        group by message_group
-      """;
+      """);
 
   private static final String GROUPS =
       """
@@ -166,7 +167,8 @@ public final class DeferredMessages {
 
   /** Returns those of the given groups of one topic that have deferred messages, by name. */
   public Map<String, Extent> extents(Handle handle, List<GroupKey> keys) {
-    return Columns.bindGroups(handle.createQuery(EXTENTS), keys)
+    return EXTENTS
+        .ofGroups(handle, keys)
         .map(
             (row, context) ->
                 Map.entry(

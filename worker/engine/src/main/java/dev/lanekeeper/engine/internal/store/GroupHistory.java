@@ -1,9 +1,21 @@
 package dev.lanekeeper.engine.internal.store;
 
+import static dev.lanekeeper.engine.internal.store.Column.number;
+import static dev.lanekeeper.engine.internal.store.Column.text;
+import static java.util.Objects.requireNonNull;
+
+import dev.lanekeeper.api.DedupKey;
 import dev.lanekeeper.engine.internal.message.ErrorText;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Collectors;
 import org.jdbi.v3.core.Handle;
-import org.jdbi.v3.core.statement.Update;
+import org.jdbi.v3.core.statement.PreparedBatch;
 
 /**
  * Records unusual events of message groups, in the transaction that causes them. For some kinds of
@@ -18,35 +30,46 @@ public final class GroupHistory {
        where consumer_group = :consumer_group and topic = :topic and message_group = :message_group
       """;
 
+  /** The order makes PostgreSQL prefer the index by group, even while the table is empty. */
+  private static final KeyLookup NEWEST =
+      new KeyLookup(
+          """
+      select newest.message_group, newest.number, newest.event, newest.why, newest.error,
+             newest.source, newest.event_id, extent.row_count,
+             newest.first_at > current_timestamp - interval '1' hour as is_recent
+        from (select max(number) as last_number, count(*) as row_count
+                from (select message_group, number from group_history
+                       where consumer_group = :consumer_group and topic = :topic
+                         and message_group in (<keys>)
+                       order by message_group, number) numbers
+               group by message_group) extent
+        join group_history newest on newest.number = extent.last_number
+      """);
+
   private static final String COUNT =
       """
       update group_history
-         set times = times + :times,
-             source = :source,
-             event_id = :event_id,
-             sequence = :sequence,
-             attempts = :attempts,
-             last_at = current_timestamp
+         set times = times + :times, source = :source, event_id = :event_id, sequence = :sequence,
+             attempts = :attempts, last_at = current_timestamp
        where number = :number
-         and event = :event
-         and why = :why
-         and error = :error
-         and (event <> 'failed' or (source = :source and event_id = :event_id))
-         and first_at > current_timestamp - interval '1' hour
       """;
 
-  /** As a subquery of the update, this would make MariaDB read the whole table. */
-  private static final String NEWEST = "select max(number) from group_history" + OF_GROUP;
-
-  private static final String INSERT =
-      """
-      insert into group_history
-        (consumer_group, topic, message_group, event, why, source, event_id, sequence, attempts,
-         error, times, first_at, last_at)
-      values
-        (:consumer_group, :topic, :message_group, :event, :why, :source, :event_id, :sequence,
-         :attempts, :error, :times, current_timestamp, current_timestamp)
-      """;
+  private static final RowSet<Entry> ROWS =
+      new RowSet<>(
+          "group_history",
+          List.of(
+              text("consumer_group", it -> it.group().consumerGroup()),
+              text("topic", it -> it.group().topic()),
+              text("message_group", it -> it.group().name()),
+              text("event", it -> it.event().label()),
+              text("why", Entry::why),
+              text("source", it -> it.message().map(DedupKey::source).orElse(null)),
+              text("event_id", it -> it.message().map(DedupKey::id).orElse(null)),
+              number("sequence", it -> Column.orNull(it.sequence())),
+              number("attempts", Entry::attempts),
+              text("error", Entry::error),
+              number("times", Entry::times)),
+          Map.of("first_at", "current_timestamp", "last_at", "current_timestamp"));
 
   private static final String DELETE_OLDEST =
       "delete from group_history\n"
@@ -55,6 +78,49 @@ public final class GroupHistory {
           + "                    from (select number from group_history\n"
           + OF_GROUP
           + "                   order by number desc offset :most rows fetch first 1 row only) oldest)";
+
+  private record Entry(
+      GroupKey group,
+      GroupEvent event,
+      String why,
+      Optional<DedupKey> message,
+      OptionalLong sequence,
+      long attempts,
+      String error,
+      long times) {
+
+    static Entry of(
+        List<IncomingMessage> ofOneGroup,
+        GroupEvent event,
+        String why,
+        int attempts,
+        String error) {
+      IncomingMessage last = ofOneGroup.get(ofOneGroup.size() - 1);
+      return new Entry(
+          last.key(),
+          event,
+          why,
+          Optional.of(last.message().dedupKey()),
+          last.message().sequence(),
+          attempts,
+          ErrorText.storable(error),
+          ofOneGroup.size());
+    }
+
+    /** Returns whether this entry is counted in the newest row of its group. */
+    boolean repeats(ResultSet newest) throws SQLException {
+      return event.isAggregated()
+          && newest.getBoolean("is_recent")
+          && event.label().equals(newest.getString("event"))
+          && why.equals(newest.getString("why"))
+          && error.equals(newest.getString("error"))
+          && (event != GroupEvent.FAILED
+              || (message.orElseThrow().source().equals(newest.getString("source"))
+                  && message.orElseThrow().id().equals(newest.getString("event_id"))));
+    }
+  }
+
+  private record Newest(Entry entry, long number, int rows, boolean isRepeated) {}
 
   /**
    * Records what happened to a message.
@@ -70,74 +136,65 @@ public final class GroupHistory {
       String why,
       int attempts,
       String error) {
-    record(handle, message, event, why, attempts, error, 1);
+    write(handle, List.of(Entry.of(List.of(message), event, why, attempts, error)));
   }
 
-  /** Records the same event for several messages of a group, of which the given one is the last. */
-  public void record(
-      Handle handle,
-      IncomingMessage message,
-      GroupEvent event,
-      String why,
-      int attempts,
-      String error,
-      int times) {
-    boolean counted =
-        event.isAggregated()
-            && newest(handle, message.key())
-                .map(
-                    number ->
-                        bind(handle.createUpdate(COUNT), message, event, why, attempts, error)
-                                .bind("number", number)
-                                .bind("times", times)
-                                .execute()
-                            > 0)
-                .orElse(false);
-    if (!counted) {
-      bind(handle.createUpdate(INSERT), message, event, why, attempts, error)
-          .bind("times", times)
-          .execute();
-      deleteOldest(handle, message.key());
-    }
+  /** Records duplicates of one topic, with the same statements for any number of groups. */
+  public void recordDuplicates(
+      Handle handle, List<IncomingMessage> messages, String why, String difference) {
+    write(
+        handle,
+        messages.stream().collect(Collectors.groupingBy(IncomingMessage::key)).values().stream()
+            .map(ofGroup -> Entry.of(ofGroup, GroupEvent.DUPLICATE, why, 0, difference))
+            .toList());
   }
 
   /** Records that a group was parked because of missing messages. */
   public void recordGap(Handle handle, GroupKey key, long missing) {
-    Columns.bindGroup(handle.createUpdate(INSERT), key)
-        .bind("event", GroupEvent.PARKED.label())
-        .bind("why", Reason.GAP.label())
-        .bind("source", (String) null)
-        .bind("event_id", (String) null)
-        .bind("sequence", missing)
-        .bind("attempts", 0)
-        .bind("error", "")
-        .bind("times", 1)
-        .execute();
-    deleteOldest(handle, key);
+    write(
+        handle,
+        List.of(
+            new Entry(
+                key,
+                GroupEvent.PARKED,
+                Reason.GAP.label(),
+                Optional.empty(),
+                OptionalLong.of(missing),
+                0,
+                "",
+                1)));
   }
 
-  private static Optional<Long> newest(Handle handle, GroupKey key) {
-    return Columns.bindGroup(handle.createQuery(NEWEST), key).mapTo(Long.class).findOne();
-  }
-
-  private static void deleteOldest(Handle handle, GroupKey key) {
-    Columns.bindGroup(handle.createUpdate(DELETE_OLDEST), key).bind("most", MAX_ROWS).execute();
-  }
-
-  private static Update bind(
-      Update statement,
-      IncomingMessage message,
-      GroupEvent event,
-      String why,
-      int attempts,
-      String error) {
-    return Columns.bindGroup(statement, message.key())
-        .bind("event", event.label())
-        .bind("why", why)
-        .bind("source", message.message().dedupKey().source())
-        .bind("event_id", message.message().dedupKey().id())
-        .bind("sequence", message.message().sequence())
-        .bind("attempts", attempts)
-        .bind("error", ErrorText.storable(error));
+  /** Writes entries of different groups. */
+  private static void write(Handle handle, List<Entry> entries) {
+    Map<String, Entry> added = new HashMap<>();
+    entries.forEach(entry -> added.put(entry.group().name(), entry));
+    List<Newest> found =
+        NEWEST
+            .ofGroups(handle, entries.stream().map(Entry::group).toList())
+            .map(
+                (row, context) -> {
+                  Entry entry = requireNonNull(added.get(row.getString("message_group")));
+                  return new Newest(
+                      entry, row.getLong("number"), row.getInt("row_count"), entry.repeats(row));
+                })
+            .list();
+    try (PreparedBatch counts = handle.prepareBatch(COUNT)) {
+      for (Newest newest : found) {
+        GroupKey group = newest.entry().group();
+        if (newest.isRepeated()) {
+          added.remove(group.name());
+          Columns.bind(counts, ROWS.columns(), newest.entry())
+              .bind("number", newest.number())
+              .add();
+        } else if (newest.rows() >= MAX_ROWS) {
+          Columns.bindGroup(handle.createUpdate(DELETE_OLDEST), group)
+              .bind("most", MAX_ROWS - 1)
+              .execute();
+        }
+      }
+      counts.execute();
+    }
+    ROWS.insert(handle, Dialect.of(handle), List.copyOf(added.values()));
   }
 }

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jdbi.v3.core.Handle;
 
 /**
@@ -60,12 +61,13 @@ public final class Inbox {
           Columns.INBOX,
           Map.of("fate", "'applied'", "attempts", "1", "settled_at", "current_timestamp"));
 
-  private static final String FIND_ALL =
-      """
+  private static final KeyLookup FIND_ALL =
+      new KeyLookup(
+          """
       select topic, source, event_id, type, message_id, fingerprint, fate, result, json_fingerprint,
              body, attempt_id from inbox
-       where consumer_group = :consumer_group and source in (<sources>) and event_id in (<ids>)
-      """;
+       where consumer_group = :consumer_group and source = :source and event_id in (<keys>)
+      """);
 
   private static final String SKIP_GAP =
       """
@@ -174,25 +176,26 @@ public final class Inbox {
   Map<DedupKey, KnownMessage> findAll(Handle handle, List<IncomingMessage> messages) {
     Map<DedupKey, Long> attemptIds = new HashMap<>();
     messages.forEach(it -> attemptIds.put(it.message().dedupKey(), it.attemptId()));
-    return handle
-        .createQuery(FIND_ALL)
-        .bind("consumer_group", messages.get(0).message().consumerGroup())
-        .bindList(
-            "sources",
-            Columns.padded(attemptIds.keySet().stream().map(DedupKey::source).distinct().toList()))
-        .bindList(
-            "ids",
-            Columns.padded(attemptIds.keySet().stream().map(DedupKey::id).distinct().toList()))
-        .reduceResultSet(
-            new HashMap<>(),
-            (found, row, context) -> {
-              DedupKey key = new DedupKey(row.getString("source"), row.getString("event_id"));
-              Long attemptId = attemptIds.get(key);
-              if (attemptId != null && attemptId != row.getLong("attempt_id")) {
-                found.put(key, KnownMessage.settled(row));
-              }
-              return found;
-            });
+    Map<DedupKey, KnownMessage> known = new HashMap<>();
+    attemptIds.keySet().stream()
+        .collect(Collectors.groupingBy(DedupKey::source))
+        .forEach(
+            (source, keys) ->
+                FIND_ALL
+                    .of(handle, keys.stream().map(DedupKey::id).toList())
+                    .bind("consumer_group", messages.get(0).message().consumerGroup())
+                    .bind("source", source)
+                    .reduceResultSet(
+                        known,
+                        (found, row, context) -> {
+                          DedupKey key = new DedupKey(source, row.getString("event_id"));
+                          Long attemptId = attemptIds.get(key);
+                          if (attemptId != null && attemptId != row.getLong("attempt_id")) {
+                            found.put(key, KnownMessage.settled(row));
+                          }
+                          return found;
+                        }));
+    return known;
   }
 
   /**

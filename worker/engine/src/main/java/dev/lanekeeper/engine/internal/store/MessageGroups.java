@@ -44,15 +44,16 @@ public final class MessageGroups {
   private static final String LOCK =
       READ + "   and " + DeferredMessages.NONE_AHEAD + "   for update";
 
-  private static final String LOCK_ALL =
-      """
+  private static final KeyLookup LOCK_ALL =
+      KeyLookup.beginningBatch(
+          """
       select name, state, first_sequence, last_sequence, sent_millis, held_count, reason,
              origin_queue, origin_millis
         from message_group force index (primary)
-       where consumer_group = :consumer_group and topic = :topic and name in (<names>)
+       where consumer_group = :consumer_group and topic = :topic and name in (<keys>)
        order by name
          for update
-      """;
+      """);
 
   private static final String UPDATE =
       """
@@ -186,10 +187,11 @@ public final class MessageGroups {
     return query(handle.createQuery(READ), key);
   }
 
-  /** Locks those groups of one topic that exist, in the order of their names, and returns them. */
+  /** Locks those groups of one topic that exist, and returns them. The keys are sorted by name. */
   public Map<String, MessageGroup> lockAll(Handle handle, List<GroupKey> keys) {
 
-    return Columns.bindGroups(handle.createQuery(LOCK_ALL), keys)
+    return LOCK_ALL
+        .ofGroups(handle, keys)
         .map((row, context) -> Map.entry(row.getString("name"), group(row)))
         .collectToMap(Map.Entry::getKey, Map.Entry::getValue);
   }

@@ -1,9 +1,10 @@
 package dev.lanekeeper.engine.internal.store;
 
 import dev.lanekeeper.common.jdbc.PostgresStatus;
+import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 import org.jdbi.v3.core.Handle;
-import org.jdbi.v3.core.statement.Update;
 
 /**
  * Records a new message that is next in its group, with one statement that advances the group's row
@@ -104,33 +105,42 @@ final class PostgresFastPath implements FastPath {
       """
           + INSERT_INBOX;
 
+  private static final List<Column<Entry>> PARAMETERS =
+      Stream.concat(
+              Columns.MESSAGE.stream().map(column -> column.within(Entry::message)),
+              Stream.of(
+                  Column.number("attempts", Entry::attempt),
+                  Column.number("process_id", Entry::processId)))
+          .toList();
+
+  private record Entry(IncomingMessage message, long attempt, long processId) {}
+
   private final SequencePolicy sequences;
-  private final String enterFirst;
-  private final String enterNext;
-  private final String enterUnsequenced;
+  private final RowStatement<Entry> enterFirst;
+  private final RowStatement<Entry> enterNext;
+  private final RowStatement<Entry> enterUnsequenced;
 
   PostgresFastPath(SequencePolicy sequences) {
     this.sequences = sequences;
     String noneAhead = DeferredMessages.NONE_AHEAD;
-    this.enterFirst = sql(ENTER_FIRST, sequences.isNextSql("known."), noneAhead);
-    this.enterNext = sql(ENTER_NEXT, sequences.isNextSql(""), noneAhead);
-    this.enterUnsequenced = sql(ENTER_UNSEQUENCED, noneAhead, Origin.notOvertakenSql("known."));
+    this.enterFirst = statement(ENTER_FIRST, sequences.isNextSql("known."), noneAhead);
+    this.enterNext = statement(ENTER_NEXT, sequences.isNextSql(""), noneAhead);
+    this.enterUnsequenced =
+        statement(ENTER_UNSEQUENCED, noneAhead, Origin.notOvertakenSql("known."));
   }
 
-  private static String sql(String template, String first, String second) {
-    return String.format(Locale.ROOT, template, first, second, PostgresStatus.MARK);
+  private static RowStatement<Entry> statement(String template, String first, String second) {
+    return new RowStatement<>(
+        String.format(Locale.ROOT, template, first, second, PostgresStatus.MARK), PARAMETERS);
   }
 
   @Override
   public boolean tryRecord(Handle handle, IncomingMessage incoming, int attempt) {
-    Update statement =
-        handle
-            .createUpdate(sql(incoming))
-            .bind("process_id", PostgresStatus.processId(handle.getConnection()));
-    return Columns.bind(statement, incoming, attempt).execute() == 1;
+    Entry entry = new Entry(incoming, attempt, PostgresStatus.processId(handle.getConnection()));
+    return statement(incoming).execute(handle, entry) == 1;
   }
 
-  private String sql(IncomingMessage incoming) {
+  private RowStatement<Entry> statement(IncomingMessage incoming) {
     if (incoming.message().sequence().isEmpty()) {
       return enterUnsequenced;
     }

@@ -3,31 +3,42 @@ package dev.lanekeeper.engine.internal.store;
 import static java.util.stream.Collectors.joining;
 
 import dev.lanekeeper.common.jdbc.SqlFailures;
-import java.sql.PreparedStatement;
-import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jdbi.v3.core.Handle;
-import org.jdbi.v3.core.statement.ParsedParameters;
-import org.jdbi.v3.core.statement.ParsedSql;
-import org.jdbi.v3.core.statement.SqlParser;
 import org.jdbi.v3.core.statement.SqlStatements;
-import org.jdbi.v3.core.statement.StatementContext;
-import org.jdbi.v3.core.statement.StatementCustomizer;
 import org.jdbi.v3.core.statement.Update;
 
 /**
  * Writes any number of rows with one statement. PostgreSQL gets an array for each column, so its
- * statement is always the same; the other databases get a list of rows. Immutable.
- *
- * @param constants the SQL expressions of the columns that are equal in all rows
+ * statement is always the same; the other databases get a list of rows. Thread-safe.
  */
-record RowSet<T>(String table, List<Column<T>> columns, Map<String, String> constants) {
+final class RowSet<T> {
+
+  private final String table;
+  private final List<Column<T>> columns;
+  private final Map<String, String> constants;
+
+  /** PostgreSQL's statements, by their templates. */
+  private final Map<String, String> withArrays = new ConcurrentHashMap<>();
+
+  /**
+   * @param constants the SQL expressions of the columns that are equal in all rows
+   */
+  RowSet(String table, List<Column<T>> columns, Map<String, String> constants) {
+    this.table = table;
+    this.columns = columns;
+    this.constants = constants;
+  }
+
+  List<Column<T>> columns() {
+    return columns;
+  }
 
   /**
    * Returns how many rows it has inserted. If one exists, PostgreSQL inserts the others, and other
@@ -58,60 +69,55 @@ record RowSet<T>(String table, List<Column<T>> columns, Map<String, String> cons
   }
 
   private int execute(Handle handle, Dialect dialect, List<T> rows, String template) {
-    List<String> names = new ArrayList<>(columns.stream().map(Column::name).toList());
-    names.addAll(constants.keySet());
-    Function<String, Update> statement =
-        source ->
-            handle.createUpdate(
-                String.format(Locale.ROOT, template, table, String.join(", ", names), source));
     return dialect.bindsArrays()
-        ? executeWithArrays(statement, dialect, rows)
-        : executeWithRows(statement, dialect, rows);
+        ? executeWithArrays(handle, dialect, rows, template)
+        : executeWithRows(handle, dialect, rows, template);
   }
 
-  private int executeWithArrays(Function<String, Update> from, Dialect dialect, List<T> rows) {
-    Update statement =
-        from.apply(
-            String.format(
-                Locale.ROOT,
-                "select %s from unnest(%s) as given(%s)",
-                values(dialect, Column::name),
-                String.join(", ", Collections.nCopies(columns.size(), "?")),
-                columns.stream().map(Column::name).collect(joining(", "))));
-    for (int i = 0; i < columns.size(); i++) {
-      statement.bind(i, columns.get(i).array(rows));
-    }
-    return statement.execute();
+  private int executeWithArrays(Handle handle, Dialect dialect, List<T> rows, String template) {
+    String sql = withArrays.computeIfAbsent(template, missing -> sql(template, unnest(dialect)));
+    return DirectBinding.execute(
+        handle.createUpdate(sql),
+        statement -> {
+          for (int i = 0; i < columns.size(); i++) {
+            columns.get(i).setArray(statement, i + 1, rows);
+          }
+        });
   }
 
-  /**
-   * Translates only one row, and bypasses Jdbi's parser and its binding. With thousands of
-   * parameters, they would cost more than executing the statement.
-   */
-  private int executeWithRows(Function<String, Update> from, Dialect dialect, List<T> rows) {
-    Update statement = from.apply("values <rows>");
-    String row =
-        statement
+  private String unnest(Dialect dialect) {
+    // Older versions of Druid cannot parse unnest as a table with named columns.
+    String arrays =
+        columns.stream().map(column -> "unnest(?) as " + column.name()).collect(joining(", "));
+    return "select " + values(dialect, Column::name) + " from (select " + arrays + ") given";
+  }
+
+  /** Translates only one row, however many there are. */
+  private int executeWithRows(Handle handle, Dialect dialect, List<T> rows, String template) {
+    Update update = handle.createUpdate(sql(template, "values <rows>"));
+    String oneRow =
+        update
             .getConfig(SqlStatements.class)
             .getTemplateEngine()
-            .render("(" + values(dialect, column -> "?") + ")", statement.getContext());
-    statement.define("rows", String.join(", ", Collections.nCopies(rows.size(), row)));
-    return statement.setSqlParser(new Verbatim()).addCustomizer(binding(rows)).execute();
+            .render("(" + values(dialect, column -> "?") + ")", update.getContext());
+    update.define("rows", String.join(", ", Collections.nCopies(rows.size(), oneRow)));
+    return DirectBinding.execute(
+        update,
+        statement -> {
+          int position = 1;
+          for (T row : rows) {
+            for (Column<T> column : columns) {
+              column.set(statement, position++, row);
+            }
+          }
+        });
   }
 
-  private StatementCustomizer binding(List<T> rows) {
-    return new StatementCustomizer() {
-      @Override
-      public void beforeExecution(PreparedStatement statement, StatementContext context)
-          throws SQLException {
-        int position = 1;
-        for (T row : rows) {
-          for (Column<T> column : columns) {
-            column.set(statement, position++, row);
-          }
-        }
-      }
-    };
+  private String sql(String template, String source) {
+    String names =
+        Stream.concat(columns.stream().map(Column::name), constants.keySet().stream())
+            .collect(joining(", "));
+    return String.format(Locale.ROOT, template, table, names, source);
   }
 
   /** Returns the SQL expressions of one row. */
@@ -124,18 +130,5 @@ record RowSet<T>(String table, List<Column<T>> columns, Map<String, String> cons
                         ? dialect.secondsAgo(given.apply(column))
                         : given.apply(column));
     return Stream.concat(variables, constants.values().stream()).collect(joining(", "));
-  }
-
-  /** Passes a statement to the driver without looking for its parameters. */
-  private static final class Verbatim implements SqlParser {
-    @Override
-    public ParsedSql parse(String sql, StatementContext context) {
-      return ParsedSql.of(sql, ParsedParameters.positional(0));
-    }
-
-    @Override
-    public String nameParameter(String name, StatementContext context) {
-      throw new UnsupportedOperationException("named parameter " + name);
-    }
   }
 }

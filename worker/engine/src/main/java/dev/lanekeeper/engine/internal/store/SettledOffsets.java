@@ -6,6 +6,7 @@ import dev.lanekeeper.engine.internal.message.RawMessage;
 import java.sql.Timestamp;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -72,6 +73,18 @@ public record SettledOffsets(String consumerGroup, String topic) {
 
   private static final int FETCH_SIZE = 10_000;
 
+  private static final RowSet<Row> ROWS =
+      new RowSet<>(
+          "settled_offset",
+          List.of(
+              Column.text("consumer_group", row -> row.of().consumerGroup()),
+                  Column.text("topic", row -> row.of().topic()),
+              Column.text("queue_name", row -> row.offset().queue()),
+                  Column.number("queue_offset", row -> row.offset().offset())),
+          Map.of());
+
+  private record Row(SettledOffsets of, QueueOffset offset) {}
+
   /**
    * Records the offset of a delivered message that this transaction stores or skips.
    *
@@ -92,13 +105,18 @@ public record SettledOffsets(String consumerGroup, String topic) {
     }
     Optional<CommitGuard> guard = CommitGuard.of(handle);
     guard.ifPresent(present -> present.requireNoLoss(handle));
-    new SettledOffsets(consumerGroup, messages.get(0).topic()).update(handle, INSERT, offsets);
+    new SettledOffsets(consumerGroup, messages.get(0).topic()).add(handle, offsets);
     guard.ifPresent(present -> offsets.forEach(offset -> present.expectSettled(handle, offset)));
   }
 
   /** Adds rows to {@code settled_offset}, except those that exist. */
   public void add(Handle handle, List<QueueOffset> offsets) {
-    update(handle, INSERT, offsets);
+    Dialect dialect = Dialect.of(handle);
+    if (dialect.bindsArrays()) {
+      ROWS.insert(handle, dialect, offsets.stream().map(offset -> new Row(this, offset)).toList());
+    } else {
+      update(handle, INSERT, offsets);
+    }
   }
 
   /** Deletes the rows of a queue that lie before an offset. */
