@@ -91,7 +91,7 @@ public final class Batch {
       } else if (capacity.idleHandlers() == 0) {
         awaitQuietly(ended, MIN_WAIT);
       } else if (!defer()) {
-        awaitQuietly(ended, RETRY_INTERVAL);
+        awaitQuietly(endedOrBlocked.isDone() ? ended : endedOrBlocked, RETRY_INTERVAL);
       }
     }
     return ended.isDone();
@@ -118,10 +118,14 @@ public final class Batch {
 
   private boolean defer() {
     Map<MessageTask, Deferrals.Request> requests = lanes.toDefer(messages);
+    long start = nanoTime.getAsLong();
     boolean stored =
         !requests.isEmpty()
             && deferrals.store(List.copyOf(requests.values()), settings.maxDeferred());
     lanes.storeEnded(requests.keySet(), stored);
+    if (stored) {
+      lanes.storeTook(Duration.ofNanos(nanoTime.getAsLong() - start));
+    }
     return stored;
   }
 

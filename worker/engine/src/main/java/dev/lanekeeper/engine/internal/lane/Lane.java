@@ -29,9 +29,6 @@ final class Lane {
     SLEEPING
   }
 
-  /** About the time that it takes to store a message as deferred, and to remove it again. */
-  private static final Duration DEFERRAL_COST = Duration.ofNanos(500_000);
-
   private final GroupKey key;
   private final Deque<LaneTask> tasks = new ArrayDeque<>();
   private final Set<DeferredCopy> settledCopies = new HashSet<>();
@@ -110,14 +107,14 @@ final class Lane {
    * Returns whether the lane applies batches faster than their messages could be deferred. Either
    * the running batch still does, or the last one did and has ended within the given time.
    *
-   * @param load the messages in all running transactions, which slow each other down
+   * @param cost the {@link DeferralCost}
    */
-  boolean outrunsDeferring(Duration limit, int load, long now) {
-    return runsQuickBatch(load, now) || (quick && now - headSince < limit.toNanos());
+  boolean outrunsDeferring(Duration limit, Duration cost, long now) {
+    return runsQuickBatch(cost, now) || (quick && now - headSince < limit.toNanos());
   }
 
-  private boolean runsQuickBatch(int load, long now) {
-    return runsBatch && timeInState(now).compareTo(DEFERRAL_COST.multipliedBy(load)) < 0;
+  private boolean runsQuickBatch(Duration cost, long now) {
+    return runsBatch && timeInState(now).compareTo(cost) < 0;
   }
 
   /** Returns the time until the retry, or zero if the lane is not waiting for one. */
@@ -126,7 +123,10 @@ final class Lane {
     return state != State.SLEEPING || left.isNegative() ? Duration.ZERO : left;
   }
 
-  /** Returns the leading messages that may join a batch with the given {@code maxBatch}. */
+  /**
+   * Returns the first message, and those after it that may join a batch with the given {@code
+   * maxBatch}.
+   */
   List<MessageTask> shareable(int maxBatch, int limit) {
     List<MessageTask> shareable = new ArrayList<>();
     for (LaneTask task : tasks) {
@@ -134,7 +134,7 @@ final class Lane {
       // further deferred messages that must be processed between them.
       if (shareable.size() == limit
           || !(task instanceof MessageTask message)
-          || message.maxBatch() != maxBatch
+          || (!shareable.isEmpty() && message.maxBatch() != maxBatch)
           || isDelivered(task) != isDelivered(head())) {
         break;
       }
@@ -147,11 +147,11 @@ final class Lane {
    * Ends the first message with the given outcome, and returns the messages that must therefore
    * leave the lane unprocessed.
    */
-  List<MessageTask> end(Outcome outcome, int load, long now) {
+  List<MessageTask> end(Outcome outcome, Duration cost, long now) {
     MessageTask message = (MessageTask) head();
     headSince = now;
     full = false;
-    quick = outcome instanceof Outcome.Settled && runsQuickBatch(load, now);
+    quick = outcome instanceof Outcome.Settled && runsQuickBatch(cost, now);
     if (outcome instanceof Outcome.BehindDeferred) {
       mustLoad = true;
       return remove(MessageTask::isDeferred);

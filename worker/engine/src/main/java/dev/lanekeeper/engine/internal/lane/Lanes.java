@@ -6,6 +6,7 @@ import static java.util.stream.Collectors.groupingBy;
 import dev.lanekeeper.engine.internal.message.BodyLimits;
 import dev.lanekeeper.engine.internal.process.Deferrals;
 import dev.lanekeeper.engine.internal.process.Envelope;
+import dev.lanekeeper.engine.internal.process.MessageLease;
 import dev.lanekeeper.engine.internal.process.Outcome;
 import dev.lanekeeper.engine.internal.process.WaitingMessages;
 import dev.lanekeeper.engine.internal.process.failure.GroupFullException;
@@ -26,6 +27,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 
 /**
  * The lanes of this process, and the queue of <em>ready</em> lanes, which are those waiting for a
@@ -77,6 +79,7 @@ final class Lanes {
    */
   private final Set<GroupKey> storing = new HashSet<>();
 
+  private final DeferralCost deferralCost = new DeferralCost();
   private final Capacity capacity;
   private final Duration deferAfter;
   private final Runnable onReady;
@@ -159,40 +162,30 @@ final class Lanes {
             : takeLoads(first));
   }
 
-  /** Takes one message of each lane, and fills the batch with their further messages. */
+  /** Fills a batch lane by lane, so that its transaction locks and writes few groups. */
   private Turn takeMessages(MessageTask first, int limit) {
     int maxBatch = first.envelope().maxBatch();
-    List<Lane> taken = new ArrayList<>(List.of(ready.removeFirst()));
-    long bytes = first.envelope().raw().body().length;
-    while (taken.size() < limit
+    Map<Lane, Integer> taken = new HashMap<>();
+    List<MessageTask> tasks = new ArrayList<>();
+    long bytes = 0;
+    do {
+      Lane lane = ready.removeFirst();
+      int before = tasks.size();
+      for (MessageTask message : lane.shareable(maxBatch, limit - before)) {
+        if (bytes < MAX_BATCH_BYTES) {
+          tasks.add(message);
+          bytes += message.envelope().raw().body().length;
+        }
+      }
+      taken.put(lane, tasks.size() - before);
+    } while (tasks.size() < limit
         && bytes < MAX_BATCH_BYTES
         && !ready.isEmpty()
         && ready.getFirst().head() instanceof MessageTask next
         && next.maxBatch() == maxBatch
-        && next.key().topic().equals(first.key().topic())) {
-      taken.add(ready.removeFirst());
-      bytes += next.envelope().raw().body().length;
-    }
-    List<MessageTask> tasks = new ArrayList<>();
-    int spare = limit - taken.size();
-    int[] counts = new int[taken.size()];
-    for (int i = 0; i < counts.length; i++) {
-      Lane lane = taken.get(i);
-      int before = tasks.size();
-      tasks.add((MessageTask) lane.head());
-      for (MessageTask next : lane.shareable(maxBatch, 1 + spare)) {
-        if (!next.equals(lane.head()) && bytes < MAX_BATCH_BYTES) {
-          tasks.add(next);
-          bytes += next.envelope().raw().body().length;
-          spare--;
-        }
-      }
-      counts[i] = tasks.size() - before;
-    }
+        && next.key().topic().equals(first.key().topic()));
     long now = nanoTime.getAsLong();
-    for (int i = 0; i < counts.length; i++) {
-      taken.get(i).run(counts[i], tasks.size() > 1, now);
-    }
+    taken.forEach((lane, count) -> lane.run(count, tasks.size() > 1, now));
     runningMessages += tasks.size();
     return new Turn.Messages(tasks, tasks.stream().map(MessageTask::envelope).toList());
   }
@@ -211,7 +204,7 @@ final class Lanes {
 
   /** Ends a turn. After {@link Outcome.TryAgain}, the lane sleeps until {@link #wake} is called. */
   synchronized void end(Turn.Messages turn, Outcome outcome) {
-    int load = runningMessages;
+    Duration cost = deferralCost.of(runningMessages);
     runningMessages -= turn.tasks().size();
     if (outcome instanceof Outcome.TryAgain retry) {
       boolean isFull = retry.cause() instanceof GroupFullException;
@@ -223,13 +216,22 @@ final class Lanes {
           isFull);
       return;
     }
+    if (outcome instanceof Outcome.Split split) {
+      Map<MessageLease, Envelope> next =
+          split.next().stream().collect(Collectors.toMap(Envelope::lease, envelope -> envelope));
+      turn.tasks()
+          .forEach(message -> message.update(requireNonNull(next.get(message.envelope().lease()))));
+    } else {
+      complete(turn, outcome, cost);
+    }
+    turn.tasks().stream().map(MessageTask::key).distinct().forEach(key -> proceed(lane(key)));
+  }
+
+  private void complete(Turn.Messages turn, Outcome outcome, Duration cost) {
+    long now = nanoTime.getAsLong();
     for (MessageTask message : turn.tasks()) {
-      if (outcome instanceof Outcome.Split split) {
-        split.next().forEach(message::update);
-        continue;
-      }
       Outcome own = outcome.of(message.envelope());
-      for (MessageTask unsettled : lane(message.key()).end(own, load, nanoTime.getAsLong())) {
+      for (MessageTask unsettled : lane(message.key()).end(own, cost, now)) {
         unsettled.complete(new Outcome.Unprocessed());
       }
       if (own.isDurable()) {
@@ -240,7 +242,6 @@ final class Lanes {
         capacity.setStalled(0);
       }
     }
-    turn.tasks().stream().map(MessageTask::key).distinct().forEach(key -> proceed(lane(key)));
   }
 
   /** Completes a lane's load, and puts the loaded messages at the head of the lane. */
@@ -309,17 +310,17 @@ final class Lanes {
         batch.stream()
             .filter(message -> !message.outcome().getNow(new Outcome.Unprocessed()).isDurable())
             .toList();
+    long now = nanoTime.getAsLong();
+    Duration cost = deferralCost.of(runningMessages);
     if (isHalted()
+        || unsettled.isEmpty()
         || unsettled.stream()
             .anyMatch(
                 message -> message.outcome().isDone() || !message.envelope().lease().isValid())
+        || unsettled.stream()
+            .anyMatch(message -> lane(message.key()).outrunsDeferring(deferAfter, cost, now))
         || !byGroup(unsettled).entrySet().stream()
             .allMatch(group -> lane(group.getKey()).mayDefer(group.getValue()))
-        || unsettled.stream()
-            .allMatch(
-                message ->
-                    lane(message.key())
-                        .outrunsDeferring(deferAfter, runningMessages, nanoTime.getAsLong()))
         || freeBytes() <= 0) {
       return Map.of();
     }
@@ -352,6 +353,11 @@ final class Lanes {
                 lane.loadIfNecessary();
               }
             });
+  }
+
+  /** Records how long it took to store messages as deferred. */
+  synchronized void storeTook(Duration time) {
+    deferralCost.add(time);
   }
 
   private static Map<GroupKey, List<MessageTask>> byGroup(Collection<MessageTask> messages) {

@@ -24,11 +24,9 @@ final class MessageTask implements LaneTask {
     return envelope;
   }
 
-  /** Takes the envelope for the next attempt, if it is this message's. */
+  /** Takes the envelope for the next attempt. */
   void update(Envelope next) {
-    if (next.lease().equals(envelope.lease())) {
-      envelope = next;
-    }
+    envelope = next;
   }
 
   GroupKey key() {

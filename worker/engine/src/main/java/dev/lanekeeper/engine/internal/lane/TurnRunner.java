@@ -44,26 +44,13 @@ final class TurnRunner {
   private static final IntervalFunction LOAD_RETRY_INTERVAL =
       IntervalFunction.ofRandomized(Duration.ofMillis(500));
 
-  /**
-   * If the handlers of one turn take longer than this, shared transactions are disabled for a
-   * while, because a slow handler delays all groups in its transaction. Lanekeeper's own statements
-   * do not count: single messages would load a busy database even more.
-   */
-  private static final Duration SLOW_TURN_THRESHOLD = Duration.ofSeconds(1);
-
-  /** In a larger batch, the threshold applies to each this many messages. */
-  private static final double MESSAGES_PER_THRESHOLD = 32;
-
-  private static final Duration SHARING_SUSPENSION = Duration.ofSeconds(10);
-
   private final Lanes lanes;
   private final WorkerPool pool;
   private final Processing processing;
   private final CrashDetection crashDetection;
   private final Throttle throttle;
   private final ScheduledExecutorService timer;
-  private final LongSupplier nanoTime;
-  private volatile long sharingResumesAt;
+  private final Sharing sharing;
 
   TurnRunner(
       Lanes lanes,
@@ -79,40 +66,30 @@ final class TurnRunner {
     this.crashDetection = crashDetection;
     this.throttle = throttle;
     this.timer = timer;
-    this.nanoTime = nanoTime;
-    this.sharingResumesAt = nanoTime.getAsLong();
+    this.sharing = new Sharing(nanoTime);
   }
 
   void runNext(WorkerPool.Slot slot) {
-    boolean mayShare =
-        nanoTime.getAsLong() - sharingResumesAt >= 0 && !throttle.isEnabled() && !lanes.isHalted();
-    Lanes.Turn turn = lanes.take(mayShare ? processing.maxBatch() : 1).orElse(null);
+    Lanes.Turn turn =
+        sharing.take(lanes, throttle.isEnabled() ? 1 : processing.maxBatch()).orElse(null);
     if (turn instanceof Lanes.Turn.Messages messages) {
-      slot.onAbandon(ending -> pool.execute(other -> end(messages, ending.get())));
+      slot.onAbandon(ending -> pool.execute(other -> end(messages, Duration.ZERO, ending.get())));
       Outcome outcome;
       try {
         outcome = attempt(messages, slot);
       } catch (VirtualMachineError fatal) {
         // The stopping worker would otherwise wait for these messages until its drain time is over.
         lanes.stop();
-        end(messages, new Outcome.Split(messages.envelopes()));
+        end(messages, Duration.ZERO, new Outcome.Split(messages.envelopes()));
         throw fatal;
       }
-      suspendSharingIfSlow(slot.handlerTime(), messages.tasks().size());
-      end(messages, outcome);
+      end(messages, slot.handlerTime(), outcome);
     } else if (turn instanceof Lanes.Turn.Loads loads) {
       if (loads.kind() == LaneTask.Load.DEFERRED) {
         loadDeferred(loads.keys());
       } else {
         loads.keys().forEach(this::load);
       }
-    }
-  }
-
-  private void suspendSharingIfSlow(Duration handlerTime, int messages) {
-    double thresholds = Math.max(1, messages / MESSAGES_PER_THRESHOLD);
-    if (handlerTime.toNanos() > thresholds * SLOW_TURN_THRESHOLD.toNanos()) {
-      sharingResumesAt = nanoTime.getAsLong() + SHARING_SUSPENSION.toNanos();
     }
   }
 
@@ -126,7 +103,8 @@ final class TurnRunner {
         .process(batch, turn.tasks().stream().map(MessageTask::trace).toList(), slot);
   }
 
-  private void end(Lanes.Turn.Messages turn, Outcome outcome) {
+  private void end(Lanes.Turn.Messages turn, Duration handlerTime, Outcome outcome) {
+    sharing.ended(turn.tasks().size(), handlerTime, outcome);
     if (outcome instanceof Outcome.TryAgain retry) {
       processing.deferrals().postpone(retry);
       lanes.end(turn, retry);

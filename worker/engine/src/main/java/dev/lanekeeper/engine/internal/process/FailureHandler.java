@@ -95,13 +95,13 @@ final class FailureHandler {
 
   /**
    * Narrows a batch down. The messages at fault get transactions of their own; if it is unknown
-   * which they are, the batch is halved.
+   * which they are, the batch is divided into four.
    */
-  Outcome split(List<Attempt> batch) {
+  Outcome.Split split(List<Attempt> batch) {
     boolean isCauseKnown = batch.stream().anyMatch(Attempt::isAtFault);
     List<Envelope> next = new ArrayList<>();
     for (Attempt attempt : batch) {
-      int others = isCauseKnown ? attempt.envelope().maxBatch() : (batch.size() + 1) / 2;
+      int others = isCauseKnown ? attempt.envelope().maxBatch() : (batch.size() + 3) / 4;
       next.add(attempt.envelope().limitedTo(attempt.isAtFault() ? 1 : others));
     }
     return new Outcome.Split(next);
@@ -123,9 +123,10 @@ final class FailureHandler {
             || classifier.classify(failure) == FailureClassifier.Kind.ENVIRONMENT;
     if (classifier.isOutage(failure)
         || (hasWaited && batch.stream().noneMatch(Attempt::isAtFault))) {
-      batch.forEach(Attempt::markAtFault); // Each halving would wait for the same timeout.
+      batch.forEach(Attempt::markAtFault); // Each part would wait for the same timeout.
     }
-    return split(batch);
+    return new Outcome.Split(
+        split(batch).next(), classifier.isCausedBy(EnvironmentFailure.CONTENTION, failure));
   }
 
   private Outcome judge(Attempt attempt, Exception thrown) {

@@ -91,8 +91,13 @@ public sealed interface Outcome {
    * The messages could not share a transaction, which does not count as an attempt.
    *
    * @param next their envelopes for smaller batches
+   * @param isContended whether the cause was a deadlock or a lock timeout
    */
-  record Split(List<Envelope> next) implements Outcome {}
+  record Split(List<Envelope> next, boolean isContended) implements Outcome {
+    public Split(List<Envelope> next) {
+      this(next, false);
+    }
+  }
 
   /**
    * The message is not settled, and must be retried after the delay.

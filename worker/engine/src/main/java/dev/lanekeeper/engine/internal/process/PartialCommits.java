@@ -13,8 +13,10 @@ import dev.lanekeeper.engine.internal.store.MessageGroups;
 import dev.lanekeeper.engine.internal.store.Reason;
 import java.util.List;
 import java.util.LongSummaryStatistics;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Parks the group of a message whose handler committed the worker's transaction itself. Such a
@@ -32,19 +34,29 @@ record PartialCommits(Jdbi jdbi, GroupRules rules, GroupStore store, PendingWrit
    * registered, even during a database outage, until the inbox has been checked for such a commit.
    */
   void suspect(List<Attempt> attempts, Throwable failure) {
+    AtomicReference<@Nullable Boolean> wasCommitted = new AtomicReference<>();
     attempts.stream()
         .collect(groupingBy(Attempt::key))
         .forEach(
             (key, ofGroup) ->
                 pendingWrites.add(
-                    key, () -> parkIfCommitted(key, ofGroup, error(attempts.size(), failure))));
-  }
-
-  private void parkIfCommitted(GroupKey key, List<Attempt> attempts, String error) {
-    if (jdbi.withHandle(handle -> INBOX.hasRowOf(handle, attempts.get(0).message()))) {
-      MessageTransaction.run(jdbi, handle -> park(handle, key, attempts, error));
-      attempts.forEach(Attempt::markPartlyApplied);
-    }
+                    key,
+                    () -> {
+                      // All inbox rows were written before the first handler ran, so one answers
+                      // for all groups.
+                      if (wasCommitted.get() == null) {
+                        wasCommitted.compareAndSet(
+                            null,
+                            jdbi.withHandle(
+                                handle -> INBOX.hasRowOf(handle, ofGroup.get(0).message())));
+                      }
+                      if (Boolean.TRUE.equals(wasCommitted.get())) {
+                        MessageTransaction.run(
+                            jdbi,
+                            handle -> park(handle, key, ofGroup, error(attempts.size(), failure)));
+                        ofGroup.forEach(Attempt::markPartlyApplied);
+                      }
+                    }));
   }
 
   private void park(Handle handle, GroupKey key, List<Attempt> attempts, String error) {

@@ -45,9 +45,14 @@ public final class DeliveryTrace {
     return spans.isEnabled();
   }
 
-  /** Starts the settle span, which covers reporting the message's outcome to the broker. */
+  /**
+   * Starts the settle span, which covers reporting the message's outcome to the broker, if the
+   * delivery is sampled.
+   */
   public Span startSettleSpan() {
-    return spans.isEnabled() ? spans.begin(Operation.SETTLE, context, message) : Span.getInvalid();
+    return Span.fromContext(context).getSpanContext().isSampled()
+        ? spans.begin(Operation.SETTLE, context, message)
+        : Span.getInvalid();
   }
 
   /**

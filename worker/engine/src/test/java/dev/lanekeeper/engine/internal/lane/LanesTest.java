@@ -75,14 +75,20 @@ class LanesTest {
   }
 
   @Test
-  void quickGroupIsDeferredWithASlowOneOfItsQueue() {
+  void slowGroupIsDeferredAloneAfterTheQuickOnesOfItsQueue() {
     List<MessageTask> quick = receive("A", 3 * BATCH);
     applyBatchIn(Duration.ofMillis(5));
 
     List<MessageTask> slow = receive("B", 1);
 
-    assertThat(lanes.toDefer(Stream.concat(quick.stream(), slow.stream()).toList()))
-        .hasSize(2 * BATCH + 1);
+    List<MessageTask> received = Stream.concat(quick.stream(), slow.stream()).toList();
+    assertThat(lanes.toDefer(received)).isEmpty();
+
+    applyBatchIn(Duration.ofMillis(5));
+    assertThat(lanes.take(1)).isPresent();
+    applyBatchIn(Duration.ofMillis(5));
+
+    assertThat(lanes.toDefer(received).keySet()).containsExactlyElementsOf(slow);
   }
 
   /** The broker can deliver a group from two queues, after their number has changed. */
@@ -107,6 +113,14 @@ class LanesTest {
     isInvisible.set(false);
 
     assertThat(lease.isValid()).isTrue();
+  }
+
+  @Test
+  void batchHasAsFewGroupsAsPossible() {
+    List<MessageTask> first = receive("A", BATCH);
+    receive("B", BATCH);
+
+    assertThat(takeMessages().tasks()).isEqualTo(first);
   }
 
   @Test
