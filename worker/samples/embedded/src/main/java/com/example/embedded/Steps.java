@@ -22,7 +22,7 @@ public final class Steps {
         Lanekeeper.builder(database)
             .broker(broker.build())
             .set("dedup-key", "key")
-            .set("invisible-time", "10s")
+            
             .consumer("steps", "step-log", consumer -> consumer.handler(Steps::store))
             .build();
     Runtime.getRuntime().addShutdownHook(new Thread(keeper::close));
