@@ -89,7 +89,6 @@
     <logback.version>1.6.6</logback.version>
     <jspecify.version>1.0.1</jspecify.version>
 
-    <jmh.version>1.37</jmh.version>
     <junit.version>6.1.3</junit.version>
     <json-schema-validator.version>3.0.9</json-schema-validator.version>
     <assertj.version>3.27.7</assertj.version>
@@ -322,11 +321,6 @@
         <groupId>org.jspecify</groupId>
         <artifactId>jspecify</artifactId>
         <version>${jspecify.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.openjdk.jmh</groupId>
-        <artifactId>jmh-core</artifactId>
-        <version>${jmh.version}</version>
       </dependency>
       <dependency>
         <groupId>com.networknt</groupId>

@@ -5,8 +5,9 @@ import dev.lanekeeper.benchmark.consumer.Subject;
 import dev.lanekeeper.benchmark.environment.BenchmarkEnvironment;
 import dev.lanekeeper.benchmark.environment.CompilerPriority;
 import dev.lanekeeper.benchmark.environment.JavaProcess;
+import dev.lanekeeper.benchmark.throughput.ConsumerGroup;
 import dev.lanekeeper.benchmark.throughput.Contender;
-import dev.lanekeeper.benchmark.throughput.ContenderProcess;
+import dev.lanekeeper.benchmark.throughput.Load;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,10 +16,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.apache.rocketmq.client.apis.ClientException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -31,7 +31,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /**
- * {@code ops/benchmark/run}: runs one series of measurements, such as scaling or isolation, and
+ * {@code ops/benchmark/run}: runs one series of measurements, such as throughput or isolation, and
  * writes its results.
  */
 @Command(
@@ -44,7 +44,6 @@ import picocli.CommandLine.Spec;
     description =
         "Compares Lanekeeper with the classic ordered listener on this machine. Without the option of a series, it measures throughput.")
 public final class BenchmarkCommand implements Callable<Integer> {
-  private static final int MIN_MESSAGES = 100;
   private static final int EXIT_MISSED_GOAL = 1;
 
   @Spec private CommandSpec spec = CommandSpec.create();
@@ -60,16 +59,26 @@ public final class BenchmarkCommand implements Callable<Integer> {
   @Option(
       names = "--contenders",
       split = ",",
-      defaultValue =
-          "known_ids,single,library,spring,shared,batch,pull_single,pull_shared,pull_batch",
-      description = "Whose throughput is compared with the listener's.")
+      defaultValue = "pull_single,pull_shared,pull_batch,spring",
+      description = "The consumers of the clean load: ${COMPLETION-CANDIDATES}.")
   private List<Contender> contenders = List.of();
 
   @Option(
-      names = "--warm-up-seconds",
-      defaultValue = "60",
-      description = "How long each contender drains backlogs before the rounds.")
-  private int warmUpSeconds;
+      names = "--loads",
+      split = ",",
+      defaultValue = "clean",
+      description =
+          "The streams and handlers whose throughput is measured: ${COMPLETION-CANDIDATES}.")
+  private List<Load> loads = List.of();
+
+  @Option(
+      names = "--crash",
+      split = ",",
+      arity = "0..1",
+      paramLabel = "CASE",
+      description =
+          "Measures what a killed or frozen consumer costs, in all cases or the given ones: ${COMPLETION-CANDIDATES}.")
+  private @Nullable List<Crash> crashes;
 
   @Option(
       names = "--delay",
@@ -80,8 +89,9 @@ public final class BenchmarkCommand implements Callable<Integer> {
   @Option(
       names = "--variants",
       split = ",",
-      defaultValue = "b,e,d",
-      description = "The consumers of the other series: b listener, e simple, d push, p pull.")
+      defaultValue = "b,e,p,pull_shared,pull_batch",
+      description =
+          "The consumers of --isolation: b listener, e simple, d push, p pull, pull_shared, pull_batch.")
   private List<Subject> subjects = List.of();
 
   @Option(
@@ -109,35 +119,6 @@ public final class BenchmarkCommand implements Callable<Integer> {
   private Path out = Path.of("");
 
   @Option(
-      names = "--producer-jar",
-      defaultValue = "producer-tool/target/producer-tool.jar",
-      description = "The packaged producer tool.")
-  private Path producerJar = Path.of("");
-
-  @Option(
-      names = "--producer",
-      description =
-          "Measures only the producer tool, with 1 and with 64 messages in flight. Takes"
-              + " --messages, --groups, --repetitions.")
-  private boolean producer;
-
-  @Option(
-      names = "--scaling",
-      description =
-          "Measures only scaling: 4 and 16 queues with 1, 2 and 4 workers, in both modes."
-              + " Takes --warm-up, --messages, --groups, --rounds, --concurrency.")
-  private boolean scaling;
-
-  @Option(
-      names = "--inbox",
-      split = ",",
-      paramLabel = "ROWS",
-      description =
-          "Measures only inboxes with these numbers of rows, such as 0,10000000,100000000."
-              + " A million rows take about 0.5 GB of disk. Takes --messages, --concurrency.")
-  private List<Long> inbox = List.of();
-
-  @Option(
       names = "--retention",
       description =
           "Runs only a soak: whether tables, heap, threads and open files stop growing. Takes"
@@ -154,40 +135,17 @@ public final class BenchmarkCommand implements Callable<Integer> {
   private int rate;
 
   @Option(
-      names = "--calls",
-      description = "Measures only listeners with a call of 200 ms. Takes --databases, --rounds.")
-  private boolean calls;
-
-  @Option(names = "--jmh", description = "Measures only single processing steps, with JMH.")
-  private boolean jmh;
-
-  @Option(
       names = "--isolation",
       description =
           "Measures the latency of healthy groups while other groups are slow or fail. Takes"
-              + " --databases (postgresql, mariadb), --variants (b, d, e), --workers, --scenarios,"
+              + " --databases (postgresql, mariadb), --variants, --workers, --scenarios,"
               + " --steady-seconds, --warm-up.")
   private boolean isolation;
 
   @Option(
-      names = "--http",
-      description =
-          "Measures how many calls to a slow HTTP endpoint run at once. Takes --databases"
-              + " (postgresql, mariadb), --variants (d, e), --workers, --steady-seconds, --warm-up.")
-  private boolean http;
-
-  @Option(
-      names = "--two-brokers",
-      description =
-          "Measures the delay of one busy group on two brokers and on one. Takes --databases"
-              + " (postgresql, mariadb), --variants (d, e), --workers, --steady-seconds, --rounds,"
-              + " --warm-up.")
-  private boolean twoBrokers;
-
-  @Option(
       names = "--baseline",
       paramLabel = "JAR",
-      description = "Adds the worker.jar of another build to the contenders.")
+      description = "Pairs the throughput of each worker with that of another build's worker.jar.")
   private @Nullable Path baseline;
 
   @Option(names = "--check", description = "Exits with 1 if a goal is missed.")
@@ -204,7 +162,7 @@ public final class BenchmarkCommand implements Callable<Integer> {
       names = "--workers",
       split = ",",
       defaultValue = "1,2",
-      description = "The numbers of Lanekeeper workers for --isolation, --http and --two-brokers.")
+      description = "The numbers of Lanekeeper workers for --isolation.")
   private List<Integer> workerCounts = List.of();
 
   @Option(names = "--batch-ack", description = "Sets enableBatchAck=true at the proxy.")
@@ -229,98 +187,55 @@ public final class BenchmarkCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    if (jmh) {
-      report(MicroBenchmarks.run());
-      return 0;
-    }
     validate();
     Goals goals = new Goals();
-    try (BenchmarkEnvironment environment = startEnvironment(/* brokers= */ 1)) {
-      if (!inbox.isEmpty()) {
-        report(new InboxSeries(environment, workload, inbox).run());
-      } else if (retention) {
+    try (BenchmarkEnvironment environment = startEnvironment()) {
+      if (retention) {
         report(
             new RetentionSeries(
                     environment, contenderSettings(), Duration.ofMinutes(minutes), rate, goals)
                 .run(databases));
-      } else if (calls) {
-        report(new CallSeries(environment, workload, contenderSettings(), goals).run(databases));
-      } else if (producer) {
-        report(new ProducerSeries(environment, workload, producerJar).run());
-      } else if (measuresDeployments()) {
-        measureDeployments(environment, goals);
-      } else if (scaling) {
-        report(new ScalingSeries(environment, workload).run());
+      } else if (crashes != null) {
+        report(
+            new CrashSeries(environment, workload, contenderSettings(), goals)
+                .run(
+                    databases,
+                    crashes.isEmpty() ? EnumSet.allOf(Crash.class) : EnumSet.copyOf(crashes)));
+      } else if (isolation) {
+        List<Disturbance> inOrder = List.copyOf(EnumSet.copyOf(disturbances));
+        report(new IsolationSeries(environment, workload, inOrder).run(deployments(), out, goals));
       } else {
-        measureThroughput(environment, goals);
+        report(
+            new ThroughputSeries(
+                    environment,
+                    workload,
+                    contenderSettings(),
+                    Optional.ofNullable(baseline),
+                    goals)
+                .run(databases, EnumSet.copyOf(loads), EnumSet.copyOf(contenders), out));
       }
     }
     goals.misses().forEach(spec.commandLine().getErr()::println);
     return check && !goals.misses().isEmpty() ? EXIT_MISSED_GOAL : 0;
   }
 
-  private BenchmarkEnvironment startEnvironment(int brokers) throws IOException, ClientException {
+  private BenchmarkEnvironment startEnvironment() throws IOException, ClientException {
     return new BenchmarkEnvironment(
         brokerJar,
-        List.of("--brokers=" + brokers, "--batch-ack=" + batchAck),
-        isolation || twoBrokers || calls ? CompilerPriority.NORMAL : CompilerPriority.HIGH,
-        inbox.isEmpty() ? Map.of() : InboxSeries.POSTGRES_SETTINGS,
+        List.of("--batch-ack=" + batchAck),
+        isolation || crashes != null ? CompilerPriority.NORMAL : CompilerPriority.HIGH,
         spec.commandLine().getErr());
   }
 
-  private void measureThroughput(BenchmarkEnvironment environment, Goals goals) throws Exception {
-    Set<Contender> selected = EnumSet.of(Contender.LISTENER);
-    selected.addAll(contenders);
-    if (baseline != null) {
-      selected.add(Contender.BASELINE);
-    }
-    report(
-        new ThroughputSeries(
-                environment,
-                workload,
-                contenderSettings(),
-                Duration.ofSeconds(warmUpSeconds),
-                goals)
-            .run(databases, List.copyOf(selected), out));
-  }
-
-  private ContenderProcess.Settings contenderSettings() {
-    return new ContenderProcess.Settings(
-        this::jarOf,
+  private ConsumerGroup.Settings contenderSettings() {
+    return new ConsumerGroup.Settings(
+        workerJar,
+        serviceJar,
         workload.queues,
         workload.concurrency,
         workload.heap,
         workload.workerOptions,
         Optional.ofNullable(delay).map(Duration::ofMillis));
-  }
-
-  private Path jarOf(Contender contender) {
-    if (contender == Contender.BASELINE && baseline != null) {
-      return baseline;
-    }
-    return contender == Contender.SPRING ? serviceJar : workerJar;
-  }
-
-  private boolean measuresDeployments() {
-    return isolation || http || twoBrokers;
-  }
-
-  private void measureDeployments(BenchmarkEnvironment environment, Goals goals)
-      throws IOException, ClientException, InterruptedException {
-    if (isolation) {
-      List<Disturbance> inOrder = List.copyOf(EnumSet.copyOf(disturbances));
-      report(new IsolationSeries(environment, workload, inOrder).run(deployments(), out, goals));
-    }
-    if (http) {
-      report(new HttpSeries(environment, workload, goals).run(lanekeeperDeployments()));
-    }
-    if (twoBrokers) {
-      try (BenchmarkEnvironment second = startEnvironment(/* brokers= */ 2)) {
-        report(
-            new TwoBrokersSeries(environment, second, workload, goals)
-                .run(lanekeeperDeployments()));
-      }
-    }
   }
 
   private void report(String table) {
@@ -339,35 +254,28 @@ public final class BenchmarkCommand implements Callable<Integer> {
     return deployments.stream().distinct().toList();
   }
 
-  private List<Deployment> lanekeeperDeployments() {
-    return deployments().stream().filter(each -> each.subject().isLanekeeper()).toList();
-  }
-
   private void validate() {
     for (OptionSpec option : spec.options()) {
-      int minimum = option.longestName().endsWith("messages") ? MIN_MESSAGES : 1;
       if (option.getValue() instanceof Integer value) {
-        require(value >= minimum, option.longestName() + ": give at least " + minimum);
+        require(value >= 1, option.longestName() + ": give at least 1");
       }
     }
     require(workload.hasValidHeap(), "--heap: give a number and m or g, such as 512m");
-
-    require(inbox.stream().allMatch(rows -> rows >= 0), "--inbox: give rows from 0");
     require(!databases.contains(DatabaseProduct.H2), "--databases: give postgresql or mariadb");
     require(delay == null || delay >= 0, "--delay: give milliseconds from 0");
     require(workerCounts.stream().allMatch(workers -> workers >= 1), "--workers: give at least 1");
-    if (measuresDeployments()) {
-      boolean includesLanekeeper = !lanekeeperDeployments().isEmpty();
-      require(includesLanekeeper || !http, "--variants: --http needs d or e");
-      require(includesLanekeeper || !twoBrokers, "--variants: --two-brokers needs d or e");
-    }
+    require(
+        Stream.of(retention, crashes != null, isolation).filter(given -> given).count() <= 1,
+        "give only one of --crash, --isolation and --retention");
+    require(
+        !contenders.contains(Contender.STEP_ONE), "--contenders: for step_one, use --loads call");
     if (baseline != null) {
-
+      require(crashes == null, "--baseline: with --crash, give the other build as --worker-jar");
       requireJar("--baseline", baseline);
     }
     requireJar("--broker-jar", brokerJar);
-    if (producer) {
-      requireJar("--producer-jar", producerJar);
+    if (!isolation && !retention) {
+      requireJar("--worker-jar", workerJar);
     }
   }
 

@@ -8,10 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalDouble;
-import org.apache.commons.math3.stat.descriptive.rank.Percentile;
-import org.apache.commons.math3.stat.descriptive.rank.Percentile.EstimationType;
 import org.apache.rocketmq.client.apis.ClientException;
 
 /**
@@ -44,12 +41,7 @@ record IsolationSeries(
     for (Deployment deployment : deployments) {
       try (WorkerSet workers =
               new WorkerSet(
-                  environment,
-                  workload,
-                  deployment.subject(),
-                  deployment.product(),
-                  QUEUES,
-                  workload.groups);
+                  environment, workload, deployment.subject(), deployment.product(), QUEUES);
           AppliedEvents applied = new AppliedEvents(workers.databaseUrl())) {
         Trial trial = new Trial(deployment, workers, applied);
         trial.startWarm();
@@ -98,10 +90,8 @@ record IsolationSeries(
           backlog
               + STEADY_WARM_UP_SECONDS * WARM_UP_MESSAGES_PER_SECOND
               + scenarios.size() * workload.steadySeconds * MESSAGES_PER_SECOND,
-          Optional.of(delaySwitch));
-      environment
-          .sender()
-          .burst(workers.name(), () -> events.next(Disturbance.HEALTHY), Duration.ZERO, backlog);
+          delaySwitch);
+      environment.sender().burst(workers.name(), () -> events.next(Disturbance.HEALTHY), backlog);
       workers.await(backlog);
       // Failing events also warm up the code for retries.
       send(Disturbance.FLAKY, STEADY_WARM_UP_SECONDS, WARM_UP_MESSAGES_PER_SECOND);
@@ -129,10 +119,7 @@ record IsolationSeries(
       }
       events.firstViolation(applied.inOrder()).ifPresent(this::reportViolation);
       return completed
-          ? OptionalDouble.of(
-              new Percentile(99)
-                  .withEstimationType(EstimationType.R_1)
-                  .evaluate(workers.latenciesSince(begin)))
+          ? OptionalDouble.of(Table.percentile(99, workers.latenciesSince(begin)))
           : OptionalDouble.empty();
     }
 
@@ -152,12 +139,7 @@ record IsolationSeries(
         throws ClientException, InterruptedException {
       environment
           .sender()
-          .steady(
-              workers.name(),
-              () -> events.next(scenario),
-              Duration.ZERO,
-              seconds * perSecond,
-              perSecond);
+          .steady(workers.name(), () -> events.next(scenario), seconds * perSecond, perSecond);
     }
 
     /**

@@ -4,7 +4,7 @@ import static dev.lanekeeper.benchmark.Table.format;
 
 import dev.lanekeeper.benchmark.environment.BenchmarkEnvironment;
 import dev.lanekeeper.benchmark.environment.JavaProcess;
-import dev.lanekeeper.benchmark.throughput.ContenderProcess;
+import dev.lanekeeper.benchmark.throughput.ConsumerGroup;
 import dev.lanekeeper.benchmark.throughput.Soak;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import java.io.IOException;
@@ -21,7 +21,7 @@ import java.util.TreeMap;
  */
 record RetentionSeries(
     BenchmarkEnvironment environment,
-    ContenderProcess.Settings settings,
+    ConsumerGroup.Settings settings,
     Duration duration,
     int rate,
     Goals goals) {

@@ -1,8 +1,9 @@
 package dev.lanekeeper.benchmark;
 
 import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
 import java.util.Locale;
-import org.apache.commons.math3.stat.descriptive.DescriptiveStatistics;
 
 /** A Markdown table. Not thread-safe. */
 final class Table {
@@ -36,19 +37,20 @@ final class Table {
     if (values.isEmpty()) {
       return "";
     }
-    DescriptiveStatistics statistics = statistics(values);
-    String median = format(format, statistics.getPercentile(50));
-    return statistics.getMin() == statistics.getMax()
-        ? median
-        : format(
-            "%s (" + format + " to " + format + ")",
-            median,
-            statistics.getMin(),
-            statistics.getMax());
+    String median = format(format, median(values));
+    double min = Collections.min(values);
+    double max = Collections.max(values);
+    return min == max ? median : format("%s (" + format + " to " + format + ")", median, min, max);
   }
 
-  static DescriptiveStatistics statistics(Collection<Double> values) {
-    return new DescriptiveStatistics(values.stream().mapToDouble(Double::doubleValue).toArray());
+  static double median(Collection<Double> values) {
+    List<Double> sorted = values.stream().sorted().toList();
+    return (sorted.get((sorted.size() - 1) / 2) + sorted.get(sorted.size() / 2)) / 2;
+  }
+
+  /** Returns the lowest value that the given percentage of the values does not exceed. */
+  static double percentile(int percent, Collection<Double> values) {
+    return values.stream().sorted().toList().get((values.size() * percent - 1) / 100);
   }
 
   /** Returns the paragraph followed by the table. */

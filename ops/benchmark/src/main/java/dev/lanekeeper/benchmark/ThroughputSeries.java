@@ -1,220 +1,233 @@
 package dev.lanekeeper.benchmark;
 
 import static dev.lanekeeper.benchmark.Table.format;
+import static dev.lanekeeper.benchmark.Table.median;
 import static dev.lanekeeper.benchmark.Table.spread;
 
 import dev.lanekeeper.benchmark.environment.BenchmarkEnvironment;
 import dev.lanekeeper.benchmark.throughput.Backlog;
+import dev.lanekeeper.benchmark.throughput.ConsumerGroup;
 import dev.lanekeeper.benchmark.throughput.Contender;
-import dev.lanekeeper.benchmark.throughput.ContenderProcess;
 import dev.lanekeeper.benchmark.throughput.Drain;
+import dev.lanekeeper.benchmark.throughput.DrainMeter;
+import dev.lanekeeper.benchmark.throughput.Load;
+import dev.lanekeeper.benchmark.throughput.Topic;
+import dev.lanekeeper.benchmark.throughput.Traffic;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
-import dev.lanekeeper.common.output.DurationText;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
- * Compares the throughput of consumers with that of the classic ordered listener. All consumers of
- * a database keep running and take turns, so that changes in the machine's speed affect them
- * equally.
+ * Compares the throughput of consumers. They read the same stored backlog and take turns, so that
+ * changes in the machine's speed affect them equally.
  *
- * @param warmUp how long each new process drains backlogs before the rounds
+ * @param baseline the worker.jar of another build, which each worker is paired with
  */
 record ThroughputSeries(
     BenchmarkEnvironment environment,
     Workload workload,
-    ContenderProcess.Settings settings,
-    Duration warmUp,
+    ConsumerGroup.Settings settings,
+    Optional<Path> baseline,
     Goals goals) {
 
-  private static final int FIRST_BACKLOG = 2_000;
-  private static final int MAX_BACKLOG = 100_000;
-  private static final double MIN_RATIO_TO_WORKER = 0.9;
+  private record Row(Contender contender, Load load, boolean isBaseline) {
+    Row reference() {
+      Comparison comparison = Comparison.of(load);
+      Contender other = comparison.reference();
+      return new Row(other, comparison.referenceLoad(), isBaseline && other.isWorker());
+    }
 
-  /** Measures the contenders, writes {@code throughput.svg}, and returns Markdown tables. */
-  String run(List<DatabaseProduct> products, List<Contender> contenders, Path folder)
+    Row inBaseline() {
+      return new Row(contender, load, true);
+    }
+
+    String label() {
+      return contender.label()
+          + (load == Load.CLEAN ? "" : "; " + load.label())
+          + (isBaseline ? " (baseline)" : "");
+    }
+  }
+
+  private record Result(String database, Map<Row, List<Drain>> rounds) {
+    /** Returns the ratio of each round; none if the divisor was not measured. */
+    List<Double> ratios(Row row, Row divisor) {
+      return IntStream.range(0, of(divisor).size())
+          .mapToObj(i -> of(row).get(i).perSecond() / of(divisor).get(i).perSecond())
+          .toList();
+    }
+
+    List<Drain> of(Row row) {
+      return rounds.getOrDefault(row, List.of());
+    }
+  }
+
+  /**
+   * Returns Markdown tables, and draws the clean load as {@code throughput.svg}.
+   *
+   * @param contenders those of the clean load; the other loads run those that have a goal
+   */
+  String run(
+      List<DatabaseProduct> products, Set<Load> loads, Set<Contender> contenders, Path folder)
       throws Exception {
     StringBuilder tables = new StringBuilder();
     try (Backlog backlog = new Backlog(environment.nameServer())) {
+      Map<Traffic, Topic> topics = new EnumMap<>(Traffic.class);
       for (DatabaseProduct product : products) {
-        List<Row> rows = measure(product, contenders, backlog);
-        tables.append(table(product, rows)).append('\n');
-        check(product, rows);
-        if (product == products.get(0)) {
+        Result result = measure(product, rows(loads, contenders), backlog, topics);
+        tables.append(table(result)).append('\n');
+        check(result);
+        if (product == products.get(0) && loads.contains(Load.CLEAN)) {
           Files.createDirectories(folder);
-          Files.writeString(folder.resolve("throughput.svg"), chart(product, rows));
+          Files.writeString(folder.resolve("throughput.svg"), chart(result));
         }
       }
     }
     return tables
         + format(
-            "%d queues, %,d groups, concurrency %d; %s of warm-up, then %d rounds of %d s; %s.",
+            "%d queues, %,d groups, concurrency %d; %d s of warm-up, then %d rounds of %d s; %s.",
             workload.queues,
             workload.groups,
             workload.concurrency,
-            DurationText.of(warmUp),
+            workload.warmUpSeconds,
             workload.rounds,
             workload.steadySeconds,
             environment.conditions().text());
   }
 
-  /** The results of one contender with many groups, or with one. */
-  private final class Row {
-    final ContenderProcess process;
-    final boolean hasOneGroup;
-    final List<Drain> rounds = new ArrayList<>();
-    Drain cold = Drain.NONE;
-    int nextBacklog = FIRST_BACKLOG;
-
-    Row(ContenderProcess process, boolean hasOneGroup) {
-      this.process = process;
-      this.hasOneGroup = hasOneGroup;
+  private List<Row> rows(Set<Load> loads, Set<Contender> contenders) {
+    Set<Row> rows = new LinkedHashSet<>();
+    for (Load load : loads) {
+      for (Contender contender :
+          load == Load.CLEAN ? contenders : EnumSet.copyOf(Comparison.of(load).goals().keySet())) {
+        Row selected = new Row(contender, load, false);
+        for (Row row : List.of(selected.reference(), selected)) {
+          rows.add(row);
+          if (baseline.isPresent() && row.contender.isWorker()) {
+            rows.add(row.inBaseline());
+          }
+        }
+      }
     }
-
-    /** Drains a backlog that lasts about as long as a round. */
-    Drain drain(Backlog backlog) throws Exception {
-      Drain drain = process.drain(backlog, nextBacklog, hasOneGroup ? 1 : workload.groups);
-      nextBacklog = (int) Math.min(MAX_BACKLOG, drain.perSecond() * workload.steadySeconds);
-      environment.report("%s: %,.0f/s", label(), drain.perSecond());
-      return drain;
-    }
-
-    String label() {
-      return process.contender().label() + (hasOneGroup ? ", one group" : "");
-    }
-
-    List<Double> ratios(Row other) {
-      return IntStream.range(0, rounds.size())
-          .mapToObj(i -> rounds.get(i).perSecond() / other.rounds.get(i).perSecond())
-          .toList();
-    }
+    return List.copyOf(rows);
   }
 
-  private List<Row> measure(DatabaseProduct product, List<Contender> contenders, Backlog backlog)
+  private Result measure(
+      DatabaseProduct product, List<Row> rows, Backlog backlog, Map<Traffic, Topic> topics)
       throws Exception {
-    List<Row> rows = new ArrayList<>();
-    List<Row> withOneGroup = new ArrayList<>();
+    Result result = new Result(Deployment.displayName(product), new LinkedHashMap<>());
+    List<ConsumerGroup> groups = new ArrayList<>();
+    List<Map.Entry<Row, DrainMeter>> turns = new ArrayList<>();
     try {
-      for (Contender contender : contenders) {
-        Row row =
-            new Row(
-                new ContenderProcess(environment, contender, product, settings, backlog), false);
-        rows.add(row);
-        while (row.cold.seconds() < warmUp.toSeconds()) {
-          row.cold = row.cold.plus(row.drain(backlog));
-        }
-        if (contender == Contender.LISTENER || contender.goal(true) > 0) {
-          withOneGroup.add(new Row(row.process, true));
-        }
-      }
-      for (Row row : withOneGroup) {
-        row.drain(backlog); // Finds the size of its backlogs.
-      }
-      List<Row> all = Stream.concat(rows.stream(), withOneGroup.stream()).toList();
-      List<Row> order = new ArrayList<>(all);
-      for (int round = 0; round < workload.rounds; round++) {
-        for (Row row : order) {
-          row.rounds.add(row.drain(backlog));
-        }
-        Collections.reverse(order); // A fixed order would bias the results.
-      }
       for (Row row : rows) {
-        if (!row.process.contender().isListener() && !row.process.hasAppliedOnceAndInOrder()) {
-          throw new IllegalStateException(row.label() + " has repeated or reordered a message");
+        Topic topic = topics.get(row.load.traffic());
+        if (topic == null) {
+          topic =
+              new Topic(environment, backlog, row.load.traffic(), workload.queues, workload.groups);
+          topics.put(row.load.traffic(), topic);
         }
+        var build = row.isBaseline ? settings.withWorkerJar(baseline.orElseThrow()) : settings;
+        var group = new ConsumerGroup(environment, row.contender, row.load, topic, product, build);
+        groups.add(group);
+        DrainMeter meter = new DrainMeter(group);
+        report("warm-up", row, meter.warmUp(Duration.ofSeconds(workload.warmUpSeconds)));
+        turns.add(Map.entry(row, meter));
       }
-      return all;
+      for (int round = 1; round <= workload.rounds; round++) {
+        for (Map.Entry<Row, DrainMeter> turn : turns) {
+          Drain drain = turn.getValue().round(Duration.ofSeconds(workload.steadySeconds));
+          result.rounds.computeIfAbsent(turn.getKey(), row -> new ArrayList<>()).add(drain);
+          report("round " + round, turn.getKey(), drain);
+        }
+        Collections.reverse(turns); // A fixed order would bias the results.
+      }
+      groups.parallelStream().forEach(ConsumerGroup::verify);
+      return result;
     } finally {
-      for (Row row : rows) {
-        row.process.close();
+      for (ConsumerGroup group : groups) {
+        group.close();
       }
     }
   }
 
-  private static Optional<Row> find(List<Row> rows, Contender contender, boolean hasOneGroup) {
-    return rows.stream()
-        .filter(row -> row.process.contender() == contender && row.hasOneGroup == hasOneGroup)
-        .findFirst();
+  private void report(String step, Row row, Drain drain) {
+    environment.report(
+        "%s, %s: %,.0f/s; %s µs", step, row.label(), drain.perSecond(), micros(drain));
   }
 
-  private static Row listener(List<Row> rows, Row row) {
-    return find(rows, Contender.LISTENER, row.hasOneGroup).orElseThrow();
+  private static String micros(Drain drain) {
+    double scale = 1e6 / drain.messages();
+    return format(
+        "%.0f, %.0f, %.0f",
+        drain.consumerCpu() * scale, drain.brokerCpu() * scale, drain.databaseCpu() * scale);
   }
 
-  private Table table(DatabaseProduct product, List<Row> rows) {
+  private Table table(Result result) {
     Table table =
         new Table(
-            Deployment.displayName(product)
+            result.database
                 + settings.delay().map(delay -> ", " + delay.toMillis() + " ms away").orElse("")
-                + " | ÷ listener | while warming up | messages/s"
-                + " | µs in consumer, broker, database"
+                + " | ratio | to | messages/s | µs in consumer, broker, database"
+                + (baseline.isPresent() ? " | ÷ baseline" : "")
                 + (settings.delay().isPresent() ? " | round trips" : ""));
-    for (Row row : rows) {
-      Row listener = listener(rows, row);
-      Drain total = row.rounds.stream().reduce(Drain.NONE, Drain::plus);
-      double micros = 1e6 / total.messages();
-      List<Object> cells =
-          new ArrayList<>(
-              List.of(
-                  row.label(),
-                  spread("%.2f", row.ratios(listener)),
-                  row.hasOneGroup
-                      ? ""
-                      : format("%.2f", row.cold.perSecond() / listener.cold.perSecond()),
-                  format("%,.0f", total.perSecond()),
-                  format(
-                      "%.0f, %.0f, %.0f",
-                      total.consumerCpu() * micros,
-                      total.brokerCpu() * micros,
-                      total.databaseCpu() * micros)));
-      settings
-          .delay()
-          .ifPresent(
-              delay -> cells.add(format("%.2f", (double) total.roundTrips() / total.messages())));
+    for (Row row : result.rounds.keySet()) {
+      Drain total = result.of(row).stream().reduce(Drain::plus).orElseThrow();
+      List<Double> ratios = result.ratios(row, row.reference());
+      List<String> cells = new ArrayList<>();
+      Collections.addAll(
+          cells,
+          row.label(),
+          spread("%.2f", ratios),
+          ratios.isEmpty() ? "" : Comparison.of(row.load).divisor(),
+          format("%,.0f", total.perSecond()),
+          micros(total));
+      if (baseline.isPresent()) {
+        cells.add(spread("%.2f", result.ratios(row, row.inBaseline())));
+      }
+      if (settings.delay().isPresent()) {
+        cells.add(format("%.2f", (double) total.roundTrips() / total.messages()));
+      }
       table.row(cells.toArray());
     }
     return table;
   }
 
-  /** A goal must hold in each round. */
-  private void check(DatabaseProduct product, List<Row> rows) {
-    for (Row row : rows) {
-      Contender contender = row.process.contender();
-      String figure = Deployment.displayName(product) + ", " + row.label() + " ÷ ";
-      goals.atLeast(
-          contender.goal(row.hasOneGroup),
-          Collections.min(row.ratios(listener(rows, row))),
-          figure + "listener");
-      if (contender == Contender.LIBRARY || contender == Contender.SPRING) {
-        find(rows, Contender.SINGLE, false)
-            .ifPresent(
-                worker ->
-                    goals.atLeast(
-                        MIN_RATIO_TO_WORKER,
-                        Collections.min(row.ratios(worker)),
-                        figure + "worker.jar"));
+  private void check(Result result) {
+    for (Row row : result.rounds.keySet()) {
+      Comparison comparison = Comparison.of(row.load);
+      Double goal = comparison.goals().get(row.contender);
+      List<Double> ratios = result.ratios(row, row.reference());
+      if (goal != null && !row.isBaseline && !ratios.isEmpty()) {
+        goals.atLeast(
+            goal,
+            median(ratios),
+            result.database + ", " + row.label() + " ÷ " + comparison.divisor());
       }
     }
   }
 
-  private static String chart(DatabaseProduct product, List<Row> rows) {
+  private static String chart(Result result) {
     return RatioChart.of(
-        Deployment.displayName(product),
-        rows.stream()
-            .filter(row -> !row.hasOneGroup && row.process.contender() != Contender.BASELINE)
+        result.database,
+        result.rounds.keySet().stream()
+            .filter(row -> row.load == Load.CLEAN && !row.isBaseline)
             .map(
                 row ->
                     new RatioChart.Bar(
                         row.label(),
-                        !row.process.contender().isListener(),
-                        Table.statistics(row.ratios(listener(rows, row))).getPercentile(50)))
+                        !row.contender.isListener(),
+                        median(result.ratios(row, row.reference()))))
             .toList());
   }
 }

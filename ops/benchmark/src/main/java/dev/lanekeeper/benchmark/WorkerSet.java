@@ -5,9 +5,7 @@ import dev.lanekeeper.benchmark.consumer.ConsumerMain;
 import dev.lanekeeper.benchmark.consumer.ConsumerSettings;
 import dev.lanekeeper.benchmark.consumer.Subject;
 import dev.lanekeeper.benchmark.environment.BenchmarkEnvironment;
-import dev.lanekeeper.benchmark.environment.Distribution;
 import dev.lanekeeper.benchmark.environment.JavaProcess;
-import dev.lanekeeper.benchmark.environment.Operations;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
@@ -16,15 +14,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
 
-/**
- * Consumer processes that share a topic and a database of their own. They wait for messages while
- * other sets are measured. Not thread-safe.
- */
+/** Consumer processes that share a topic and a database of their own. Not thread-safe. */
 final class WorkerSet implements AutoCloseable {
 
   private static final Duration STALL_TIMEOUT = Duration.ofSeconds(60);
@@ -36,7 +30,6 @@ final class WorkerSet implements AutoCloseable {
 
   private final String name;
   private final String databaseUrl;
-  private final Operations operations;
   private final List<CommitLog> logs = new ArrayList<>();
   private final List<JavaProcess> processes = new ArrayList<>();
 
@@ -46,8 +39,7 @@ final class WorkerSet implements AutoCloseable {
       Workload workload,
       Subject subject,
       DatabaseProduct product,
-      int queues,
-      int groups)
+      int queues)
       throws IOException {
 
     this.environment = environment;
@@ -56,40 +48,14 @@ final class WorkerSet implements AutoCloseable {
     this.product = product;
     this.name = environment.createTopic(queues);
     this.databaseUrl = environment.createDatabase(product, name);
-    this.operations = new Operations(groups);
   }
 
   /**
-   * Starts processes and returns when they have processed the warm-up messages.
-   *
-   * @param messages the maximum number of messages after the warm-up
-   */
-  void startWarm(int workers, int messages) throws IOException, InterruptedException {
-    int warmUp = workload.warmUp * workers;
-    // Some warm-up messages make the handler sleep. Otherwise the code that sleeps would first run
-    // during the measurement, and the JIT would recompile the handler then.
-    int sleepingMessages = warmUp / 10;
-    send(Distribution.UNIFORM, Duration.ofMillis(1), sleepingMessages);
-    send(Distribution.UNIFORM, Duration.ZERO, warmUp - sleepingMessages);
-    start(workers, warmUp + messages);
-    await(warmUp);
-  }
-
-  /**
-   * Starts processes that run the built-in ledger handler.
+   * Starts processes whose handler delays some events while the file {@code delaySwitch} exists.
    *
    * @param messages the maximum number of messages that will be sent
    */
-  void start(int workers, int messages) throws IOException {
-    start(workers, messages, Optional.empty());
-  }
-
-  /**
-   * Starts processes with the ledger handler or, if {@code delaySwitch} is present, with a handler
-   * that delays some events while that file exists.
-   */
-  void start(int workers, int messages, Optional<Path> delaySwitch) throws IOException {
-
+  void start(int workers, int messages, Path delaySwitch) throws IOException {
     for (int number = 1; number <= workers; number++) {
       Path log = environment.file(name + "-" + number + ".commits");
       logs.add(CommitLog.create(log, 2 * messages));
@@ -119,51 +85,18 @@ final class WorkerSet implements AutoCloseable {
     }
   }
 
-  void send(Distribution distribution, Duration pause, int messages) throws InterruptedException {
-    environment.sender().burst(name, operations.random(distribution), pause, messages);
-  }
-
-  /**
-   * Sends a backlog while the processes are suspended, and measures how fast they then drain it.
-   *
-   * @return the messages per second, measured up to the last commit
-   */
-  double drain(Distribution distribution, Duration pause, int messages)
-      throws IOException, InterruptedException {
-    int before = committed();
-    for (JavaProcess process : processes) {
-      process.suspend();
-    }
-    send(distribution, pause, messages);
-    if (committed() > before) {
-      throw new IllegalStateException("a consumer worked while it was suspended");
-    }
-    long begin = CommitLog.nowMicros();
-    for (JavaProcess process : processes) {
-      process.resume();
-    }
-    await(before + messages);
-    long end =
-        logs.stream()
-            .filter(log -> log.size() > 0)
-            .mapToLong(log -> log.committedMicros(log.size() - 1))
-            .max()
-            .orElseThrow();
-    return messages * 1e6 / (end - begin);
-  }
-
   /**
    * Returns the latencies, in milliseconds, of all messages committed since the given time, which
    * is a value of {@link CommitLog#nowMicros}.
    */
-  double[] latenciesSince(long micros) {
+  List<Double> latenciesSince(long micros) {
     return logs.stream()
-        .flatMapToDouble(
+        .flatMap(
             log ->
                 IntStream.range(0, log.size())
                     .filter(commit -> log.committedMicros(commit) >= micros)
-                    .mapToDouble(commit -> log.latencyMicros(commit) / 1e3))
-        .toArray();
+                    .mapToObj(commit -> log.latencyMicros(commit) / 1e3))
+        .toList();
   }
 
   /** Returns whether every process has committed a message. */
@@ -191,7 +124,7 @@ final class WorkerSet implements AutoCloseable {
               + " of "
               + target
               + ": "
-              + process().logTail());
+              + processes.get(0).logTail());
     }
   }
 
@@ -207,28 +140,19 @@ final class WorkerSet implements AutoCloseable {
       } else if (System.nanoTime() - lastProgressAt > stallTimeout.toNanos()) {
         return false;
       }
-      requireAlive();
+      processes.forEach(JavaProcess::requireAlive);
       TimeUnit.MILLISECONDS.sleep(5);
     }
     return true;
   }
 
-  void requireAlive() {
-    processes.forEach(JavaProcess::requireAlive);
-  }
-
-  int committed() {
+  private int committed() {
     return logs.stream().mapToInt(CommitLog::size).sum();
   }
 
   /** Returns the name shared by the topic, the consumer group and the database. */
   String name() {
     return name;
-  }
-
-  /** Returns the first process. */
-  JavaProcess process() {
-    return processes.get(0);
   }
 
   @Override

@@ -10,26 +10,18 @@ import picocli.CommandLine.Option;
 final class Workload {
   @Option(
       names = "--warm-up",
-      defaultValue = "20000",
-      description =
-          "Messages that each consumer processes before it is measured, to warm up the JIT compiler."
-              + " The handler sleeps 1 ms for the first tenth.")
+      defaultValue = "6000",
+      description = "Messages that warm up each consumer of --isolation.")
   int warmUp;
 
   @Option(
-      names = "--messages",
-      defaultValue = "6000",
-      description = "The size of each measured backlog.")
-  int messages;
+      names = "--warm-up-seconds",
+      defaultValue = "30",
+      description = "How long a new process drains the backlog before its throughput is measured.")
+  int warmUpSeconds;
 
   @Option(names = "--groups", defaultValue = "1000", description = "The number of message groups.")
   int groups;
-
-  @Option(
-      names = "--repetitions",
-      defaultValue = "2",
-      description = "How often --producer measures, with new processes.")
-  int repetitions;
 
   @Option(
       names = "--rounds",
@@ -45,7 +37,7 @@ final class Workload {
 
   @Option(
       names = "--steady-seconds",
-      defaultValue = "6",
+      defaultValue = "20",
       description = "How long a round or a measurement of latency lasts.")
   int steadySeconds;
 

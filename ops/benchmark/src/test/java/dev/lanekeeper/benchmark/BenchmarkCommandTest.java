@@ -13,13 +13,11 @@ class BenchmarkCommandTest {
       delimiter = '|',
       textBlock =
           """
-          --messages 99          | --messages: give at least 100
-          --messages many        | is not an int
+          --rounds many          | is not an int
           --warm-up-seconds 0    | --warm-up-seconds: give at least 1
           --warm-up 0            | --warm-up: give at least 1
           --groups 0             | --groups: give at least 1
           --rounds 0             | --rounds: give at least 1
-          --repetitions 0        | --repetitions: give at least 1
           --databases oracle     | but was
           --delay -1             | --delay: give milliseconds from 0
           --contenders nobody    | but was
@@ -28,12 +26,14 @@ class BenchmarkCommandTest {
           --heap much            | --heap: give a number and m or g, such as 512m
           --broker-jar none.jar  | none.jar does not exist; build it
           --minutes 0            | --minutes: give at least 1
-          --inbox -1             | --inbox: give rows from 0
           --workers 0            | --workers: give at least 1
-          --http --databases h2  | --databases: give postgresql or mariadb
-          --http --variants b    | --http needs d or e
-          --two-brokers --variants b | --two-brokers needs d or e
+          --databases h2         | --databases: give postgresql or mariadb
           --baseline none.jar    | --baseline: none.jar does not exist
+          --loads heavy          | but was
+          --crash pull           | Unmatched argument
+          --crash --isolation    | give only one of
+          --crash --baseline a   | give the other build as --worker-jar
+          --contenders step_one  | use --loads call
           --speed 9              | Unknown option
           """)
   void invalidOptionExitsWith64AndNamesTheValidValues(String arguments, String problem) {

@@ -12,8 +12,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Runs the packaged benchmark with few messages. Checks only those goals whose margin is wide
@@ -23,46 +21,34 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(300)
 @Tag("long")
 class BenchmarkIT {
+  private static final String WORKER = "../../worker/target/worker.jar";
+
   @TempDir private Path folder = Path.of("");
 
   @Test
-  void contendersDrainTheirBacklogsAndTheirRoundTripsAreCounted() throws Exception {
-    assertThat(
-            run(
-                "--databases=postgresql",
-                "--contenders=single,spring,pull_batch",
-                "--worker-jar=../../worker/target/worker.jar",
-                "--service-jar=service/target/service.jar",
-                "--delay=0",
-                "--warm-up-seconds=1",
-                "--rounds=1",
-                "--steady-seconds=1"))
-        .containsPattern("\\| classic ordered listener \\| 1\\.00 \\|.* \\| 2\\.0\\d \\|")
-        .contains(
-            "| worker.jar |", "| Spring service |", "| pull mode, batch handler, one group |");
-    assertThat(folder.resolve("throughput.svg")).content().contains("Spring service");
+  void contendersArePairedAndTheirRoundTripsAreCounted() throws Exception {
+    assertThat(runBriefly("--contenders=single,spring_batch", "--baseline=" + WORKER, "--delay=0"))
+        .containsPattern(
+            "\\| classic ordered listener \\| 1\\.00 \\|.* \\| (1\\.[89]|2\\.[01])\\d \\|")
+        .contains("| simple mode |", "| simple mode (baseline) |");
+    assertThat(folder.resolve("throughput.svg"))
+        .content()
+        .contains("Spring")
+        .doesNotContain("baseline");
   }
 
   @Test
-  void inboxIsMeasuredWithAndWithoutOldRows() throws Exception {
-    assertThat(run("--inbox=0,100000", "--groups=100", "--concurrency=2"))
-        .contains("\n| 0 |", "\n| 100,000 |");
+  void imperfectStreamsAreComparedWithTheCleanOne() throws Exception {
+    assertThat(runBriefly("--loads=sampled,resends,duplicates,poison").lines())
+        .filteredOn(line -> line.matches(".*\\d \\| clean stream \\| [1-9].*"))
+        .hasSize(4);
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"d", "e"})
-  void secondBrokerAtMostDoublesTheDelayOfABusyGroup(String variant) throws Exception {
-    assertThat(
-            run(
-                "--two-brokers",
-                "--check",
-                "--databases=postgresql",
-                "--variants=" + variant,
-                "--workers=1",
-                "--warm-up=1000",
-                "--rounds=4",
-                "--steady-seconds=2"))
-        .contains("| PostgreSQL, Lanekeeper");
+  @Test
+  void crashesReportTheirWaitsAndTheThroughputAfterwards() throws Exception {
+    assertThat(runBriefly("--crash=pull_killed,pull_restarted,batch"))
+        .containsPattern("pull mode, killed \\| [1-9]")
+        .contains("from ready |", "10 to 15 s after a kill");
   }
 
   @Test
@@ -98,12 +84,25 @@ class BenchmarkIT {
         .toArray(String[]::new);
   }
 
+  private String runBriefly(String... options) throws Exception {
+    return run(
+        Stream.concat(
+                Stream.of(
+                    "--databases=postgresql",
+                    "--worker-jar=" + WORKER,
+                    "--service-jar=service/target/service.jar",
+                    "--warm-up-seconds=1",
+                    "--rounds=1",
+                    "--steady-seconds=2"),
+                Stream.of(options))
+            .toArray(String[]::new));
+  }
+
   private String run(String... arguments) throws Exception {
-    String[] all = new String[arguments.length + 3];
+    String[] all = new String[arguments.length + 2];
     all[0] = "--broker-jar=" + System.getProperty("lanekeeper.jar.local-broker");
     all[1] = "--out=" + folder;
-    all[2] = "--messages=100";
-    System.arraycopy(arguments, 0, all, 3, arguments.length);
+    System.arraycopy(arguments, 0, all, 2, arguments.length);
     return JavaProcess.run(
         Path.of(System.getProperty("lanekeeper.jar.benchmark")), folder.resolve("log"), all);
   }

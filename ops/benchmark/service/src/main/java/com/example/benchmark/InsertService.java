@@ -5,7 +5,10 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import dev.lanekeeper.api.Message;
 import dev.lanekeeper.spring.LaneHandler;
 import dev.lanekeeper.spring.LaneListener;
+import java.util.Collections;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.context.annotation.Profile;
@@ -16,27 +19,43 @@ import org.springframework.jdbc.core.JdbcTemplate;
  */
 @SpringBootApplication(proxyBeanMethods = false)
 public class InsertService {
+  private static final String INSERT = "insert into done (message_group, number) values ";
+  private static final String ROW = "(?, ?)";
 
   public static void main(String[] arguments) {
     SpringApplication.run(InsertService.class, arguments);
   }
 
+  private static int number(Message message) {
+    return Integer.parseInt(new String(message.body(), 0, 10, US_ASCII));
+  }
+
   @Profile("default")
-  @LaneListener(topic = "${topic}", consumerGroup = "${topic}", dedupKey = "key")
+  @LaneListener(topic = "${topic}", consumerGroup = "${group}", dedupKey = "key")
   record Inserts(JdbcTemplate jdbc) {
 
     @LaneHandler
     void insert(Message message) {
+      jdbc.update(INSERT + ROW, message.messageGroup(), number(message));
+    }
+  }
+
+  @Profile("batch")
+  @LaneListener(topic = "${topic}", consumerGroup = "${group}", dedupKey = "key")
+  record Batches(JdbcTemplate jdbc) {
+    @LaneHandler(batch = true)
+    void insert(List<Message> messages) {
       jdbc.update(
-          "insert into done (message_group, number) values (?, ?)",
-          message.messageGroup(),
-          Integer.parseInt(new String(message.body(), 0, 10, US_ASCII)));
+          INSERT + String.join(", ", Collections.nCopies(messages.size(), ROW)),
+          messages.stream()
+              .flatMap(message -> Stream.of(message.messageGroup(), number(message)))
+              .toArray());
     }
   }
 
   /** Calls a slow service before the insert, outside any transaction. */
   @Profile("calling")
-  @LaneListener(topic = "${topic}", consumerGroup = "${topic}", transactional = false)
+  @LaneListener(topic = "${topic}", consumerGroup = "${group}", transactional = false)
   record Calls(JdbcTemplate jdbc) {
     @LaneHandler
     void call(Message message) throws InterruptedException {

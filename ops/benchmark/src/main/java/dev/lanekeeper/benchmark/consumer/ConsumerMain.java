@@ -1,5 +1,6 @@
 package dev.lanekeeper.benchmark.consumer;
 
+import dev.lanekeeper.api.BatchHandler;
 import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.program.Program;
 import dev.lanekeeper.worker.cli.WorkerCommand;
@@ -15,23 +16,31 @@ public final class ConsumerMain {
     benchmark.onExit().thenRun(() -> Runtime.getRuntime().halt(1));
     ConsumerSettings settings = ConsumerSettings.ofArgument(arguments[0]);
     CommitLog commits = CommitLog.open(settings.commitLog());
-    MessageHandler handler =
-        settings
-            .delaySwitch()
-            .<MessageHandler>map(file -> new PlainEventHandler(commits, file))
-            .orElseGet(() -> new MeasuredLedgerHandler(commits));
+    MessageHandler handler = new PlainEventHandler(commits, settings.delaySwitch());
     switch (settings.subject()) {
       case B ->
           OrderedListener.start(
               settings.endpoints(),
               settings.topic(),
+              settings.topic(),
               settings.concurrency(),
               new HandWrittenTransaction(settings, handler));
-      case D, E, P ->
-          System.exit(
-              Program.ofThisProcess()
-                  .run(WorkerCommand.commandLine(handler), workerArguments(settings)));
+      case D, E, P, PULL_SHARED -> runWorker(handler, settings);
+      case PULL_BATCH -> runWorker(inBatches(handler), settings);
     }
+  }
+
+  private static BatchHandler inBatches(MessageHandler handler) {
+    return (messages, handle) -> {
+      for (var message : messages) {
+        handler.handle(message, handle);
+      }
+    };
+  }
+
+  private static void runWorker(MessageHandler handler, ConsumerSettings settings) {
+    System.exit(
+        Program.ofThisProcess().run(WorkerCommand.commandLine(handler), workerArguments(settings)));
   }
 
   private static String[] workerArguments(ConsumerSettings settings) {
@@ -45,9 +54,7 @@ public final class ConsumerMain {
                 "--topic=" + settings.topic(),
                 "--group=" + settings.topic(),
                 "--db=" + settings.databaseUrl(),
-                "--concurrency=" + settings.concurrency(),
-                // The process is suspended while a backlog is sent.
-                "--request-timeout=5s"));
+                "--concurrency=" + settings.concurrency()));
     arguments.addAll(settings.workerOptions());
     arguments.addAll(settings.subject().workerOptions());
     return arguments.toArray(String[]::new);

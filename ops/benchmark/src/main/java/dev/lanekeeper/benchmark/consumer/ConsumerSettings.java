@@ -2,7 +2,6 @@ package dev.lanekeeper.benchmark.consumer;
 
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -14,9 +13,7 @@ import tools.jackson.databind.json.JsonMapper;
  * @param concurrency how many messages are processed at once
  * @param commitLog the file of the {@link CommitLog}, which the benchmark creates
  * @param workerOptions additional command-line options for Lanekeeper's worker
- * @param delaySwitch an optional file path. If given, the consumer handles {@link PlainEvent}s
- *     instead of ledger operations, and its handler sleeps on slow events only while the file
- *     exists
+ * @param delaySwitch the handler sleeps on slow events only while this file exists
  */
 public record ConsumerSettings(
     Subject subject,
@@ -26,7 +23,7 @@ public record ConsumerSettings(
     int concurrency,
     Path commitLog,
     List<String> workerOptions,
-    Optional<Path> delaySwitch) {
+    Path delaySwitch) {
 
   public String toArgument() {
     return JsonMapper.shared().writeValueAsString(this);

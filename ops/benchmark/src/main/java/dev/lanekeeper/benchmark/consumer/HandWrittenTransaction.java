@@ -44,10 +44,6 @@ final class HandWrittenTransaction implements OrderedListener.Handler {
             key,
             properties.getOrDefault(MessageAttributes.TYPE, ""));
     properties.forEach(builder::property);
-    String sequence = properties.get(MessageAttributes.SEQUENCE);
-    if (sequence != null) {
-      builder.sequence(Long.parseLong(sequence));
-    }
     return builder
         .consumerGroup(view.getTopic())
         .topic(view.getTopic())

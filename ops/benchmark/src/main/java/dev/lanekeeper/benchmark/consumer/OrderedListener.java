@@ -22,10 +22,11 @@ public final class OrderedListener {
     void handle(MessageExt message) throws Exception;
   }
 
-  /** Starts a consumer that lives as long as the process. Its group is named like the topic. */
-  public static void start(String nameServer, String topic, int threads, Handler handler)
+  /** Starts a consumer that lives as long as the process. */
+  public static void start(
+      String nameServer, String topic, String group, int threads, Handler handler)
       throws MQClientException {
-    DefaultMQPushConsumer consumer = new DefaultMQPushConsumer(topic);
+    DefaultMQPushConsumer consumer = new DefaultMQPushConsumer(group);
     consumer.setNamesrvAddr(nameServer);
     consumer.setConsumeFromWhere(ConsumeFromWhere.CONSUME_FROM_FIRST_OFFSET);
     consumer.setConsumeThreadMin(threads);

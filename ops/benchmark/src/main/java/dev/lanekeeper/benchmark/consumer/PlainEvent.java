@@ -1,7 +1,6 @@
 package dev.lanekeeper.benchmark.consumer;
 
 import dev.lanekeeper.api.MessageAttributes;
-import dev.lanekeeper.benchmark.environment.Event;
 import java.util.Map;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -11,17 +10,15 @@ import tools.jackson.databind.json.JsonMapper;
  * @param number the position among all events of the topic, which is also the event's ID
  * @param behavior whether the handler succeeds, is slow or fails on this event
  */
-public record PlainEvent(String messageGroup, int number, Disturbance behavior) implements Event {
+public record PlainEvent(String messageGroup, int number, Disturbance behavior) {
   static PlainEvent parse(byte[] body) {
     return JsonMapper.shared().readValue(body, PlainEvent.class);
   }
 
-  @Override
   public String tag() {
     return "plain";
   }
 
-  @Override
   public Map<String, String> properties() {
     return Map.of(
         MessageAttributes.SPEC_VERSION,
@@ -36,7 +33,6 @@ public record PlainEvent(String messageGroup, int number, Disturbance behavior) 
         MessageAttributes.JSON);
   }
 
-  @Override
   public byte[] body() {
     return JsonMapper.shared().writeValueAsBytes(this);
   }

@@ -14,8 +14,7 @@ import org.jdbi.v3.core.Handle;
 /**
  * The handler of the benchmark that measures whether slow or failing groups delay others. Waits or
  * fails as a {@link PlainEvent} specifies, inserts a row into the table {@code applied}, and logs
- * the commits of events that neither wait nor fail. Each message has its own transaction.
- * Thread-safe.
+ * the commits of events that neither wait nor fail. Thread-safe.
  */
 final class PlainEventHandler implements MessageHandler {
   private static final Duration SLOW_DELAY = Duration.ofSeconds(2);

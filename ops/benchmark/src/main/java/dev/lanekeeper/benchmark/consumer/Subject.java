@@ -2,15 +2,15 @@ package dev.lanekeeper.benchmark.consumer;
 
 import java.util.List;
 
-/**
- * The subjects of the benchmark: the kinds of consumer that it compares, each identified by a
- * letter.
- */
+/** The kinds of consumer that the isolation series compares. */
 public enum Subject {
   B("classic ordered listener"),
   D("Lanekeeper, push", "--mode=push"),
   E("Lanekeeper, simple", "--mode=simple"),
-  P("Lanekeeper, pull", "--mode=pull");
+  P("Lanekeeper, pull", "--mode=pull"),
+  PULL_SHARED(
+      "Lanekeeper, pull, shared transactions", "--mode=pull", "--messages-per-transaction=32"),
+  PULL_BATCH("Lanekeeper, pull, batch handler", "--mode=pull");
 
   private final String label;
   private final List<String> workerOptions;
@@ -31,7 +31,7 @@ public enum Subject {
 
   /** Returns whether it connects to the NameServer instead of the proxy. */
   public boolean pulls() {
-    return this == B || this == P;
+    return this != D && this != E;
   }
 
   /** Returns the worker's command-line options; empty for hand-written consumers. */

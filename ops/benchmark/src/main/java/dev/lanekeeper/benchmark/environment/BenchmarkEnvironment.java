@@ -1,14 +1,16 @@
 package dev.lanekeeper.benchmark.environment;
 
+import com.sun.net.httpserver.HttpServer;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.rocketmq.client.apis.ClientException;
@@ -27,27 +29,26 @@ public final class BenchmarkEnvironment implements AutoCloseable {
   private @Nullable MariaDbServer mariaDb;
   private final Sender sender;
   private final MachineUsage usage;
-  private int topics;
+  private final HttpServer spanCollector = startSpanCollector();
+  private int names;
 
   /**
    * Starts the broker, PostgreSQL and the sender.
    *
    * @param brokerJar the path of local-broker.jar
    * @param brokerOptions additional options of local-broker.jar
-   * @param postgresSettings additional settings, as in postgresql.conf
    * @param progress receives progress messages
    */
   public BenchmarkEnvironment(
       Path brokerJar,
       List<String> brokerOptions,
       CompilerPriority compilerPriority,
-      Map<String, String> postgresSettings,
       PrintWriter progress)
       throws IOException, ClientException {
     this.progress = progress;
     this.compilerPriority = compilerPriority;
     this.broker = new LocalBroker(brokerJar, brokerOptions, compilerPriority, folder);
-    this.postgres = PostgresServer.start(folder.resolve("postgres"), postgresSettings);
+    this.postgres = PostgresServer.start(folder.resolve("postgres"));
     this.sender = new Sender(broker.endpoints());
     // PostgreSQL runs as a daemon, so it must be listed separately for CPU accounting. All other
     // processes of the benchmark are descendants of this JVM.
@@ -71,8 +72,24 @@ public final class BenchmarkEnvironment implements AutoCloseable {
     return compilerPriority;
   }
 
-  public PostgresServer postgres() {
-    return postgres;
+  private static HttpServer startSpanCollector() throws IOException {
+    HttpServer server =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    server.createContext(
+        "/",
+        exchange -> {
+          try (exchange) {
+            exchange.getRequestBody().readAllBytes();
+            exchange.sendResponseHeaders(200, -1);
+          }
+        });
+    server.start();
+    return server;
+  }
+
+  /** Returns the URL of an OTLP endpoint that discards its spans. */
+  public String spanCollector() {
+    return "http://127.0.0.1:" + spanCollector.getAddress().getPort();
   }
 
   /** Returns the server for a kind of database, or empty for H2. Starts MariaDB on first use. */
@@ -96,24 +113,30 @@ public final class BenchmarkEnvironment implements AutoCloseable {
 
   /** Creates a topic and a consumer group with the same name, and returns that name. */
   public String createTopic(int queues) throws IOException {
-    topics++;
-    String name = "benchmark_" + topics;
+    names++;
+    String name = "benchmark_" + names;
     broker.createTopic(name, queues);
     return name;
   }
 
-  /** Creates a database with Lanekeeper's tables and returns its JDBC URL. */
-  public String createDatabase(DatabaseProduct product, String name) {
-    String url = createEmptyDatabase(product, name);
-    LedgerDatabase.createTables(url);
-    return url;
+  /** Creates a consumer group, and returns its name. */
+  public String createGroup() throws IOException {
+    names++;
+    String name = "benchmark_" + names;
+    broker.createGroup(name);
+    return name;
   }
 
-  /** Creates a database without tables and returns its JDBC URL. */
-  public String createEmptyDatabase(DatabaseProduct product, String name) {
-    return server(product)
-        .map(server -> server.create(name))
-        .orElseGet(() -> "jdbc:h2:file:" + file(name));
+  /** Returns the number of messages after the offsets that the broker has stored for a group. */
+  public long lag(String group, String topic) throws IOException {
+    return broker.lag(group, topic);
+  }
+
+  /** Creates a database with Lanekeeper's tables and returns its JDBC URL. */
+  public String createDatabase(DatabaseProduct product, String name) {
+    String url = server(product).orElseThrow().create(name);
+    LedgerDatabase.createTables(url);
+    return url;
   }
 
   /** Returns the path of a file in the temporary folder, which {@link #close} deletes. */
@@ -133,6 +156,7 @@ public final class BenchmarkEnvironment implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
+    spanCollector.stop(0);
     sender.close();
     broker.close();
     postgres.close();

@@ -34,7 +34,7 @@ public record JavaProcess(Process process, Path log) implements AutoCloseable {
   }
 
   /**
-   * Starts a JVM without passing on Lanekeeper's environment variables.
+   * Starts a JVM without passing on the environment variables of Lanekeeper and OpenTelemetry.
    *
    * @param log the file for standard error
    * @param output where standard output goes
@@ -43,6 +43,17 @@ public record JavaProcess(Process process, Path log) implements AutoCloseable {
   public static JavaProcess start(
       Path log, Redirect output, CompilerPriority priority, List<String> arguments)
       throws IOException {
+    return start(log, output, priority, arguments, Map.of());
+  }
+
+  /** Starts a JVM with additional environment variables. */
+  public static JavaProcess start(
+      Path log,
+      Redirect output,
+      CompilerPriority priority,
+      List<String> arguments,
+      Map<String, String> variables)
+      throws IOException {
     List<String> command = new ArrayList<>(List.of(JDK_BIN.resolve("java").toString()));
     command.addAll(priority.options());
     command.addAll(arguments);
@@ -50,7 +61,8 @@ public record JavaProcess(Process process, Path log) implements AutoCloseable {
         new ProcessBuilder(command)
             .redirectError(Redirect.appendTo(log.toFile()))
             .redirectOutput(output);
-    builder.environment().keySet().removeIf(name -> name.startsWith("LANEKEEPER_"));
+    builder.environment().keySet().removeIf(name -> name.matches("(LANEKEEPER|OTEL)_.*"));
+    builder.environment().putAll(variables);
     Process process = builder.start();
     // Kill the child JVM on exit. If it is suspended, it cannot notice that the benchmark has
     // ended, and would never exit by itself.
@@ -93,13 +105,15 @@ public record JavaProcess(Process process, Path log) implements AutoCloseable {
     }
   }
 
-  /** Suspends the process until {@link #resume} is called. */
+  /** Freezes the process. Its connections stay open. */
   public void suspend() throws IOException, InterruptedException {
     run("sh", "-c", "kill -STOP " + pid());
   }
 
-  public void resume() throws IOException, InterruptedException {
-    run("sh", "-c", "kill -CONT " + pid());
+  /** Writes one ASCII character to the standard input of the process. */
+  public void send(char command) throws IOException {
+    process.getOutputStream().write(command);
+    process.getOutputStream().flush();
   }
 
   public double cpuSeconds() {

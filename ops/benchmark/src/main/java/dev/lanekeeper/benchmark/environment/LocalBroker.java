@@ -66,15 +66,25 @@ final class LocalBroker implements AutoCloseable {
   /** Creates a FIFO topic, and an orderly consumer group of the same name. */
   void createTopic(String name, int queues) throws IOException {
     send("topic " + name + ":" + queues);
+    createGroup(name);
+  }
+
+  void createGroup(String name) throws IOException {
     send("group " + name + ":orderly");
   }
 
-  private void send(String command) throws IOException {
+  long lag(String group, String topic) throws IOException {
+    String response = send("lag " + group + " " + topic);
+    return Long.parseLong(response.substring(response.lastIndexOf(' ') + 1));
+  }
+
+  private String send(String command) throws IOException {
     commands.println(command);
     String response = responses.readLine();
     if (response == null || response.startsWith("error")) {
       throw new IllegalStateException("the local broker answers " + command + " with " + response);
     }
+    return response;
   }
 
   @Override

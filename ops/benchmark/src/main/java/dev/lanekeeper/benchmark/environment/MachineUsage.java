@@ -4,7 +4,6 @@ import com.sun.management.OperatingSystemMXBean;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -77,7 +76,7 @@ record MachineUsage(
     for (ProcessHandle process : Stream.concat(Stream.of(root), root.descendants()).toList()) {
       try {
         seconds += parse(Files.readString(PROC.resolve(process.pid() + "/stat")));
-      } catch (NoSuchFileException ended) {
+      } catch (IOException ended) {
         continue; // The process has exited, and its CPU time now counts toward its parent.
       }
     }

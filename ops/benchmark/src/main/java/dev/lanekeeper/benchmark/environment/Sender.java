@@ -1,7 +1,7 @@
 package dev.lanekeeper.benchmark.environment;
 
 import dev.lanekeeper.benchmark.consumer.CommitLog;
-import dev.lanekeeper.benchmark.consumer.MeasuredLedgerHandler;
+import dev.lanekeeper.benchmark.consumer.PlainEvent;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
@@ -42,23 +42,19 @@ public final class Sender implements AutoCloseable {
             .build();
   }
 
-  /**
-   * Sends messages as fast as the broker takes them.
-   *
-   * @param pause how long the handler should sleep while processing each message
-   */
-  public void burst(String topic, Supplier<? extends Event> events, Duration pause, int messages)
+  /** Sends messages as fast as the broker takes them. */
+  public void burst(String topic, Supplier<PlainEvent> events, int messages)
       throws InterruptedException {
     Semaphore permits = new Semaphore(IN_FLIGHT);
     Map<String, CompletableFuture<SendReceipt>> lastOfGroup = new ConcurrentHashMap<>();
     for (int i = 0; i < messages; i++) {
       permits.acquire();
-      Event event = events.get();
+      PlainEvent event = events.get();
       CompletableFuture<SendReceipt> before = lastOfGroup.get(event.messageGroup());
       CompletableFuture<SendReceipt> sent =
           before == null
-              ? producer.sendAsync(message(topic, event, pause))
-              : before.thenCompose(receipt -> producer.sendAsync(message(topic, event, pause)));
+              ? producer.sendAsync(message(topic, event))
+              : before.thenCompose(receipt -> producer.sendAsync(message(topic, event)));
       lastOfGroup.put(event.messageGroup(), sent);
       sent.whenComplete(
           (receipt, failure) -> {
@@ -74,18 +70,17 @@ public final class Sender implements AutoCloseable {
   }
 
   /** Sends messages at a steady rate, one after the other. */
-  public void steady(
-      String topic, Supplier<? extends Event> events, Duration pause, int messages, int perSecond)
+  public void steady(String topic, Supplier<PlainEvent> events, int messages, int perSecond)
       throws ClientException, InterruptedException {
     long due = System.nanoTime();
     for (int i = 0; i < messages; i++) {
       TimeUnit.NANOSECONDS.sleep(due - System.nanoTime());
-      producer.send(message(topic, events.get(), pause));
+      producer.send(message(topic, events.get()));
       due += TimeUnit.SECONDS.toNanos(1) / perSecond;
     }
   }
 
-  private Message message(String topic, Event event, Duration pause) {
+  private Message message(String topic, PlainEvent event) {
     MessageBuilder builder =
         client
             .newMessageBuilder()
@@ -93,7 +88,6 @@ public final class Sender implements AutoCloseable {
             .setMessageGroup(event.messageGroup())
             .setTag(event.tag())
             .setBody(event.body())
-            .addProperty(MeasuredLedgerHandler.PAUSE, Long.toString(pause.toMillis()))
             .addProperty(CommitLog.SENT, Long.toString(CommitLog.nowMicros()));
     event.properties().forEach(builder::addProperty);
     return builder.build();

@@ -16,7 +16,7 @@ import org.apache.rocketmq.common.message.MessageQueue;
 
 /**
  * Sends plain messages of about 200 bytes, with a random key and no sequence number. The classic
- * client sends them in batches, so that a backlog is there within a second. Not thread-safe.
+ * client sends them in batches, which is fast. Thread-safe, except for {@link #sendOrders}.
  */
 public final class Backlog implements AutoCloseable {
 
@@ -37,22 +37,12 @@ public final class Backlog implements AutoCloseable {
     producer.start();
   }
 
-  /** Sends at least the given number of messages, and returns their number. */
-  int send(String topic, int messages, int groups) throws Exception {
-    List<MessageQueue> all = producer.fetchPublishMessageQueues(topic);
-    List<MessageQueue> queues = all.subList(0, Math.min(all.size(), groups));
-    int sent = 0;
-    for (; sent < messages; sent += BATCH_SIZE * queues.size()) {
-      for (MessageQueue queue : queues) {
-        List<Message> batch = new ArrayList<>();
-        while (batch.size() < BATCH_SIZE) {
-          batch.add(
-              message(topic, queue.getQueueId() + "-" + random.nextInt(groups / queues.size())));
-        }
-        producer.send(batch, queue);
-      }
-    }
-    return sent;
+  List<MessageQueue> queues(String topic) throws MQClientException {
+    return producer.fetchPublishMessageQueues(topic);
+  }
+
+  void send(List<Message> batch, MessageQueue queue) throws Exception {
+    producer.send(batch, queue);
   }
 
   /**
@@ -66,7 +56,9 @@ public final class Backlog implements AutoCloseable {
       List<Message> batch = new ArrayList<>();
       while (batch.size() < BATCH_SIZE) {
         String order = Long.toHexString(random.nextLong());
-        Stream.generate(() -> message(topic, order)).limit(MESSAGES_PER_ORDER).forEach(batch::add);
+        Stream.generate(() -> message(topic, "group-" + order, number++, random))
+            .limit(MESSAGES_PER_ORDER)
+            .forEach(batch::add);
       }
       if (random.nextInt(BATCHES_PER_DUPLICATE) == 0) {
         batch.add(batch.get(0));
@@ -76,11 +68,11 @@ public final class Backlog implements AutoCloseable {
     return number - first;
   }
 
-  private Message message(String topic, String group) {
+  static Message message(String topic, String group, int number, Random random) {
     String key = new UUID(random.nextLong(), random.nextLong()).toString();
-    String digits = Long.toString(10_000_000_000L + number++).substring(1);
+    String digits = Long.toString(10_000_000_000L + number).substring(1);
     Message message = new Message(topic, "plain", key, (digits + PADDING).getBytes(US_ASCII));
-    MessageAccessor.putProperty(message, MessageConst.PROPERTY_SHARDING_KEY, "group-" + group);
+    MessageAccessor.putProperty(message, MessageConst.PROPERTY_SHARDING_KEY, group);
     return message;
   }
 

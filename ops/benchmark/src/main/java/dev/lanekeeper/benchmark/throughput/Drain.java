@@ -7,14 +7,12 @@ package dev.lanekeeper.benchmark.throughput;
  * @param roundTrips the round trips to the database; 0 if they were not counted
  */
 public record Drain(
-    int messages,
+    long messages,
     double seconds,
     double consumerCpu,
     double brokerCpu,
     double databaseCpu,
     long roundTrips) {
-
-  public static final Drain NONE = new Drain(0, 0, 0, 0, 0, 0);
 
   public double perSecond() {
     return messages / seconds;
@@ -28,5 +26,15 @@ public record Drain(
         brokerCpu + other.brokerCpu,
         databaseCpu + other.databaseCpu,
         roundTrips + other.roundTrips);
+  }
+
+  Drain minus(Drain other) {
+    return new Drain(
+        messages - other.messages,
+        seconds - other.seconds,
+        consumerCpu - other.consumerCpu,
+        brokerCpu - other.brokerCpu,
+        databaseCpu - other.databaseCpu,
+        roundTrips - other.roundTrips);
   }
 }

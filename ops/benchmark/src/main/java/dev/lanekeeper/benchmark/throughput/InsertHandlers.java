@@ -52,8 +52,9 @@ public final class InsertHandlers {
     }
 
     @Override
-    public Optional<String> handle(Message message, Handle handle) {
+    public Optional<String> handle(Message message, Handle handle) throws InterruptedException {
       handle.execute(INSERT + ROW, message.messageGroup(), number(message.body()));
+      Work.perform(message, handle);
       return Optional.empty();
     }
   }
@@ -77,7 +78,10 @@ public final class InsertHandlers {
   /** A class of its own, so that workers without batch handlers can load the providers. */
   static final class Inserts implements BatchHandler {
     @Override
-    public void handleBatch(List<Message> messages, Handle handle) {
+    public void handleBatch(List<Message> messages, Handle handle) throws InterruptedException {
+      for (Message message : messages) {
+        Work.perform(message, handle);
+      }
       handle.execute(
           INSERT + String.join(", ", Collections.nCopies(messages.size(), ROW)),
           messages.stream()

@@ -46,7 +46,7 @@ public final class Soak implements AutoCloseable {
 
   /** Starts the workers. */
   public Soak(
-      BenchmarkEnvironment environment, DatabaseProduct product, ContenderProcess.Settings settings)
+      BenchmarkEnvironment environment, DatabaseProduct product, ConsumerGroup.Settings settings)
       throws Exception {
     this.server = environment.server(product).orElseThrow();
     this.name = environment.createTopic(settings.queues());
@@ -80,7 +80,7 @@ public final class Soak implements AutoCloseable {
    */
   public void sendUpTo(long total) throws Exception {
     workers.forEach(JavaProcess::requireAlive);
-    if (sent < total && sent - query(ContenderProcess.HIGHEST_ID) < MAX_BACKLOG) {
+    if (sent < total && sent - query(HandlerTable.HIGHEST_ID) < MAX_BACKLOG) {
       sent += backlog.sendOrders(name);
     } else {
       TimeUnit.MILLISECONDS.sleep(50);

@@ -1,0 +1,140 @@
+package dev.lanekeeper.benchmark;
+
+import static dev.lanekeeper.benchmark.Table.format;
+
+import dev.lanekeeper.benchmark.environment.BenchmarkEnvironment;
+import dev.lanekeeper.benchmark.environment.JavaProcess;
+import dev.lanekeeper.benchmark.throughput.Backlog;
+import dev.lanekeeper.benchmark.throughput.ConsumerGroup;
+import dev.lanekeeper.benchmark.throughput.DrainMeter;
+import dev.lanekeeper.benchmark.throughput.Load;
+import dev.lanekeeper.benchmark.throughput.Topic;
+import dev.lanekeeper.benchmark.throughput.Traffic;
+import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Kills or freezes a consumer, and measures how long healthy groups wait. The cases mostly wait, so
+ * they overlap. Each has its own topic and database, and no fault happens before all have started.
+ */
+record CrashSeries(
+    BenchmarkEnvironment environment,
+    Workload workload,
+    ConsumerGroup.Settings settings,
+    Goals goals) {
+  private static final int QUEUES = 8;
+  private static final int GROUPS = 64;
+  private static final int SECONDS_BETWEEN_FAULTS = 8;
+  private static final Duration JOINING = Duration.ofSeconds(20);
+  private static final Duration SIDE_BY_SIDE = Duration.ofSeconds(3);
+  private static final Duration RECOVERY = Duration.ofSeconds(10);
+  private static final Duration AFTER_RECOVERY = Duration.ofSeconds(5);
+  private static final double MIN_RATIO_AFTER_RECOVERY = 0.8;
+
+  /** Returns the results as Markdown. */
+  String run(List<DatabaseProduct> products, Set<Crash> crashes) throws Exception {
+    StringBuilder text = new StringBuilder();
+    List<Crash> overlapping = crashes.stream().filter(crash -> crash != Crash.BATCH).toList();
+    try (Backlog backlog = new Backlog(environment.nameServer())) {
+      for (DatabaseProduct product : products) {
+        if (!overlapping.isEmpty()) {
+          text.append(waits(product, overlapping, backlog)).append('\n');
+        }
+        if (crashes.contains(Crash.BATCH)) {
+          text.append(throughput(product, backlog)).append("\n\n");
+        }
+      }
+    }
+    return text + environment.conditions().text();
+  }
+
+  private String waits(DatabaseProduct product, List<Crash> crashes, Backlog backlog)
+      throws Exception {
+    String database = Deployment.displayName(product);
+    CountDownLatch starting = new CountDownLatch(crashes.size());
+    List<Callable<Object[]>> trials = new ArrayList<>();
+    for (Crash crash : crashes) {
+      Topic topic = new Topic(environment, backlog, Traffic.CLEAN, QUEUES, GROUPS);
+      var group =
+          new ConsumerGroup(environment, crash.contender, Load.CLEAN, topic, product, settings);
+      Path traps = Files.createDirectory(environment.file(product + "-" + crash));
+      int delay = (trials.size() + 1) * SECONDS_BETWEEN_FAULTS;
+      trials.add(
+          () -> {
+            try (group) {
+              return judge(
+                  database, crash, new CrashTrial(crash, group, traps).run(starting, delay));
+            }
+          });
+    }
+    Table table = new Table(database + " | longest wait | of 9 in 10 groups | backlog gone after");
+    ExecutorService threads = Executors.newCachedThreadPool();
+    try {
+      for (Future<Object[]> row : threads.invokeAll(trials)) {
+        table.row(row.get());
+      }
+    } finally {
+      threads.shutdownNow();
+    }
+    return table.below(
+        format(
+            "%d queues, %d groups, %d messages a second.",
+            QUEUES, GROUPS, CrashTrial.MESSAGES_PER_SECOND));
+  }
+
+  /** Checks the goal of a case, and returns the cells of its row. */
+  private synchronized Object[] judge(String database, Crash crash, Waits waits) {
+    double longest = Collections.max(waits.longest());
+    goals.atMost(
+        crash.maxWaitSeconds, longest, database + ", " + crash.label() + ": the longest wait");
+    Object[] cells = {
+      crash.label(),
+      format("%.1f s", longest),
+      format("%.1f s", Table.percentile(90, waits.longest())),
+      format("%.1f s", waits.untilBacklogIsGone())
+    };
+    environment.report("%s: %s, %s, %s", cells);
+    return cells;
+  }
+
+  private String throughput(DatabaseProduct product, Backlog backlog) throws Exception {
+    Topic topic = new Topic(environment, backlog, Traffic.CLEAN, workload.queues, workload.groups);
+    try (var group =
+        new ConsumerGroup(
+            environment, Crash.BATCH.contender, Load.CLEAN, topic, product, settings)) {
+      DrainMeter meter = new DrainMeter(group);
+      Duration round = Duration.ofSeconds(workload.steadySeconds);
+      // The survivor alone sets the normal rate. A second JVM would lower it while it warms up.
+      meter.warmUp(Duration.ofSeconds(workload.warmUpSeconds));
+      meter.begin(round.plus(JOINING).plus(RECOVERY).plus(AFTER_RECOVERY));
+      double normal = meter.measure(round).perSecond();
+      Path trap = Files.createFile(environment.file(product + "-" + Crash.BATCH));
+      JavaProcess victim = group.start(Optional.of(trap), 0);
+      group.await(() -> !Files.exists(trap), Duration.ofMillis(100));
+      TimeUnit.NANOSECONDS.sleep(SIDE_BY_SIDE.toNanos());
+      group.kill(victim);
+      TimeUnit.NANOSECONDS.sleep(RECOVERY.toNanos());
+      double ratio = meter.measure(AFTER_RECOVERY).perSecond() / normal;
+      String warning = meter.ranShort() ? " **The backlog ran short: result too low.**" : "";
+      group.verify();
+      String figure =
+          Deployment.displayName(product)
+              + ", a batch handler's throughput 10 to 15 s after a kill ÷ normal";
+      goals.atLeast(MIN_RATIO_AFTER_RECOVERY, ratio, figure);
+      return format("%s (%,.0f a second): %.2f.%s", figure, normal, ratio, warning);
+    }
+  }
+}

@@ -1,0 +1,100 @@
+package dev.lanekeeper.benchmark.throughput;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Measures how fast a consumer group drains its topic, and keeps that topic long enough. Not
+ * thread-safe.
+ */
+public final class DrainMeter {
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
+
+  /** The time in which a resumed consumer takes all its queues and opens its connections. */
+  private static final Duration RAMP_UP = Duration.ofSeconds(2);
+
+  /** Covers the messages that a consumer applies before and after it is measured. */
+  private static final int SPARE_SECONDS = 6;
+
+  private static final double HEADROOM = 1.5;
+
+  private final ConsumerGroup group;
+
+  /** Duplicates leave no rows, so the broker's offsets show the progress. */
+  private final boolean countsOffsets;
+
+  private double expectedPerSecond;
+  private long lastId;
+  private boolean isStarted;
+
+  public DrainMeter(ConsumerGroup group) {
+    this.group = group;
+    this.countsOffsets = group.load() == Load.DUPLICATES;
+    this.expectedPerSecond = group.load().waitMillis > 0 ? 1_000 : 10_000;
+  }
+
+  /** Runs the consumer for the given time, and pauses it. The result may include idle time. */
+  public Drain warmUp(Duration length) throws Exception {
+    begin(length);
+    Drain drain = measure(length);
+    group.setPaused(true);
+    expectedPerSecond = Math.max(expectedPerSecond, drain.perSecond());
+    if (ranShort()) {
+      expectedPerSecond *= HEADROOM;
+    }
+    return drain;
+  }
+
+  /** Measures a round, and pauses the consumer. Repeats a round in which the backlog ran short. */
+  public Drain round(Duration length) throws Exception {
+    Drain drain;
+    do {
+      drain = warmUp(length);
+    } while (ranShort());
+    return drain;
+  }
+
+  /** Stores messages for the given time, starts or resumes the consumer, and lets it ramp up. */
+  public void begin(Duration length) throws Exception {
+    long reserve = (long) (HEADROOM * expectedPerSecond * (length.toSeconds() + SPARE_SECONDS));
+    group.topic().growTo(group.acknowledged() + reserve);
+    lastId = group.table().highestId();
+    long before = countsOffsets ? Math.max(position(), group.topic().cycleLength()) : lastId;
+    if (isStarted) {
+      group.setPaused(false);
+    } else {
+      group.start();
+      isStarted = true;
+    }
+    group.await(() -> position() > before, POLL_INTERVAL);
+    TimeUnit.NANOSECONDS.sleep(RAMP_UP.toNanos());
+  }
+
+  /** Measures the running consumer. */
+  public Drain measure(Duration length) throws Exception {
+    Drain start = totals();
+    TimeUnit.NANOSECONDS.sleep(length.toNanos());
+    return totals().minus(start);
+  }
+
+  /** Returns whether so few messages are left that a queue may have been empty. */
+  public boolean ranShort() throws IOException {
+    return group.topic().size() - group.acknowledged() < expectedPerSecond;
+  }
+
+  private long position() throws IOException {
+    return countsOffsets ? group.acknowledged() : group.table().highestId();
+  }
+
+  private Drain totals() throws Exception {
+    if (!countsOffsets) {
+      return group.totals(() -> group.table().countAfter(lastId));
+    }
+    // Offsets reach the broker once a second, so they are exact only just after a change.
+    long stale = position();
+    group.await(() -> position() > stale || ranShort(), POLL_INTERVAL);
+    TimeUnit.NANOSECONDS.sleep(POLL_INTERVAL.toNanos());
+    return group.totals(this::position);
+  }
+}
