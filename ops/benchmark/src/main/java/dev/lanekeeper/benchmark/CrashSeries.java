@@ -17,10 +17,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -64,19 +62,19 @@ record CrashSeries(
   private String waits(DatabaseProduct product, List<Crash> crashes, Backlog backlog)
       throws Exception {
     String database = Deployment.displayName(product);
-    CountDownLatch starting = new CountDownLatch(crashes.size());
     List<Callable<Object[]>> trials = new ArrayList<>();
     for (Crash crash : crashes) {
       Topic topic = new Topic(environment, backlog, Traffic.CLEAN, QUEUES, GROUPS);
       var group =
           new ConsumerGroup(environment, crash.contender, Load.CLEAN, topic, product, settings);
       Path traps = Files.createDirectory(environment.file(product + "-" + crash));
+      CrashTrial trial = new CrashTrial(crash, group, traps);
+      environment.report("started: %s", crash.label());
       int delay = (trials.size() + 1) * SECONDS_BETWEEN_FAULTS;
       trials.add(
           () -> {
             try (group) {
-              return judge(
-                  database, crash, new CrashTrial(crash, group, traps).run(starting, delay));
+              return judge(database, crash, trial.run(delay));
             }
           });
     }
@@ -122,7 +120,7 @@ record CrashSeries(
       meter.begin(round.plus(JOINING).plus(RECOVERY).plus(AFTER_RECOVERY));
       double normal = meter.measure(round).perSecond();
       Path trap = Files.createFile(environment.file(product + "-" + Crash.BATCH));
-      JavaProcess victim = group.start(Optional.of(trap), 0);
+      JavaProcess victim = group.startWithTrap(trap, 0);
       group.await(() -> !Files.exists(trap), Duration.ofMillis(100));
       TimeUnit.NANOSECONDS.sleep(SIDE_BY_SIDE.toNanos());
       group.kill(victim);

@@ -9,51 +9,45 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
 import java.util.function.BooleanSupplier;
 
 /** One case of the crash series: consumers under steady traffic, and a fault. Not thread-safe. */
 final class CrashTrial {
-  static final int MESSAGES_PER_SECOND = 20;
+  static final int MESSAGES_PER_SECOND = 10;
 
-  private static final int MESSAGES_PER_READ = 4;
+  private static final int MESSAGES_PER_READ = 2;
   private static final int CALM_SECONDS = 5;
   private static final Duration INTERVAL = Duration.ofMillis(50);
   private static final Duration TRAP_INTERVAL = Duration.ofMillis(2);
 
   private final Waits waits = new Waits();
+  private final long start = System.nanoTime();
   private final Crash crash;
   private final ConsumerGroup group;
   private final Path traps;
-  private final long start = System.nanoTime();
+  private final JavaProcess victim;
+  private double nextSendAt;
   private int sent;
 
-  /** Takes a group without processes, and an empty folder. */
-  CrashTrial(Crash crash, ConsumerGroup group, Path traps) {
+  /**
+   * Starts the consumers of an empty group, and returns when each has run its handler.
+   *
+   * @param traps an empty folder
+   */
+  CrashTrial(Crash crash, ConsumerGroup group, Path traps) throws Exception {
     this.crash = crash;
     this.group = group;
     this.traps = traps;
+    this.victim = group.startWithTrap(traps.resolve("victim"), 0);
+    if (crash.fault != Crash.Fault.RESTART) {
+      group.startWithTrap(traps.resolve("survivor"), 0);
+      awaitHandler("survivor", INTERVAL);
+    }
+    awaitHandler("victim", INTERVAL);
   }
 
-  /**
-   * Returns the waits from the fault until the consumers have caught up.
-   *
-   * @param starting counts the trials whose consumers do not keep up yet
-   * @param delaySeconds the time between the start of the last trial and the fault
-   */
-  Waits run(CountDownLatch starting, int delaySeconds) throws Exception {
-    JavaProcess victim;
-    try {
-      victim = startConsumer("victim");
-      if (crash.fault != Crash.Fault.RESTART) {
-        startConsumer("survivor");
-      }
-      awaitCalm();
-    } finally {
-      starting.countDown();
-    }
-    sendUntil(() -> starting.getCount() == 0, INTERVAL);
+  /** Causes the fault after a delay, and returns the waits until the consumers have caught up. */
+  Waits run(int delaySeconds) throws Exception {
     double due = now() + delaySeconds;
     sendUntil(() -> now() >= due, INTERVAL);
     awaitCalm();
@@ -62,18 +56,12 @@ final class CrashTrial {
     switch (crash.fault) {
       case KILL -> group.kill(victim);
       case FREEZE -> victim.suspend();
-      case RESTART -> restart(victim);
+      case RESTART -> restart();
     }
     waits.restart(now());
     awaitCalm();
     group.verify();
     return waits;
-  }
-
-  private JavaProcess startConsumer(String name) throws Exception {
-    JavaProcess process = group.start(Optional.of(traps.resolve(name)), 0);
-    awaitHandler(name, INTERVAL);
-    return process;
   }
 
   private void awaitHandler(String consumer, Duration interval) throws Exception {
@@ -85,13 +73,13 @@ final class CrashTrial {
     sendUntil(() -> waits.calm(now()) >= CALM_SECONDS, INTERVAL);
   }
 
-  private void restart(JavaProcess victim) throws Exception {
+  private void restart() throws Exception {
     group.kill(victim);
     int port;
     try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       port = free.getLocalPort();
     }
-    group.start(Optional.empty(), port);
+    group.startWithTrap(traps.resolve("successor"), port);
     sendUntil(() -> isReady(port), INTERVAL);
   }
 
@@ -105,6 +93,7 @@ final class CrashTrial {
   }
 
   private void sendUntil(BooleanSupplier condition, Duration interval) throws Exception {
+    nextSendAt = now();
     group.await(
         () -> {
           sendDueMessages();
@@ -114,8 +103,8 @@ final class CrashTrial {
   }
 
   private void sendDueMessages() throws Exception {
-    for (double due = now() * MESSAGES_PER_SECOND; sent < due; sent++) {
-      if (sent % MESSAGES_PER_READ == 0) {
+    for (double due = now(); nextSendAt <= due; nextSendAt += 1.0 / MESSAGES_PER_SECOND) {
+      if (sent++ % MESSAGES_PER_READ == 0) {
         group
             .table()
             .entriesFrom(waits.lowestMissingNumber())

@@ -28,6 +28,7 @@ public final class OrderedListener {
       throws MQClientException {
     DefaultMQPushConsumer consumer = new DefaultMQPushConsumer(group);
     consumer.setNamesrvAddr(nameServer);
+    consumer.setMqClientApiTimeout(30_000); // The first request is slow on a busy machine.
     consumer.setConsumeFromWhere(ConsumeFromWhere.CONSUME_FROM_FIRST_OFFSET);
     consumer.setConsumeThreadMin(threads);
     consumer.setConsumeThreadMax(threads);

@@ -97,21 +97,15 @@ public final class ConsumerGroup implements AutoCloseable {
   }
 
   /** Starts one more process. */
-  public JavaProcess start() throws IOException, URISyntaxException {
-    return start(Optional.empty(), 0);
+  void start() throws IOException, URISyntaxException {
+    start(List.of(), 0);
   }
 
-  /**
-   * Starts one more process.
-   *
-   * @param trap a file that its handler deletes, to show that it is running
-   * @param httpPort the port of a worker's {@code /readyz}, or 0 for any
-   */
-  public JavaProcess start(Optional<Path> trap, int httpPort)
+  private JavaProcess start(List<String> javaOptions, int httpPort)
       throws IOException, URISyntaxException {
     List<String> arguments = JavaProcess.consumerOptions(settings.heap());
     arguments.add("-D" + Work.LOAD_PROPERTY + "=" + load);
-    trap.ifPresent(file -> arguments.add("-D" + Work.TRAP_PROPERTY + "=" + file));
+    arguments.addAll(javaOptions);
     arguments.addAll(
         switch (contender.program) {
           case LISTENER -> listenerArguments();
@@ -129,6 +123,17 @@ public final class ConsumerGroup implements AutoCloseable {
             load.tracing(environment.spanCollector()));
     processes.add(process);
     return process;
+  }
+
+  /**
+   * Starts a process for a crash. Many run side by side, so it uses only the quick JIT compiler.
+   *
+   * @param trap a file that its handler deletes, to show that it is running
+   * @param httpPort the port of a worker's {@code /readyz}, or 0 for any
+   */
+  public JavaProcess startWithTrap(Path trap, int httpPort) throws IOException, URISyntaxException {
+    return start(
+        List.of("-XX:TieredStopAtLevel=1", "-D" + Work.TRAP_PROPERTY + "=" + trap), httpPort);
   }
 
   private List<String> listenerArguments() {
