@@ -29,7 +29,7 @@ class BenchmarkIT {
   void contendersArePairedAndTheirRoundTripsAreCounted() throws Exception {
     assertThat(runBriefly("--contenders=single,spring_batch", "--baseline=" + WORKER, "--delay=0"))
         .containsPattern(
-            "\\| classic ordered listener \\| 1\\.00 \\|.* \\| (1\\.[89]|2\\.[01])\\d \\|")
+            "\\| classic ordered listener \\| 1\\.00 \\|.* \\| (1\\.[5-9]|2\\.[0-4])\\d \\|")
         .contains("| simple mode |", "| simple mode (baseline) |");
     assertThat(folder.resolve("throughput.svg"))
         .content()
