@@ -35,6 +35,9 @@ final class History implements AutoCloseable {
   private static final int WORKERS = 2;
   private static final int LOST_COMMIT_REPLIES = 8;
 
+  /** Enough for an event that fails twice, and is then killed twice while it runs in isolation. */
+  private static final int MAX_ATTEMPTS = 5;
+
   /** Less than the time after which the database would end the blocked transaction. */
   private static final Duration LATCH_TIMEOUT = Duration.ofSeconds(45);
 
@@ -132,7 +135,7 @@ final class History implements AutoCloseable {
       "--on-lost-commits=rewind",
       "--invisible-time=10s",
       "--until-idle=1h", // Shortens the long polls of push mode.
-      "--max-attempts=" + scenario.maxAttempts(),
+      "--max-attempts=" + MAX_ATTEMPTS,
       "--concurrency=" + Setup.CONCURRENCY,
       "--backoff-initial=10ms",
       "--backoff-max=100ms",
@@ -323,7 +326,7 @@ final class History implements AutoCloseable {
           // A worker that does not know of the previous crash yet records nothing in advance.
           assertThat(workers.fatalErrors() - earlierFatalErrors)
               .as("processes that the fatal message has ended")
-              .isLessThanOrEqualTo(scenario.maxAttempts() + 1 + 2L * WORKERS);
+              .isLessThanOrEqualTo(MAX_ATTEMPTS + 1 + 2L * WORKERS);
           return database
                   .query("select name from message_group where state = 'parked'")
                   .contains(fatal.name())

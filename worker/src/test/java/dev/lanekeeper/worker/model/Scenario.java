@@ -7,7 +7,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -42,16 +41,6 @@ record Scenario(long seed, Setup setup, List<Round> rounds, int maxDeferred) {
     Generator events = new Generator(new Random(seed), setup.handler() == Setup.Handler.EFFECT);
     return new Scenario(
         seed, setup, faults.stream().map(events::round).toList(), seed % 5 == 0 ? 10 : 1000);
-  }
-
-  /**
-   * Returns enough attempts for an event that fails twice, and is then interrupted by each kill.
-   */
-  int maxAttempts() {
-    Set<Fault> kills =
-        Set.of(
-            Fault.KILL_WORKER, Fault.FREEZE_WORKER, Fault.KILL_DATABASE, Fault.LOSE_COMMIT_REPLIES);
-    return 4 + 2 * (int) rounds.stream().map(Round::fault).filter(kills::contains).count();
   }
 
   /** Returns each event once, in the order of its group. */
