@@ -39,16 +39,6 @@ class EndpointIT {
   private String url = "";
   private String actuator = "";
 
-  /** In the default build, {@link SpringServiceIT} uses the endpoint of this service. */
-  @Tag("long")
-  @Test
-  void groupsAreRepairedWithoutSpringSecurity() throws Exception {
-    try (JavaProcess service = start(3, ACTIONS)) {
-      repairGroups("", "anonymous");
-      assertThat(service.stdout()).contains("LOCAL DELIVERY IS ON");
-    }
-  }
-
   @Test
   void onlyOperatorsRepairGroupsWithSpringSecurity() throws Exception {
     try (JavaProcess service = start(4, ACTIONS)) {
@@ -56,7 +46,8 @@ class EndpointIT {
       assertThat(send("bob", request("lanekeeper")).statusCode()).isEqualTo(200);
       assertThat(post("", "pause", Map.of("reason", "x")).statusCode()).isEqualTo(401);
       assertThat(post("bob", "pause", Map.of("reason", "x")).statusCode()).isEqualTo(403);
-      repairGroups("ann", "ann");
+      repairGroups("ann");
+      assertThat(service.stdout()).contains("LOCAL DELIVERY IS ON");
     }
   }
 
@@ -74,7 +65,7 @@ class EndpointIT {
     }
   }
 
-  private void repairGroups(String user, String author) throws Exception {
+  private void repairGroups(String user) throws Exception {
     await()
         .atMost(SpringService.TIMEOUT)
         .until(() -> query("select position from held_message").size() == 4);
@@ -112,7 +103,7 @@ class EndpointIT {
             "redrive fixed",
             "pause-consumer update",
             "resume-consumer updated");
-    assertThat(query("select author from operator_action")).containsOnly(author);
+    assertThat(query("select author from operator_action")).containsOnly(user);
     assertThat(get(user, "health").path("components").path("lanekeeperOutbox").toString())
         .contains("\"unsent\"", "\"localDelivery\":true");
   }

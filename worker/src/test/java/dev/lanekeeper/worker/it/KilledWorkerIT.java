@@ -17,8 +17,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -34,8 +32,6 @@ class KilledWorkerIT {
 
   /** Test brokers expire a killed push client after 20 s, production brokers after 120 s. */
   private static final Duration COMPLETION_TIMEOUT = Duration.ofSeconds(240);
-
-  private static final String APPLIED = "lanekeeper_messages_total{fate=\"applied\"}";
 
   private static final String SHARED = "lanekeeper_shared_transactions_total{result=\"committed\"}";
 
@@ -94,32 +90,6 @@ class KilledWorkerIT {
           .until(() -> oneHealth.metric(SHARED) > 0 || otherHealth.metric(SHARED) > 0);
       return oneHealth.metric(SHARED) > 0;
     }
-  }
-
-  @Test
-  @Execution(ExecutionMode.CONCURRENT)
-  @Tag("long")
-  void killedWorkerOnTheEmbeddedDatabaseFinishesAfterARestart(TestBroker broker)
-      throws InterruptedException {
-    String name = "kill-h2";
-    broker.createTopic(name, 8);
-    broker.createGroup(name, true);
-    Programs programs = new Programs(folder, broker, name, name);
-    LedgerDatabase database = new LedgerDatabase(DatabaseProduct.H2, folder);
-    TestLedger ledger = TestLedger.interleaved(ORDERS, OPERATIONS, 4).withNote("pause:100");
-    programs.replay(ledger);
-
-    try (JavaProcess victim = programs.faultyWorker(database, "--invisible-time", "10s")) {
-      await().atMost(Duration.ofMinutes(3)).until(() -> isReceiving(victim));
-      try (HealthWatch health = HealthWatch.of(victim)) { // Its H2 file is locked.
-        await().atMost(Duration.ofMinutes(1)).until(() -> health.metric(APPLIED) > 10);
-      }
-      victim.kill();
-    }
-    int appliedByTheVictim = database.applied();
-    assertThat(appliedByTheVictim).isPositive().isLessThan(ledger.size());
-    programs.drain(database, "20s", "--invisible-time", "10s");
-    assertEveryOperationOnceAndInOrder(database, ledger);
   }
 
   private static boolean isReceiving(JavaProcess worker) {

@@ -49,7 +49,6 @@ class RollingRestartIT {
   }
 
   @Test
-  @Tag("long")
   void rollingRestartInPushModeDelaysNoMessageForLongerThanALongPoll(TestBroker broker)
       throws Exception {
     assertRollingRestart("rolling-push", "push", MAX_EXTRA_PUSH_DELAY, broker);
