@@ -1,7 +1,9 @@
 package dev.lanekeeper.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import dev.lanekeeper.engine.internal.store.Fate;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -251,6 +253,25 @@ public final class Programs {
     JavaProcess.Result result = worker.await(TIMEOUT);
     assertThat(result.exitCode()).as(result.stderr()).isZero();
     return result;
+  }
+
+  /** Stops a worker when it has settled a number of messages with a fate, and asserts success. */
+  public JavaProcess.Result stopAfter(int count, Fate fate, JavaProcess worker)
+      throws InterruptedException {
+    String metric = "lanekeeper_messages_total{fate=\"" + fate.label() + "\"";
+    try (worker;
+        HealthWatch health = HealthWatch.of(worker)) {
+      await()
+          .atMost(TIMEOUT)
+          .pollInterval(Duration.ofMillis(250))
+          .untilAsserted(
+              () ->
+                  assertThat(health.metric(metric))
+                      .as(worker::stderr)
+                      .isGreaterThanOrEqualTo(count));
+      worker.terminate();
+      return drain(worker);
+    }
   }
 
   private List<String> runArguments(LedgerDatabase database, String... arguments) {

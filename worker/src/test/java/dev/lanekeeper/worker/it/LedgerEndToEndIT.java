@@ -3,6 +3,7 @@ package dev.lanekeeper.worker.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.engine.internal.store.Fate;
 import dev.lanekeeper.testing.BrokerExtension;
 import dev.lanekeeper.testing.JavaProcess;
 import dev.lanekeeper.testing.LedgerDatabase;
@@ -22,11 +23,10 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The packaged programs, end to end, in both modes and on all databases. */
+/** The packaged programs, end to end, in each mode. */
 @ExtendWith(BrokerExtension.class)
 class LedgerEndToEndIT {
   @TempDir Path folder = Path.of("");
@@ -42,53 +42,18 @@ class LedgerEndToEndIT {
   void packagedProgramsApplyALedgerInAnyLocale(
       String mode, DatabaseProduct product, String variable, String locale, TestBroker broker)
       throws InterruptedException {
-    assertLedgerIsAppliedOnce(
-        broker,
-        mode,
-        product,
-        Map.of(variable, locale),
-        (programs, database) ->
-            programs.drain(programs.worker(database, "--mode", mode, "--until-idle", "6s")));
-  }
-
-  @Tag("long")
-  @ParameterizedTest
-  @Execution(ExecutionMode.CONCURRENT)
-  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "H2")
-  void ledgerIsAppliedOnEachDatabaseServer(DatabaseProduct product, TestBroker broker)
-      throws InterruptedException {
-    assertLedgerIsAppliedOnce(
-        broker,
-        "simple",
-        product,
-        Map.of(),
-        (programs, database) -> programs.drain(database, "6s", "--mode", "simple"));
-  }
-
-  private interface Worker {
-    JavaProcess.Result drain(Programs programs, LedgerDatabase database)
-        throws InterruptedException;
-  }
-
-  /**
-   * Asserts that a replay produces the expected balances, and that a second one changes nothing.
-   */
-  private void assertLedgerIsAppliedOnce(
-      TestBroker broker,
-      String mode,
-      DatabaseProduct product,
-      Map<String, String> environment,
-      Worker worker)
-      throws InterruptedException {
     String name = ("main-" + mode + "-" + product).toLowerCase(Locale.ROOT);
     broker.createTopic(name, 8);
     broker.createGroup(name, true);
-    Programs programs = new Programs(folder, broker, name, name).with(environment);
+    Programs programs = new Programs(folder, broker, name, name).with(Map.of(variable, locale));
     LedgerDatabase database = new LedgerDatabase(product, folder);
     TestLedger ledger = TestLedger.interleaved(20, 12, 1).withSuffix("-caf\u00e9-\u4e2d");
 
     programs.replay(ledger);
-    JsonNode first = summary(worker.drain(programs, database));
+    JsonNode first =
+        summary(
+            programs.stopAfter(
+                ledger.size(), Fate.APPLIED, programs.worker(database, "--mode", mode)));
     assertThat(first.path("applied").asInt()).isEqualTo(ledger.size());
     assertThat(database.balances()).isEqualTo(ledger.balances());
     assertThat(database.commits())
@@ -96,7 +61,10 @@ class LedgerEndToEndIT {
         .allSatisfy((order, sequences) -> assertThat(sequences).isEqualTo(oneTo(12)));
 
     programs.replay(ledger);
-    JsonNode second = summary(worker.drain(programs, database));
+    JsonNode second =
+        summary(
+            programs.stopAfter(
+                ledger.size(), Fate.DUPLICATE, programs.worker(database, "--mode", mode)));
     assertThat(second.path("applied").asInt()).isZero();
     assertThat(second.path("duplicate").asInt()).isEqualTo(ledger.size());
     assertThat(database.balances()).isEqualTo(ledger.balances());

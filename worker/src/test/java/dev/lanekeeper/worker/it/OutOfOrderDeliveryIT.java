@@ -3,6 +3,7 @@ package dev.lanekeeper.worker.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.engine.internal.store.Fate;
 import dev.lanekeeper.testing.BrokerExtension;
 import dev.lanekeeper.testing.Incident;
 import dev.lanekeeper.testing.JavaProcess;
@@ -46,7 +47,8 @@ class OutOfOrderDeliveryIT {
     programs.replay(ledger);
 
     JsonNode summary =
-        drain(programs, database, "--mode", mode, "--receive-batch", "32", "--preflight", "warn");
+        applyAll(
+            programs, database, "--mode", mode, "--receive-batch", "32", "--preflight", "warn");
 
     assertInOrder(database, ledger);
     assertThat(summary.path("applied").asInt()).isEqualTo(ledger.size());
@@ -64,7 +66,7 @@ class OutOfOrderDeliveryIT {
     programs.replay(ledger.only(entry -> entry.sequence() % 2 == 0));
     programs.replay(ledger.only(entry -> entry.sequence() % 2 == 1));
 
-    JsonNode summary = drain(programs, database, "--db-pool-size", "2");
+    JsonNode summary = applyAll(programs, database, "--db-pool-size", "2");
 
     assertInOrder(database, ledger);
     // Every even sequence arrived before its predecessor, was held, and was applied later.
@@ -88,16 +90,18 @@ class OutOfOrderDeliveryIT {
     broker.changeQueues(name, 16);
     programs.replay(end);
 
-    drain(programs, database);
+    applyAll(programs, database);
 
     assertInOrder(database, ledger);
   }
 
-  private static JsonNode drain(Programs programs, LedgerDatabase database, String... more) {
+  private static JsonNode applyAll(Programs programs, LedgerDatabase database, String... more)
+      throws InterruptedException {
     List<String> arguments = new ArrayList<>(List.of(more));
     // The messages of a receive call whose response is late stay invisible for this time.
     arguments.addAll(List.of("--invisible-time", "10s"));
-    JavaProcess.Result end = programs.drain(database, "20s", arguments.toArray(String[]::new));
+    JavaProcess worker = programs.faultyWorker(database, arguments.toArray(String[]::new));
+    JavaProcess.Result end = programs.stopAfter(ORDERS * OPERATIONS, Fate.APPLIED, worker);
     return JsonMapper.shared().readTree(end.stdout()).get(0);
   }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.engine.internal.store.Fate;
 import dev.lanekeeper.testing.BrokerExtension;
 import dev.lanekeeper.testing.HealthWatch;
 import dev.lanekeeper.testing.JavaProcess;
@@ -150,7 +151,7 @@ class StopIT {
     }
     assertThat(database.applied()).isZero();
 
-    programs.drain(database, "20s", "--invisible-time", "10s", "--drain-timeout", "7s");
+    programs.stopAfter(1, Fate.APPLIED, programs.worker(database));
     assertThat(database.balances()).isEqualTo(ledger.balances());
     assertThat(database.applied()).isEqualTo(1);
   }

@@ -3,6 +3,7 @@ package dev.lanekeeper.worker.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.engine.internal.store.Fate;
 import dev.lanekeeper.testing.BrokerExtension;
 import dev.lanekeeper.testing.Jars;
 import dev.lanekeeper.testing.JavaProcess;
@@ -35,7 +36,8 @@ class TraceIT {
       List<String> sent = collector.traces("send trace");
       assertThat(sent).hasSize(4).doesNotHaveDuplicates();
 
-      programs.drain(programs.faultyWorker(collector.variables(), database, "--until-idle", "6s"));
+      programs.stopAfter(
+          ledger.size(), Fate.APPLIED, programs.faultyWorker(collector.variables(), database));
       for (String span : List.of("receive trace", "process trace", "settle trace")) {
         // A redelivered message has an additional span in its trace.
         assertThat(collector.traces(span)).as(span).hasSameElementsAs(sent);
@@ -54,6 +56,7 @@ class TraceIT {
                     "-jar",
                     Jars.producerTool().toString(),
                     "replay",
+                    "--request-timeout=30s", // A repeated send would have its own trace.
                     "--endpoints",
                     broker.endpoints(),
                     "--topic",
