@@ -149,9 +149,8 @@ class ReplayExitCodesIT {
 
     JavaProcess.Result result =
         new Programs(folder, broker, "rate", "unused")
-            .startReplay(
-                TestLedger.interleaved(3, 10, 3), "--rate=20", "--in-flight=3", "--output=json")
-            .await(TIMEOUT);
+            .replayMore(
+                TestLedger.interleaved(3, 10, 3), "--rate=20", "--in-flight=3", "--output=json");
 
     assertThat(result.exitCode()).as(result.stderr()).isZero();
     assertThat(summary(result).path("sent").asInt()).isEqualTo(30);

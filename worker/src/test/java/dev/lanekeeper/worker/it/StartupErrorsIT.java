@@ -176,8 +176,7 @@ class StartupErrorsIT {
 
     try (JavaProcess first = programs.worker(database)) {
       await().atMost(TIMEOUT).until(() -> first.stderr().contains("receiving:"));
-      assertOneLineError(
-          programs.worker(database).await(TIMEOUT), 69, "is open in another process");
+      assertOneLineError(programs.run(database), 69, "is open in another process");
       assertThat(first.isAlive()).isTrue();
     }
   }
