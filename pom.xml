@@ -428,6 +428,7 @@
       </activation>
       <properties>
         <skipITs>true</skipITs>
+        <cluster.skip>true</cluster.skip>
       </properties>
     </profile>
     <profile>
@@ -452,6 +453,7 @@
       </activation>
       <properties>
         <skipITs>false</skipITs>
+        <cluster.skip>true</cluster.skip>
         <test.tier>named</test.tier>
         <it.tags />
       </properties>

@@ -465,11 +465,29 @@
         </plugins>
       </build>
     </profile>
-    <!-- Repeats the integration tests on RocketMQ's official image, if Docker is available. -->
+    <!-- Repeats the integration tests on RocketMQ's official image, if Docker is available, and runs ClusterIT. -->
     <profile>
       <id>long</id>
       <build>
         <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <version>3.6.4</version>
+            <executions>
+              <execution>
+                <id>cluster</id>
+                <phase>pre-integration-test</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <skip>${cluster.skip}</skip>
+                  <executable>${project.basedir}/../ops/cluster/resolve</executable>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-failsafe-plugin</artifactId>
@@ -486,6 +504,26 @@
                   </systemPropertyVariables>
                   <reportsDirectory>${project.build.directory}/failsafe-reports-testcontainers</reportsDirectory>
                   <summaryFile>${project.build.directory}/failsafe-reports-testcontainers/summary.xml</summaryFile>
+                </configuration>
+              </execution>
+              <execution>
+                <id>cluster</id>
+                <goals>
+                  <goal>integration-test</goal>
+                  <goal>verify</goal>
+                </goals>
+                <configuration>
+                  <skip>${cluster.skip}</skip>
+                  <includes>
+                    <include>**/ClusterIT.java</include>
+                  </includes>
+                  <jvm>${project.basedir}/../ops/cluster/bin/java</jvm>
+                  <systemPropertyVariables>
+                    <lanekeeper.broker>local</lanekeeper.broker>
+                    <cluster.folder>${project.basedir}/../ops/cluster/target</cluster.folder>
+                  </systemPropertyVariables>
+                  <reportsDirectory>${project.build.directory}/failsafe-reports-cluster</reportsDirectory>
+                  <summaryFile>${project.build.directory}/failsafe-reports-cluster/summary.xml</summaryFile>
                 </configuration>
               </execution>
             </executions>

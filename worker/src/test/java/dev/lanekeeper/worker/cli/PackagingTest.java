@@ -268,7 +268,14 @@ class PackagingTest {
   @Test
   void scriptsAreLinted() throws Exception {
     Tool.onThePath("shellcheck", "shellcheck")
-        .run(OPS, "demo", "reproducible", "benchmark/run", "cluster/run", "cluster/bin/java");
+        .run(
+            OPS,
+            "demo",
+            "reproducible",
+            "benchmark/run",
+            "cluster/run",
+            "cluster/resolve",
+            "cluster/bin/java");
   }
 
   private JsonNode container() {

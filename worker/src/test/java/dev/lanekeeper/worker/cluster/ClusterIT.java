@@ -24,14 +24,18 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Incidents on stock RocketMQ clusters. Start it with {@code ops/cluster/run}. */
+/**
+ * Incidents on stock RocketMQ clusters. Start it with {@code ops/cluster/run} or {@code -Plong}.
+ */
 @EnabledIfSystemProperty(named = "cluster.folder", matches = ".+")
 @EnabledIfSystemProperty(named = "lanekeeper.broker", matches = "local")
+@Tag("long")
 @Execution(ExecutionMode.SAME_THREAD)
 class ClusterIT {
   private static final String CURRENT = "5.5.0";

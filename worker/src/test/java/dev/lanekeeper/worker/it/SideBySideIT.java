@@ -14,10 +14,12 @@ import dev.lanekeeper.testing.PlainStream;
 import dev.lanekeeper.testing.Programs;
 import dev.lanekeeper.testing.TestBroker;
 import dev.lanekeeper.testing.TestLedger;
+import dev.lanekeeper.testing.Tool;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Random;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,15 +31,34 @@ import tools.jackson.databind.json.JsonMapper;
  * the database while the old one works.
  */
 @ExtendWith(BrokerExtension.class)
-@EnabledIfSystemProperty(
-    named = SideBySideIT.OTHER_JAR,
-    matches = ".+",
-    disabledReason = "it needs the worker.jar of another version: run ops/side-by-side COMMIT")
+@Tag("long")
 class SideBySideIT {
-  static final String OTHER_JAR = "lanekeeper.jar.other-worker";
+  private static final String LAST_RELEASE = "b59f7783";
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
+  @TempDir static Path source = Path.of("");
+  private static Path otherJar = Path.of("");
+
   @TempDir Path folder = Path.of("");
+
+  @BeforeAll
+  static void findOrBuildOtherVersion() throws Exception {
+    String given = System.getProperty("lanekeeper.jar.other-worker");
+    otherJar =
+        given == null ? build(System.getProperty("test.commit", LAST_RELEASE)) : Path.of(given);
+  }
+
+  private static Path build(String commit) throws Exception {
+    Tool git = Tool.onThePath("git", "git");
+    git.run(Path.of(".."), "clone", "--shared", "--no-checkout", ".", source.toString());
+    git.run(source, "checkout", commit);
+    Tool.onThePath("mvn", "maven")
+        .run(
+            source,
+            "-B -q -Dquick -Dmaven.test.skip -Dspotless.check.skip package -pl worker -am"
+                .split(" "));
+    return source.resolve("worker/target/worker.jar");
+  }
 
   @ParameterizedTest
   @MethodSource("dev.lanekeeper.testing.TestOptions#allModes")
@@ -47,9 +68,8 @@ class SideBySideIT {
     broker.createGroup(name, true);
     Programs programs = new Programs(folder, broker, name, name);
     LedgerDatabase database = new LedgerDatabase(DatabaseProduct.POSTGRESQL, folder);
-    Path other = Path.of(System.getProperty(OTHER_JAR));
 
-    JavaProcess older = ready(programs, other, database, mode);
+    JavaProcess older = ready(programs, otherJar, database, mode);
     JavaProcess newer = ready(programs, Jars.worker(), database, mode);
     TestLedger ledger = TestLedger.interleaved(200, 10, 21);
     programs.replay(ledger);
@@ -88,8 +108,7 @@ class SideBySideIT {
     Random random = new Random(1);
     try (PlainStream stream =
             new PlainStream(folder, broker, "plain-versions-" + mode, 4, database);
-        JavaProcess older =
-            ready(stream.worker(Path.of(System.getProperty(OTHER_JAR)), "--mode", mode));
+        JavaProcess older = ready(stream.worker(otherJar, "--mode", mode));
         JavaProcess newer = ready(stream.worker(Jars.worker(), "--mode", mode))) {
       for (int round = 0; round < 8; round++) {
         stream.sendMixed(20, random);
