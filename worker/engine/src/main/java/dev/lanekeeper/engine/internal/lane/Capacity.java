@@ -146,7 +146,7 @@ public final class Capacity {
     }
   }
 
-  /** Returns the total time during which at least one handler was idle. */
+  /** Returns the total time during which a handler was idle, and no task was waiting to start. */
   Duration idleTime() {
     synchronized (pool) {
       change(() -> {}); // Another consumer may have changed the pool.
@@ -160,7 +160,8 @@ public final class Capacity {
       idleNanos += wasIdle ? now - updatedAt : 0;
       updatedAt = now;
       update.run();
-      wasIdle = idleHandlers() > 0;
+      // If a task is queued although a handler is idle, the processors are the limit.
+      wasIdle = idleHandlers() > 0 && queued == 0;
     }
   }
 }

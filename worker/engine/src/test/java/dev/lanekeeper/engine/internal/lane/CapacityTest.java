@@ -3,6 +3,7 @@ package dev.lanekeeper.engine.internal.lane;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -38,6 +39,19 @@ class CapacityTest {
     second.acquireConnection();
 
     assertThat(first.idleHandlers()).isZero();
+  }
+
+  @Test
+  void timeIsNotIdleWhileATaskWaitsForAProcessor() {
+    AtomicLong now = new AtomicLong();
+    Capacity capacity = new Capacity(4, 4, Capacity.Share.unlimited(), now::get);
+
+    capacity.enqueue();
+    now.addAndGet(100);
+    capacity.start();
+    now.addAndGet(7);
+
+    assertThat(capacity.idleTime()).hasNanos(7);
   }
 
   private Capacity consumer() {
