@@ -164,6 +164,7 @@ class HeadlineIT {
   private void endpointIsDown() {
     endpointProxy.set(FaultProxy.Fault.REFUSING);
     shopSender.send("A", 3, "order", "{}");
+    shopSender.send("D", 1, "order", "{}"); // The failures of one group are no outage.
     expect(shop, "Messages cannot be processed");
     awaitText("#headline", "cannot be reached");
     endpointProxy.set(FaultProxy.Fault.NONE);
