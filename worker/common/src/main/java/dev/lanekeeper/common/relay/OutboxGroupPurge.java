@@ -4,6 +4,7 @@ import dev.lanekeeper.common.jdbc.IndexScans;
 import dev.lanekeeper.common.jdbc.Rows;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.jdbi.v3.core.Handle;
@@ -58,6 +59,12 @@ final class OutboxGroupPurge {
   private static final String DELETE_SENT =
       "delete from outbox_sent where topic = :topic and message_group = :message_group";
 
+  /** A walk through the groups is followed by a pause that is this many times as long. */
+  private static final int PAUSE_FACTOR = 10;
+
+  /** The fewest walks within the retention. */
+  private static final int MIN_WALKS = 20;
+
   private record State(boolean hasRows, boolean hasCounter) {}
 
   private record Group(
@@ -91,6 +98,14 @@ final class OutboxGroupPurge {
     boolean hasMore = page.size() == OutboxPurge.BATCH_SIZE;
     position = hasMore ? page.get(page.size() - 1).messageGroup() : "";
     return hasMore;
+  }
+
+  /**
+   * Returns the pause after a walk. It has a limit, because a longer pause leads to a longer walk.
+   */
+  Duration pauseAfter(Duration walk) {
+    return Collections.min(
+        List.of(walk.multipliedBy(PAUSE_FACTOR), retention.dividedBy(MIN_WALKS)));
   }
 
   private void purge(Handle transaction, Group group) {

@@ -16,9 +16,6 @@ final class OutboxMaintenance {
   private static final Duration COUNT_INTERVAL = Duration.ofSeconds(30);
   private static final Duration PURGE_INTERVAL = Duration.ofMinutes(1);
 
-  /** A walk through the groups is followed by a pause that is this many times as long. */
-  private static final int WALK_PAUSE_FACTOR = 10;
-
   private final OutboxDatabase database;
   private final OutboxRows rows;
   private final BlockedGroups blocked;
@@ -87,7 +84,11 @@ final class OutboxMaintenance {
     if (groupPurge.isEmpty() || now - nextGroupPurge < 0) {
       return false;
     }
-    nextGroupPurge = now + Math.max(PURGE_INTERVAL.toNanos(), WALK_PAUSE_FACTOR * walkNanos);
+    nextGroupPurge =
+        now
+            + Math.max(
+                PURGE_INTERVAL.toNanos(),
+                groupPurge.get().pauseAfter(Duration.ofNanos(walkNanos)).toNanos());
     boolean hasMore = database.execute(groupPurge.get()::purge);
     walkNanos = hasMore ? walkNanos + nanoTime.getAsLong() - now : 0;
     if (hasMore) {
