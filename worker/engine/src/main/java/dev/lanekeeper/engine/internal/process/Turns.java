@@ -3,6 +3,7 @@ package dev.lanekeeper.engine.internal.process;
 import dev.lanekeeper.engine.internal.fault.FaultPoints;
 import dev.lanekeeper.engine.internal.fault.Step;
 import dev.lanekeeper.engine.internal.process.transaction.MessageTransaction;
+import dev.lanekeeper.engine.internal.store.Attempts;
 import dev.lanekeeper.engine.internal.store.DeferredCopy;
 import dev.lanekeeper.engine.internal.store.DeferredMessages;
 import dev.lanekeeper.engine.internal.store.Effect;
@@ -194,6 +195,10 @@ final class Turns {
 
   private Outcome settle(Handle handle, Attempt attempt, MessageGroup group, Decision decision) {
     store.write(handle, attempt.message(), group, decision, 0);
+    if (decision.outcome() instanceof Outcome.Duplicate && attempt.envelope().isSuspect()) {
+      // The worker that applied the message may not have known of the recorded attempt.
+      new Attempts(attempt.message()).delete(handle);
+    }
     removeDeferred(handle, List.of(attempt));
     return decision.outcome();
   }

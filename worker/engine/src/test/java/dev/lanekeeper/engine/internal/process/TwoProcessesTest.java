@@ -181,6 +181,16 @@ class TwoProcessesTest {
   }
 
   @Test
+  void recordedAttemptIsDeletedIfAFirstDeliveryWins() {
+    betweenRecordAndRun(() -> second.process(sequenced("A", 1)));
+
+    assertThat(first.process(sequenced("A", 1), TestDelivery.repeated()))
+        .isInstanceOf(Outcome.Duplicate.class);
+
+    assertThat(first.query("select event_id from attempt")).isEmpty();
+  }
+
+  @Test
   void failureAfterAnotherProcessAppliedTheMessageLeavesNoAttemptRow() {
     RawMessage raw = sequenced("A", 1);
     second.process(raw);
