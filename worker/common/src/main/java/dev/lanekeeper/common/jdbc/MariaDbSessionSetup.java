@@ -1,6 +1,5 @@
 package dev.lanekeeper.common.jdbc;
 
-
 import java.math.BigDecimal;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
