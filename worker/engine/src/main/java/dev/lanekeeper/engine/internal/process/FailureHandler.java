@@ -36,6 +36,9 @@ final class FailureHandler {
   /** A few deadlocks or lock timeouts of one message are normal under load. */
   private static final int UNREPORTED_LOCK_FAILURES = 2;
 
+  /** A larger batch is divided into four, so that less work is rolled back again. */
+  private static final int MAX_HALVED = 32;
+
   private final FailureClassifier classifier = new FailureClassifier();
   private final LongAdder settled = new LongAdder();
   private final Set<Class<?>> loggedFailures = ConcurrentHashMap.newKeySet();
@@ -95,13 +98,15 @@ final class FailureHandler {
 
   /**
    * Narrows a batch down. The messages at fault get transactions of their own; if it is unknown
-   * which they are, the batch is divided into four.
+   * which they are, the batch is divided.
    */
   Outcome.Split split(List<Attempt> batch) {
     boolean isCauseKnown = batch.stream().anyMatch(Attempt::isAtFault);
+    int parts = batch.size() > MAX_HALVED ? 4 : 2;
     List<Envelope> next = new ArrayList<>();
     for (Attempt attempt : batch) {
-      int others = isCauseKnown ? attempt.envelope().maxBatch() : (batch.size() + 3) / 4;
+      int others =
+          isCauseKnown ? attempt.envelope().maxBatch() : (batch.size() + parts - 1) / parts;
       next.add(attempt.envelope().limitedTo(attempt.isAtFault() ? 1 : others));
     }
     return new Outcome.Split(next);
