@@ -41,7 +41,7 @@ class ConfigCommandTest {
     assertThat(run.row("max-attempts")).isEqualTo("6 LANEKEEPER_MAX_ATTEMPTS in the environment");
     assertThat(run.row("tls")).isEqualTo("true LANEKEEPER_TLS in the environment");
     assertThat(run.row("concurrency")).isEqualTo("8 concurrency in " + file);
-    assertThat(run.row("invisible-time")).isEqualTo("30s default");
+    assertThat(run.row("invisible-time")).isEqualTo("10s default");
     assertThat(run.row("db-pool-size")).isEqualTo("--concurrency + 3 default");
     assertThat(run(Map.of(), "show").row("topic")).isEqualTo("ledger");
   }

@@ -12,9 +12,13 @@ class ReleasedCommandsTest extends ReleasedCommandsContract {
         ReleasedDatabase.SCHEMA_8.resource("commands.txt"));
   }
 
-  /** The default is still 1 for that version's handlers, which cannot opt in to sharing. */
+  /**
+   * The first default is still 1 for that version's handlers, which cannot opt in to sharing. The
+   * second has fallen, which only shortens the wait after a crash.
+   */
   @Override
   protected boolean isReplaced(String line) {
-    return line.endsWith("--messages-per-transaction=VALUE (1)");
+    return line.endsWith("--messages-per-transaction=VALUE (1)")
+        || line.endsWith("--invisible-time=VALUE (30s)");
   }
 }

@@ -82,7 +82,10 @@ class LostLeaseTest {
     assertThat(fixture.effects("A")).containsExactly("1");
     assertThat(fixture.failures()).isEmpty();
     fixture.processing().pendingWrites().flush();
-    assertThat(fixture.query("select started from attempt where started > 0")).isEmpty();
+    assertThat(
+            fixture.query(
+                "select started from attempt where started > 0 or started_by is not null"))
+        .isEmpty();
 
     assertThat(
             lanes

@@ -79,9 +79,9 @@ class HousekeepingStopTest {
   void attemptRecordedDuringAnOutageIsRemovedWhenTheWorkerStops() throws Exception {
     oweAnAttempt();
     execute(BRING_BACK);
-    assertThat(fixture.query("select started from attempt")).containsExactly("1");
+    assertThat(fixture.query("select count(started_by) from attempt")).containsExactly("1");
     last.stop(LONG);
-    assertThat(fixture.query("select started from attempt")).containsExactly("0");
+    assertThat(fixture.query("select count(started_by) from attempt")).containsExactly("0");
     assertThat(fixture.processing().pendingWrites().size()).isZero();
   }
 
@@ -91,7 +91,7 @@ class HousekeepingStopTest {
     last.stop(LONG);
     assertThat(fixture.processing().pendingWrites().size()).isEqualTo(1);
     execute(BRING_BACK);
-    assertThat(fixture.query("select started from attempt")).containsExactly("1");
+    assertThat(fixture.query("select count(started_by) from attempt")).containsExactly("1");
   }
 
   @Test
