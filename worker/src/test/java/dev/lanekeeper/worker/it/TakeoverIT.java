@@ -23,6 +23,7 @@ import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.rocketmq.client.apis.StaticSessionCredentialsProvider;
 import org.apache.rocketmq.client.producer.DefaultMQProducer;
 import org.apache.rocketmq.common.message.Message;
@@ -79,7 +80,10 @@ class TakeoverIT {
       DefaultMQProducer producer = producer(broker);
       Callable<Integer> load = () -> sendStep(producer, name);
       try {
-        List<JavaProcess> old = List.of(start(service, "old"), start(service, "old"));
+        List<JavaProcess> old =
+            Stream.of(start(service, "old"), start(service, "old"))
+                .map(instance -> restartIfFailed(service, instance))
+                .toList();
         for (JavaProcess instance : old) {
           awaitRows(instance, database, load);
         }
@@ -122,6 +126,22 @@ class TakeoverIT {
             "spring.profiles.active=" + version,
             "lanekeeper.auto-startup=" + version.equals("new")));
     return service.startWithoutProxy(List.of(), all);
+  }
+
+  /**
+   * rocketmq-spring does not repeat its first request, which can fail on a busy machine. Its
+   * process then lives on without a listener.
+   */
+  private JavaProcess restartIfFailed(SpringService service, JavaProcess old) {
+    String failed = "Started container failed";
+    await()
+        .atMost(SpringService.TIMEOUT)
+        .until(() -> old.stdout().contains(failed) || old.stdout().contains("Started TestService"));
+    if (!old.stdout().contains(failed)) {
+      return old;
+    }
+    old.close();
+    return start(service, "old");
   }
 
   private static void awaitRows(JavaProcess instance, Handle database, Callable<Integer> load) {
