@@ -45,6 +45,7 @@ import org.apache.rocketmq.client.apis.ClientConfiguration;
 import org.apache.rocketmq.client.consumer.DefaultMQPushConsumer;
 import org.apache.rocketmq.client.consumer.listener.ConsumeOrderlyStatus;
 import org.apache.rocketmq.client.consumer.listener.MessageListenerOrderly;
+import org.apache.rocketmq.common.consumer.ConsumeFromWhere;
 import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -223,6 +224,7 @@ class PullModeIT {
     broker.createGroup(name, false);
     Set<String> applied = ConcurrentHashMap.newKeySet();
     DefaultMQPushConsumer other = new DefaultMQPushConsumer(name);
+    other.setConsumeFromWhere(ConsumeFromWhere.CONSUME_FROM_FIRST_OFFSET);
     other.setNamesrvAddr(broker.nameServer());
     other.subscribe(name, "*");
     other.registerMessageListener(
@@ -245,8 +247,11 @@ class PullModeIT {
                 .set("dedup-key", "key")
                 .consumer(name, name, consumer -> consumer.handler(slow))
                 .build()) {
+      // A worker that got both locks first would keep the other consumer out for 20 seconds.
+      sender.sendPlain("order-0", "event-1", "{}");
+      await().atMost(TIMEOUT).until(() -> applied.contains("event-1"));
       keeper.start();
-      AtomicInteger sent = new AtomicInteger();
+      AtomicInteger sent = new AtomicInteger(1);
       // In this time, the other consumer stores offsets that only it has passed.
       await()
           .during(Duration.ofSeconds(5))
