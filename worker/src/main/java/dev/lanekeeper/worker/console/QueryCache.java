@@ -19,10 +19,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class QueryCache<T> {
   /**
-   * How long a caller waits for a refresh. It is short, because a page reads several caches in
-   * sequence.
+   * How long a caller waits for a refresh that has just begun. It is short, because a page reads
+   * several caches in sequence.
    */
-  private static final long REFRESH_WAIT_MILLIS = 30;
+  private static final Duration REFRESH_WAIT = Duration.ofMillis(30);
 
   private static final int IDLE_TO_QUERY_RATIO = 9;
 
@@ -38,6 +38,7 @@ final class QueryCache<T> {
   private @Nullable CompletableFuture<T> running;
   private Optional<T> last = Optional.empty();
   private boolean isLastTooOld;
+  private long refreshStart;
   private long nextRefreshAt;
 
   QueryCache(Supplier<T> query, Executor executor, LongSupplier nanoTime) {
@@ -57,12 +58,16 @@ final class QueryCache<T> {
       if (running == null && previous.isPresent() && nanoTime.getAsLong() - nextRefreshAt < 0) {
         return previous.get();
       }
+
       refresh = startRefresh();
       hasUsableResult = previous.isPresent() && !isLastTooOld;
+      if (hasUsableResult && nanoTime.getAsLong() - refreshStart > REFRESH_WAIT.toNanos()) {
+        return previous.orElseThrow();
+      }
     }
     try {
       return hasUsableResult
-          ? refresh.get(REFRESH_WAIT_MILLIS, TimeUnit.MILLISECONDS)
+          ? refresh.get(REFRESH_WAIT.toMillis(), TimeUnit.MILLISECONDS)
           : refresh.get();
     } catch (TimeoutException slow) {
       return previous.orElseThrow();
@@ -83,7 +88,8 @@ final class QueryCache<T> {
   private synchronized CompletableFuture<T> startRefresh() {
     CompletableFuture<T> refresh = running;
     if (refresh == null) {
-      isLastTooOld = nanoTime.getAsLong() - nextRefreshAt > MAX_IDLE_TIME.toNanos();
+      refreshStart = nanoTime.getAsLong();
+      isLastTooOld = refreshStart - nextRefreshAt > MAX_IDLE_TIME.toNanos();
       refresh = CompletableFuture.supplyAsync(this::read, executor);
       running = refresh;
     }
