@@ -30,6 +30,9 @@ public final class Purge {
   /** Rows wait for up to one idle interval anyway. After twice that time, the purge is behind. */
   private static final Duration MAX_LAG = IDLE_INTERVAL.multipliedBy(2);
 
+  /** A pass with more rounds is behind too. This also covers idle groups, which have no lag. */
+  private static final int MAX_ROUNDS = 100;
+
   private final Jdbi jdbi;
   private final String consumerGroup;
   private final Retention retention;
@@ -64,8 +67,8 @@ public final class Purge {
       return PurgeResult.EMPTY;
     }
     Pass pass = previous.orElseGet(() -> new Pass(now.get()));
-    PurgeResult result =
-        pass.round(now.get(), lag.compareTo(MAX_LAG) > 0 ? batches : batches.withoutHelpers());
+    boolean isBehind = lag.compareTo(MAX_LAG) > 0 || pass.rounds >= MAX_ROUNDS;
+    PurgeResult result = pass.round(now.get(), isBehind ? batches : batches.withoutHelpers());
     if (result.moreMayFollow()) {
       unfinished = pass;
     }
@@ -128,6 +131,7 @@ public final class Purge {
     private Instant endedFrom = Instant.EPOCH;
 
     private boolean hasBacklog;
+    private long rounds;
 
     Pass(Instant start) {
       this.start = start;
@@ -135,6 +139,7 @@ public final class Purge {
     }
 
     PurgeResult round(Instant now, Batches share) {
+      rounds++;
       if (hasBacklog) {
         start = now;
         messages.extendTo(now.minus(retention.inbox()));

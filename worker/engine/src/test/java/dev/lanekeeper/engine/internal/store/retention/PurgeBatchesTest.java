@@ -15,6 +15,7 @@ import dev.lanekeeper.testing.UsualDatabases;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jdbi.v3.core.Handle;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -150,6 +151,15 @@ class PurgeBatchesTest {
 
     assertThat(sharing.next().inboxRows()).isEqualTo(40);
     assertThat(neverStarted).hasSize(3);
+  }
+
+  @Test
+  void longPassUsesHandlersBeforeAnyLagIsMeasured() {
+    insertOld(110);
+    Purge sharing = purge(new Batches(1, 3, Runnable::run), RETENTION);
+
+    assertThat(Stream.generate(sharing::next).limit(100)).allMatch(round -> round.inboxRows() == 1);
+    assertThat(sharing.next().inboxRows()).isEqualTo(4);
   }
 
   @Test
