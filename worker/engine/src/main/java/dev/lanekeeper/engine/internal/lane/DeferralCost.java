@@ -18,11 +18,16 @@ final class DeferralCost {
 
   private static final Duration MAX_MEASURED = Duration.ofSeconds(2);
 
+  /** Without this limit, a high estimate would prevent the store that corrects it. */
+  private static final Duration VALIDITY = Duration.ofSeconds(10);
+
+  private long measuredAt;
   private Duration last = Duration.ZERO;
   private Duration measured = Duration.ZERO;
 
   /** Records the duration of a store. A single slow one changes nothing. */
-  void add(Duration store) {
+  void add(Duration store, long now) {
+    measuredAt = now;
     Duration total = store.multipliedBy(TOTAL_PER_STORE);
     measured = Collections.min(List.of(total, last, MAX_MEASURED));
     last = total;
@@ -33,7 +38,8 @@ final class DeferralCost {
    *
    * @param load the messages in all running transactions, which slow each other down
    */
-  Duration of(int load) {
-    return Duration.ofNanos(Math.max(PER_MESSAGE.toNanos() * load, measured.toNanos()));
+  Duration of(int load, long now) {
+    long recent = now - measuredAt < VALIDITY.toNanos() ? measured.toNanos() : 0;
+    return Duration.ofNanos(Math.max(PER_MESSAGE.toNanos() * load, recent));
   }
 }

@@ -204,7 +204,7 @@ final class Lanes {
 
   /** Ends a turn. After {@link Outcome.TryAgain}, the lane sleeps until {@link #wake} is called. */
   synchronized void end(Turn.Messages turn, Outcome outcome) {
-    Duration cost = deferralCost.of(runningMessages);
+    Duration cost = deferralCost.of(runningMessages, nanoTime.getAsLong());
     runningMessages -= turn.tasks().size();
     if (outcome instanceof Outcome.TryAgain retry) {
       boolean isFull = retry.cause() instanceof GroupFullException;
@@ -311,7 +311,7 @@ final class Lanes {
             .filter(message -> !message.outcome().getNow(new Outcome.Unprocessed()).isDurable())
             .toList();
     long now = nanoTime.getAsLong();
-    Duration cost = deferralCost.of(runningMessages);
+    Duration cost = deferralCost.of(runningMessages, now);
     if (isHalted()
         || unsettled.isEmpty()
         || unsettled.stream()
@@ -357,7 +357,7 @@ final class Lanes {
 
   /** Records how long it took to store messages as deferred. */
   synchronized void storeTook(Duration time) {
-    deferralCost.add(time);
+    deferralCost.add(time, nanoTime.getAsLong());
   }
 
   private static Map<GroupKey, List<MessageTask>> byGroup(Collection<MessageTask> messages) {

@@ -111,6 +111,9 @@ class BatchHandlerTest {
     assertThat(fixture.query("select distinct attempts from inbox")).containsExactly("1");
     assertThat(fixture.failures()).hasSize(ProcessingFixture.MAX_ATTEMPTS);
     assertThat(batches).as("far fewer calls than messages").hasSizeLessThan(32);
+    assertThat(batches.stream().filter(batch -> batch.contains("g5poison")).map(List::size))
+        .as("a large batch is quartered, and a small one halved")
+        .startsWith(64, 16, 8);
   }
 
   @Test

@@ -15,9 +15,19 @@ class DeferralCostTest {
             Stream.of(200, 300, 9000, 9000, 1)
                 .map(
                     millis -> {
-                      cost.add(Duration.ofMillis(millis));
-                      return cost.of(20).toMillis();
+                      cost.add(Duration.ofMillis(millis), 0);
+                      return cost.of(20, 0).toMillis();
                     }))
         .containsExactly(10L, 800L, 1200L, 2000L, 10L);
+  }
+
+  @Test
+  void costOfAnOverloadIsForgottenWithoutAnotherStore() {
+    DeferralCost cost = new DeferralCost();
+    cost.add(Duration.ofSeconds(1), 0);
+    cost.add(Duration.ofSeconds(1), 0);
+
+    assertThat(cost.of(20, Duration.ofSeconds(9).toNanos())).hasSeconds(2);
+    assertThat(cost.of(20, Duration.ofSeconds(10).toNanos())).hasMillis(10);
   }
 }
