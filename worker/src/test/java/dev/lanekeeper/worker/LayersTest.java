@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
-/** Enforces the package order described in worker/design.md, "Packages". */
+/** Lists the packages from top to bottom. A package only imports from below. */
 @AnalyzeClasses(packages = "dev.lanekeeper", importOptions = ProductClasses.class)
 class LayersTest {
 

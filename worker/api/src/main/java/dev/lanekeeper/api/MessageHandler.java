@@ -77,8 +77,8 @@ public interface MessageHandler {
 
   /**
    * Returns whether several messages may be handled in one transaction, which is faster when many
-   * are waiting. If one of them fails, all are rolled back and handled again, each in its own
-   * transaction.
+   * are waiting. If one of them fails, all are rolled back and handled again, and that one gets its
+   * own transaction.
    *
    * <p>Return true if {@link #handle} is quick, uses nothing but the database, and changes only
    * rows that belong to the message's group. {@code --messages-per-transaction} overrides this.

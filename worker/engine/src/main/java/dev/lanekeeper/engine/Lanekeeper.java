@@ -180,7 +180,7 @@ public interface Lanekeeper extends AutoCloseable {
      */
     Builder meterRegistry(MeterRegistry registry);
 
-    /** Records spans for each message. Traced messages do not share transactions. */
+    /** Records spans for each message. A batch handler gets one span with links. */
     Builder openTelemetry(OpenTelemetry telemetry);
 
     /** Runs handlers in the transactions of a framework, instead of plain JDBC transactions. */

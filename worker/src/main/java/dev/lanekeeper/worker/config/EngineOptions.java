@@ -82,7 +82,7 @@ public final class EngineOptions {
     return mixin(
         option(EngineSetting.MAX_ATTEMPTS, "N", Section.FAILURES)
             .description(
-                "How many times to run the handler for one message. Attempts are counted across restarts. The exception is the attempt that crashes the first worker. Default: ${DEFAULT-VALUE}."),
+                "How many times to run the handler for one message. Attempts are counted across restarts. The first two attempts that crash a worker may not count. Default: ${DEFAULT-VALUE}."),
         option(EngineSetting.ON_EXHAUSTED, "POLICY", Section.FAILURES)
             .description(
                 "What to do with a message that has used all its attempts or can never succeed: park or skip. With park, its message group waits for an operator. With skip, the message becomes a dead letter and its group continues, so use skip only if order does not matter. Default: ${DEFAULT-VALUE}."),

@@ -134,7 +134,7 @@ public enum Metric {
       Type.COUNTER,
       "parkings",
       "groups that were parked: `attempts`, `rejected`, `conflict`, `misrouted`, `gap`,"
-          + " `reordered`, `unknown effect`",
+          + " `reordered`, `unknown effect`, `partly applied`",
       "reason"),
   RESENT(
       Type.COUNTER,
