@@ -12,6 +12,7 @@ import dev.lanekeeper.engine.internal.message.Decoder;
 import dev.lanekeeper.engine.internal.message.KeyRules;
 import dev.lanekeeper.engine.internal.message.RawMessage;
 import dev.lanekeeper.engine.internal.message.SequenceRule;
+import dev.lanekeeper.engine.internal.process.BatchLimits;
 import dev.lanekeeper.engine.internal.process.HandlerSlot;
 import dev.lanekeeper.engine.internal.process.OnExhausted;
 import dev.lanekeeper.engine.internal.process.OnReordered;
@@ -73,7 +74,7 @@ public final class ProcessingFixture implements AutoCloseable {
   private volatile Optional<MessageHandler> ownHandler = Optional.empty();
   private volatile OnUnknownEffect onUnknownEffect = OnUnknownEffect.AUTO;
   private volatile MessageTraces traces = MessageTraces.OFF;
-  private volatile int messagesPerTransaction = 1;
+  private volatile BatchLimits batchLimits = BatchLimits.fixed(1);
   private volatile InboxBody inboxBody = InboxBody.KEEP;
   private final List<Boolean> shared = new CopyOnWriteArrayList<>();
   private volatile Processing processing;
@@ -185,7 +186,7 @@ public final class ProcessingFixture implements AutoCloseable {
             new RetryPolicy(
                 MAX_ATTEMPTS, Duration.ofMillis(1), Duration.ofMillis(5), MAX_RETRY_AFTER),
             MAX_HELD,
-            messagesPerTransaction,
+            batchLimits,
             GAP_TIMEOUT,
             inboxBody),
         Listeners.of(new Listener()),
@@ -255,7 +256,11 @@ public final class ProcessingFixture implements AutoCloseable {
 
   /** Sets the number of messages per transaction. */
   public void setMessagesPerTransaction(int messages) {
-    messagesPerTransaction = messages;
+    setBatchLimits(BatchLimits.fixed(messages));
+  }
+
+  public void setBatchLimits(BatchLimits limits) {
+    batchLimits = limits;
     processing = wire();
   }
 

@@ -109,7 +109,7 @@ public final class EngineOptions {
                 "How many messages of one blocked message group to store in the database. Further messages stay in the broker and block their queue. Default: ${DEFAULT-VALUE}."),
         option(EngineSetting.MESSAGES_PER_TRANSACTION, "N", Section.PROCESSING)
             .description(
-                "How many messages may share one transaction, from 1 to 1000. More than 1 is faster when handlers only use the database. If one message fails, all are rolled back, and it is retried alone. Default: 256 for a batch handler, 32 if the handler allows sharing, as the ledger handler does, or else 1."),
+                "How many messages may share one transaction, from 1 to 1000. More than 1 is faster when handlers only use the database. If one message fails, all are rolled back, and it is retried alone. Default: 256 for a batch handler, 32 to 256 if the handler allows sharing, as the ledger handler does, or else 1."),
         option(EngineSetting.DEDUP_KEY, "RULE", Section.PROCESSING)
             .description(
                 "Where to find the stable ID of a message: cloudevents (source and id), message-id, or fields. Fields are key, tag, property:NAME and json:/pointer, or several of them separated by commas. With message-id, an event that the application sends twice is applied twice. Default: ${DEFAULT-VALUE}."),

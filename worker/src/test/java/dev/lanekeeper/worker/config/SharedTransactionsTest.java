@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.api.BatchHandler;
 import dev.lanekeeper.api.MessageHandler;
+import dev.lanekeeper.engine.internal.process.BatchLimits;
 import dev.lanekeeper.engine.internal.store.SequencePolicy;
 import dev.lanekeeper.worker.handler.ledger.LedgerHandler;
 import java.util.Optional;
@@ -14,20 +15,21 @@ class SharedTransactionsTest {
 
   @Test
   void handlerDecidesWhetherMessagesShareTransactions() {
-    assertThat(messagesPerTransaction(new LedgerHandler())).isEqualTo(32);
-    assertThat(messagesPerTransaction((BatchHandler) (messages, handle) -> {})).isEqualTo(256);
-    assertThat(messagesPerTransaction(DEFAULT_HANDLER)).isEqualTo(1);
+    assertThat(messagesPerTransaction(new LedgerHandler())).isEqualTo(new BatchLimits(32, 256));
+    assertThat(messagesPerTransaction((BatchHandler) (messages, handle) -> {}))
+        .isEqualTo(BatchLimits.fixed(256));
+    assertThat(messagesPerTransaction(DEFAULT_HANDLER)).isEqualTo(BatchLimits.fixed(1));
   }
 
   @Test
   void optionOverridesTheHandlersPreference() {
     assertThat(messagesPerTransaction(DEFAULT_HANDLER, "--messages-per-transaction=3"))
-        .isEqualTo(3);
+        .isEqualTo(BatchLimits.fixed(3));
     assertThat(messagesPerTransaction(new LedgerHandler(), "--messages-per-transaction=1"))
-        .isEqualTo(1);
+        .isEqualTo(BatchLimits.fixed(1));
   }
 
-  private static int messagesPerTransaction(MessageHandler handler, String... options) {
+  private static BatchLimits messagesPerTransaction(MessageHandler handler, String... options) {
     return BoundsTest.parse(new ProcessOptions(), options)
         .processing("group", handler, SequencePolicy.DEFAULT)
         .messagesPerTransaction();

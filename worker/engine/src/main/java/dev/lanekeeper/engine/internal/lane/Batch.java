@@ -112,6 +112,11 @@ public final class Batch {
     return ended.isDone();
   }
 
+  /** Runs an action that does not throw, as soon as every message has an outcome. */
+  void whenEnded(Runnable action) {
+    var unused = ended.thenRun(action);
+  }
+
   private Duration timeUntilDeferral() {
     return settings.deferAfter().orElseThrow().minus(capacity.idleTime().minus(idleTimeAtStart));
   }

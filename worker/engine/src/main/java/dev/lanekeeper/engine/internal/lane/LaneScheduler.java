@@ -42,6 +42,7 @@ public final class LaneScheduler {
   private final Capacity capacity;
   private final WorkerPool workerPool;
   private final Lanes lanes;
+  private final BatchGrowth growth;
   private final TurnRunner runner;
 
   /**
@@ -74,6 +75,7 @@ public final class LaneScheduler {
         new Lanes(
             capacity, settings.deferAfter().orElse(Duration.ZERO), this::scheduleTurn, nanoTime);
 
+    this.growth = new BatchGrowth(processing.batchLimits(), threads.getMaximumPoolSize());
     this.runner =
         new TurnRunner(
             lanes,
@@ -81,6 +83,7 @@ public final class LaneScheduler {
             processing,
             crashDetection,
             new Throttle(settings.maxRate(), lanes, capacity, nanoTime),
+            growth,
             timer,
             nanoTime);
   }
@@ -98,6 +101,8 @@ public final class LaneScheduler {
   public Batch submit(List<DeliveredMessage> messages) {
     List<MessageTask> tasks = messages.stream().map(this::task).toList();
     Batch batch = new Batch(tasks, lanes, capacity, processing.deferrals(), settings, nanoTime);
+    growth.addReceived(tasks.size());
+    batch.whenEnded(() -> growth.addReceived(-tasks.size()));
     lanes.add(tasks);
     return batch;
   }

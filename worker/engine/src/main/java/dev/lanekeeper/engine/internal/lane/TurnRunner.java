@@ -50,6 +50,7 @@ final class TurnRunner {
   private final CrashDetection crashDetection;
   private final Throttle throttle;
   private final ScheduledExecutorService timer;
+  private final BatchGrowth growth;
   private final Sharing sharing;
 
   TurnRunner(
@@ -58,6 +59,7 @@ final class TurnRunner {
       Processing processing,
       CrashDetection crashDetection,
       Throttle throttle,
+      BatchGrowth growth,
       ScheduledExecutorService timer,
       LongSupplier nanoTime) {
     this.lanes = lanes;
@@ -65,13 +67,13 @@ final class TurnRunner {
     this.processing = processing;
     this.crashDetection = crashDetection;
     this.throttle = throttle;
+    this.growth = growth;
     this.timer = timer;
     this.sharing = new Sharing(nanoTime);
   }
 
   void runNext(WorkerPool.Slot slot) {
-    Lanes.Turn turn =
-        sharing.take(lanes, throttle.isEnabled() ? 1 : processing.maxBatch()).orElse(null);
+    Lanes.Turn turn = sharing.take(lanes, throttle.isEnabled() ? 1 : growth.limit()).orElse(null);
     if (turn instanceof Lanes.Turn.Messages messages) {
       slot.onAbandon(ending -> pool.execute(other -> end(messages, Duration.ZERO, ending.get())));
       Outcome outcome;
@@ -105,6 +107,7 @@ final class TurnRunner {
 
   private void end(Lanes.Turn.Messages turn, Duration handlerTime, Outcome outcome) {
     sharing.ended(turn.tasks().size(), handlerTime, outcome);
+    growth.ended(turn.tasks().size(), handlerTime, outcome);
     if (outcome instanceof Outcome.TryAgain retry) {
       processing.deferrals().postpone(retry);
       lanes.end(turn, retry);

@@ -20,7 +20,7 @@ import org.jdbi.v3.core.Jdbi;
 /**
  * The components that process messages, and their wiring.
  *
- * @param maxBatch the most messages in one transaction
+ * @param batchLimits the most messages in one transaction
  * @param deferrals stores and loads deferred messages
  * @param watchdog detects handlers that hang
  * @param gapTimeout parks groups that wait too long
@@ -28,7 +28,7 @@ import org.jdbi.v3.core.Jdbi;
  */
 public record Processing(
     Processor processor,
-    int maxBatch,
+    BatchLimits batchLimits,
     WaitingMessages waiting,
     Deferrals deferrals,
     HandlerWatchdog watchdog,
@@ -53,7 +53,7 @@ public record Processing(
       OnUnknownEffect onUnknownEffect,
       RetryPolicy retryPolicy,
       int maxHeld,
-      int messagesPerTransaction,
+      BatchLimits messagesPerTransaction,
       Duration gapTimeout,
       InboxBody inboxBody) {}
 

@@ -19,6 +19,7 @@ import dev.lanekeeper.common.settings.SessionSettingsParser;
 import dev.lanekeeper.engine.internal.backlog.StartFrom;
 import dev.lanekeeper.engine.internal.doctor.CheckContext;
 import dev.lanekeeper.engine.internal.lane.LaneSettings;
+import dev.lanekeeper.engine.internal.process.BatchLimits;
 import dev.lanekeeper.engine.internal.process.OnExhausted;
 import dev.lanekeeper.engine.internal.process.OnReordered;
 import dev.lanekeeper.engine.internal.process.Processing;
@@ -344,7 +345,8 @@ public record ConsumerSettings(Map<EngineSetting, String> values) {
 
   public Processing.Rules processing(
       String consumerGroup, MessageHandler handler, SequencePolicy sequences) {
-    int shared = handler instanceof BatchHandler ? DEFAULT_BATCH_MESSAGES : DEFAULT_SHARED_MESSAGES;
+    int usual = handler instanceof BatchHandler ? DEFAULT_BATCH_MESSAGES : DEFAULT_SHARED_MESSAGES;
+    BatchLimits shared = new BatchLimits(usual, DEFAULT_BATCH_MESSAGES);
     return new Processing.Rules(
         consumerGroup,
         sequences,
@@ -354,7 +356,8 @@ public record ConsumerSettings(Map<EngineSetting, String> values) {
         retries(),
         get(EngineSetting.MAX_HELD, Integer.class),
         find(EngineSetting.MESSAGES_PER_TRANSACTION, Integer.class)
-            .orElse(handler.canShareTransactions() ? shared : 1),
+            .map(BatchLimits::fixed)
+            .orElse(handler.canShareTransactions() ? shared : BatchLimits.fixed(1)),
         duration(EngineSetting.GAP_TIMEOUT),
         get(EngineSetting.INBOX_BODY, InboxBody.class));
   }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lanekeeper.api.Message;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.engine.internal.message.RawMessage;
+import dev.lanekeeper.engine.internal.process.BatchLimits;
 import dev.lanekeeper.engine.internal.process.OnExhausted;
 import dev.lanekeeper.engine.internal.process.Outcome;
 import dev.lanekeeper.engine.internal.store.FirstSequence;
@@ -114,6 +115,19 @@ class BatchHandlerTest {
     assertThat(batches.stream().filter(batch -> batch.contains("g5poison")).map(List::size))
         .as("a large batch is quartered, and a small one halved")
         .startsWith(64, 16, 8);
+  }
+
+  @Test
+  void batchesGrowToTheirLargestSizeDuringABacklog() throws Exception {
+    fixture.setBatchLimits(new BatchLimits(2, 4));
+    List<Integer> sizes = new CopyOnWriteArrayList<>();
+    fixture.useBatchHandler((messages, handle) -> sizes.add(messages.size()));
+
+    try (LaneWorker growing = new LaneWorker(fixture, 1)) {
+      growing.receive(messages(1, 40).toArray(RawMessage[]::new));
+    }
+
+    assertThat(sizes).startsWith(2).contains(4).allMatch(size -> size <= 4);
   }
 
   @Test
