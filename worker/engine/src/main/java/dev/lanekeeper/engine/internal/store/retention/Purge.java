@@ -2,6 +2,7 @@ package dev.lanekeeper.engine.internal.store.retention;
 
 import dev.lanekeeper.common.jdbc.IndexScans;
 import dev.lanekeeper.common.jdbc.Rows;
+import dev.lanekeeper.engine.internal.store.DeferredMessages;
 import dev.lanekeeper.engine.internal.store.GroupKey;
 import dev.lanekeeper.engine.internal.store.Leases;
 import java.time.Duration;
@@ -96,7 +97,7 @@ public final class Purge {
 
   private Duration readLag(Handle handle) {
     Instant now = now(handle);
-    Instant cutoff = now.minus(retention.inbox());
+    Instant cutoff = inboxCutoff(handle, now);
     Instant inboxStart = new ExpiredMessages(consumerGroup, cutoff).oldest(handle);
     List<Duration> lags = new ArrayList<>(List.of(Duration.between(inboxStart, cutoff)));
     // A group stays at least as long as its messages.
@@ -108,6 +109,18 @@ public final class Purge {
       lags.add(new ExpiredRows(consumerGroup, retention, now).lag(handle, kind));
     }
     return Collections.max(lags);
+  }
+
+  /**
+   * Returns the time before which inbox rows have expired. A deferred message may be a repeat, so
+   * it must still find the rows that existed when it was received.
+   */
+  private Instant inboxCutoff(Handle handle, Instant now) {
+    return new DeferredMessages()
+        .oldest(handle, consumerGroup)
+        .filter(now::isAfter)
+        .orElse(now)
+        .minus(retention.inbox());
   }
 
   /** Returns the database's time, or empty if another worker has the lease. */
@@ -135,14 +148,15 @@ public final class Purge {
 
     Pass(Instant start) {
       this.start = start;
-      this.messages = new ExpiredMessages(consumerGroup, start.minus(retention.inbox()));
+      this.messages =
+          new ExpiredMessages(consumerGroup, jdbi.withHandle(handle -> inboxCutoff(handle, start)));
     }
 
     PurgeResult round(Instant now, Batches share) {
       rounds++;
       if (hasBacklog) {
         start = now;
-        messages.extendTo(now.minus(retention.inbox()));
+        messages.extendTo(jdbi.withHandle(handle -> inboxCutoff(handle, now)));
       }
       hasBacklog = false;
       int others =

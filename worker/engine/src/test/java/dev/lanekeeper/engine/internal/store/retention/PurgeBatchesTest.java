@@ -5,12 +5,18 @@ import static dev.lanekeeper.testing.ProcessingFixture.CONSUMER_GROUP;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.engine.internal.message.RawMessage;
+import dev.lanekeeper.engine.internal.process.Deferrals;
+import dev.lanekeeper.engine.internal.process.Envelope;
+import dev.lanekeeper.engine.internal.process.HandlerSlot;
 import dev.lanekeeper.engine.internal.process.OnExhausted;
+import dev.lanekeeper.engine.internal.process.Outcome;
 import dev.lanekeeper.engine.internal.store.FirstSequence;
 import dev.lanekeeper.engine.internal.store.Leases;
 import dev.lanekeeper.testing.Messages;
 import dev.lanekeeper.testing.ProcessingFixture;
 import dev.lanekeeper.testing.TestDatabase;
+import dev.lanekeeper.testing.TestDelivery;
 import dev.lanekeeper.testing.UsualDatabases;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -151,6 +157,27 @@ class PurgeBatchesTest {
 
     assertThat(sharing.next().inboxRows()).isEqualTo(40);
     assertThat(neverStarted).hasSize(3);
+  }
+
+  /** A crash leaves the deferred copy of an applied message, and no worker runs for a week. */
+  @Test
+  void inboxRowStaysWhileItsRepeatIsDeferred() {
+    insertOld(3);
+    RawMessage message = Messages.unsequenced("A", "x");
+    fixture.process(message);
+    Deferrals deferrals = fixture.newProcess().deferrals();
+    deferrals.refresh();
+    Envelope repeat = TestDelivery.first().envelope(message);
+    assertThat(deferrals.store(List.of(new Deferrals.Request(repeat, Duration.ZERO)), 1)).isTrue();
+    daysPass(8);
+
+    finishPass();
+
+    assertThat(fixture.query("select event_id from inbox")).containsExactly("x");
+    assertThat(purge.measureLag()).isZero();
+    assertThat(fixture.newProcess().processor().process(List.of(repeat), HandlerSlot.NONE))
+        .isInstanceOf(Outcome.Duplicate.class);
+    assertThat(purge.next().inboxRows()).isEqualTo(1);
   }
 
   @Test
