@@ -29,8 +29,15 @@ final class PulledMessages {
    * @param topic the topic's name without a namespace
    */
   static RawMessage raw(String topic, MessageExt message) {
-    Map<String, String> properties = new HashMap<>(message.getProperties());
-    properties.keySet().removeIf(MessageConst.STRING_HASH_SET::contains);
+    Map<String, String> properties = new HashMap<>();
+    message
+        .getProperties()
+        .forEach(
+            (name, value) -> {
+              if (!MessageConst.STRING_HASH_SET.contains(name)) {
+                properties.put(name, value);
+              }
+            });
     byte[] body = message.getBody() == null ? new byte[0] : message.getBody();
     if (MessageSysFlag.check(message.getSysFlag(), MessageSysFlag.COMPRESSED_FLAG)) {
       try {

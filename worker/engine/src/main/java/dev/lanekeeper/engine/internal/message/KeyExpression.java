@@ -18,10 +18,12 @@ public final class KeyExpression {
 
   private final String option;
   private final List<MessageField> fields;
+  private final boolean readsBody;
 
   private KeyExpression(String option, List<MessageField> fields) {
     this.option = option;
     this.fields = List.copyOf(fields);
+    this.readsBody = fields.stream().anyMatch(MessageField::isInBody);
   }
 
   /**
@@ -71,7 +73,7 @@ public final class KeyExpression {
   }
 
   boolean readsBody() {
-    return fields.stream().anyMatch(MessageField::isInBody);
+    return readsBody;
   }
 
   int size() {

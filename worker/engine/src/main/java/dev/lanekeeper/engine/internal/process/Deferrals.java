@@ -1,5 +1,6 @@
 package dev.lanekeeper.engine.internal.process;
 
+import dev.lanekeeper.api.DedupKey;
 import dev.lanekeeper.common.Listeners;
 import dev.lanekeeper.engine.internal.fault.FaultPoints;
 import dev.lanekeeper.engine.internal.fault.Step;
@@ -19,14 +20,13 @@ import dev.lanekeeper.engine.internal.store.IncomingMessage;
 import dev.lanekeeper.engine.internal.store.KnownMessage;
 import dev.lanekeeper.engine.internal.store.consumer.OlderWorkers;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.Stream;
+import java.util.stream.IntStream;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 import org.slf4j.Logger;
@@ -206,28 +206,38 @@ public final class Deferrals {
     if (!claims.acquire(handle, key)) {
       return Optional.empty();
     }
-    List<DeferredMessages.Row> page = new ArrayList<>();
-    for (DeferredMessages.Row row : messages.first(handle, key, PAGE_MESSAGES, PAGE_BYTES)) {
-      if (settled.contains(row.copy()) && hasResult(handle, key, row.message())) {
-        messages.remove(handle, List.of(Map.entry(key, row.copy())));
-      } else {
-        page.add(row);
-      }
-    }
-    return Optional.of(page);
+    List<DeferredMessages.Row> page = messages.first(handle, key, PAGE_MESSAGES, PAGE_BYTES);
+    List<DeferredCopy> leftOver =
+        withResult(handle, key, page.stream().filter(row -> settled.contains(row.copy())).toList());
+    messages.remove(handle, leftOver.stream().map(copy -> Map.entry(key, copy)).toList());
+    return Optional.of(page.stream().filter(row -> !leftOver.contains(row.copy())).toList());
   }
 
   /**
-   * Returns whether a deferred message is already in the inbox or among the held messages. Queries
+   * Returns the rows whose messages are already in the inbox or among the held messages. Queries
    * the database, because a failover may have lost a commit that this process remembers.
    */
-  private boolean hasResult(Handle handle, GroupKey key, DeferredMessage message) {
-    IncomingMessage incoming = IncomingMessage.of(decoder.decode(message.raw()), message::age);
-    return Stream.concat(
-            new Inbox().find(handle, key.consumerGroup(), message.dedupKey()).stream(),
-            new HeldMessages()
-                .find(handle, key, message.dedupKey()).stream().map(KnownMessage::held))
-        .anyMatch(known -> known.isSame(incoming));
+  private List<DeferredCopy> withResult(
+      Handle handle, GroupKey key, List<DeferredMessages.Row> rows) {
+    List<IncomingMessage> incoming =
+        rows.stream()
+            .map(row -> IncomingMessage.of(decoder.decode(row.message().raw()), row.message()::age))
+            .toList();
+    Map<DedupKey, KnownMessage> inInbox = new Inbox().findAll(handle, incoming);
+    return IntStream.range(0, rows.size())
+        .filter(i -> hasResult(handle, key, incoming.get(i), inInbox))
+        .mapToObj(i -> rows.get(i).copy())
+        .toList();
+  }
+
+  private static boolean hasResult(
+      Handle handle, GroupKey key, IncomingMessage message, Map<DedupKey, KnownMessage> inInbox) {
+    DedupKey dedupKey = message.message().dedupKey();
+    KnownMessage settled = inInbox.get(dedupKey);
+    return (settled != null && settled.isSame(message))
+        || new HeldMessages()
+            .find(handle, key, dedupKey).stream()
+                .anyMatch(held -> KnownMessage.held(held).isSame(message));
   }
 
   /** Stores when the next attempt is due, in case another worker takes the group over. */

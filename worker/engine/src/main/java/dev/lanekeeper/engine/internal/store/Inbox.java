@@ -173,7 +173,7 @@ public final class Inbox {
    * Returns the rows with the dedup keys of messages, except those that these attempts have
    * written.
    */
-  Map<DedupKey, KnownMessage> findAll(Handle handle, List<IncomingMessage> messages) {
+  public Map<DedupKey, KnownMessage> findAll(Handle handle, List<IncomingMessage> messages) {
     Map<DedupKey, Long> attemptIds = new HashMap<>();
     messages.forEach(it -> attemptIds.put(it.message().dedupKey(), it.attemptId()));
     Map<DedupKey, KnownMessage> known = new HashMap<>();
