@@ -63,6 +63,10 @@ public final class Capacity {
     this.updatedAt = nanoTime.getAsLong();
   }
 
+  int handlers() {
+    return handlers;
+  }
+
   /** Counts a task that waits for a thread. */
   void enqueue() {
     change(() -> queued++);

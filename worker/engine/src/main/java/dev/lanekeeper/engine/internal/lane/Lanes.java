@@ -86,6 +86,7 @@ final class Lanes {
 
   private final LongSupplier nanoTime;
 
+  private int requestedTurns;
   private int runningMessages;
   private volatile boolean stopping;
   private volatile boolean paused;
@@ -95,7 +96,7 @@ final class Lanes {
    *
    * @param deferAfter if a lane must wait longer than this for a retry, its messages may be
    *     deferred immediately
-   * @param onReady is called once each time a lane becomes ready
+   * @param onReady asks for one call of {@link #take}
    */
   Lanes(Capacity capacity, Duration deferAfter, Runnable onReady, LongSupplier nanoTime) {
 
@@ -142,7 +143,19 @@ final class Lanes {
   private void makeReady(Lane lane) {
     lane.ready(nanoTime.getAsLong());
     ready.addLast(lane);
-    onReady.run();
+    requestTurns();
+  }
+
+  /**
+   * Asks for a turn for each ready lane, but for no more than there are handlers. A batch takes
+   * many lanes, so further requests would pile up during a backlog, ahead of the handlers' other
+   * work.
+   */
+  private void requestTurns() {
+    while (requestedTurns < Math.min(ready.size(), capacity.handlers())) {
+      requestedTurns++;
+      onReady.run();
+    }
   }
 
   /**
@@ -152,14 +165,17 @@ final class Lanes {
    * @return empty if other threads have taken all ready lanes
    */
   synchronized Optional<Turn> take(int maxMessages) {
+    requestedTurns--;
     Lane first = ready.peekFirst();
     if (first == null) {
       return Optional.empty();
     }
-    return Optional.of(
+    Turn turn =
         first.head() instanceof MessageTask message
             ? takeMessages(message, Math.min(maxMessages, message.maxBatch()))
-            : takeLoads(first));
+            : takeLoads(first);
+    requestTurns();
+    return Optional.of(turn);
   }
 
   /** Fills a batch lane by lane, so that its transaction locks and writes few groups. */

@@ -23,12 +23,18 @@ final class Threads {
 
   /**
    * Creates the pool that runs handlers. Its task queue needs no limit, because the number of
-   * received messages bounds it.
+   * received messages bounds it. After its shutdown, waiting messages stay unacknowledged.
    */
   ThreadPoolExecutor handlers(int size) {
     ThreadPoolExecutor pool =
         new ThreadPoolExecutor(
-            size, size, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), named("handler"));
+            size,
+            size,
+            0,
+            TimeUnit.SECONDS,
+            new LinkedBlockingQueue<>(),
+            named("handler"),
+            new ThreadPoolExecutor.DiscardPolicy());
     executors.add(pool);
     return pool;
   }

@@ -18,6 +18,7 @@ import dev.lanekeeper.testing.Messages;
 import dev.lanekeeper.testing.ProcessingFixture;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
@@ -128,6 +129,30 @@ class BatchHandlerTest {
     }
 
     assertThat(sizes).startsWith(2).contains(4).allMatch(size -> size <= 4);
+  }
+
+  /** The purge and the loading of deferred messages are such work. */
+  @Test
+  void otherWorkDoesNotWaitForTheWholeBacklog() throws Exception {
+    AtomicInteger calls = new AtomicInteger();
+    CompletableFuture<Void> submitted = new CompletableFuture<>();
+    CompletableFuture<Integer> callsBefore = new CompletableFuture<>();
+    fixture.setMessagesPerTransaction(4);
+    fixture.useBatchHandler(
+        (messages, handle) -> {
+          submitted.join();
+          calls.incrementAndGet();
+        });
+
+    try (LaneWorker busy = new LaneWorker(fixture, 1)) {
+      busy.submit(messages(1, 40).toArray(RawMessage[]::new));
+      busy.lanes.runAsHandler(() -> callsBefore.complete(calls.get()));
+      submitted.complete(null);
+      busy.awaitIdle();
+    }
+
+    assertThat(calls).hasValue(10);
+    assertThat(callsBefore.get()).isLessThanOrEqualTo(2);
   }
 
   @Test
