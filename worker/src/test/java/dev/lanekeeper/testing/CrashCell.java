@@ -164,16 +164,11 @@ public record CrashCell(Step step, Mode mode, DatabaseProduct product) {
           // The other modes can receive the whole ledger in one call.
           case RECEIVED -> receiveMode().equals("simple") ? 2 : 1;
           case HELD, DRAINED, REDRIVEN -> 2;
+          // Only the first receive of each queue is suspected.
+          case GROUP_LOCKED, ATTEMPT_RECORDED -> mode == Mode.SIMPLE ? 1 : 3;
           // In the middle of a shared transaction.
           case INBOX_WRITTEN, HANDLER_RAN -> mode == Mode.SHARED ? 2 : 3;
-          case DECODED,
-              GROUP_LOCKED,
-              ATTEMPT_RECORDED,
-              EFFECT_CLAIMED,
-              EFFECT_CALLED,
-              COMMITTED,
-              ACKNOWLEDGED ->
-              3;
+          case DECODED, EFFECT_CLAIMED, EFFECT_CALLED, COMMITTED, ACKNOWLEDGED -> 3;
         };
     return step.label() + ":" + occurrence;
   }
