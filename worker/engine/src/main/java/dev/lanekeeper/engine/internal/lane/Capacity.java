@@ -12,7 +12,8 @@ import java.util.function.LongSupplier;
  * task, such as one transaction, however many groups share it. Thread-safe.
  *
  * <p>Deferring messages unblocks their queue, which helps only if a handler is free for further
- * messages. A {@link Batch} therefore measures its delay in the time during which one was idle.
+ * messages. A {@link Submission} therefore measures its delay in the time during which one was
+ * idle.
  */
 public final class Capacity {
   /**

@@ -98,13 +98,14 @@ public final class LaneScheduler {
   }
 
   /** Submits messages in their order. All are in their lanes before the first one starts. */
-  public Batch submit(List<DeliveredMessage> messages) {
+  public Submission submit(List<DeliveredMessage> messages) {
     List<MessageTask> tasks = messages.stream().map(this::task).toList();
-    Batch batch = new Batch(tasks, lanes, capacity, processing.deferrals(), settings, nanoTime);
+    Submission submission =
+        new Submission(tasks, lanes, capacity, processing.deferrals(), settings, nanoTime);
     growth.addReceived(tasks.size());
-    batch.whenEnded(() -> growth.addReceived(-tasks.size()));
+    submission.whenEnded(() -> growth.addReceived(-tasks.size()));
     lanes.add(tasks);
-    return batch;
+    return submission;
   }
 
   @SuppressWarnings("FutureReturnValueIgnored") // The action only counts.

@@ -317,13 +317,13 @@ final class Lanes {
   }
 
   /**
-   * Returns the unfinished messages of a received batch in order, or none if they cannot be
-   * deferred now, or if that would not free their queue sooner. The caller stores them in the
-   * database, and then calls {@link #storeEnded}.
+   * Returns the unfinished messages of a submission in order, or none if they cannot be deferred
+   * now, or if that would not free their queue sooner. The caller stores them in the database, and
+   * then calls {@link #storeEnded}.
    */
-  synchronized Map<MessageTask, Deferrals.Request> toDefer(List<MessageTask> batch) {
+  synchronized Map<MessageTask, Deferrals.Request> toDefer(List<MessageTask> submitted) {
     List<MessageTask> unsettled =
-        batch.stream()
+        submitted.stream()
             .filter(message -> !message.outcome().getNow(new Outcome.Unprocessed()).isDurable())
             .toList();
     long now = nanoTime.getAsLong();

@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.lanekeeper.common.broker.Lease;
 import dev.lanekeeper.common.broker.ReceiptHandle;
 import dev.lanekeeper.common.broker.ReceiveBudget;
-import dev.lanekeeper.engine.internal.lane.Batch;
+import dev.lanekeeper.engine.internal.lane.Submission;
 import dev.lanekeeper.engine.internal.message.RawMessage;
 import dev.lanekeeper.engine.internal.store.QueueKey;
 import java.time.Duration;
@@ -167,22 +167,23 @@ final class Dispatcher {
   }
 
   private CompletableFuture<Void> submit(List<Delivery> deliveries) {
-    Batch batch = parts.lanes().submit(deliveries.stream().map(Delivery::forLane).toList());
-    return start(() -> acknowledgeOrHandBack(deliveries, batch));
+    Submission submission =
+        parts.lanes().submit(deliveries.stream().map(Delivery::forLane).toList());
+    return start(() -> acknowledgeOrHandBack(deliveries, submission));
   }
 
-  private void acknowledgeOrHandBack(List<Delivery> deliveries, Batch batch)
+  private void acknowledgeOrHandBack(List<Delivery> deliveries, Submission submission)
       throws InterruptedException {
     List<MessageView> views = deliveries.stream().map(Delivery::view).toList();
     int acknowledged = 0;
     try {
       for (boolean ended = false; !ended; ) {
-        ended = batch.await(ACKNOWLEDGE_INTERVAL);
+        ended = submission.await(ACKNOWLEDGE_INTERVAL);
         if (ended) {
           // Release the bytes first, because the acknowledgement makes the queue deliver again.
           budget.release(views);
         }
-        List<Delivery> durable = deliveries.subList(acknowledged, batch.durableCount());
+        List<Delivery> durable = deliveries.subList(acknowledged, submission.durableCount());
         acknowledged += durable.size();
         acknowledger.acknowledge(durable);
       }

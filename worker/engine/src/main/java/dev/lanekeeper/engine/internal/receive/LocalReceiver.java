@@ -3,8 +3,8 @@ package dev.lanekeeper.engine.internal.receive;
 import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.send.EventMessage;
-import dev.lanekeeper.engine.internal.lane.Batch;
 import dev.lanekeeper.engine.internal.lane.DeliveredMessage;
+import dev.lanekeeper.engine.internal.lane.Submission;
 import dev.lanekeeper.engine.internal.message.RawMessage;
 import java.time.Duration;
 import java.time.Instant;
@@ -70,14 +70,14 @@ public final class LocalReceiver implements Receiver {
             1,
             clock.get());
     parts.events().received(1);
-    Batch batch =
+    Submission submission =
         parts
             .lanes()
             .submit(
                 List.of(
                     new DeliveredMessage(
                         raw, () -> true, parts.traces().received(raw, parts.traces().now()))));
-    return CompletableFuture.supplyAsync(() -> awaitDurable(batch), waiting);
+    return CompletableFuture.supplyAsync(() -> awaitDurable(submission), waiting);
   }
 
   private boolean matchesTags(String tag) {
@@ -86,13 +86,13 @@ public final class LocalReceiver implements Receiver {
         || List.of(tags.split("\\|\\|")).contains(tag);
   }
 
-  private boolean awaitDurable(Batch batch) {
+  private boolean awaitDurable(Submission submission) {
     try {
-      batch.await(MAX_WAIT);
+      submission.await(MAX_WAIT);
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     }
-    if (batch.durableCount() == 0) {
+    if (submission.durableCount() == 0) {
       parts.events().handedBack();
       return false;
     }

@@ -2,8 +2,8 @@ package dev.lanekeeper.engine.internal.receive;
 
 import dev.lanekeeper.common.broker.ReceiptHandle;
 import dev.lanekeeper.common.output.CountText;
-import dev.lanekeeper.engine.internal.lane.Batch;
 import dev.lanekeeper.engine.internal.lane.DeliveredMessage;
+import dev.lanekeeper.engine.internal.lane.Submission;
 import dev.lanekeeper.engine.internal.message.QueueOffset;
 import dev.lanekeeper.engine.internal.message.RawMessage;
 import dev.lanekeeper.engine.internal.process.Outcome;
@@ -129,17 +129,20 @@ public final class PullDispatcher {
                         parts.traces().received(raw, now),
                         queue.isPastTakeover()))
             .toList();
-    Batch batch = parts.lanes().submit(deliveries);
+    Submission submission = parts.lanes().submit(deliveries);
     int done = 0;
     try {
       for (boolean ended = false; !ended; ) {
-        ended = hasOtherConsumers ? awaitWithoutDeferring(batch) : batch.await(ADVANCE_INTERVAL);
-        int durable = batch.durableCount();
+        ended =
+            hasOtherConsumers
+                ? awaitWithoutDeferring(submission)
+                : submission.await(ADVANCE_INTERVAL);
+        int durable = submission.durableCount();
         if (durable > done) {
           positions.subList(done, durable).forEach(order::settled);
           queue.advanceTo(
               positions.get(durable - 1).queueOffset() + 1,
-              batch.outcomes().subList(done, durable).stream()
+              submission.outcomes().subList(done, durable).stream()
                   .filter(outcome -> !(outcome.join() instanceof Outcome.Duplicate))
                   .count());
           deliveries.subList(done, durable).forEach(this::reportAcknowledged);
@@ -157,9 +160,9 @@ public final class PullDispatcher {
         queue.broker(), queue.id(), message.queueOffset().orElseThrow().offset(), true, false);
   }
 
-  private static boolean awaitWithoutDeferring(Batch batch) throws InterruptedException {
+  private static boolean awaitWithoutDeferring(Submission submission) throws InterruptedException {
     try {
-      CompletableFuture.allOf(batch.outcomes().toArray(CompletableFuture<?>[]::new))
+      CompletableFuture.allOf(submission.outcomes().toArray(CompletableFuture<?>[]::new))
           .get(ADVANCE_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
       return true;
     } catch (TimeoutException unfinished) {

@@ -31,7 +31,7 @@ final class ReceiveLoop implements Runnable {
   private final ReceiveSwitch receiving;
   private final ClientWatchdog watchdog;
   private final Receiver.Parts parts;
-  private final BatchSize batchSize;
+  private final ReceiveSize receiveSize;
   private int consecutiveFailures;
 
   /** Creates a loop that receives only while its zero-based index is below {@code activeLoops}. */
@@ -52,7 +52,7 @@ final class ReceiveLoop implements Runnable {
     this.receiving = receiving;
     this.watchdog = watchdog;
     this.parts = parts;
-    this.batchSize = new BatchSize(parts.settings().batch());
+    this.receiveSize = new ReceiveSize(parts.settings().batch());
   }
 
   @Override
@@ -77,14 +77,14 @@ final class ReceiveLoop implements Runnable {
     List<MessageView> batch = receive();
     long start = parts.nanoTime().getAsLong();
     boolean completed = dispatcher.dispatch(batch, requestedAt);
-    batchSize.settled(
+    receiveSize.settled(
         completed ? batch.size() : 0, Duration.ofNanos(parts.nanoTime().getAsLong() - start));
   }
 
   private List<MessageView> receive() throws InterruptedException {
     watchdog.receiveStarted();
     parts.events().receiveStarted();
-    int size = batchSize.next(parts.lanes().idleHandlers() / activeLoops.getAsInt());
+    int size = receiveSize.next(parts.lanes().idleHandlers() / activeLoops.getAsInt());
     List<MessageView> batch;
     try {
       batch =

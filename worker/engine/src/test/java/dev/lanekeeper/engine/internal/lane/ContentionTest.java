@@ -50,7 +50,7 @@ class ContentionTest {
       fixture.setMessagesPerTransaction(16);
 
       try (LaneWorker worker = new LaneWorker(fixture, HANDLERS)) {
-        Batch orders =
+        Submission orders =
             worker.submit(
                 IntStream.range(0, ORDERS)
                     .mapToObj(order -> Messages.unsequenced(Integer.toString(order), "1"))

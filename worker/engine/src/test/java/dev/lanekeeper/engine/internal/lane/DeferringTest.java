@@ -189,9 +189,9 @@ class DeferringTest {
           }
           return Optional.empty();
         });
-    Batch batch = first.submit(unsequenced("A", "1"), unsequenced("A", "2"));
+    Submission submission = first.submit(unsequenced("A", "1"), unsequenced("A", "2"));
     await().until(() -> first.lanes.slowest(1).get(0).nextTry().isPresent());
-    batch.await(LaneWorker.TIMEOUT);
+    submission.await(LaneWorker.TIMEOUT);
     first.close();
 
     execute("update deferred_claim set renewed_at = timestamp '2020-01-01 00:00:00'");
@@ -240,8 +240,8 @@ class DeferringTest {
   @Test
   void messageThatCommitsWhileBeingDeferredIsNotADuplicate() throws Exception {
     blockOnSlow();
-    Batch batch = first.submit(unsequenced("A", "slow"));
-    FutureTask<Boolean> deferring = new FutureTask<>(() -> batch.await(LaneWorker.TIMEOUT));
+    Submission submission = first.submit(unsequenced("A", "slow"));
+    FutureTask<Boolean> deferring = new FutureTask<>(() -> submission.await(LaneWorker.TIMEOUT));
     started.await();
 
     fixture
@@ -289,7 +289,7 @@ class DeferringTest {
         unsequenced("A", "3"),
         unsequenced("A", "4"));
 
-    Batch blocked = first.submit(unsequenced("A", "5"));
+    Submission blocked = first.submit(unsequenced("A", "5"));
     assertThat(blocked.await(SEVERAL_DEFER_TIMES)).isFalse();
     first.receive(unsequenced("B", "1"));
     release.countDown();
@@ -324,13 +324,13 @@ class DeferringTest {
                 current_timestamp, 0, current_timestamp)
         """);
     first.lanes.continueDeferred();
-    Batch batch = first.submit(unsequenced("A", "slow"));
-    assertNotDeferred(batch);
+    Submission submission = first.submit(unsequenced("A", "slow"));
+    assertNotDeferred(submission);
 
     execute("update worker set state = 'stopped'");
     first.lanes.continueDeferred();
 
-    assertThat(batch.await(LaneWorker.TIMEOUT)).isTrue();
+    assertThat(submission.await(LaneWorker.TIMEOUT)).isTrue();
   }
 
   @Test
@@ -415,7 +415,7 @@ class DeferringTest {
     blockOnSlow();
     fixture.setMessagesPerTransaction(4);
     try (LaneWorker sharing = new LaneWorker(fixture, 1)) {
-      Batch slow = sharing.submit(unsequenced("A", "slow"));
+      Submission slow = sharing.submit(unsequenced("A", "slow"));
       started.await();
       assertThat(slow.await(Duration.ofMillis(1100))).isFalse();
       release.countDown();
@@ -448,8 +448,8 @@ class DeferringTest {
         });
   }
 
-  private void assertNotDeferred(Batch batch) throws InterruptedException {
-    assertThat(batch.await(SEVERAL_DEFER_TIMES)).isFalse();
+  private void assertNotDeferred(Submission submission) throws InterruptedException {
+    assertThat(submission.await(SEVERAL_DEFER_TIMES)).isFalse();
     assertThat(fixture.query("select event_id from deferred_message")).isEmpty();
   }
 

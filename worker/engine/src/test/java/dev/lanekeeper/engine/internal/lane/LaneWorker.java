@@ -60,17 +60,17 @@ final class LaneWorker implements AutoCloseable {
     processing.deferrals().refresh();
   }
 
-  Batch submit(RawMessage... messages) {
+  Submission submit(RawMessage... messages) {
     return lanes.submit(
         Stream.of(messages).map(raw -> new DeliveredMessage(raw, () -> true)).toList());
   }
 
   /** Submits a batch, and waits until all of it may be acknowledged. */
   List<Outcome> receive(RawMessage... messages) throws InterruptedException {
-    Batch batch = submit(messages);
-    assertThat(batch.await(TIMEOUT)).isTrue();
-    assertThat(batch.durableCount()).isEqualTo(messages.length);
-    return batch.outcomes().stream().map(CompletableFuture::join).toList();
+    Submission submission = submit(messages);
+    assertThat(submission.await(TIMEOUT)).isTrue();
+    assertThat(submission.durableCount()).isEqualTo(messages.length);
+    return submission.outcomes().stream().map(CompletableFuture::join).toList();
   }
 
   void awaitIdle() {

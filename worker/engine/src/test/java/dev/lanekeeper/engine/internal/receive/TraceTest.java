@@ -10,10 +10,10 @@ import dev.lanekeeper.common.Listeners;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.common.tracing.SendSpan;
 import dev.lanekeeper.common.tracing.TracedMessage;
-import dev.lanekeeper.engine.internal.lane.Batch;
 import dev.lanekeeper.engine.internal.lane.DeliveredMessage;
 import dev.lanekeeper.engine.internal.lane.LaneScheduler;
 import dev.lanekeeper.engine.internal.lane.LaneSettings;
+import dev.lanekeeper.engine.internal.lane.Submission;
 import dev.lanekeeper.engine.internal.message.RawMessage;
 import dev.lanekeeper.engine.internal.process.CrashDetection;
 import dev.lanekeeper.engine.internal.process.OnExhausted;
@@ -176,7 +176,7 @@ class TraceTest {
   private List<SpanData> receiveTogether() {
     fixture.traced(traces);
     fixture.setMessagesPerTransaction(8);
-    Batch batch =
+    Submission submission =
         lanes()
             .submit(
                 Stream.of("B", "A")
@@ -186,7 +186,7 @@ class TraceTest {
                             new DeliveredMessage(
                                 raw, () -> true, traces.received(raw, traces.now())))
                     .toList());
-    await().atMost(TIMEOUT).until(batch::hasEnded);
+    await().atMost(TIMEOUT).until(submission::hasEnded);
     assertThat(fixture.shared()).containsExactly(true);
     return named("process test");
   }

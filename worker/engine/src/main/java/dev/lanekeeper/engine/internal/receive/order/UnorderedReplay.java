@@ -1,8 +1,8 @@
 package dev.lanekeeper.engine.internal.receive.order;
 
-import dev.lanekeeper.engine.internal.lane.Batch;
 import dev.lanekeeper.engine.internal.lane.DeliveredMessage;
 import dev.lanekeeper.engine.internal.lane.LaneScheduler;
+import dev.lanekeeper.engine.internal.lane.Submission;
 import dev.lanekeeper.engine.internal.store.QueueKey;
 import dev.lanekeeper.engine.internal.store.QueuePositions.Position;
 import dev.lanekeeper.engine.internal.store.UnorderedMessages.Entry;
@@ -42,7 +42,7 @@ public final class UnorderedReplay implements Runnable {
   private static final Duration GAP_TIMEOUT = Duration.ofSeconds(30);
 
   private final String workerId;
-  private final Map<QueueKey, Submission> running = new HashMap<>();
+  private final Map<QueueKey, Started> running = new HashMap<>();
   private final Map<QueueKey, Wait> waits = new HashMap<>();
   private final Jdbi jdbi;
   private final QueueOrder order;
@@ -58,7 +58,7 @@ public final class UnorderedReplay implements Runnable {
    */
   private record Ready(Entry entry, long nextOffset) {}
 
-  private record Submission(List<Ready> messages, Batch batch) {}
+  private record Started(List<Ready> messages, Submission submission) {}
 
   /**
    * The waiting times of a queue that has stored messages. Times are readings of the monotonic
@@ -101,7 +101,7 @@ public final class UnorderedReplay implements Runnable {
     if (lanes.isHalted()) {
       return;
     }
-    running.values().forEach(submission -> submission.batch().deferIfDue());
+    running.values().forEach(started -> started.submission().deferIfDue());
     if (!removeSettled() && !hasElapsed(POLL_INTERVAL, lastPoll)) {
       return;
     }
@@ -131,10 +131,10 @@ public final class UnorderedReplay implements Runnable {
    * processing. Returns whether there was such a queue.
    */
   private boolean removeSettled() {
-    List<Submission> finished =
-        running.values().stream().filter(submission -> submission.batch().hasEnded()).toList();
-    for (Submission submission : finished) {
-      List<Ready> durable = submission.messages().subList(0, submission.batch().durableCount());
+    List<Started> finished =
+        running.values().stream().filter(started -> started.submission().hasEnded()).toList();
+    for (Started started : finished) {
+      List<Ready> durable = started.messages().subList(0, started.submission().durableCount());
       jdbi.useTransaction(handle -> durable.forEach(message -> remove(handle, message)));
     }
     return running.values().removeAll(finished);
@@ -199,7 +199,7 @@ public final class UnorderedReplay implements Runnable {
         ready.stream()
             .map(next -> new DeliveredMessage(next.entry().message(), () -> true))
             .toList();
-    running.put(queue, new Submission(ready, lanes.submit(messages)));
+    running.put(queue, new Started(ready, lanes.submit(messages)));
   }
 
   /**

@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 
-class BatchSizeTest {
+class ReceiveSizeTest {
   private static final Duration QUICK = Duration.ofMillis(100);
   private static final Duration SLOW = Duration.ofSeconds(3);
 
-  private final BatchSize size = new BatchSize(OptionalInt.empty());
+  private final ReceiveSize size = new ReceiveSize(OptionalInt.empty());
 
   @Test
   void sizeGrowsForFastMessages() {
@@ -36,7 +36,7 @@ class BatchSizeTest {
 
   @Test
   void configuredSizeNeverChanges() {
-    BatchSize fixed = new BatchSize(OptionalInt.of(5));
+    ReceiveSize fixed = new ReceiveSize(OptionalInt.of(5));
     fixed.settled(5, QUICK);
     assertThat(fixed.next(0)).isEqualTo(5);
     fixed.settled(5, SLOW);
@@ -55,7 +55,7 @@ class BatchSizeTest {
 
   @Test
   void requestsAMessageForEachIdleHandlerUnlessTheSizeIsFixed() {
-    assertThat(new BatchSize(OptionalInt.empty()).next(6)).isEqualTo(6);
-    assertThat(new BatchSize(OptionalInt.of(2)).next(6)).isEqualTo(2);
+    assertThat(new ReceiveSize(OptionalInt.empty()).next(6)).isEqualTo(6);
+    assertThat(new ReceiveSize(OptionalInt.of(2)).next(6)).isEqualTo(2);
   }
 }

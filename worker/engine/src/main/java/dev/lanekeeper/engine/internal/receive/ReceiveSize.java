@@ -6,12 +6,13 @@ import java.util.OptionalInt;
 
 /**
  * The number of messages that a receive loop requests. Unless it is fixed, it starts at one,
- * doubles after a full batch that was processed within a second, and halves after a slower batch. A
- * worker with slow handlers thus leaves messages to other workers (ops/adr/0011). Not thread-safe.
+ * doubles after a full receive that was processed within a second, and halves after a slower
+ * receive. A worker with slow handlers thus leaves messages to other workers (ops/adr/0011). Not
+ * thread-safe.
  */
-final class BatchSize {
+final class ReceiveSize {
 
-  private static final Duration SLOW_BATCH_TIME = Duration.ofSeconds(1);
+  private static final Duration SLOW_RECEIVE_TIME = Duration.ofSeconds(1);
 
   private final int minSize;
   private final int maxSize;
@@ -20,7 +21,7 @@ final class BatchSize {
   /**
    * @param fixed the configured size, from 1 to 32; empty for an adaptive size
    */
-  BatchSize(OptionalInt fixed) {
+  ReceiveSize(OptionalInt fixed) {
     this.minSize = fixed.orElse(1);
     this.maxSize = fixed.orElse(Mode.SIMPLE.defaultBatch());
     this.size = minSize;
@@ -31,9 +32,9 @@ final class BatchSize {
     return Math.min(maxSize, Math.max(size, idleHandlers));
   }
 
-  /** Adapts the batch size to the size and duration of the last batch. */
+  /** Adapts the size to the messages and the duration of the last receive. */
   void settled(int messages, Duration duration) {
-    if (duration.compareTo(SLOW_BATCH_TIME) > 0) {
+    if (duration.compareTo(SLOW_RECEIVE_TIME) > 0) {
       size = Math.max(minSize, size / 2);
     } else if (messages >= size) {
       size = Math.min(maxSize, size * 2);

@@ -15,10 +15,10 @@ import java.util.function.LongSupplier;
 
 /**
  * Received messages that were submitted to their lanes together. Their broker queue delivers
- * nothing more until all are acknowledged, so the thread that waits for the batch defers those that
- * take too long. Only one thread may wait.
+ * nothing more until all are acknowledged, so the thread that waits for them defers those that take
+ * too long. Only one thread may wait.
  */
-public final class Batch {
+public final class Submission {
 
   private static final Duration MIN_WAIT = Duration.ofMillis(5);
   private static final Duration RETRY_INTERVAL = Duration.ofMillis(100);
@@ -33,7 +33,7 @@ public final class Batch {
   private final CompletableFuture<Void> ended;
   private final CompletableFuture<Void> endedOrBlocked;
 
-  Batch(
+  Submission(
       List<MessageTask> messages,
       Lanes lanes,
       Capacity capacity,

@@ -21,8 +21,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Which messages of a received batch may be acknowledged, with a clock that the test advances. */
-class BatchTest {
+/** Which messages of a submission may be acknowledged, with a clock that the test advances. */
+class SubmissionTest {
   private static final Duration DEFER_AFTER = Duration.ofMillis(50);
 
   private final ProcessingFixture fixture =
@@ -30,9 +30,10 @@ class BatchTest {
   private final AtomicLong now = new AtomicLong();
   private final Capacity capacity = new Capacity(4, 4, Capacity.Share.unlimited(), now::get);
   private final Lanes lanes = new Lanes(capacity, DEFER_AFTER, () -> {}, now::get);
-  private final List<MessageTask> messages = Stream.of("A", "B", "C").map(BatchTest::task).toList();
-  private final Batch batch =
-      new Batch(
+  private final List<MessageTask> messages =
+      Stream.of("A", "B", "C").map(SubmissionTest::task).toList();
+  private final Submission submission =
+      new Submission(
           messages,
           lanes,
           capacity,
@@ -54,26 +55,26 @@ class BatchTest {
   @Test
   void acknowledgingEndsAtTheFirstMessageThatReturns() throws InterruptedException {
     endNext(new Outcome.Applied(false));
-    assertThat(batch.durableCount()).isOne();
-    assertThat(batch.await(Duration.ofNanos(-1))).isFalse();
+    assertThat(submission.durableCount()).isOne();
+    assertThat(submission.await(Duration.ofNanos(-1))).isFalse();
 
     endNext(new Outcome.Unprocessed());
     endNext(new Outcome.Applied(false));
 
-    assertThat(batch.await(Duration.ZERO)).isTrue();
-    assertThat(batch.durableCount()).isOne();
+    assertThat(submission.await(Duration.ZERO)).isTrue();
+    assertThat(submission.durableCount()).isOne();
   }
 
   @Test
   void unfinishedMessagesMayBeAcknowledgedOnceTheyAreStored() {
     endNext(new Outcome.Applied(false));
-    batch.deferIfDue();
-    assertThat(batch.durableCount()).isOne();
+    submission.deferIfDue();
+    assertThat(submission.durableCount()).isOne();
 
     now.addAndGet(DEFER_AFTER.toNanos() + 1);
-    batch.deferIfDue();
+    submission.deferIfDue();
 
-    assertThat(batch.durableCount()).isEqualTo(3);
+    assertThat(submission.durableCount()).isEqualTo(3);
     assertThat(fixture.query("select message_group from deferred_message"))
         .containsExactlyInAnyOrder("B", "C");
   }
@@ -83,10 +84,10 @@ class BatchTest {
     fixture.database().jdbi().useHandle(handle -> handle.execute("drop table deferred_message"));
 
     now.addAndGet(DEFER_AFTER.toNanos() + 1);
-    batch.deferIfDue();
+    submission.deferIfDue();
 
-    assertThat(batch.durableCount()).isZero();
-    assertThat(batch.hasEnded()).isFalse();
+    assertThat(submission.durableCount()).isZero();
+    assertThat(submission.hasEnded()).isFalse();
   }
 
   private void endNext(Outcome outcome) {
