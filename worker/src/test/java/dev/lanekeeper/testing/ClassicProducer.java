@@ -3,6 +3,7 @@ package dev.lanekeeper.testing;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.lang.reflect.Field;
+import java.util.List;
 import org.apache.rocketmq.client.exception.MQClientException;
 import org.apache.rocketmq.client.producer.DefaultMQProducer;
 import org.apache.rocketmq.client.producer.SendResult;
@@ -33,6 +34,11 @@ public final class ClassicProducer implements AutoCloseable {
   public SendResult send(Message message, int hash) throws Exception {
     return producer.send(
         message, (queues, sent, argument) -> queues.get(hash % queues.size()), null);
+  }
+
+  /** Sends many messages to one queue with one request. */
+  public void sendAll(List<Message> messages, int queue) throws Exception {
+    producer.send(messages, producer.fetchPublishMessageQueues(topic).get(queue));
   }
 
   /** Sends as rocketmq-spring's {@code syncSendOrderly} does. */

@@ -10,6 +10,7 @@ import dev.lanekeeper.engine.internal.process.CrashDetection;
 import dev.lanekeeper.engine.internal.process.OnExhausted;
 import dev.lanekeeper.engine.internal.process.Outcome;
 import dev.lanekeeper.engine.internal.store.FirstSequence;
+import dev.lanekeeper.engine.internal.trace.DeliveryTrace;
 import dev.lanekeeper.testing.ProcessingFixture;
 import java.util.ArrayList;
 import java.util.List;
@@ -134,6 +135,24 @@ class SharedLanesTest {
         submit(lanes(true), List.of(sequenced("A", 1), sequenced("B", 1)));
     assertThat(outcomes).allSatisfy(outcome -> assertThat(isApplied(outcome)).isTrue());
     assertThat(fixture.shared()).isEmpty();
+  }
+
+  @Test
+  void messagesThatNoOtherWorkerHasReceivedShareAfterACrash() {
+    List<DeliveredMessage> messages =
+        Stream.of("A", "B")
+            .map(
+                group ->
+                    new DeliveredMessage(
+                        sequenced(group, 1),
+                        () -> true,
+                        DeliveryTrace.NONE,
+                        /* isExclusive= */ true))
+            .toList();
+
+    assertThat(lanes(true).submit(messages).outcomes())
+        .allSatisfy(outcome -> assertThat(isApplied(outcome)).isTrue());
+    assertThat(fixture.shared()).containsExactly(true);
   }
 
   @Test
