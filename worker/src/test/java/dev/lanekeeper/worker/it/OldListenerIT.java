@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.testing.BrokerExtension;
+import dev.lanekeeper.testing.ClassicProducer;
 import dev.lanekeeper.testing.HealthWatch;
 import dev.lanekeeper.testing.Jars;
 import dev.lanekeeper.testing.JavaProcess;
@@ -88,6 +89,37 @@ class OldListenerIT {
       listener.shutdown();
       sendToAllQueues();
     }
+  }
+
+  /** The listener's other messages have no inbox rows, so a rewind would apply them again. */
+  @SuppressWarnings("deprecation") // Only the offset store shows that the listener has a queue.
+@Test
+  void doctorAdvisesNoRewindForTheRetriesOfAListener() throws Exception {
+    String retryTopic = "%RETRY%" + name;
+    listener.registerMessageListener(
+        (MessageListenerConcurrently)
+            (messages, context) -> ConsumeConcurrentlyStatus.CONSUME_SUCCESS);
+    listener.setPollNameServerInterval(1000);
+listener.start();
+    await()
+        .atMost(TIMEOUT)
+        .until(() -> !listener.getOffsetStore().cloneOffsetTable(retryTopic).isEmpty());
+    listener.shutdown();
+    try (ClassicProducer producer = new ClassicProducer(broker.nameServer(), retryTopic)) {
+      producer.send("plain", "failed", "finish");
+    }
+
+    await()
+        .atMost(TIMEOUT)
+        .untilAsserted(
+            () ->
+                assertThat(
+                        stream
+                            .programs()
+                            .operate(
+                                database, "doctor", PULL, "--name-server=" + broker.nameServer())
+                            .stdout())
+                    .containsIgnoringWhitespaces("1 message in " + retryTopic, "do not rewind"));
   }
 
   @Test

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
  */
 public final class RetryTopicReader {
   private final Brokers brokers;
+  private final String classicTopic;
   private final List<Offsets> retryTopics;
 
   public RetryTopicReader(NameServers nameServers, String topic, String consumerGroup) {
@@ -24,9 +25,10 @@ public final class RetryTopicReader {
     String qualifiedTopic = nameServers.qualify(topic);
     // Brokers with enableRetryTopicV2 join group and topic with "+" instead of "_". The classic
     // client's retry topic has only the name of the group.
+    this.classicTopic = "%RETRY%" + group;
     this.retryTopics =
         Stream.of("_" + qualifiedTopic, "+" + qualifiedTopic, "")
-            .map(suffix -> new Offsets("%RETRY%" + group + suffix, group))
+            .map(suffix -> new Offsets(classicTopic + suffix, group))
             .toList();
   }
 
@@ -34,8 +36,10 @@ public final class RetryTopicReader {
    * The messages that wait in one queue of a retry topic.
    *
    * @param oldest the earliest send time among the inspected messages
+   * @param isClassic whether a listener of the classic client has left the messages
    */
-  public record RetryQueue(String topic, long messages, Optional<Instant> oldest) {}
+  public record RetryQueue(
+      String topic, long messages, Optional<Instant> oldest, boolean isClassic) {}
 
   /**
    * Returns the number of waiting messages.
@@ -63,7 +67,7 @@ public final class RetryTopicReader {
         });
   }
 
-  private static List<RetryQueue> read(
+  private List<RetryQueue> read(
       RemotingConnection connection, Offsets offsets, int maxQueues, int maxInspected)
       throws IOException {
     List<RetryQueue> found = new ArrayList<>();
@@ -82,7 +86,11 @@ public final class RetryTopicReader {
       }
       if (count > 0) {
         found.add(
-            new RetryQueue(offsets.topic(), count, sendTimes.stream().min(Instant::compareTo)));
+            new RetryQueue(
+                offsets.topic(),
+                count,
+                sendTimes.stream().min(Instant::compareTo),
+                offsets.topic().equals(classicTopic)));
       }
     }
     return found;

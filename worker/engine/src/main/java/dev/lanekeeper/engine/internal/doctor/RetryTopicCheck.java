@@ -38,13 +38,19 @@ record RetryTopicCheck(CheckContext checkContext) implements Check {
           : warning(
               describe(queues),
               CONSEQUENCE,
-              "rewind the consumer group; see ops/README.md#messages-are-in-the-retry-topic");
+              remedy(queues) + "; see ops/README.md#messages-are-in-the-retry-topic");
     } catch (IOException failure) {
       return warning(
           "not known: " + failure.getMessage(),
           CONSEQUENCE,
           "check --name-server: a NameServer's HOST:9876");
     }
+  }
+
+  private static String remedy(List<RetryQueue> queues) {
+    return queues.stream().anyMatch(RetryQueue::isClassic)
+        ? "let the old listener finish its retries, and do not rewind, which would repeat its messages"
+        : "rewind the consumer group";
   }
 
   private static String describe(List<RetryQueue> queues) {
