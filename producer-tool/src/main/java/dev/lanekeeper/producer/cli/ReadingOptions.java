@@ -43,7 +43,7 @@ final class ReadingOptions {
       negatable = true,
       fallbackValue = "true",
       description =
-          "Double quotes enclose CSV fields. With --no-quoting, they are ordinary characters, as in many tab-separated reports. Without either, they enclose fields, with a warning if a field seems to contain whole rows.")
+          "Double quotes enclose CSV fields. With --no-quoting, they are ordinary characters, as in many tab-separated reports. Default: on, with a warning if a field seems to contain whole rows.")
   private @Nullable Boolean quoting;
 
   @Option(

@@ -46,7 +46,7 @@ public final class EngineOptions {
                 "How long the broker reserves a message for this worker, from 10s to 12h. The worker extends the time while it processes the message. After a crash, other workers wait until the time is over. Default: ${DEFAULT-VALUE}."),
         option(EngineSetting.RECEIVE_BATCH, "N", Section.CONSUMER_GROUP)
             .description(
-                "How many messages to receive at once in simple mode, from 1 to 32. Use 1 for messages of several megabytes, because the worker keeps that many of each queue in memory. Default: 1 to 32, as many as the worker can soon process. In pull mode, how many messages of a queue are processed at once, from 1 to 1024; 256 by default."),
+                "How many messages to receive at once in simple mode, from 1 to 32. Use 1 for messages of several megabytes, because the worker keeps that many of each queue in memory. In pull mode, how many messages of a queue are processed at once, from 1 to 1024. Default: as many as the worker can soon process; 256 in pull mode."),
         option(EngineSetting.NAME_SERVER, "HOST:PORT", Section.CONSUMER_GROUP)
             .converters(new EndpointsConverter.Hosts())
             .description(
@@ -174,7 +174,7 @@ public final class EngineOptions {
             .auxiliaryTypes(Duration.class)
             .splitRegex(",")
             .description(
-                "Redrive parked groups automatically after these times, such as 5m,30m,2h. Each time starts when the group was parked, or when its last redrive failed. This is only done for groups whose first message has used all its attempts. After an unknown effect, --on-unknown-effect must allow another call. Default: never."),
+                "Redrive parked groups automatically after these times, such as 5m,30m,2h. Each time starts when the group was parked, or when its last redrive failed. This is only done for groups whose first message has used all its attempts, or whose redrive is unfinished. After an unknown effect, --on-unknown-effect must allow another call. Default: never."),
         option(EngineSetting.DRAIN_TIMEOUT, "DURATION", Section.PROCESS)
             .description(
                 "How long stopping may take in total. Up to 5s of it are reserved for disconnecting. The minimum is 7s in simple mode and 28s in push mode, because the last receive can take that long. Use less than the grace period of your supervisor. Default: ${DEFAULT-VALUE}."),

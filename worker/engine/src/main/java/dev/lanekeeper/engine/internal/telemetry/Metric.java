@@ -149,7 +149,7 @@ public enum Metric {
       "reordered",
       "messages without a sequence number that a later one has overtaken in another queue"),
   EARLY_ARRIVALS(Type.COUNTER, "early.arrivals", "messages that came before their predecessors"),
-  REDRIVEN(Type.GAUGE, "redriven", "messages that operators have redriven"),
+  REDRIVEN(Type.GAUGE, "redriven", "messages in the recorded redrives, including automatic ones"),
   REDRIVES_EXHAUSTED(
       Type.GAUGE,
       "redrives.exhausted",
