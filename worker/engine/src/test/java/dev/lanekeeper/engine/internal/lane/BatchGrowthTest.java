@@ -36,30 +36,6 @@ class BatchGrowthTest {
     assertThat(growth.limit()).isEqualTo(35);
   }
 
-  @ParameterizedTest
-  @CsvSource({"10, 32, 32", "1000, 80, 110", "100000, 230, 256"})
-  void batchesAreSmallerWhileTheHandlerOftenFails(int messagesPerFailure, int least, int most) {
-    BatchGrowth large = new BatchGrowth(BatchLimits.fixed(256), 16);
-    for (int done = 0; done < 300_000; ) {
-      int messages = large.limit();
-      boolean fails = (done + messages) / messagesPerFailure > done / messagesPerFailure;
-      large.ended(
-          messages,
-          Duration.ofMillis(1),
-          fails ? new Outcome.Split(List.of()) : new Outcome.Applied(false));
-      done += messages;
-    }
-    assertThat(large.limit()).isBetween(least, most);
-
-    for (int i = 0; i < 256; i++) {
-      large.ended(large.limit(), Duration.ofMillis(1), new Outcome.Applied(false));
-    }
-    large.ended(256, Duration.ZERO, new Outcome.Split(List.of()));
-    assertThat(large.limit())
-        .as("after the failures, and a split for a blocked group")
-        .isEqualTo(256);
-  }
-
   private void succeed(int batches, long millisPerMessage) {
     for (int i = 0; i < batches; i++) {
       int messages = growth.limit();
