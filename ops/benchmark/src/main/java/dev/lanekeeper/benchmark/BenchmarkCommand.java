@@ -222,7 +222,7 @@ public final class BenchmarkCommand implements Callable<Integer> {
   private BenchmarkEnvironment startEnvironment() throws IOException, ClientException {
     return new BenchmarkEnvironment(
         brokerJar,
-        List.of("--batch-ack=" + batchAck),
+        List.of("--batch-ack=" + batchAck, "--large-files=" + retention),
         isolation || crashes != null ? CompilerPriority.NORMAL : CompilerPriority.HIGH,
         spec.commandLine().getErr());
   }

@@ -25,7 +25,7 @@ final class Broker implements Closeable {
             BrokerSettings.broker(node, ports, options.deadClientTimeout()),
             Network.server(node.port()),
             Network.client(),
-            BrokerSettings.store(store),
+            BrokerSettings.store(store, options.largeFiles()),
             BrokerSettings.auth(node, store, options.credentials()));
     if (!controller.initialize()) {
       throw new RefusedException(

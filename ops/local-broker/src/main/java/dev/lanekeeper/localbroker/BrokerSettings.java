@@ -59,14 +59,16 @@ final class BrokerSettings {
     config.setRecoverThreadPoolNums(2);
   }
 
-  static MessageStoreConfig store(Path store) {
+  static MessageStoreConfig store(Path store, boolean largeFiles) {
     MessageStoreConfig config = new MessageStoreConfig();
     config.setStorePathRootDir(store.toString());
-    config.setMappedFileSizeCommitLog(16 * MEBIBYTE);
-    config.setMappedFileSizeConsumeQueue(20 * 1_000);
+    if (!largeFiles) {
+      config.setMappedFileSizeCommitLog(16 * MEBIBYTE);
+      config.setMappedFileSizeConsumeQueue(20 * 1_000);
+      config.setMaxHashSlotNum(1_000);
+      config.setMaxIndexNum(4_000);
+    }
     config.setMappedFileSizeTimerLog(MEBIBYTE);
-    config.setMaxHashSlotNum(1_000);
-    config.setMaxIndexNum(4_000);
     config.setEnableCompaction(false);
     // Flush RocketMQ's timer wheel (its index of delayed messages) rarely, because each flush
     // compares all 37 MiB of it with the copy on disk.

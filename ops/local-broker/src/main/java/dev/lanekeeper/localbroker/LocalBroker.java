@@ -126,6 +126,12 @@ public final class LocalBroker implements Callable<Integer> {
   private boolean batchAck;
 
   @Option(
+      names = "--large-files",
+      description =
+          "Use RocketMQ's default file sizes, for millions of messages. Never change this for a data folder.")
+  private boolean largeFiles;
+
+  @Option(
       names = "--tls",
       paramLabel = "permissive|enforcing|disabled",
       defaultValue = "permissive",
@@ -200,7 +206,13 @@ public final class LocalBroker implements Callable<Integer> {
             folder,
             ports,
             new ServerOptions(
-                proxyMode, deadClientTimeout, maxMessageSize, batchAck, tls, credentials));
+                proxyMode,
+                deadClientTimeout,
+                maxMessageSize,
+                batchAck,
+                largeFiles,
+                tls,
+                credentials));
     for (GroupSpec group : groups) {
       catalog.create(group);
     }

@@ -43,6 +43,7 @@ public final class Soak implements AutoCloseable {
   private final Handle database;
   private final List<String> tables;
   private long sent;
+  private long lastSendTime = System.nanoTime();
 
   /** Starts the workers. */
   public Soak(
@@ -82,6 +83,10 @@ public final class Soak implements AutoCloseable {
     workers.forEach(JavaProcess::requireAlive);
     if (sent < total && sent - query(HandlerTable.HIGHEST_ID) < MAX_BACKLOG) {
       sent += backlog.sendOrders(name);
+      lastSendTime = System.nanoTime();
+    } else if (sent < total && System.nanoTime() - lastSendTime > DRAIN_TIMEOUT.toNanos()) {
+      throw new IllegalStateException(
+          "the workers have stalled: " + workers.stream().map(JavaProcess::logTail).toList());
     } else {
       TimeUnit.MILLISECONDS.sleep(50);
     }
