@@ -93,14 +93,14 @@ class OldListenerIT {
 
   /** The listener's other messages have no inbox rows, so a rewind would apply them again. */
   @SuppressWarnings("deprecation") // Only the offset store shows that the listener has a queue.
-@Test
+  @Test
   void doctorAdvisesNoRewindForTheRetriesOfAListener() throws Exception {
     String retryTopic = "%RETRY%" + name;
     listener.registerMessageListener(
         (MessageListenerConcurrently)
             (messages, context) -> ConsumeConcurrentlyStatus.CONSUME_SUCCESS);
     listener.setPollNameServerInterval(1000);
-listener.start();
+    listener.start();
     await()
         .atMost(TIMEOUT)
         .until(() -> !listener.getOffsetStore().cloneOffsetTable(retryTopic).isEmpty());
