@@ -12,6 +12,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 import org.jspecify.annotations.Nullable;
@@ -31,14 +32,15 @@ public final class Purge {
   /** Rows wait for up to one idle interval anyway. After twice that time, the purge is behind. */
   private static final Duration MAX_LAG = IDLE_INTERVAL.multipliedBy(2);
 
-  /** A pass with more rounds is behind too. This also covers idle groups, which have no lag. */
-  private static final int MAX_ROUNDS = 100;
+  /** A longer pass is behind too. This also covers idle groups, which have no lag. */
+  private static final Duration MAX_PASS = Duration.ofSeconds(10);
 
   private final Jdbi jdbi;
   private final String consumerGroup;
   private final Retention retention;
   private final Leases leases;
   private final Batches batches;
+  private final LongSupplier nanoTime;
   private volatile Duration interval = BATCH_INTERVAL;
   private volatile Duration lag = Duration.ZERO;
   private @Nullable Pass unfinished;
@@ -51,11 +53,22 @@ public final class Purge {
   /** Creates a purge for the process that {@code holder} uniquely identifies. */
   public Purge(
       Jdbi jdbi, String consumerGroup, String holder, Retention retention, Batches batches) {
+    this(jdbi, consumerGroup, holder, retention, batches, System::nanoTime);
+  }
+
+  Purge(
+      Jdbi jdbi,
+      String consumerGroup,
+      String holder,
+      Retention retention,
+      Batches batches,
+      LongSupplier nanoTime) {
     this.jdbi = jdbi;
     this.consumerGroup = consumerGroup;
     this.retention = retention;
     this.leases = new Leases(consumerGroup, holder);
     this.batches = batches;
+    this.nanoTime = nanoTime;
   }
 
   /** Runs the next round, unless another process is purging. */
@@ -68,7 +81,7 @@ public final class Purge {
       return PurgeResult.EMPTY;
     }
     Pass pass = previous.orElseGet(() -> new Pass(now.get()));
-    boolean isBehind = lag.compareTo(MAX_LAG) > 0 || pass.rounds >= MAX_ROUNDS;
+    boolean isBehind = lag.compareTo(MAX_LAG) > 0 || pass.isLong();
     PurgeResult result = pass.round(now.get(), isBehind ? batches : batches.withoutHelpers());
     if (result.moreMayFollow()) {
       unfinished = pass;
@@ -139,12 +152,12 @@ public final class Purge {
    * never let the purge pause. The time advances only while another table has a backlog.
    */
   private final class Pass {
+    private final long createdAt = nanoTime.getAsLong();
     private final ExpiredMessages messages;
     private Instant start;
     private Instant endedFrom = Instant.EPOCH;
 
     private boolean hasBacklog;
-    private long rounds;
 
     Pass(Instant start) {
       this.start = start;
@@ -152,8 +165,12 @@ public final class Purge {
           new ExpiredMessages(consumerGroup, jdbi.withHandle(handle -> inboxCutoff(handle, start)));
     }
 
+    boolean isLong() {
+      return nanoTime.getAsLong() - createdAt >= MAX_PASS.toNanos();
+    }
+
     PurgeResult round(Instant now, Batches share) {
-      rounds++;
+
       if (hasBacklog) {
         start = now;
         messages.extendTo(jdbi.withHandle(handle -> inboxCutoff(handle, now)));

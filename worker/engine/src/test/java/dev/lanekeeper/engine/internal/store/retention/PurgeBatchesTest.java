@@ -21,7 +21,6 @@ import dev.lanekeeper.testing.UsualDatabases;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jdbi.v3.core.Handle;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -35,6 +34,7 @@ class PurgeBatchesTest {
 
   private final ProcessingFixture fixture;
   private final Purge purge;
+  private long now;
 
   PurgeBatchesTest(DatabaseProduct product) {
     fixture = new ProcessingFixture(product, OnExhausted.PARK, FirstSequence.ONE);
@@ -189,10 +189,13 @@ class PurgeBatchesTest {
 
   @Test
   void longPassUsesHandlersBeforeAnyLagIsMeasured() {
-    insertOld(110);
+    insertOld(10);
     Purge sharing = purge(new Batches(1, 3, Runnable::run), RETENTION);
 
-    assertThat(Stream.generate(sharing::next).limit(100)).allMatch(round -> round.inboxRows() == 1);
+    assertThat(sharing.next().inboxRows()).isEqualTo(1);
+    now += Duration.ofSeconds(9).toNanos();
+    assertThat(sharing.next().inboxRows()).isEqualTo(1);
+    now += Duration.ofSeconds(1).toNanos();
     assertThat(sharing.next().inboxRows()).isEqualTo(4);
   }
 
@@ -211,7 +214,8 @@ class PurgeBatchesTest {
   }
 
   private Purge purge(Batches batches, Retention retention) {
-    return new Purge(fixture.database().jdbi(), CONSUMER_GROUP, "this", retention, batches);
+    return new Purge(
+        fixture.database().jdbi(), CONSUMER_GROUP, "this", retention, batches, () -> now);
   }
 
   private void insertOld(int rows) {
