@@ -188,8 +188,8 @@ public final class GroupStore {
 
   /**
    * Locks the groups of delivered messages and records them as applied, if each is new and next in
-   * an open group. A batch may also contain duplicates, which are marked. Without them, the number
-   * of statements does not depend on the number of messages.
+   * an open group. A batch may also contain duplicates, which are marked. Without them, no message
+   * needs a statement of its own.
    *
    * @param batch messages of one topic, sorted by group and in the order of each group
    * @return false if the caller must roll back. The messages that are not next are then marked

@@ -33,17 +33,20 @@ public final class BatchInbox {
       Handle handle, List<IncomingMessage> messages) {
     Map<DedupKey, IncomingMessage> missing = new LinkedHashMap<>();
     messages.forEach(message -> missing.putIfAbsent(message.message().dedupKey(), message));
-    int inserted =
-        expectsKnown ? 0 : inbox.applyAll(handle, dialect, List.copyOf(missing.values()));
-    if (inserted == missing.size()) {
+    List<IncomingMessage> distinct = List.copyOf(missing.values());
+    RowSet.Inserted<IncomingMessage> first =
+        expectsKnown
+            ? new RowSet.Inserted<>(0, distinct)
+            : inbox.applyAll(handle, dialect, distinct);
+    if (first.count() == missing.size()) {
       return Optional.of(Map.of());
     }
-    Map<DedupKey, KnownMessage> known = inbox.findAll(handle, List.copyOf(missing.values()));
+    Map<DedupKey, KnownMessage> known = inbox.findAll(handle, distinct);
     expectsKnown = !known.isEmpty();
     missing.keySet().removeAll(known.keySet());
-    if (inserted == 0) {
-      inserted = inbox.applyAll(handle, dialect, List.copyOf(missing.values()));
-    }
+    List<IncomingMessage> rest =
+        first.rest().stream().filter(it -> missing.containsKey(it.message().dedupKey())).toList();
+    int inserted = first.count() + inbox.applyAll(handle, dialect, rest).count();
     return inserted == missing.size() ? Optional.of(known) : Optional.empty();
   }
 }

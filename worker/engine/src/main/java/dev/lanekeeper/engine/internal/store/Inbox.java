@@ -160,12 +160,9 @@ public final class Inbox {
         .execute();
   }
 
-  /**
-   * Records delivered messages as applied at their first attempt, with one statement.
-   *
-   * @return the number of new rows; see {@link RowSet#insert}
-   */
-  int applyAll(Handle handle, Dialect dialect, List<IncomingMessage> messages) {
+  /** Records delivered messages as applied at their first attempt. */
+  RowSet.Inserted<IncomingMessage> applyAll(
+      Handle handle, Dialect dialect, List<IncomingMessage> messages) {
     return APPLIED.insert(handle, dialect, messages);
   }
 

@@ -2,7 +2,6 @@ package dev.lanekeeper.engine.internal.store;
 
 import dev.lanekeeper.common.jdbc.PostgresStatus;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.Query;
 
@@ -66,21 +65,11 @@ final class KeyLookup {
   /** Creates the query for different keys. */
   Query of(Handle handle, List<String> keys) {
     if (!Dialect.of(handle).bindsArrays()) {
-      return handle.createQuery(withList).bindList("keys", padded(keys));
+      return handle.createQuery(withList).bindList("keys", StatementSizes.padded(keys));
     }
     Query query = handle.createQuery(withArray).bind("keys", KEYS.array(keys));
     return beginsBatch
         ? query.bind("process_id", PostgresStatus.processId(handle.getConnection()))
         : query;
-  }
-
-  /**
-   * Pads a list of parameters to a power of two, so that only a few different statements are
-   * prepared.
-   */
-  private static List<String> padded(List<String> values) {
-    return IntStream.range(0, Integer.highestOneBit(2 * values.size() - 1))
-        .mapToObj(i -> values.get(i % values.size()))
-        .toList();
   }
 }

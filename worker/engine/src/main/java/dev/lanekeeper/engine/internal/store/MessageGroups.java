@@ -198,7 +198,7 @@ public final class MessageGroups {
 
   /** Creates groups. Returns false if one exists, in which case the caller must roll back. */
   public boolean createAll(Handle handle, Dialect dialect, List<Row> rows) {
-    return ROWS.insert(handle, dialect, rows) == rows.size();
+    return ROWS.insert(handle, dialect, rows).count() == rows.size();
   }
 
   /** Writes locked groups that were open, and have advanced or ended. */

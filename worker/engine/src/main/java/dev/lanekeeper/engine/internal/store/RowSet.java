@@ -15,10 +15,20 @@ import org.jdbi.v3.core.statement.SqlStatements;
 import org.jdbi.v3.core.statement.Update;
 
 /**
- * Writes any number of rows with one statement. PostgreSQL gets an array for each column, so its
- * statement is always the same; the other databases get a list of rows. Thread-safe.
+ * Writes any number of rows. PostgreSQL gets an array for each column, so its one statement is
+ * always the same; the other databases get {@linkplain StatementSizes#parts lists of rows}.
+ * Thread-safe.
  */
 final class RowSet<T> {
+
+  /**
+   * The result of an insert.
+   *
+   * @param count the number of new rows
+   * @param rest the rows that were left out because one of them exists. PostgreSQL skips only those
+   *     that exist, and leaves no rest
+   */
+  record Inserted<T>(int count, List<T> rest) {}
 
   private final String table;
   private final List<Column<T>> columns;
@@ -40,21 +50,22 @@ final class RowSet<T> {
     return columns;
   }
 
-  /**
-   * Returns how many rows it has inserted. If one exists, PostgreSQL inserts the others, and other
-   * databases none.
-   */
-  int insert(Handle handle, Dialect dialect, List<T> rows) {
+  /** Inserts rows in their order. */
+  Inserted<T> insert(Handle handle, Dialect dialect, List<T> rows) {
     String insert = "insert into %s (%s) %s";
-    if (rows.isEmpty()) {
-      return 0;
-    }
     if (dialect.bindsArrays()) {
-      return execute(handle, dialect, rows, insert + " on conflict do nothing");
+      return new Inserted<>(
+          executeWithArrays(handle, dialect, rows, insert + " on conflict do nothing"), List.of());
     }
-    return SqlFailures.unlessDuplicate(() -> execute(handle, dialect, rows, insert) == rows.size())
-        ? rows.size()
-        : 0;
+    int count = 0;
+    for (List<T> part : StatementSizes.parts(rows)) {
+      if (!SqlFailures.unlessDuplicate(
+          () -> executeWithRows(handle, dialect, part, insert) == part.size())) {
+        break;
+      }
+      count += part.size();
+    }
+    return new Inserted<>(count, rows.subList(count, rows.size()));
   }
 
   /**
@@ -63,18 +74,18 @@ final class RowSet<T> {
    */
   void update(
       Handle handle, Dialect dialect, List<T> rows, List<String> key, List<String> changed) {
-    if (!rows.isEmpty()) {
-      execute(handle, dialect, rows, dialect.upsert(key, changed));
+    String upsert = dialect.upsert(key, changed);
+    if (dialect.bindsArrays()) {
+      executeWithArrays(handle, dialect, rows, upsert);
+    } else {
+      StatementSizes.parts(rows).forEach(part -> executeWithRows(handle, dialect, part, upsert));
     }
   }
 
-  private int execute(Handle handle, Dialect dialect, List<T> rows, String template) {
-    return dialect.bindsArrays()
-        ? executeWithArrays(handle, dialect, rows, template)
-        : executeWithRows(handle, dialect, rows, template);
-  }
-
   private int executeWithArrays(Handle handle, Dialect dialect, List<T> rows, String template) {
+    if (rows.isEmpty()) {
+      return 0;
+    }
     String sql = withArrays.computeIfAbsent(template, missing -> sql(template, unnest(dialect)));
     return DirectBinding.execute(
         handle.createUpdate(sql),

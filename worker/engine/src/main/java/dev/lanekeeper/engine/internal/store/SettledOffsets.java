@@ -44,7 +44,7 @@ public record SettledOffsets(String consumerGroup, String topic) {
   private static final String SELECT_APPLIED =
       """
       select topic, queue_name, queue_offset
-        from inbox
+        from inbox force index (inbox_old)
        where consumer_group = :consumer_group and fate = 'applied'
          and settled_at >= :since and settled_at < :until
       """;

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jdbi.v3.core.Handle;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -166,6 +167,22 @@ class SharedTransactionTest {
         .containsExactlyInAnyOrder("2", "3");
     assertThat(fixture.query("select sum(times) from group_history")).containsExactly("8");
     assertThat(fixture.resent()).hasSize(6);
+  }
+
+  /** Except on PostgreSQL, the duplicate stops the second of three statements. */
+  @Test
+  void duplicateInTheMiddleOfALargeBatchCommitsWithIt() {
+    List<String> ids = IntStream.range(0, 130).mapToObj(id -> "" + id).toList();
+    fixture.process(unsequenced("A", "70"));
+
+    fixture.processTogether(ids.stream().map(id -> unsequenced("A", id)).toList());
+
+    assertThat(fixture.shared()).containsExactly(true);
+    assertThat(fixture.effects("A"))
+        .containsExactlyElementsOf(
+            Stream.concat(Stream.of("70"), ids.stream()).distinct().toList());
+    assertThat(fixture.query("select event_id from inbox"))
+        .containsExactlyInAnyOrderElementsOf(ids);
   }
 
   @Test

@@ -4,6 +4,7 @@ import dev.lanekeeper.common.jdbc.Rows;
 import dev.lanekeeper.engine.internal.store.Columns;
 import dev.lanekeeper.engine.internal.store.Dialect;
 import dev.lanekeeper.engine.internal.store.GroupKey;
+import dev.lanekeeper.engine.internal.store.StatementSizes;
 import java.sql.Timestamp;
 import java.time.Instant;
 import java.util.Collections;
@@ -179,6 +180,6 @@ record ExpiredGroups(String consumerGroup, Retention retention, Instant now, Ins
     return statement
         .bind("consumer_group", consumerGroup)
         .bind("topic", topic)
-        .bindList("names", names);
+        .bindList("names", StatementSizes.padded(names));
   }
 }

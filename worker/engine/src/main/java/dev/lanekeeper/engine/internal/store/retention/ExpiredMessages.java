@@ -2,6 +2,7 @@ package dev.lanekeeper.engine.internal.store.retention;
 
 import dev.lanekeeper.common.jdbc.Rows;
 import dev.lanekeeper.engine.internal.store.Dialect;
+import dev.lanekeeper.engine.internal.store.StatementSizes;
 import java.sql.Timestamp;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -138,7 +139,7 @@ final class ExpiredMessages {
       removed +=
           handle
               .createUpdate(dialect.deleteInboxRows() + STILL_EXPIRED)
-              .bindList("addresses", part)
+              .bindList("addresses", StatementSizes.padded(part))
               .bind("consumer_group", consumerGroup)
               .bind("before", Timestamp.from(before))
               .execute();
