@@ -156,7 +156,7 @@ class BatchHandlerTest {
   }
 
   @Test
-  void numberOfStatementsDoesNotDependOnTheSizeOfTheBatch() {
+  void largeBatchNeedsHardlyMoreStatementsThanASmallOne() {
     fixture.useBatchHandler((messages, handle) -> {});
     AtomicInteger statements = new AtomicInteger();
     fixture.setSqlLogger(
@@ -175,7 +175,11 @@ class BatchHandlerTest {
       counts.add(statements.get());
     }
 
-    assertThat(counts).containsOnly(counts.get(0)).allMatch(count -> count <= 6);
+    // Except on PostgreSQL, StatementSizes splits the inbox rows of the large batch in two.
+    int further = fixture.database().product() == DatabaseProduct.POSTGRESQL ? 0 : 1;
+    int ofSmall = counts.get(0);
+    assertThat(ofSmall).isLessThanOrEqualTo(6);
+    assertThat(counts).containsExactly(ofSmall, ofSmall, ofSmall + further);
   }
 
   @Test
