@@ -170,7 +170,6 @@ public final class Purge {
     }
 
     PurgeResult round(Instant now, Batches share) {
-
       if (hasBacklog) {
         start = now;
         messages.extendTo(jdbi.withHandle(handle -> inboxCutoff(handle, now)));
