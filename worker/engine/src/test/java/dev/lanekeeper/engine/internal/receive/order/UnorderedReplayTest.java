@@ -326,8 +326,13 @@ class UnorderedReplayTest {
               });
     }
 
+    /** A message that leaves the first table may only have been deferred. */
     void drain() {
-      runUntil(() -> fixture.query("select message_id from unordered_message").isEmpty());
+      runUntil(
+          () ->
+              fixture
+                  .query("select 1 from unordered_message union all select 1 from deferred_message")
+                  .isEmpty());
     }
 
     void exceedGapTimeout() {
