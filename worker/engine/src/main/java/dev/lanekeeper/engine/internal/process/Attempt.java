@@ -86,6 +86,15 @@ final class Attempt {
         || message.decoded().problem().isPresent();
   }
 
+  /**
+   * Returns whether neither the broker's lease nor a claim keeps other workers from the message.
+   */
+  boolean mayBeCalledElsewhere() {
+    return effect == null
+        && !message.isHeld()
+        && (envelope.isSuspect() || envelope.lease().isDeferred());
+  }
+
   /** Throws if the lease has ended, which can happen while the transaction waits for a lock. */
   void requireLease() {
     if (!envelope.lease().isValid()) {

@@ -7,6 +7,7 @@ import dev.lanekeeper.engine.internal.process.effect.ClaimedEffectException;
 import dev.lanekeeper.engine.internal.process.failure.RetryPolicy;
 import dev.lanekeeper.engine.internal.process.transaction.MessageTransaction;
 import dev.lanekeeper.engine.internal.store.IncomingMessage;
+import dev.lanekeeper.engine.internal.store.effect.CallClaims;
 import dev.lanekeeper.engine.internal.store.effect.Effect;
 import dev.lanekeeper.engine.internal.store.effect.EffectKey;
 import dev.lanekeeper.engine.internal.store.effect.Effects;
@@ -15,6 +16,7 @@ import dev.lanekeeper.engine.internal.store.group.GroupHistory;
 import dev.lanekeeper.engine.internal.store.held.Reason;
 import dev.lanekeeper.engine.internal.store.inbox.Attempts;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
@@ -114,6 +116,19 @@ final class AttemptRecorder {
         new Effects().find(handle, EffectKey.of(message.message())).flatMap(Effect::claimLeft);
     if (left.isPresent()) {
       throw ClaimedEffectException.busy(left.get());
+    }
+  }
+
+  /**
+   * Throws if another process has claimed the call of a message that a handler is about to get. A
+   * listener in step 1 can do so until the group is locked, so this runs in the handler's
+   * transaction.
+   */
+  static void requireUnclaimed(Handle handle, List<Attempt> batch) {
+    List<IncomingMessage> messages =
+        batch.stream().filter(Attempt::mayBeCalledElsewhere).map(Attempt::message).toList();
+    if (messages.size() <= 1 || CallClaims.hasCall(handle, batch.get(0).key().consumerGroup())) {
+      messages.forEach(message -> requireUnclaimed(handle, message));
     }
   }
 

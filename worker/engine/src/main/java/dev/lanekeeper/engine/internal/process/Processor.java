@@ -111,6 +111,7 @@ public record Processor(
           if (outcome.isEmpty()) {
             transaction.setRollbackOnly();
           } else if (outcome.get() instanceof Outcome.Applied) {
+            AttemptRecorder.requireUnclaimed(transaction.handle(), batch);
             handler.run(transaction, batch, thread);
             return Optional.of(withDuplicates(batch, outcome.get()));
           } else {

@@ -8,8 +8,11 @@ import dev.lanekeeper.api.RejectedMessageException;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.engine.NonTransactionalHandler;
 import dev.lanekeeper.engine.internal.message.RawMessage;
+import dev.lanekeeper.engine.internal.process.Envelope;
+import dev.lanekeeper.engine.internal.process.HandlerSlot;
 import dev.lanekeeper.engine.internal.process.OnExhausted;
 import dev.lanekeeper.engine.internal.process.Outcome;
+import dev.lanekeeper.engine.internal.process.WaitingMessages;
 import dev.lanekeeper.engine.internal.process.effect.OnUnknownEffect;
 import dev.lanekeeper.engine.internal.store.consumer.ConsumerRules;
 import dev.lanekeeper.engine.internal.store.consumer.Rule;
@@ -17,7 +20,9 @@ import dev.lanekeeper.engine.internal.store.group.FirstSequence;
 import dev.lanekeeper.testing.EachDatabase;
 import dev.lanekeeper.testing.ProcessingFixture;
 import dev.lanekeeper.testing.TestDelivery;
+import dev.lanekeeper.testing.TestParts;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -160,6 +165,36 @@ class ListenerTurnsTest {
       thawed.complete(true);
 
       assertThat(outcome).isInstanceOf(Outcome.TryAgain.class);
+      assertThat(fixture.runs()).isZero();
+    }
+  }
+
+  @Test
+  void transactionalHandlerSkipsNoClaimOnADeferredMessage() throws Exception {
+    CompletableFuture<Boolean> thawed = new CompletableFuture<>();
+    lastStep = message -> thawed.join();
+    try (LaneWorker frozen = new LaneWorker(fixture, 2)) {
+      frozen.receive(unsequenced("A", "1"), unsequenced("A", "2"));
+      await().until(() -> calls.size() == 1);
+      List<Envelope> deferred =
+          frozen
+              .processing
+              .waiting()
+              .next(
+                  ProcessingFixture.key("A"),
+                  new WaitingMessages.Request.Deferred(Set.of(), false),
+                  TestParts.withoutCrashes(System::nanoTime))
+              .orElseThrow()
+              .messages();
+      fixture.useTransactionalHandler();
+
+      Outcome together = fixture.processing().processor().process(deferred, HandlerSlot.NONE);
+      Outcome alone =
+          fixture.processing().processor().process(deferred.subList(0, 1), HandlerSlot.NONE);
+      thawed.complete(true);
+
+      assertThat(together).isInstanceOf(Outcome.Split.class);
+      assertThat(alone).isInstanceOf(Outcome.TryAgain.class);
       assertThat(fixture.runs()).isZero();
     }
   }

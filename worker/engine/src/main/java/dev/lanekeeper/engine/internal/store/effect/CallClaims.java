@@ -61,6 +61,13 @@ public record CallClaims(Dialect dialect, String owner) {
        fetch first 1 row only
       """;
 
+  private static final String ANY =
+      """
+      select 1 from effect
+      where consumer_group = :consumer_group and state = 'in_progress' and claimed_until > current_timestamp
+      fetch first 1 row only
+      """;
+
   private record Row(Message message, EffectState state, String owner, Duration duration) {}
 
   /** Returns the owner of calls that end with their process, unlike those to other services. */
@@ -79,8 +86,17 @@ public record CallClaims(Dialect dialect, String owner) {
 
   /** Returns whether a call has run for so long that its worker may have lost the queue. */
   public static boolean hasSlowCall(Handle handle, String consumerGroup) {
+    return exists(handle, ANY_SLOW, consumerGroup);
+  }
+
+  /** Returns whether any call may be running. */
+  public static boolean hasCall(Handle handle, String consumerGroup) {
+    return exists(handle, ANY, consumerGroup);
+  }
+
+  private static boolean exists(Handle handle, String query, String consumerGroup) {
     return handle
-        .createQuery(ANY_SLOW)
+        .createQuery(query)
         .bind("consumer_group", consumerGroup)
         .mapTo(Integer.class)
         .findOne()
