@@ -142,7 +142,7 @@ public final class ProcessingFixture implements AutoCloseable {
    *
    * @param providesTransactions whether handlers run in the transactions of a provider
    */
-  public void borrowFrom(ApplicationPool.Kind kind, boolean providesTransactions) {
+  public ApplicationPool borrowFrom(ApplicationPool.Kind kind, boolean providesTransactions) {
     ApplicationPool pool = ApplicationPool.open(kind, url, database.poolSize());
     pools.add(pool);
     try {
@@ -154,6 +154,7 @@ public final class ProcessingFixture implements AutoCloseable {
       throw new IllegalStateException(failure);
     }
     processing = wire();
+    return pool;
   }
 
   /** Returns the components of another worker process on the same database. */

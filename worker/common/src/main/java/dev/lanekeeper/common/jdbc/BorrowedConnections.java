@@ -43,20 +43,40 @@ final class BorrowedConnections implements ConnectionFactory {
 
   @Override
   public Connection openConnection() throws SQLException {
+    Optional<ConnectionKeeper> keeper = ConnectionKeeper.freeFor(this);
+    if (keeper.isPresent() && setup.isPresent() && isShared.getAsBoolean()) {
+      return keeper.get().lend(this);
+    }
     Connection connection = borrow();
     return isShared.getAsBoolean() ? prepare(connection, setup, socketTimeout) : connection;
+  }
+
+  /** Borrows a connection that is set up for several transactions. */
+  Connection openToKeep() throws SQLException {
+    return prepareWith(borrow(), setup.orElseThrow()::keep, socketTimeout);
   }
 
   /** Sets a connection up until it is closed. Closes it if that fails. */
   static Connection prepare(
       Connection connection, Optional<SessionSetup> setup, Duration socketTimeout)
       throws SQLException {
+    return prepareWith(
+        connection,
+        setup.isPresent() ? setup.get()::borrow : (unchanged, changes) -> unchanged,
+        socketTimeout);
+  }
+
+  private interface Setup {
+    Connection apply(Connection connection, ConnectionChanges changes) throws SQLException;
+  }
+
+  private static Connection prepareWith(Connection connection, Setup setup, Duration socketTimeout)
+      throws SQLException {
     ConnectionChanges changes = new ConnectionChanges(connection);
     try {
       changes.setNetworkTimeout(socketTimeout);
       changes.setAutoCommit(true);
-      return restoringOnClose(
-          setup.isPresent() ? setup.get().borrow(connection, changes) : connection, changes);
+      return restoringOnClose(setup.apply(connection, changes), changes);
     } catch (SQLException | RuntimeException failure) {
       try (connection;
           changes) {

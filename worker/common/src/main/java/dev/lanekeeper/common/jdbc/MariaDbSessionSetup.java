@@ -38,6 +38,11 @@ record MariaDbSessionSetup(SessionSettings settings) implements SessionSetup {
     return BorrowedMariaDbSession.wrap(connection, saveAndAssign, restore, changes);
   }
 
+  @Override
+  public Connection keep(Connection connection, ConnectionChanges changes) throws SQLException {
+    return LazyAutoCommit.wrap(borrow(connection, changes));
+  }
+
   /** MariaDB has had the variable's present name since version 11.1. */
   private static String isolationVariable(DatabaseMetaData server) throws SQLException {
     int version = 100 * server.getDatabaseMajorVersion() + server.getDatabaseMinorVersion();

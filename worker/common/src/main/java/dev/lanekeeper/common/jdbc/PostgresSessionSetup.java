@@ -3,10 +3,14 @@ package dev.lanekeeper.common.jdbc;
 import static dev.lanekeeper.common.jdbc.PlainStatements.execute;
 
 import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 
 /**
  * Sets up sessions of PostgreSQL. A session that is shared with other clients is changed only
@@ -26,22 +30,76 @@ final class PostgresSessionSetup implements SessionSetup {
                         %b)
       """;
 
-  private final String sessionSql;
+  /** What {@link #statements} can change in a session. */
+  private static final List<String> VARIABLES =
+      List.of(
+          "default_transaction_isolation",
+          "lock_timeout",
+          "statement_timeout",
+          "idle_in_transaction_session_timeout",
+          "timezone",
+          "search_path");
+
+  private static final String READ_SESSION =
+      "select pg_backend_pid()" + forEachVariable(", current_setting('NAME')");
+
+  /** Resets each variable first, so that one that had the server's default still follows it. */
+  private static final String RESTORE_SESSION =
+      SessionMark.OWN.postgresUnlock()
+          + forEachVariable(
+              ", case when set_config('NAME', null, false) <> ? then set_config('NAME', ?, false) end");
+
+  private final List<String> sessionSql;
   private final List<String> transactionSql;
 
   PostgresSessionSetup(SessionSettings settings) {
-    this.sessionSql = String.join("; ", statements(settings, false));
+    this.sessionSql = statements(settings, false);
     this.transactionSql = statements(settings, true);
   }
 
   @Override
   public void initialize(Connection connection) throws SQLException {
-    execute(connection, sessionSql);
+    execute(connection, String.join("; ", sessionSql));
   }
 
   @Override
   public Connection borrow(Connection connection, ConnectionChanges changes) {
     return TransactionPreamble.wrap(connection, transactionSql);
+  }
+
+  /** Changes the whole session, unless another process id than that of the login shows a pooler. */
+  @Override
+  public Connection keep(Connection connection, ConnectionChanges changes) throws SQLException {
+    List<String> previous = new ArrayList<>();
+    try (Statement statement = connection.createStatement();
+        ResultSet row = statement.executeQuery(READ_SESSION)) {
+      if (!row.next() || row.getInt(1) != PostgresStatus.processId(connection)) {
+        return borrow(connection, changes);
+      }
+      for (int i = 0; i < VARIABLES.size(); i++) {
+        previous.add(row.getString(i + 2));
+      }
+    }
+    changes.onClose(() -> restore(connection, previous));
+    PlainStatements.executeAll(connection, sessionSql);
+    return connection;
+  }
+
+  private static void restore(Connection connection, List<String> previous) throws SQLException {
+    connection.setAutoCommit(true); // A rollback would undo the statement.
+    try (PreparedStatement statement = connection.prepareStatement(RESTORE_SESSION)) {
+      for (int i = 0; i < previous.size(); i++) {
+        statement.setString(2 * i + 1, previous.get(i));
+        statement.setString(2 * i + 2, previous.get(i));
+      }
+      statement.execute();
+    }
+  }
+
+  private static String forEachVariable(String template) {
+    return VARIABLES.stream()
+        .map(name -> template.replace("NAME", name))
+        .collect(Collectors.joining());
   }
 
   private static List<String> statements(SessionSettings settings, boolean local) {

@@ -51,6 +51,10 @@ public record SessionMark(long value) {
     return "select pg_advisory_" + (isForTransaction ? "xact_" : "") + "lock_shared(" + value + ")";
   }
 
+  String postgresUnlock() {
+    return "select pg_advisory_unlock_shared(" + value + ")";
+  }
+
   /** Returns the assignment that marks a session of MariaDB or MySQL. */
   String mariaDbLock() {
     return "@lanekeeper_mark = get_lock(" + lockName("connection_id()") + ", 0)";

@@ -27,4 +27,9 @@ public sealed interface SessionSetup
    * @return the connection on which statements run with the settings
    */
   Connection borrow(Connection connection, ConnectionChanges changes) throws SQLException;
+
+  /** Does the same for several transactions. It may cost more once, and less for each of them. */
+  default Connection keep(Connection connection, ConnectionChanges changes) throws SQLException {
+    return borrow(connection, changes);
+  }
 }

@@ -1,6 +1,7 @@
 package dev.lanekeeper.program.database;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.common.jdbc.LazyAutoCommit;
 import java.sql.Connection;
 import java.sql.Driver;
 import java.sql.DriverManager;

@@ -1,5 +1,6 @@
 package dev.lanekeeper.engine.internal.consumer;
 
+import dev.lanekeeper.api.EffectHandler;
 import dev.lanekeeper.common.Listeners;
 import dev.lanekeeper.common.StallDetector;
 import dev.lanekeeper.common.jdbc.SessionMark;
@@ -146,13 +147,21 @@ public final class WorkerRuntime {
             .lanes(context.connections())
             .with(
                 context.engine().pool().share(PoolSizes.of(settings)),
-                context.definition().kind().replacesHangingCalls()),
+                context.definition().kind().replacesHangingCalls(),
+                keepsConnections(context)),
         processing,
         new CrashDetection(System::nanoTime, peers::crashed, batch),
         context.threads().handlers(settings.concurrency()),
         context.scheduler().timer(),
         System::nanoTime,
         context.onFatal());
+  }
+
+  /** A framework takes its connections itself, and an effect gives its own up during the call. */
+  private static boolean keepsConnections(ConsumerContext context) {
+    return !context.engine().host().isDedicated()
+        && context.engine().transactions().isEmpty()
+        && !(context.definition().handler() instanceof EffectHandler);
   }
 
   /** Returns the periodic tasks of all parts, in the order of their last steps. */

@@ -83,6 +83,10 @@ public final class Capacity {
   /** Waits for a connection, and counts a queued task as running. */
   void start() {
     acquireConnection();
+    dequeue();
+  }
+
+  private void dequeue() {
     change(
         () -> {
           queued--;
@@ -98,6 +102,21 @@ public final class Capacity {
           recentEnds = recentEnds() + 1;
           lastEnd = updatedAt;
         });
+  }
+
+  /** Returns whether tasks are queued, and no other consumer waits for a connection. */
+  boolean hasBacklog() {
+    synchronized (pool) {
+      return queued > 0 && pool.waiters.stream().allMatch(waiter -> equals(waiter.consumer()));
+    }
+  }
+
+  /** Ends a running task, and starts a queued one with its thread and connection. */
+  void startSuccessor() {
+    synchronized (pool) {
+      end();
+      dequeue();
+    }
   }
 
   /** Returns about how many tasks have ended within the {@link #SUPPLY_TIME}. */

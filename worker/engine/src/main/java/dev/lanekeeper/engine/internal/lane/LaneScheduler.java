@@ -70,8 +70,7 @@ public final class LaneScheduler {
     this.capacity =
         new Capacity(
             threads.getMaximumPoolSize(), settings.connections(), settings.budget(), nanoTime);
-    this.workerPool =
-        new WorkerPool(threads, capacity, settings.replacesHangingCalls(), nanoTime, onFatal);
+    this.workerPool = new WorkerPool(threads, capacity, settings, nanoTime, onFatal);
     this.lanes =
         new Lanes(
             capacity, settings.deferAfter().orElse(Duration.ZERO), this::scheduleTurn, nanoTime);

@@ -16,6 +16,7 @@ import java.util.OptionalDouble;
  * @param budget the further limit for connections that this worker shares with other consumers
  * @param replacesHangingCalls whether a call that has timed out stops counting toward the
  *     concurrency
+ * @param keepsConnections whether consecutive attempts use the same borrowed connection
  */
 public record LaneSettings(
     int connections,
@@ -23,15 +24,17 @@ public record LaneSettings(
     int maxDeferred,
     OptionalDouble maxRate,
     Capacity.Share budget,
-    boolean replacesHangingCalls) {
+    boolean replacesHangingCalls,
+    boolean keepsConnections) {
 
   /** Creates the settings of a worker that has its pool to itself. */
   public LaneSettings(
       int connections, Optional<Duration> deferAfter, int maxDeferred, OptionalDouble maxRate) {
-    this(connections, deferAfter, maxDeferred, maxRate, Capacity.Share.unlimited(), true);
+    this(connections, deferAfter, maxDeferred, maxRate, Capacity.Share.unlimited(), true, false);
   }
 
-  public LaneSettings with(Capacity.Share shared, boolean replacesCalls) {
-    return new LaneSettings(connections, deferAfter, maxDeferred, maxRate, shared, replacesCalls);
+  public LaneSettings with(Capacity.Share shared, boolean replacesCalls, boolean keeps) {
+    return new LaneSettings(
+        connections, deferAfter, maxDeferred, maxRate, shared, replacesCalls, keeps);
   }
 }

@@ -1,5 +1,6 @@
 package dev.lanekeeper.engine.internal.lane;
 
+import dev.lanekeeper.common.jdbc.ConnectionKeeper;
 import dev.lanekeeper.engine.internal.process.HandlerSlot;
 import dev.lanekeeper.engine.internal.process.Outcome;
 import dev.lanekeeper.engine.internal.process.failure.AbandonedAttemptError;
@@ -19,7 +20,7 @@ final class WorkerPool {
   private final ThreadPoolExecutor threads;
 
   private final Capacity capacity;
-  private final boolean replacesHangingCalls;
+  private final LaneSettings settings;
   private final LongSupplier nanoTime;
   private final Consumer<Throwable> onFatal;
 
@@ -32,13 +33,13 @@ final class WorkerPool {
   WorkerPool(
       ThreadPoolExecutor threads,
       Capacity capacity,
-      boolean replacesHangingCalls,
+      LaneSettings settings,
       LongSupplier nanoTime,
       Consumer<Throwable> onFatal) {
     this.threads = threads;
 
     this.capacity = capacity;
-    this.replacesHangingCalls = replacesHangingCalls;
+    this.settings = settings;
     this.nanoTime = nanoTime;
     this.onFatal = onFatal;
   }
@@ -46,20 +47,49 @@ final class WorkerPool {
   /** Runs a task as soon as a thread and a connection are free. */
   void execute(Consumer<Slot> task) {
     capacity.enqueue();
-    threads.execute(
-        () -> {
-          capacity.start();
-          Slot slot = new Slot();
-          try {
-            task.accept(slot);
-            slot.free();
-          } catch (AbandonedAttemptError returnedLate) {
-            resize(-1);
-          } catch (Throwable failure) {
-            slot.free();
-            onFatal.accept(failure);
-          }
-        });
+    threads.execute(new Job(task));
+  }
+
+  private final class Job implements Runnable {
+    private final Consumer<Slot> task;
+    private Slot slot = new Slot();
+
+    Job(Consumer<Slot> task) {
+      this.task = task;
+    }
+
+    @Override
+    public void run() {
+      capacity.start();
+      try {
+        if (settings.keepsConnections() && capacity.hasBacklog()) {
+          runWithSuccessors();
+        } else {
+          task.accept(slot);
+        }
+        slot.free();
+      } catch (AbandonedAttemptError returnedLate) {
+        resize(-1);
+      } catch (Throwable failure) {
+        slot.free();
+        onFatal.accept(failure);
+      }
+    }
+
+    /** Passes the connection, together with its permit, to the tasks that are waiting. */
+    private void runWithSuccessors() {
+      try (ConnectionKeeper keeper = ConnectionKeeper.open()) {
+        task.accept(slot);
+        while (keeper.canContinue()
+            && capacity.hasBacklog()
+            && !Thread.currentThread().isInterrupted()
+            && threads.getQueue().poll() instanceof Job next) {
+          capacity.startSuccessor();
+          slot = next.slot;
+          next.task.accept(slot);
+        }
+      }
+    }
   }
 
   private synchronized void resize(int change) {
@@ -98,6 +128,7 @@ final class WorkerPool {
 
     @Override
     public void releaseConnection() {
+      ConnectionKeeper.giveBack();
       hasConnection = false;
       capacity.releaseConnection();
     }
@@ -112,7 +143,7 @@ final class WorkerPool {
 
     @Override
     public boolean abandon(Supplier<Outcome> ending) {
-      if (!replacesHangingCalls) {
+      if (!settings.replacesHangingCalls()) {
         return false;
       }
       abandoned = true;

@@ -49,8 +49,8 @@ final class LaneWorker implements AutoCloseable {
     lanes =
         new LaneScheduler(
             ProcessingFixture.CONSUMER_GROUP,
-            new LaneSettings(
-                connections, Optional.of(Duration.ofMillis(50)), MAX_DEFERRED, maxRate),
+            new LaneSettings(connections, Optional.of(Duration.ofMillis(50)), MAX_DEFERRED, maxRate)
+                .with(Capacity.Share.unlimited(), true, true),
             processing,
             TestParts.withoutCrashes(System::nanoTime),
             threads,

@@ -1,8 +1,7 @@
-package dev.lanekeeper.program.database;
+package dev.lanekeeper.common.jdbc;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.lanekeeper.common.jdbc.Proxies;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.sql.Connection;
@@ -13,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * Turns auto-commit back on only when the connection is next used outside a transaction. On MariaDB
  * and MySQL each change is a round trip, so consecutive transactions save two. Not thread-safe.
  */
-final class LazyAutoCommit implements InvocationHandler {
+public final class LazyAutoCommit implements InvocationHandler {
 
   /** The methods that a pool calls between two uses, and that open no transaction. */
   private static final Set<String> WITHOUT_STATEMENT =
@@ -36,7 +35,7 @@ final class LazyAutoCommit implements InvocationHandler {
     this.connection = connection;
   }
 
-  static Connection wrap(Connection connection) {
+  public static Connection wrap(Connection connection) {
     return Proxies.proxy(Connection.class, new LazyAutoCommit(connection));
   }
 
