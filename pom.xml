@@ -4,7 +4,7 @@
 
   <groupId>dev.lanekeeper</groupId>
   <artifactId>lanekeeper-parent</artifactId>
-  <version>0.5.0</version>
+  <version>0.6.0</version>
   <packaging>pom</packaging>
   <name>Lanekeeper</name>
   <description>Every event of an order applied once and in order, over RocketMQ 5 FIFO topics.</description>
@@ -54,6 +54,7 @@
     <test.tags>!ci &amp; !long</test.tags>
     <it.tags>basic</it.tags>
     <shade.skip>false</shade.skip>
+    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
 
     <rocketmq.client.version>5.2.2</rocketmq.client.version>
     <!-- The version that rocketmq-spring 2.3 brings, so that an application keeps its own. -->
@@ -88,6 +89,11 @@
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.6.6</logback.version>
     <jspecify.version>1.0.1</jspecify.version>
+    <programs.commons-lang3.version>3.22.0</programs.commons-lang3.version>
+    <programs.commons-validator.version>1.11.0</programs.commons-validator.version>
+    <programs.commons-codec.version>1.23.0</programs.commons-codec.version>
+    <programs.guava.version>33.8.0-jre</programs.guava.version>
+    <programs.fastjson2.version>2.0.66</programs.fastjson2.version>
 
     <junit.version>6.1.3</junit.version>
     <json-schema-validator.version>3.0.9</json-schema-validator.version>
@@ -108,6 +114,11 @@
     <error-prone.version>2.42.0</error-prone.version>
     <google-java-format.version>1.28.0</google-java-format.version>
     <nullaway.version>0.14.3</nullaway.version>
+
+    <!-- Our records carry bodies as arrays, SQL stands in constants, and enums hold unmodifiable lists and index compact tables. -->
+    <error-prone.off>-Xep:ArrayRecordComponent:OFF -Xep:InlineFormatString:OFF -Xep:ImmutableEnumChecker:OFF -Xep:EnumOrdinal:OFF -Xep:StringSplitter:OFF -Xep:StringConcatToTextBlock:OFF</error-prone.off>
+    <lint.fails>true</lint.fails>
+    <lint.of-newer-jdks />
   </properties>
 
   <dependencyManagement>
@@ -239,6 +250,13 @@
         <groupId>org.postgresql</groupId>
         <artifactId>postgresql</artifactId>
         <version>${postgresql.version}</version>
+        <exclusions>
+          <!-- Annotations that are never loaded. -->
+          <exclusion>
+            <groupId>org.checkerframework</groupId>
+            <artifactId>checker-qual</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>org.mariadb.jdbc</groupId>
@@ -483,12 +501,15 @@
     </profile>
     <!-- Spotless requires a newer formatter on newer JDKs. Both versions format this code identically. -->
     <profile>
-      <id>formatter-of-newer-jdks</id>
+      <id>newer-jdks</id>
       <activation>
         <jdk>[21,)</jdk>
       </activation>
       <properties>
         <google-java-format.version>1.30.0</google-java-format.version>
+        <!-- A later compiler may know further warnings. -->
+        <lint.fails>false</lint.fails>
+        <lint.of-newer-jdks>,-this-escape</lint.of-newer-jdks>
       </properties>
     </profile>
     <!-- -Dquick builds the jars without tests, linters, Javadoc and bills of materials. -->
@@ -582,12 +603,13 @@
               <groupId>org.apache.maven.plugins</groupId>
               <artifactId>maven-compiler-plugin</artifactId>
               <configuration>
+                <failOnWarning>${lint.fails}</failOnWarning>
                 <compilerArgs>
-                  <arg>-Xlint:all,-processing,-serial,-options</arg>
+                  <arg>-Xlint:all,-processing,-serial,-options,-classfile,-try${lint.of-newer-jdks}</arg>
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
                   <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                  <arg>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepExcludedPaths:.*/target/generated-.*</arg>
+                  <arg>-Xplugin:ErrorProne ${error-prone.off} -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepExcludedPaths:.*/target/generated-.*</arg>
                 </compilerArgs>
                 <annotationProcessorPaths>
                   <path>
@@ -765,9 +787,67 @@
                   <exclude>META-INF/*.DSA</exclude>
                   <exclude>META-INF/*.RSA</exclude>
                   <exclude>META-INF/MANIFEST.MF</exclude>
+                  <exclude>META-INF/DEPENDENCIES</exclude>
+                  <exclude>META-INF/proguard/**</exclude>
+                </excludes>
+              </filter>
+              <!-- rocketmq-logback-classic carries the same classes. -->
+              <filter>
+                <artifact>io.github.aliyunmq:rocketmq-slf4j-api</artifact>
+                <excludes>
+                  <exclude>org/apache/rocketmq/logging/**</exclude>
+                </excludes>
+              </filter>
+              <!-- The files of hidden copies would replace those of our own versions. SECURITY.md lists these copies. -->
+              <filter>
+                <artifact>io.github.aliyunmq:*</artifact>
+                <excludes>
+                  <exclude>META-INF/maven/ch.qos.logback/**</exclude>
+                  <exclude>META-INF/maven/org.slf4j/**</exclude>
+                </excludes>
+              </filter>
+              <filter>
+                <artifact>org.apache.rocketmq:rocketmq-client-java</artifact>
+                <excludes>
+                  <exclude>META-INF/maven/ch.qos.logback/**</exclude>
+                  <exclude>META-INF/maven/com.google.guava/**</exclude>
+                  <exclude>META-INF/maven/jakarta.annotation/**</exclude>
+                  <exclude>META-INF/maven/org.apache.commons/**</exclude>
+                  <exclude>META-INF/maven/org.jctools/**</exclude>
+                  <exclude>META-INF/maven/org.slf4j/**</exclude>
                 </excludes>
               </filter>
             </filters>
+            <transformers>
+              <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
+              <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                <resource>COPYRIGHT.txt</resource>
+              </transformer>
+              <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                <resource>LICENSE.txt</resource>
+              </transformer>
+              <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                <resource>META-INF/LICENSE</resource>
+              </transformer>
+              <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                <resource>META-INF/LICENSE.md</resource>
+              </transformer>
+              <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                <resource>META-INF/LICENSE.txt</resource>
+              </transformer>
+              <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                <resource>META-INF/NOTICE</resource>
+              </transformer>
+              <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                <resource>META-INF/NOTICE.md</resource>
+              </transformer>
+              <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                <resource>META-INF/NOTICE.txt</resource>
+              </transformer>
+              <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                <resource>META-INF/io.netty.versions.properties</resource>
+              </transformer>
+            </transformers>
           </configuration>
         </plugin>
         <plugin>

@@ -62,7 +62,7 @@ services:
   proxy:
     image: apache/rocketmq:5.5.0
     command: [sh, mqproxy, -n, "namesrv:9876"]
-    environment: {JAVA_OPT_EXT: -Xms256m -Xmx512m}
+    environment: {JAVA_OPT_EXT: -Xms256m -Xmx512m -Xmn128m}
     ports: ["127.0.0.1:8081:8081"]
     healthcheck:
       test: [CMD, bash, -c, "</dev/tcp/127.0.0.1/8081"]

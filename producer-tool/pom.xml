@@ -4,7 +4,7 @@
   <parent>
     <groupId>dev.lanekeeper</groupId>
     <artifactId>lanekeeper-parent</artifactId>
-    <version>0.5.0</version>
+    <version>0.6.0</version>
   </parent>
   <artifactId>lanekeeper-producer-tool</artifactId>
   <name>Lanekeeper producer tool</name>
@@ -15,6 +15,37 @@
     <!-- The jar contains its dependencies. -->
     <published.dependencies>remove</published.dependencies>
   </properties>
+
+  <!-- The classic client names older versions. The libraries leave this choice to the application. -->
+  <dependencyManagement>
+    <dependencies>
+      <dependency>
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-lang3</artifactId>
+        <version>${programs.commons-lang3.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>commons-validator</groupId>
+        <artifactId>commons-validator</artifactId>
+        <version>${programs.commons-validator.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>commons-codec</groupId>
+        <artifactId>commons-codec</artifactId>
+        <version>${programs.commons-codec.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.google.guava</groupId>
+        <artifactId>guava</artifactId>
+        <version>${programs.guava.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.alibaba.fastjson2</groupId>
+        <artifactId>fastjson2</artifactId>
+        <version>${programs.fastjson2.version}</version>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
 
   <dependencies>
     <dependency>
@@ -33,19 +64,6 @@
     <dependency>
       <groupId>dev.lanekeeper</groupId>
       <artifactId>lanekeeper-pull</artifactId>
-      <scope>runtime</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>io.netty</groupId>
-          <artifactId>netty-all</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <!-- Replaces the classic client's old netty-all with the parts that it uses. -->
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-handler-proxy</artifactId>
-      <version>${netty.version}</version>
       <scope>runtime</scope>
     </dependency>
     <dependency>
@@ -108,7 +126,7 @@
               <goal>shade</goal>
             </goals>
             <configuration>
-              <filters>
+              <filters combine.children="append">
                 <!-- The client relocates its copy of the OpenTelemetry SDK, except for these classes. -->
                 <filter>
                   <artifact>org.apache.rocketmq:rocketmq-client-java</artifact>
@@ -117,8 +135,7 @@
                   </excludes>
                 </filter>
               </filters>
-              <transformers>
-                <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
+              <transformers combine.children="append">
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
                   <mainClass>dev.lanekeeper.producer.cli.ProducerTool</mainClass>
                   <manifestEntries>

@@ -4,7 +4,7 @@
   <parent>
     <groupId>dev.lanekeeper</groupId>
     <artifactId>lanekeeper-parent</artifactId>
-    <version>0.5.0</version>
+    <version>0.6.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>lanekeeper-local-broker</artifactId>
@@ -143,18 +143,10 @@
             <configuration>
               <finalName>local-broker</finalName>
               <filters combine.children="append">
-                <!-- rocketmq-logback-classic carries the same classes. -->
-                <filter>
-                  <artifact>io.github.aliyunmq:rocketmq-slf4j-api</artifact>
-                  <excludes>
-                    <exclude>org/apache/rocketmq/logging/**</exclude>
-                  </excludes>
-                </filter>
                 <filter>
                   <artifact>*:*</artifact>
                   <excludes>
                     <exclude>LICENSE</exclude>
-                    <exclude>META-INF/DEPENDENCIES</exclude>
                     <exclude>META-INF/license/**</exclude>
                     <exclude>META-INF/maven/**</exclude>
                     <exclude>META-INF/versions/9/OSGI-INF/**</exclude>
@@ -162,15 +154,7 @@
                   </excludes>
                 </filter>
               </filters>
-              <transformers>
-                <transformer implementation="org.apache.maven.plugins.shade.resource.ApacheLicenseResourceTransformer"/>
-                <transformer implementation="org.apache.maven.plugins.shade.resource.ApacheNoticeResourceTransformer">
-                  <addHeader>false</addHeader>
-                </transformer>
-                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
-                  <resource>META-INF/io.netty.versions.properties</resource>
-                </transformer>
-                <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
+              <transformers combine.children="append">
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
                   <mainClass>dev.lanekeeper.localbroker.LocalBroker</mainClass>
                   <manifestEntries>

@@ -24,6 +24,7 @@ final class Manual {
     }
   }
 
+  @SuppressWarnings("StreamResourceLeak") // Closing the result closes its parts.
   private static Stream<Path> pages() throws IOException {
     Stream<Path> runbooks =
         Files.find(

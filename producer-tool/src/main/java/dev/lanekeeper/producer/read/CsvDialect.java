@@ -64,6 +64,7 @@ record CsvDialect(int linesAbove, char separator, boolean spaced, boolean quotin
     return bestMatch; // No valid header. CsvRowParser later reports the missing columns.
   }
 
+  @SuppressWarnings("removal") // A line above the header may have any quotes.
   private static List<String> split(String line, char separator, boolean quoting) {
     try {
       return line.isEmpty()

@@ -137,7 +137,7 @@ final class StrictReader extends Reader {
 
   private void fill() throws IOException {
     bytes.compact();
-    int read = in.read(bytes.array(), bytes.position(), bytes.remaining());
+    int read = in.read(bytes.array(), bytes.arrayOffset() + bytes.position(), bytes.remaining());
     if (read < 0) {
       ended = true;
     } else {

@@ -83,7 +83,7 @@ class SendTracerTest {
   @Test
   void withoutTracingTheMessageIsSentAsItIs() throws IOException {
     EventMessage message = message();
-    new SendTracer(MessageSpans.OFF, "ledger").trace(message, this::stored);
+    var unused = new SendTracer(MessageSpans.OFF, "ledger").trace(message, this::stored);
     assertThat(sent).containsExactly(message);
     assertThat(exporter.getFinishedSpanItems()).isEmpty();
   }
@@ -104,8 +104,10 @@ class SendTracerTest {
 
   @Test
   void failureIsRecordedInTheSpan() throws IOException {
-    traced.trace(
-        message(), refused -> CompletableFuture.failedFuture(new IllegalStateException("away")));
+    var unused =
+        traced.trace(
+            message(),
+            refused -> CompletableFuture.failedFuture(new IllegalStateException("away")));
     assertThat(only().getStatus().getStatusCode()).isEqualTo(StatusCode.ERROR);
     assertThat(attribute(only(), "error.type")).isEqualTo("java.lang.IllegalStateException");
   }

@@ -46,8 +46,10 @@ class SentAttributesTest {
             Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {Producer.class}, keepingTheMessage);
 
-    new RocketMqSender(ClientServiceProvider.loadService(), producer, "ledger", MessageSpans.OFF)
-        .send(message);
+    var unused =
+        new RocketMqSender(
+                ClientServiceProvider.loadService(), producer, "ledger", MessageSpans.OFF)
+            .send(message);
   }
 
   @Test

@@ -122,7 +122,7 @@ class GenericDataTest {
             messages(
                 FieldMapping.of("x", "id", Optional.empty(), "t"), write("l.csv", rows.toString())))
         .extracting(EventMessage::messageGroup)
-        .containsOnlyElementsOf(values);
+        .hasSameElementsAs(values);
   }
 
   @Test

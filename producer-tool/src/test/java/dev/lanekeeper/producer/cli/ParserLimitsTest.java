@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Input beyond a limit of the parsers is bad input, never a crash. */
+@Tag("ci")
 class ParserLimitsTest {
   private static final String FIELDS = "--group-field=g --id-field=id --type=t";
   private static final int TOO_LONG = 8_500_000;

@@ -15,6 +15,7 @@ public record Listeners<L>(List<L> all) {
   private static final Logger log = LoggerFactory.getLogger(Listeners.class);
 
   @SafeVarargs
+  @SuppressWarnings("varargs") // The array is only copied.
   public static <L> Listeners<L> of(L... all) {
     return new Listeners<>(List.of(all));
   }

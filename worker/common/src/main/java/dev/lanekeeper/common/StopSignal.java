@@ -1,10 +1,10 @@
 package dev.lanekeeper.common;
 
+import java.lang.reflect.Proxy;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import sun.misc.Signal;
 
 /**
  * A request to stop, from SIGTERM, SIGINT or the program itself. A second signal ends the process
@@ -21,20 +21,44 @@ public final class StopSignal {
 
   /** Installs the handlers for SIGTERM and SIGINT. */
   public void install() {
-    Signal.handle(new Signal("TERM"), this::signal);
-    Signal.handle(new Signal("INT"), this::signal);
+    handle("TERM", 15);
+    handle("INT", 2);
   }
 
-  private synchronized void signal(Signal signal) {
+  /** Uses reflection, because the compiler's warning about these classes cannot be suppressed. */
+  private void handle(String name, int number) {
+    try {
+      Class<?> signal = Class.forName("sun.misc.Signal");
+      Class<?> handler = Class.forName("sun.misc.SignalHandler");
+      Object action =
+          Proxy.newProxyInstance(
+              handler.getClassLoader(),
+              new Class<?>[] {handler},
+              (proxy, method, arguments) -> {
+                if (method.getDeclaringClass() == Object.class) {
+                  return method.invoke(this, arguments);
+                }
+                signal(name, number);
+                return null;
+              });
+      signal
+          .getMethod("handle", signal, handler)
+          .invoke(null, signal.getConstructor(String.class).newInstance(name), action);
+    } catch (ReflectiveOperationException failure) {
+      throw new IllegalStateException("this JVM cannot handle SIG" + name, failure);
+    }
+  }
+
+  private synchronized void signal(String name, int number) {
     if (signalled) {
       try {
         log.warn("second signal: stopping immediately; unfinished work is interrupted");
       } finally {
-        Runtime.getRuntime().halt(SIGNAL_EXIT_CODE_BASE + signal.getNumber());
+        Runtime.getRuntime().halt(SIGNAL_EXIT_CODE_BASE + number);
       }
     }
     signalled = true;
-    stopAfter(() -> log.info("SIG{}: finishing the current work, then stopping", signal.getName()));
+    stopAfter(() -> log.info("SIG{}: finishing the current work, then stopping", name));
   }
 
   /** Requests the stop even if logging fails, as it does without memory or a class. */

@@ -32,6 +32,7 @@ public final class LedgerRecordParser {
    * spaces that must be removed. The id is then parsed by its {@link FallbackRule}, and the user
    * gets a note about it.
    */
+  @SuppressWarnings("StaticAssignmentOfThrowable")
   private static final FieldException USE_FALLBACK = new FieldException("a formula");
 
   private final ValueRules rules;

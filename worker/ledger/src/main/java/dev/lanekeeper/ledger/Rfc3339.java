@@ -27,9 +27,9 @@ final class Rfc3339 {
     boolean fraction = text.startsWith(".", dot);
     int end = fraction ? Digits.end(text, dot + 1) : dot;
     return (!fraction || end > dot + 1)
-        && (matchesTemplate(text, end, "Z") && end + 1 == text.length()
-            || matchesTemplate(text, end, OFFSET_TEMPLATE)
-                && end + OFFSET_TEMPLATE.length() == text.length());
+        && ((matchesTemplate(text, end, "Z") && end + 1 == text.length())
+            || (matchesTemplate(text, end, OFFSET_TEMPLATE)
+                && end + OFFSET_TEMPLATE.length() == text.length()));
   }
 
   /**

@@ -21,6 +21,7 @@ import dev.lanekeeper.worker.operate.outbox.OutboxResync.Step;
 import dev.lanekeeper.worker.operate.outbox.TopicScanner.BrokerScan;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -113,7 +114,8 @@ final class ResyncOutbox extends ProgramCommand {
     if (!dryRun) {
       resync.requireStoppedRelay();
     }
-    Plan plan = resync.plan(requireNonNull(since).before(ZonedDateTime.now()));
+    Plan plan =
+        resync.plan(requireNonNull(since).before(ZonedDateTime.now(ZoneId.systemDefault())));
     print(plan);
     if (dryRun) {
       return;

@@ -21,7 +21,7 @@ final class Routes implements AutoCloseable {
   /**
    * @param queries runs the queries that are slow on large databases
    * @param background submits redrives and replays; empty if the console is read-only
-   * @param statuses supplies the statuses of all visible consumer groups
+   * @param consumers supplies the statuses of all visible consumer groups
    */
   Routes(
       ConsoleSettings settings,

@@ -24,9 +24,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Resolves incidents by running the exact commands of the runbooks. */
+@Tag("ci")
 class IncidentsTest {
   private static final Map<String, String> VALUES = Map.of("GROUP", "A");
 

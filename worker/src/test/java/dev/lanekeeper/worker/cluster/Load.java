@@ -50,11 +50,12 @@ final class Load implements AutoCloseable {
     long millis = interval.toMillis();
     for (Group group : groups) {
       confirmed.put(group, 0);
-      threads.scheduleWithFixedDelay(
-          () -> sendNext(group),
-          millis * confirmed.size() / groups.size(),
-          millis,
-          TimeUnit.MILLISECONDS);
+      var unused =
+          threads.scheduleWithFixedDelay(
+              () -> sendNext(group),
+              millis * confirmed.size() / groups.size(),
+              millis,
+              TimeUnit.MILLISECONDS);
     }
   }
 

@@ -36,6 +36,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,6 +46,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Commands and the console on a consumer group with two topics. Both have a parked group {@code
  * both}, and each has one of its own.
  */
+@Tag("ci")
 class SeveralTopicsTest {
   private static final String TOKEN = "correct-horse-battery-staple";
 

@@ -31,7 +31,7 @@ class KilledWorkerIT {
   private static final int OPERATIONS = 12;
 
   /** Test brokers expire a killed push client after 20 s, production brokers after 120 s. */
-  private static final Duration COMPLETION_TIMEOUT = Duration.ofSeconds(240);
+  private static final Duration COMPLETION_TIMEOUT = Duration.ofMinutes(4);
 
   private static final String SHARED = "lanekeeper_shared_transactions_total{result=\"committed\"}";
 

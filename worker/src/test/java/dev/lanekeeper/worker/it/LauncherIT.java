@@ -73,7 +73,9 @@ class LauncherIT {
         .count();
   }
 
-  private static Stream<Path> archives(Path folder) throws IOException {
-    return Files.list(folder).filter(file -> file.toString().endsWith(".jsa"));
+  private static List<Path> archives(Path folder) throws IOException {
+    try (Stream<Path> files = Files.list(folder)) {
+      return files.filter(file -> file.toString().endsWith(".jsa")).toList();
+    }
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.engine.internal.store.inbox.Fate;
 import dev.lanekeeper.testing.BrokerExtension;
+import dev.lanekeeper.testing.ContainerTestBroker;
 import dev.lanekeeper.testing.JavaProcess;
 import dev.lanekeeper.testing.LedgerDatabase;
 import dev.lanekeeper.testing.Programs;
@@ -17,12 +18,14 @@ import java.util.Map;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.testcontainers.DockerClientFactory;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -42,10 +45,16 @@ class LedgerEndToEndIT {
   void packagedProgramsApplyALedgerInAnyLocale(
       String mode, DatabaseProduct product, String variable, String locale, TestBroker broker)
       throws InterruptedException {
+    applyTwice(mode, product, Map.of(variable, locale), broker);
+  }
+
+  private void applyTwice(
+      String mode, DatabaseProduct product, Map<String, String> variables, TestBroker broker)
+      throws InterruptedException {
     String name = ("main-" + mode + "-" + product).toLowerCase(Locale.ROOT);
     broker.createTopic(name, 8);
     broker.createGroup(name, true);
-    Programs programs = new Programs(folder, broker, name, name).with(Map.of(variable, locale));
+    Programs programs = new Programs(folder, broker, name, name).with(variables);
     LedgerDatabase database = new LedgerDatabase(product, folder);
     TestLedger ledger = TestLedger.interleaved(20, 12, 1).withSuffix("-caf\u00e9-\u4e2d");
 
@@ -69,6 +78,20 @@ class LedgerEndToEndIT {
     assertThat(second.path("duplicate").asInt()).isEqualTo(ledger.size());
     assertThat(database.balances()).isEqualTo(ledger.balances());
     assertThat(database.applied()).isEqualTo(ledger.size());
+  }
+
+  @Tag("basic")
+  @Test
+  @EnabledIf(value = "hasDocker", disabledReason = "no Docker engine")
+  void packagedProgramsApplyALedgerOnApachesImage() throws InterruptedException {
+    try (TestBroker image = ContainerTestBroker.start()) {
+      applyTwice("simple", DatabaseProduct.H2, Map.of(), image);
+      applyTwice("push", DatabaseProduct.POSTGRESQL, Map.of(), image);
+    }
+  }
+
+  static boolean hasDocker() {
+    return DockerClientFactory.instance().isDockerAvailable();
   }
 
   @Test

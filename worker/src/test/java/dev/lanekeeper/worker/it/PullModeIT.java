@@ -31,6 +31,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -158,7 +159,7 @@ class PullModeIT {
       producer.send("paid", "b a ", "{}");
       producer.send("", "", "compressed ".repeat(1000));
     }
-    Map<String, List<RecordedMessage>> received = new ConcurrentHashMap<>();
+    Map<String, List<RecordedMessage>> received = new HashMap<>();
     Lanekeeper.Builder builder =
         library()
             .broker(

@@ -2,9 +2,14 @@ package dev.lanekeeper.worker.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lanekeeper.testing.Checkout;
 import dev.lanekeeper.testing.Jars;
+import java.io.IOException;
+import java.lang.module.ModuleDescriptor.Version;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Properties;
+import java.util.jar.JarFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import tools.jackson.databind.JsonNode;
@@ -12,6 +17,36 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Tests the software bill of materials that is built with the jar. */
 class SbomIT {
+  @Test
+  void bothProgramsHaveTheUpdatedLibraries() throws IOException {
+    for (Path program : List.of(Jars.worker(), Jars.producerTool())) {
+      try (JarFile jar = new JarFile(program.toFile())) {
+        Properties lang = new Properties();
+        lang.load(
+            jar.getInputStream(
+                jar.getEntry("META-INF/maven/org.apache.commons/commons-lang3/pom.properties")));
+
+        assertThat(Version.parse(lang.getProperty("version")))
+            .as("%s", program)
+            .isGreaterThanOrEqualTo(Version.parse("3.18.0"));
+        assertThat(jar.stream())
+            .noneMatch(entry -> entry.getName().startsWith("org/apache/commons/beanutils/"));
+      }
+    }
+  }
+
+  @Test
+  void securityPageNamesTheHiddenNetty() throws IOException {
+    try (JarFile jar = new JarFile(Jars.worker().toFile())) {
+      Properties netty = new Properties();
+      netty.load(jar.getInputStream(jar.getEntry("META-INF/io.netty.versions.properties")));
+      String hidden = netty.getProperty("netty-transport-native-epoll.version");
+
+      assertThat(Checkout.ROOT.resolve("SECURITY.md"))
+          .content()
+          .contains("Netty " + hidden.replace(".Final", ""));
+    }
+  }
 
   @Test
   @DisabledIfSystemProperty(

@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.apache.rocketmq.common.message.Message;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -54,7 +53,6 @@ class SwitchIT {
     broker.createGroup(topic, false);
   }
 
-  @Tag("basic")
   @Test
   void eachShapeWritesTheSameRowsAsUnderRocketMqSpring() throws Exception {
     for (String shape : Stream.concat(SHAPES.stream(), Stream.of("disabled", "two")).toList()) {

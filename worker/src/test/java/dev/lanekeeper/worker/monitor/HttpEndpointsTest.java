@@ -29,6 +29,7 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -155,7 +156,7 @@ class HttpEndpointsTest {
     List<Socket> slow = new ArrayList<>();
     try {
       for (int i = 0; i < 8; i++) {
-        Socket socket = new Socket("127.0.0.1", endpoints.port());
+        Socket socket = new Socket(InetAddress.getLoopbackAddress(), endpoints.port());
         slow.add(socket);
         socket.getOutputStream().write("GET /livez HTTP/1.1\r\nHost: a".getBytes(UTF_8));
         socket.getOutputStream().flush();

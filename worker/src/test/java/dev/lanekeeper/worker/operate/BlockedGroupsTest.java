@@ -27,12 +27,14 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 
 /** Tests grouping blocked groups by cause and changing them in bulk. */
 @ParameterizedClass
 @UsualDatabases
+@Tag("ci")
 class BlockedGroupsTest {
   private static final Operator OPERATOR = new Operator("ada", "because of a test");
   private static final EnumSet<GroupState> BLOCKED_STATES =

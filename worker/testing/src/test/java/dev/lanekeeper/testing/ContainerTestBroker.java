@@ -15,15 +15,19 @@ import org.testcontainers.images.builder.Transferable;
 import org.testcontainers.utility.DockerImageName;
 
 /**
- * Runs NameServer, broker and proxy from the official image in one container. The proxy advertises
- * its own address and port, so the container port must equal the host port.
+ * Runs NameServer, broker and proxy from the official image in one container, as three processes
+ * (CLUSTER mode). The proxy advertises its own address and port, so the container port must equal
+ * the host port.
  */
-final class ContainerTestBroker implements TestBroker {
+public final class ContainerTestBroker implements TestBroker {
   private static final String START =
       """
       sh mqnamesrv &
       until (</dev/tcp/127.0.0.1/9876) 2>/dev/null; do sleep 1; done
-      exec sh mqproxy -n 127.0.0.1:9876 -pm local -bc /tmp/broker.conf -pc /tmp/rmq-proxy.json
+      sh mqbroker -n 127.0.0.1:9876 -c /tmp/broker.conf &
+      until sh mqadmin updateSubGroup -n 127.0.0.1:9876 -c DefaultCluster -g CID_DefaultHeartBeatSyncerTopic -d true | grep success
+      do sleep 1; done
+      exec sh mqproxy -n 127.0.0.1:9876 -pm cluster -pc /tmp/rmq-proxy.json
       """;
 
   private static final String BROKER =
@@ -34,7 +38,7 @@ final class ContainerTestBroker implements TestBroker {
       brokerIP1=127.0.0.1
       autoCreateTopicEnable=false
       autoCreateSubscriptionGroup=false
-      channelExpiredTimeout=20000
+      diskMaxUsedSpaceRatio=95
       """;
 
   private final GenericContainer<?> container;
@@ -45,13 +49,13 @@ final class ContainerTestBroker implements TestBroker {
     this.port = port;
   }
 
-  static ContainerTestBroker start() {
+  public static ContainerTestBroker start() {
     int port = Tool.freePort();
     String image = requireNonNull(System.getProperty("lanekeeper.image.rocketmq"));
     String proxy =
         "{\"rocketMQClusterName\":\"DefaultCluster\",\"grpcServerPort\":"
             + port
-            + ",\"localServeAddr\":\"127.0.0.1\"}";
+            + ",\"channelExpiredTimeout\":20000,\"localServeAddr\":\"127.0.0.1\"}";
     GenericContainer<?> container =
         new GenericContainer<>(DockerImageName.parse(image))
             .withEnv("JAVA_OPT_EXT", "-Xms512m -Xmx512m -Xmn256m")

@@ -77,7 +77,7 @@ record MachineUsage(
       try {
         seconds += parse(Files.readString(PROC.resolve(process.pid() + "/stat")));
       } catch (IOException ended) {
-        continue; // The process has exited, and its CPU time now counts toward its parent.
+        // The process has exited, and its CPU time now counts toward its parent.
       }
     }
     return seconds;

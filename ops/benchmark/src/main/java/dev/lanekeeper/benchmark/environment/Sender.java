@@ -56,15 +56,17 @@ public final class Sender implements AutoCloseable {
               ? producer.sendAsync(message(topic, event))
               : before.thenCompose(receipt -> producer.sendAsync(message(topic, event)));
       lastOfGroup.put(event.messageGroup(), sent);
-      sent.whenComplete(
-          (receipt, failure) -> {
-            if (failure == null) {
-              // A failed send stays in lastOfGroup, so that waiting for the remaining sends throws
-              // its exception.
-              lastOfGroup.remove(event.messageGroup(), sent);
-            }
-            permits.release();
-          });
+      var unused =
+          sent.whenComplete(
+              (receipt, failure) -> {
+                if (failure == null) {
+                  // A failed send stays in lastOfGroup, so that waiting for the remaining sends
+                  // throws
+                  // its exception.
+                  lastOfGroup.remove(event.messageGroup(), sent);
+                }
+                permits.release();
+              });
     }
     lastOfGroup.values().forEach(CompletableFuture::join);
   }

@@ -87,11 +87,12 @@ public final class BrokerProbe {
     stream.onNext(TelemetryCommand.newBuilder().setSettings(subscription(topic, group)).build());
     Settings settings = observer.settings.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
     stream.onCompleted();
-    client.notifyClientTermination(
-        Signature.sign(configuration, clientId),
-        NotifyClientTerminationRequest.newBuilder().setGroup(resource(group)).build(),
-        DirectExecutor::run,
-        timeout);
+    var unused =
+        client.notifyClientTermination(
+            Signature.sign(configuration, clientId),
+            NotifyClientTerminationRequest.newBuilder().setGroup(resource(group)).build(),
+            DirectExecutor::run,
+            timeout);
     return new GroupSettings(
         settings.getSubscription().getFifo(), settings.getBackoffPolicy().getMaxAttempts() - 1);
   }

@@ -68,10 +68,10 @@ public final class ClientCalls {
       }
       throw new ClientException(failure);
     } catch (TimeoutException unanswered) {
-      call.thenAccept(late);
+      var unused = call.thenAccept(late);
       throw new CallTimeoutException(limit, unanswered);
     } catch (InterruptedException interrupted) {
-      call.thenAccept(late);
+      var unused = call.thenAccept(late);
       throw interrupted;
     }
   }

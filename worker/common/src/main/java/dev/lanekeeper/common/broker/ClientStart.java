@@ -102,7 +102,7 @@ public record ClientStart(
     try {
       return client.get(limit.toMillis(), TimeUnit.MILLISECONDS);
     } catch (TimeoutException | InterruptedException abandoned) {
-      client.thenAccept(ClientStart::closeLate);
+      var unused = client.thenAccept(ClientStart::closeLate);
       throw abandoned;
     }
   }

@@ -89,7 +89,7 @@ public final class Lease {
    * handler starts to process the message.
    */
   public synchronized void end() {
-    release();
+    var unused = release();
     ended = true;
     endsAt = nanoTime.getAsLong();
   }

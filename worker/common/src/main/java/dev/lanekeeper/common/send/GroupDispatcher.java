@@ -113,11 +113,12 @@ public final class GroupDispatcher<T extends Dispatchable> {
 
   private void send(T pending, int attempt) {
     try {
-      sender
-          .send(pending.message())
-          .whenComplete(
-              (stored, failure) ->
-                  events.add(SendEvent.response(pending, attempt, stored, failure)));
+      var unused =
+          sender
+              .send(pending.message())
+              .whenComplete(
+                  (stored, failure) ->
+                      events.add(SendEvent.response(pending, attempt, stored, failure)));
     } catch (RuntimeException failure) { // The client rejects some messages synchronously.
       events.add(SendEvent.response(pending, attempt, null, failure));
     }

@@ -22,6 +22,7 @@ public final class TraceContext {
 
   private static final TextMapGetter<Map<String, String>> PROPERTIES =
       new TextMapGetter<>() {
+        @SuppressWarnings("deprecation") // Older versions of OpenTelemetry require it.
         @Override
         public Iterable<String> keys(Map<String, String> properties) {
           return properties.keySet();

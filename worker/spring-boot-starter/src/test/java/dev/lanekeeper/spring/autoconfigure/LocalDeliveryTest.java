@@ -14,6 +14,7 @@ import dev.lanekeeper.spring.TestApplications;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.springframework.boot.actuate.health.Health;
@@ -25,6 +26,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 /** A service without a broker, whose settings are otherwise those of production. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("ci")
 class LocalDeliveryTest {
   @AutoClose private final RecordedLog log = new RecordedLog();
 

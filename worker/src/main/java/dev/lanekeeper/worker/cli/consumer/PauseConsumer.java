@@ -12,6 +12,7 @@ import dev.lanekeeper.worker.cli.groups.OperatorOptions;
 import dev.lanekeeper.worker.config.PointInTime;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Optional;
@@ -83,7 +84,7 @@ public final class PauseConsumer extends ProgramCommand {
   @Override
   public Integer call() throws Exception {
     Operator author = operator.operatorWithReason();
-    ZonedDateTime now = ZonedDateTime.now();
+    ZonedDateTime now = ZonedDateTime.now(ZoneId.systemDefault());
     Optional<Instant> until = end.from(now);
     if (until.filter(time -> !time.isAfter(now.toInstant())).isPresent()) {
       throw new ProgramException(ExitCode.USAGE, "--until " + until.get() + " is in the past");

@@ -14,6 +14,7 @@ import dev.lanekeeper.worker.config.NameServerOptions;
 import dev.lanekeeper.worker.config.PointInTime;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.List;
@@ -113,7 +114,8 @@ public final class RewindConsumer extends ConsumerGroupCommand {
                 rewind,
                 target.time == null
                     ? rewind.planToCheckpoints()
-                    : rewind.planToTime(target.time.before(ZonedDateTime.now()))));
+                    : rewind.planToTime(
+                        target.time.before(ZonedDateTime.now(ZoneId.systemDefault())))));
       }
       boolean lossRemains = false;
       if (!dryRun) {

@@ -104,7 +104,7 @@ final class EndpointResponse {
       return Optional.of(body.text()).filter(text -> !text.isEmpty());
     }
     Duration delay = RetryAfter.of(head, wallClock).orElse(null);
-    if (status == 429 || status == 503 && delay != null) {
+    if (status == 429 || (status == 503 && delay != null)) {
       throw new EnvironmentException(toString(), delay, null);
     }
     UnknownOutcomeException unknownOutcome = new UnknownOutcomeException(toString(), delay, null);

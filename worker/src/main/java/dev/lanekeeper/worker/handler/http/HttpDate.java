@@ -32,7 +32,7 @@ final class HttpDate {
       try {
         return Optional.of(ZonedDateTime.parse(text, format).toInstant());
       } catch (DateTimeException wrongFormat) {
-        continue;
+        // The next format may fit.
       }
     }
     return Optional.empty();

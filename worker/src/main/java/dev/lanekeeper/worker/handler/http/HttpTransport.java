@@ -70,11 +70,12 @@ final class HttpTransport implements AutoCloseable {
     request.addHeader("Connection", "close");
     HttpClientContext context = HttpClientContext.create();
     context.setAttribute(EXCHANGE, exchange);
-    client.execute(
-        new BasicRequestProducer(request, new BasicAsyncEntityProducer(body, null)),
-        exchange,
-        context,
-        new FailureCallback(exchange));
+    var unused =
+        client.execute(
+            new BasicRequestProducer(request, new BasicAsyncEntityProducer(body, null)),
+            exchange,
+            context,
+            new FailureCallback(exchange));
   }
 
   /**

@@ -35,6 +35,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,6 +44,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Processes messages with the rules for keys, sequences and types, on every database. */
 @ParameterizedClass
 @EachDatabase
+@Tag("ci")
 class ExistingStreamsTest {
   private static final String RISING = "--sequence-rule rising";
 

@@ -34,10 +34,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Commands hand their work to a worker, whose handler they do not have. */
+@Tag("ci")
 class WorkerRequestsTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 

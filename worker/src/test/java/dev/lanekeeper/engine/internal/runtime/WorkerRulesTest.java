@@ -27,12 +27,14 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.slf4j.LoggerFactory;
 
 @ParameterizedClass
 @EachDatabase
+@Tag("ci")
 class WorkerRulesTest {
   private final Logger logger = (Logger) LoggerFactory.getLogger("dev.lanekeeper.events");
   private final ListAppender<ILoggingEvent> log = new ListAppender<>();

@@ -68,10 +68,9 @@ class SqlConventionsTest {
         SchemaParts.ofMigrations(DatabaseProduct.H2).names().stream()
             .collect(joining("|", "(", ")\\b"));
     Pattern commaJoin = Pattern.compile("(?m)^[^*/\\n]*\\b(from|using) \\w+( \\w+)?,\\s+" + table);
-    try (Stream<Path> files =
-        Stream.concat(
-            Files.walk(Path.of("src/main/java")), Files.walk(Path.of("engine/src/main/java")))) {
-      for (Path file : files.filter(Files::isRegularFile).toList()) {
+    try (Stream<Path> worker = Files.walk(Path.of("src/main/java"));
+        Stream<Path> engine = Files.walk(Path.of("engine/src/main/java"))) {
+      for (Path file : Stream.concat(worker, engine).filter(Files::isRegularFile).toList()) {
         String source = Files.readString(file);
         assertThat(source.contains(".setTemplateEngine("))
             .as("%s: keep the template engine, which adds --schema to table names", file)

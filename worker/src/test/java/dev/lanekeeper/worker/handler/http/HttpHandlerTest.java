@@ -35,12 +35,14 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the HTTP handler against a real server, through the whole processing pipeline. */
+@Tag("ci")
 class HttpHandlerTest {
   private static final String SECRET = "a secret of more than 24 bytes";
   private static final int RETRIED_STATUS = 403;

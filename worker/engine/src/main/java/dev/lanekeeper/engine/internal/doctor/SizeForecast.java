@@ -145,6 +145,7 @@ record SizeForecast(
   }
 
   private static double days(Duration time) {
-    return Math.min(YEAR.toDays(), (double) time.toSeconds() / Duration.ofDays(1).toSeconds());
+    return Math.min(
+        (double) YEAR.toDays(), (double) time.toSeconds() / Duration.ofDays(1).toSeconds());
   }
 }

@@ -25,7 +25,7 @@ public record Envelope(
   /** Creates the envelope of a delivered or deferred message. */
   public static Envelope of(GroupKey key, RawMessage raw, MessageLease lease, boolean isSuspect) {
     int maxBatch = isSuspect ? 1 : Integer.MAX_VALUE;
-    return new Envelope(key, raw, Source.BROKER, lease, isSuspect, maxBatch, Failures.NONE);
+    return new Envelope(key, raw, new Source.Broker(), lease, isSuspect, maxBatch, Failures.NONE);
   }
 
   /**

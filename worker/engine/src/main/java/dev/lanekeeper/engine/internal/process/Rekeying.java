@@ -112,7 +112,7 @@ record Rekeying(Jdbi jdbi, Decoder decoder, GroupRules rules, GroupStore store, 
 
     IncomingMessage moved = IncomingMessage.of(decoded, () -> Duration.ZERO);
     MessageGroup target = GROUPS.lock(handle, moved.key());
-    Decision decision = turns.decide(handle, Source.BROKER, moved, target);
+    Decision decision = turns.decide(handle, new Source.Broker(), moved, target);
     if (decision.runsHandler()) {
       decision = rules.hold(rules.start(target, moved), moved, Reason.BEHIND);
     }

@@ -7,9 +7,6 @@ import org.jdbi.v3.core.Handle;
 /** Where a message is taken from for its next attempt. Immutable. */
 public sealed interface Source {
 
-  /** The source of delivered and deferred messages. */
-  Source BROKER = new Broker();
-
   /**
    * The broker has delivered the message. Its {@link MessageLease} shows whether it is deferred.
    */

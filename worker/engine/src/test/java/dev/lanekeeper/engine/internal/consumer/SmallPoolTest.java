@@ -35,9 +35,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A worker with --db-pool-size 2 and handlers that are slow for it. */
+@Tag("ci")
 class SmallPoolTest {
   private static final int CONNECTIONS = 2;
   private static final int ORDERS = 8;

@@ -133,7 +133,7 @@ class FastPathAgreementTest {
       return groups
           .lockIfFirst(handle, attempt.key(), attempt.message().deferredPosition())
           .filter(group -> group.state() == GroupState.OPEN)
-          .map(group -> turns.decide(handle, Source.BROKER, attempt.message(), group))
+          .map(group -> turns.decide(handle, new Source.Broker(), attempt.message(), group))
           .filter(decision -> decision.runsHandler() && decision.overtaking().isEmpty())
           .flatMap(decision -> turns.ifNext(handle, attempt, turn -> Optional.of(turn.apply())))
           .isPresent();

@@ -50,7 +50,8 @@ final class ManualTimer extends ScheduledThreadPoolExecutor {
   void advance(Duration time) {
     long end = now + time.toNanos();
     while (end - now > 0) {
-      now += Math.min(end - now, Duration.ofMillis(1).toNanos());
+      advanceWithoutRunningTasks(
+          Duration.ofNanos(Math.min(end - now, Duration.ofMillis(1).toNanos())));
       for (PeriodicTask periodic : tasks) {
         if (!periodic.handle.isCancelled() && periodic.next - now <= 0) {
           periodic.next = now + periodic.delayNanos;
@@ -62,6 +63,8 @@ final class ManualTimer extends ScheduledThreadPoolExecutor {
 
   /** Advances the clock as if the process were suspended. */
   void advanceWithoutRunningTasks(Duration time) {
-    now += time.toNanos();
+    synchronized (this) {
+      now += time.toNanos();
+    }
   }
 }

@@ -26,9 +26,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TimeZone;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 
+@Tag("ci")
 class ConnectionTest {
 
   @ParameterizedTest
@@ -84,7 +86,8 @@ class ConnectionTest {
       Socket socket = new Socket();
       waiting.add(socket);
       try {
-        socket.connect(new InetSocketAddress("127.0.0.1", silent.getLocalPort()), 500);
+        socket.connect(
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), silent.getLocalPort()), 500);
       } catch (SocketTimeoutException full) {
         return;
       }

@@ -8,9 +8,11 @@ import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.testing.TestDatabases;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A primary that becomes a standby keeps its connections, and refuses every write. */
+@Tag("ci")
 class StandbyTest {
 
   @Test

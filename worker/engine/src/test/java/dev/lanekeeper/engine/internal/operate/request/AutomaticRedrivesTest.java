@@ -29,6 +29,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,6 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests the automatic redrives of {@code --redrive-after}, on every database. */
 @ParameterizedClass
 @EachDatabase
+@Tag("ci")
 class AutomaticRedrivesTest {
   private final List<RequestWorker> started = new CopyOnWriteArrayList<>();
 

@@ -22,12 +22,14 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 
 /** Groups that were parked while every message failed continue by themselves. */
 @ParameterizedClass
 @EachDatabase
+@Tag("ci")
 class RecoveryRedrivesTest {
   private static final int GROUPS = FailureRun.MIN_GROUPS + 2;
 

@@ -29,12 +29,14 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 
 /** Several workers share the groups of one redrive. */
 @ParameterizedClass
 @EachDatabase
+@Tag("ci")
 class SharedRedriveTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final String ID = "request-1";

@@ -33,6 +33,7 @@ final class ScriptedEffectHandler implements EffectHandler {
   int settleFailures;
   int reconcileCalls;
 
+  @SuppressWarnings("DoNotCallSuggester")
   static void die() {
     throw new Killed();
   }

@@ -214,8 +214,8 @@ public final class OrderedPushConsumer extends PushConsumerImpl implements Deliv
         .exceptionallyCompose(
             failure ->
                 isRunning() && ClientFailure.of(failure) != ClientFailure.REFUSED
-                    ? CompletableFuture.supplyAsync(() -> handBack(message, delay), RETRY_EXECUTOR)
-                        .thenCompose(Function.identity())
+                    ? CompletableFuture.completedFuture(message)
+                        .thenComposeAsync(again -> handBack(again, delay), RETRY_EXECUTOR)
                     : CompletableFuture.failedFuture(failure));
   }
 

@@ -1,0 +1,23 @@
+version: 2
+updates:
+  - package-ecosystem: maven
+    directory: /
+    schedule:
+      interval: weekly
+    # These services test the oldest supported versions.
+    exclude-paths:
+      - worker/spring-boot-starter/test-service/**
+    groups:
+      patches:
+        update-types: [patch]
+    # Later versions do not run on JDK 17.
+    ignore:
+      - dependency-name: com.google.errorprone:error_prone_core
+  - package-ecosystem: github-actions
+    directory: /
+    schedule:
+      interval: monthly
+  - package-ecosystem: docker-compose
+    directory: /ops
+    schedule:
+      interval: monthly

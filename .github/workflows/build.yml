@@ -1,0 +1,44 @@
+name: Build
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+
+permissions:
+  contents: read
+
+concurrency:
+  group: ${{ github.workflow }}-${{ github.ref }}
+  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
+
+jobs:
+  verify:
+    runs-on: ubuntu-latest
+    timeout-minutes: 40
+    strategy:
+      fail-fast: false
+      matrix:
+        java: [17, 25]
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: ${{ matrix.java }}
+          cache: maven
+      - run: mvn -B verify
+      - name: Build and start the images
+        if: matrix.java == 17
+        run: |
+          docker build -f ops/container/worker.Dockerfile -t lanekeeper/worker worker/target
+          docker build -f ops/container/producer-tool.Dockerfile -t lanekeeper/producer-tool producer-tool/target
+          docker run --rm --read-only --tmpfs /tmp lanekeeper/worker --version
+          docker run --rm --read-only --tmpfs /tmp lanekeeper/producer-tool --version
+      - uses: actions/upload-artifact@v6
+        if: failure()
+        with:
+          name: test-logs-jdk-${{ matrix.java }}
+          path: "**/target/*-reports/"
