@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -44,7 +45,7 @@ import picocli.CommandLine.Spec;
     exitCodeOnInvalidInput = 64,
     exitCodeOnExecutionException = 70,
     description =
-        "Compares Lanekeeper with the classic ordered listener on this machine. Without the option of a series, it measures throughput.")
+        "Compares Lanekeeper with RocketMQ's own listeners on this machine. Without the option of a series, it measures throughput.")
 public final class BenchmarkCommand implements Callable<Integer> {
   private static final int EXIT_MISSED_GOAL = 1;
 
@@ -55,7 +56,7 @@ public final class BenchmarkCommand implements Callable<Integer> {
       names = "--databases",
       split = ",",
       defaultValue = "postgresql,mariadb",
-      description = "Any of postgresql, mariadb.")
+      description = "Any of postgresql, mariadb; with --ledger also h2.")
   private List<DatabaseProduct> databases = List.of();
 
   @Option(
@@ -91,6 +92,14 @@ public final class BenchmarkCommand implements Callable<Integer> {
   private @Nullable Integer parkedGroups;
 
   @Option(
+      names = "--ledger",
+      split = ",",
+      paramLabel = "RECORDS",
+      description =
+          "Measures ledgers of these sizes, from the producer tool to the ledger handler.")
+  private @Nullable List<Integer> ledgerSizes;
+
+  @Option(
       names = "--delay",
       paramLabel = "MILLIS",
       description = "Delays each round trip of the contenders to the database, and counts them.")
@@ -109,6 +118,12 @@ public final class BenchmarkCommand implements Callable<Integer> {
       defaultValue = "worker/target/worker.jar",
       description = "The packaged worker.")
   private Path workerJar = Path.of("");
+
+  @Option(
+      names = "--producer-jar",
+      defaultValue = "producer-tool/target/producer-tool.jar",
+      description = "The packaged producer tool.")
+  private Path producerJar = Path.of("");
 
   @Option(
       names = "--service-jar",
@@ -215,6 +230,10 @@ public final class BenchmarkCommand implements Callable<Integer> {
         report(
             new RecoverySeries(environment, contenderSettings(), goals)
                 .run(databases, parkedGroups));
+      } else if (ledgerSizes != null) {
+        report(
+            new LedgerSeries(environment, workload, producerJar, workerJar, goals)
+                .run(databases, ledgerSizes));
       } else if (isolation) {
         List<Disturbance> inOrder = List.copyOf(EnumSet.copyOf(disturbances));
         report(new IsolationSeries(environment, workload, inOrder).run(deployments(), out, goals));
@@ -278,19 +297,25 @@ public final class BenchmarkCommand implements Callable<Integer> {
         parkedGroups == null || parkedGroups >= FailureRun.MIN_GROUPS,
         "--recovery: give at least " + FailureRun.MIN_GROUPS + " groups");
     require(workload.hasValidHeap(), "--heap: give a number and m or g, such as 512m");
-    require(!databases.contains(DatabaseProduct.H2), "--databases: give postgresql or mariadb");
+    require(
+        ledgerSizes != null || !databases.contains(DatabaseProduct.H2),
+        "--databases: give postgresql or mariadb");
     require(delay == null || delay >= 0, "--delay: give milliseconds from 0");
     require(workerCounts.stream().allMatch(workers -> workers >= 1), "--workers: give at least 1");
     require(
-        Stream.of(retention, crashes != null, isolation, parkedGroups != null)
+        Stream.of(retention, crashes != null, isolation, parkedGroups != null, ledgerSizes != null)
                 .filter(given -> given)
                 .count()
             <= 1,
-        "give only one of --crash, --isolation, --recovery and --retention");
+        "give only one of --crash, --isolation, --ledger, --recovery and --retention");
 
     if (baseline != null) {
       require(crashes == null, "--baseline: with --crash, give the other build as --worker-jar");
       requireJar("--baseline", baseline);
+    }
+    if (ledgerSizes != null) {
+      require(Collections.min(ledgerSizes) >= 10_000, "--ledger: give at least 10000 records");
+      requireJar("--producer-jar", producerJar);
     }
     requireJar("--broker-jar", brokerJar);
     if (!isolation && !retention) {

@@ -221,7 +221,7 @@ record ThroughputSeries(
       }
       Drain total = result.of(row).stream().reduce(Drain::plus).orElseThrow();
       String name = result.database + ", " + row.label();
-      if (row.load == Load.SLOW) {
+      if (row.load == Load.SLOW && !row.isBaseline) {
         goals.atLeast(
             MIN_BUSY_HANDLERS, row.load.busyHandlers(total.perSecond()), name + ", busy handlers");
       } else if (row.load == Load.CLEAN && row.contender == Contender.STEP_ONE) {

@@ -30,7 +30,7 @@ class BenchmarkIT {
     assertThat(runBriefly("--contenders=single,spring_batch", "--baseline=" + WORKER, "--delay=0"))
         .containsPattern(
             "\\| classic ordered listener \\| 1\\.00 \\|.* \\| (1\\.[5-9]|2\\.[0-4])\\d \\|")
-        .contains("| simple mode |", "| simple mode (baseline) |");
+        .contains("| FIFO listener |", "| simple mode |", "| simple mode (baseline) |");
     assertThat(folder.resolve("throughput.svg"))
         .content()
         .contains("Spring")
@@ -49,6 +49,14 @@ class BenchmarkIT {
     assertThat(runBriefly("--crash=pull_killed,pull_restarted,batch"))
         .containsPattern("pull mode, killed \\| [1-9]")
         .contains("from ready |", "10 to 15 s after a kill");
+  }
+
+  @Test
+  void ledgerIsTimedAndHasTheRightBalances() throws Exception {
+    assertThat(
+            runBriefly(
+                "--ledger=20000", "--producer-jar=../../producer-tool/target/producer-tool.jar"))
+        .contains("of a bare loop", "| PostgreSQL | 20,000 |");
   }
 
   @Test

@@ -9,6 +9,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -93,6 +95,21 @@ public record JavaProcess(Process process, Path log) implements AutoCloseable {
   public void requireAlive() {
     if (!process.isAlive()) {
       throw new IllegalStateException("a process ended: " + logTail());
+    }
+  }
+
+  /** Polls a condition, and throws if the process ends first. */
+  public void await(Callable<Boolean> condition) throws Exception {
+    while (!condition.call()) {
+      requireAlive();
+      TimeUnit.MILLISECONDS.sleep(200);
+    }
+  }
+
+  /** Waits for the end of the process, and throws if it has failed. */
+  public void awaitSuccess() throws InterruptedException {
+    if (process.waitFor() != 0) {
+      throw new IllegalStateException("a process failed: " + logTail());
     }
   }
 
