@@ -44,6 +44,11 @@ public enum HandlerKind {
     public boolean waitsForTopic() {
       return true;
     }
+
+    @Override
+    boolean canShareTransactions() {
+      return false;
+    }
   };
 
   public static HandlerKind of(@Nullable MessageHandler handler) {
@@ -75,6 +80,11 @@ public enum HandlerKind {
 
   /** Returns whether a call that has timed out leaves its place to another one. */
   boolean replacesHangingCalls() {
+    return true;
+  }
+
+  /** Returns whether the handler's work for several messages can commit together. */
+  boolean canShareTransactions() {
     return true;
   }
 }

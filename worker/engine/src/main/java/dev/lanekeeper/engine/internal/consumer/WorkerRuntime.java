@@ -114,7 +114,9 @@ public final class WorkerRuntime {
             context.definition().handler(),
             context.settings(),
             context.database(),
-            Listeners.of(monitoring.processEvents, monitoring.advice),
+            context.definition().kind().canShareTransactions()
+                ? Listeners.of(monitoring.processEvents, monitoring.advice)
+                : Listeners.of(monitoring.processEvents),
             monitoring.processingBreaker,
             context.faults(),
             context.member().id());

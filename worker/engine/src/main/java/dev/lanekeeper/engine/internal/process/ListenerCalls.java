@@ -1,5 +1,6 @@
 package dev.lanekeeper.engine.internal.process;
 
+import dev.lanekeeper.api.DedupKey;
 import dev.lanekeeper.api.Message;
 import dev.lanekeeper.engine.NonTransactionalHandler;
 import dev.lanekeeper.engine.internal.process.transaction.MessageTransaction;
@@ -11,6 +12,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
@@ -29,6 +32,10 @@ public final class ListenerCalls {
   /** An older claim is given back, because it could be too late for its call. */
   private static final Duration MAX_CLAIM_AGE = EffectCalls.MARGIN.minusSeconds(1);
 
+  /** After the start, and after each earlier claim, so many exchanges look for further ones. */
+  private static final int LOOKUPS = 100;
+
+  private final AtomicInteger lookupsLeft = new AtomicInteger(LOOKUPS);
   private final Jdbi jdbi;
   private final Processor processor;
   private final CallClaims claims;
@@ -119,13 +126,32 @@ public final class ListenerCalls {
             first ->
                 CommitGuard.of(handle)
                     .ifPresent(guard -> guard.expectApplied(handle, first.message())));
-    List<Call> calls = next.get().stream().map(Call::new).toList();
-    if (!claims.claim(handle, messages(next.get()), processor.effects()::claimDuration)) {
+    List<Attempt> unclaimed = withoutEarlierClaims(handle, next.get());
+    List<Call> calls = unclaimed.stream().map(Call::new).toList();
+    if (!claims.claim(handle, messages(unclaimed), processor.effects()::claimDuration)) {
+      lookupsLeft.set(LOOKUPS);
       transaction.setRollbackOnly();
       return false;
     }
     claimed.addAll(calls);
     return true;
+  }
+
+  /**
+   * A stop, pause or crash leaves claims behind, each of which would fail a whole exchange. They
+   * come in runs, so the lookup is usually skipped.
+   */
+  private List<Attempt> withoutEarlierClaims(Handle handle, List<Attempt> next) {
+    if (lookupsLeft.getAndUpdate(left -> Math.max(0, left - 1)) == 0) {
+      return next;
+    }
+    Set<DedupKey> earlier = claims.findEarlier(handle, messages(next));
+    if (!earlier.isEmpty()) {
+      lookupsLeft.set(LOOKUPS);
+    }
+    return next.stream()
+        .filter(it -> !earlier.contains(it.message().message().dedupKey()))
+        .toList();
   }
 
   /**
@@ -170,6 +196,7 @@ public final class ListenerCalls {
 
   /** Gives back the claim on a call that has not started, with the other {@link PendingWrites}. */
   public void release(Call call) {
+    lookupsLeft.set(LOOKUPS);
     processor
         .pendingWrites()
         .add(

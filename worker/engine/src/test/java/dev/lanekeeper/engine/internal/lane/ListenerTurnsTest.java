@@ -8,10 +8,13 @@ import dev.lanekeeper.api.RejectedMessageException;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.engine.NonTransactionalHandler;
 import dev.lanekeeper.engine.internal.message.RawMessage;
+import dev.lanekeeper.engine.internal.process.CrashDetection;
 import dev.lanekeeper.engine.internal.process.Envelope;
 import dev.lanekeeper.engine.internal.process.HandlerSlot;
+import dev.lanekeeper.engine.internal.process.ListenerCalls;
 import dev.lanekeeper.engine.internal.process.OnExhausted;
 import dev.lanekeeper.engine.internal.process.Outcome;
+import dev.lanekeeper.engine.internal.process.Processing;
 import dev.lanekeeper.engine.internal.process.WaitingMessages;
 import dev.lanekeeper.engine.internal.process.effect.OnUnknownEffect;
 import dev.lanekeeper.engine.internal.store.consumer.ConsumerRules;
@@ -37,6 +40,9 @@ import org.junit.jupiter.params.ParameterizedClass;
 @ParameterizedClass
 @EachDatabase
 class ListenerTurnsTest {
+  private static final ConsumerRules PLAIN_MESSAGES =
+      ConsumerRules.DEFAULT.with(Rule.DEDUP_KEY, "message-id").with(Rule.SEQUENCE_RULE, "none");
+
   @AutoClose private final ProcessingFixture fixture;
   private final List<String> calls = new CopyOnWriteArrayList<>();
   private volatile NonTransactionalHandler lastStep = message -> {};
@@ -53,8 +59,36 @@ class ListenerTurnsTest {
 
   @Test
   void backlogNeedsLessThanOneStatementForEachMessage() {
-    fixture.uses(
-        ConsumerRules.DEFAULT.with(Rule.DEDUP_KEY, "message-id").with(Rule.SEQUENCE_RULE, "none"));
+    assertThat(statementsFor(backlog(500, 2))).isLessThan(1000);
+  }
+
+  @Test
+  void claimsThatAStopHasReleasedDoNotSlowOtherMessages() {
+    fixture.uses(PLAIN_MESSAGES);
+    Processing processing = fixture.processing();
+    ListenerCalls stopped = processing.listenerCalls().orElseThrow();
+    RawMessage[] backlog = backlog(500, 2);
+    List<Envelope> some =
+        IntStream.range(0, 10)
+            .mapToObj(i -> backlog[101 * i])
+            .map(
+                raw ->
+                    TestParts.withoutCrashes(System::nanoTime)
+                        .delivered(
+                            ProcessingFixture.key(raw.messageGroup()),
+                            raw,
+                            () -> true,
+                            CrashDetection.Past.NONE))
+            .toList();
+    stopped.exchange(List.of(), some).orElseThrow().claimed().forEach(stopped::release);
+    processing.pendingWrites().flush();
+    assertThat(fixture.query("select state from effect")).hasSize(10).containsOnly("failed");
+
+    assertThat(statementsFor(backlog)).isLessThan(2000);
+  }
+
+  private int statementsFor(RawMessage[] backlog) {
+    fixture.uses(PLAIN_MESSAGES);
     AtomicInteger statements = new AtomicInteger();
     try (LaneWorker worker = new LaneWorker(fixture, 8)) {
       fixture.setSqlLogger(
@@ -64,13 +98,13 @@ class ListenerTurnsTest {
               statements.incrementAndGet();
             }
           });
-      worker.submit(backlog(500, 2));
+      worker.submit(backlog);
       worker.awaitIdle();
     }
 
     assertThat(calls).hasSize(1000).doesNotHaveDuplicates();
-    assertThat(statements).hasValueLessThan(1000);
     assertThat(fixture.query("select state from effect")).hasSize(1000).containsOnly("done");
+    return statements.get();
   }
 
   @Test

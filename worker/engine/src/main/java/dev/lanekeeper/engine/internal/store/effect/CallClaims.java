@@ -1,13 +1,18 @@
 package dev.lanekeeper.engine.internal.store.effect;
 
+import dev.lanekeeper.api.DedupKey;
 import dev.lanekeeper.api.Message;
 import dev.lanekeeper.engine.internal.store.sql.Column;
 import dev.lanekeeper.engine.internal.store.sql.Dialect;
+import dev.lanekeeper.engine.internal.store.sql.KeyLookup;
 import dev.lanekeeper.engine.internal.store.sql.RowSet;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jdbi.v3.core.Handle;
 
 /**
@@ -68,6 +73,13 @@ public record CallClaims(Dialect dialect, String owner) {
       fetch first 1 row only
       """;
 
+  private static final KeyLookup EXISTING =
+      new KeyLookup(
+          """
+          select event_id from effect
+           where consumer_group = :consumer_group and source = :source and event_id in (<keys>)
+          """);
+
   private record Row(Message message, EffectState state, String owner, Duration duration) {}
 
   /** Returns the owner of calls that end with their process, unlike those to other services. */
@@ -101,6 +113,23 @@ public record CallClaims(Dialect dialect, String owner) {
         .mapTo(Integer.class)
         .findOne()
         .isPresent();
+  }
+
+  /** Returns the keys of those messages that were claimed before. */
+  public Set<DedupKey> findEarlier(Handle handle, List<Message> messages) {
+    Set<DedupKey> found = new HashSet<>();
+    messages.stream()
+        .map(Message::dedupKey)
+        .collect(Collectors.groupingBy(DedupKey::source))
+        .forEach(
+            (source, keys) ->
+                EXISTING
+                    .of(handle, keys.stream().map(DedupKey::id).toList())
+                    .bind("consumer_group", messages.get(0).consumerGroup())
+                    .bind("source", source)
+                    .mapTo(String.class)
+                    .forEach(id -> found.add(new DedupKey(source, id))));
+    return found;
   }
 
   /**
