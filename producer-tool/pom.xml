@@ -14,6 +14,8 @@
     <maven.deploy.skip>false</maven.deploy.skip>
     <!-- The jar contains its dependencies. -->
     <published.dependencies>remove</published.dependencies>
+    <!-- Otherwise a second build shades the shaded jar again. -->
+    <maven.jar.forceCreation>true</maven.jar.forceCreation>
   </properties>
 
   <!-- The classic client names older versions. The libraries leave this choice to the application. -->

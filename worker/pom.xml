@@ -15,6 +15,8 @@
     <!-- The jar contains its dependencies. -->
     <published.dependencies>remove</published.dependencies>
     <lanekeeper.image.rocketmq>apache/rocketmq:${rocketmq.server.version}</lanekeeper.image.rocketmq>
+    <!-- Otherwise a second build shades the shaded jar again. -->
+    <maven.jar.forceCreation>true</maven.jar.forceCreation>
   </properties>
   <!-- The classic client names older versions. The libraries leave this choice to the application. -->
   <dependencyManagement>

@@ -11,6 +11,11 @@
   <name>Lanekeeper local broker</name>
   <description>NameServer, broker and proxy in one process on loopback, for development, demos and tests.</description>
 
+  <properties>
+    <!-- Otherwise a second build shades the shaded jar again. -->
+    <maven.jar.forceCreation>true</maven.jar.forceCreation>
+  </properties>
+
   <!-- The servers' poms declare conflicting versions. These are the newest ones that any of them requires. -->
   <dependencyManagement>
     <dependencies>

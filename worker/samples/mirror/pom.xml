@@ -12,6 +12,8 @@
     <project.build.outputTimestamp>2026-11-30T00:00:00Z</project.build.outputTimestamp>
     <lanekeeper.version>0.6.0</lanekeeper.version>
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
+    <!-- Otherwise a second build shades the shaded jar again. -->
+    <maven.jar.forceCreation>true</maven.jar.forceCreation>
   </properties>
   <dependencies>
     <!-- The worker provides these libraries, so the jar does not contain them. -->

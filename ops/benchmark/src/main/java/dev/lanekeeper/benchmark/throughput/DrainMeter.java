@@ -14,7 +14,7 @@ public final class DrainMeter {
   /** The time in which a resumed consumer takes all its queues and opens its connections. */
   private static final Duration RAMP_UP = Duration.ofSeconds(2);
 
-    /** The pool opens about 30 connections a second, and {@link Load#SLOW} needs 200. */
+  /** The pool opens about 30 connections a second, and {@link Load#SLOW} needs 200. */
   private static final Duration SLOW_RAMP_UP = Duration.ofSeconds(15);
 
   /** Covers the messages that a consumer applies before and after it is measured. */
