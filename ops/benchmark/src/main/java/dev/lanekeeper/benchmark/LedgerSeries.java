@@ -36,6 +36,7 @@ record LedgerSeries(
           producerJar,
           "generate",
           "--seed=1",
+          "--format=jsonl",
           "--orders=" + workload.groups,
           "--operations=" + records,
           "--out=" + ledger(records));

@@ -22,6 +22,7 @@ import org.apache.rocketmq.client.consumer.DefaultMQPushConsumer;
 import org.apache.rocketmq.client.consumer.listener.ConsumeOrderlyStatus;
 import org.apache.rocketmq.client.consumer.listener.MessageListenerOrderly;
 import org.jdbi.v3.core.Jdbi;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Execution;
@@ -35,6 +36,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 @ExtendWith(BrokerExtension.class)
 @Execution(ExecutionMode.CONCURRENT)
+@Order(1) // It mostly waits, and other tests can use that time.
 class ManyConsumersIT {
   /** The first audit and the first purge of each consumer belong to the start. */
   private static final Duration START = Duration.ofSeconds(80);
