@@ -101,6 +101,9 @@ public final class FieldNames {
    *     key"
    */
   public static Optional<String> nonLedgerProblem(String missing, Collection<String> names) {
+    if (names.contains(Field.OP.label())) {
+      return Optional.empty(); // The search below is too slow for each record of a file.
+    }
     Set<String> normalized = names.stream().map(Field::normalize).collect(Collectors.toSet());
     boolean hasOperations =
         normalized.stream()
