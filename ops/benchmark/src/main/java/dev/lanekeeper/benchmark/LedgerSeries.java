@@ -50,7 +50,8 @@ record LedgerSeries(
         Job job = measure(product, records);
         first = first == null ? job : first;
         String name = Deployment.displayName(product);
-        environment.report("%s, %,d records: %s", name, records, job);
+        environment.report(
+            "%s, %,d records: %s; %s", name, records, job, environment.conditions().text());
         table.row(
             name,
             format("%,d", records),
