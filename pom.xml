@@ -47,7 +47,7 @@
     <published.dependencies>flatten</published.dependencies>
 
     <!-- Tests end before the C2 compiler and a parallel collector pay off. These flags halve the CPU time. -->
-    <jvm.of-short-life>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</jvm.of-short-life>
+    <jvm.of-short-life>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</jvm.of-short-life>
 
     <!-- The basic tier of the tests. The profiles "ci" and "long" select the others; see CONTRIBUTING.md. -->
     <test.tier>basic</test.tier>

@@ -25,7 +25,11 @@ import java.util.concurrent.atomic.AtomicBoolean;
  */
 final class QuickStart {
   private static final List<String> STARTUP_OPTIONS =
-      List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:+UseTransparentHugePages");
+      List.of(
+          "-XX:TieredStopAtLevel=1",
+          "-XX:+UseSerialGC",
+          "-XX:MetaspaceSize=256m", // Loading classes would otherwise cause full collections.
+          "-XX:+UseTransparentHugePages");
 
   /** Suppresses the JVM's messages on standard output about unarchivable or mismatched classes. */
   private static final List<String> QUIET = List.of("-Xlog:cds=off", "-Xlog:cds+dynamic=off");
