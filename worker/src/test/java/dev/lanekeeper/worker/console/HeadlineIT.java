@@ -196,6 +196,8 @@ class HeadlineIT {
                         "insert into known_broker (consumer_group, topic, broker) values (?, ?, 'b')",
                         SHOP,
                         SHOP)));
+    // An idle worker reads the brokers again only if the route or another worker changes.
+    shopSender.send("E", 1, "order", "{}");
     expect(shop, "Broker b is missing");
     operate("brokers", "retire", "b", "--reason=test");
     expect(shop, HEALTHY);

@@ -155,6 +155,7 @@ class RestoreIT {
   void workerThatStartsOnABackupWaitsForARewind() throws Exception {
     send(10);
     try (JavaProcess worker = startWorker(programs)) {
+      awaitArrivals(10); // The checkpoint also passes messages that are only deferred.
       await()
           .atMost(TIMEOUT)
           .until(() -> database.query("select next_offset from queue_checkpoint").contains("10"));

@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
+import java.util.function.BooleanSupplier;
 
 /**
  * Runs one scenario with two packaged workers, a real broker and a real database. Checks the {@link
@@ -409,18 +410,22 @@ final class History implements AutoCloseable {
     awaitThat(workers::areReceiving);
   }
 
+  /** Limits the number of crashes, and the time for each of them. */
   private void awaitParked(Fault fatal) {
-    awaitThat(
-        () -> {
-          // A worker that does not know of the previous crash yet records nothing in advance.
-          assertThat(workers.fatalErrors() - earlierFatalErrors)
-              .as("processes that the fatal message has ended")
-              .isLessThanOrEqualTo(MAX_ATTEMPTS + 1 + 2L * WORKERS);
-          return database
-                  .query("select name from message_group where state = 'parked'")
-                  .contains(fatal.name())
-              && workers.areReceiving();
-        });
+    BooleanSupplier isOver =
+        () ->
+            database
+                    .query("select name from message_group where state = 'parked'")
+                    .contains(fatal.name())
+                && workers.areReceiving();
+    do {
+      long crashes = workers.fatalErrors();
+      awaitThat(() -> isOver.getAsBoolean() || workers.fatalErrors() > crashes);
+      // A worker that does not know of the previous crash yet records nothing in advance.
+      assertThat(workers.fatalErrors() - earlierFatalErrors)
+          .as("processes that the fatal message has ended")
+          .isLessThanOrEqualTo(MAX_ATTEMPTS + 1 + 2L * WORKERS);
+    } while (!isOver.getAsBoolean());
     earlierFatalErrors = workers.fatalErrors();
   }
 

@@ -18,6 +18,9 @@ import java.util.stream.Stream;
  * An external program. If it is not installed, {@link TestOptions#require} decides about the test.
  */
 public final class Tool {
+  /** Enough for a Maven build that shares two cores with other tests. */
+  private static final int TIMEOUT_MINUTES = 15;
+
   private final Path program;
 
   private Tool(Path program) {
@@ -76,8 +79,13 @@ public final class Tool {
               .redirectErrorStream(true)
               .redirectOutput(output.toFile())
               .start();
-      assertThat(process.waitFor(5, TimeUnit.MINUTES)).isTrue();
+      boolean hasEnded = process.waitFor(TIMEOUT_MINUTES, TimeUnit.MINUTES);
+      if (!hasEnded) {
+        process.descendants().forEach(ProcessHandle::destroyForcibly);
+        process.destroyForcibly();
+      }
       String written = new String(Files.readAllBytes(output), UTF_8);
+      assertThat(hasEnded).withFailMessage("%s timed out:%n%s", command, written).isTrue();
       assertThat(process.exitValue()).as(command + "\n" + written).isZero();
       return written;
     } finally {
