@@ -26,6 +26,9 @@ final class QueryCache<T> {
 
   private static final int IDLE_TO_QUERY_RATIO = 9;
 
+  /** The part of the first query that causes no pause, because it loads classes and connects. */
+  private static final Duration STARTUP_TIME = Duration.ofSeconds(5);
+
   /**
    * How long the cache may be unused before its result is outdated. This exceeds the five-second
    * interval at which an open page polls the console.
@@ -109,9 +112,8 @@ final class QueryCache<T> {
     } finally {
       synchronized (this) {
         long end = nanoTime.getAsLong();
-        // The pause before the next refresh is proportional to the query's duration. Skip the pause
-        // after the first query, which is slowed by class loading and connecting.
-        nextRefreshAt = isFirst ? end : end + IDLE_TO_QUERY_RATIO * (end - start);
+        long duration = Math.max(0, end - start - (isFirst ? STARTUP_TIME.toNanos() : 0));
+        nextRefreshAt = end + IDLE_TO_QUERY_RATIO * duration;
         running = null;
       }
     }

@@ -11,6 +11,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -50,6 +51,22 @@ class QueryCacheTest {
     assertThat(cached.get()).isEqualTo(2);
     advanceClock(Duration.ofSeconds(2));
     await().until(cached::get, number -> number == 3);
+  }
+
+  @Test
+  void slowFirstQueryIsNotRepeatedAtOnce() {
+    Supplier<Integer> slow =
+        () -> {
+          advanceClock(Duration.ofSeconds(20));
+          return reads.incrementAndGet();
+        };
+    QueryCache<Integer> large = new QueryCache<>(slow, executor, now::get);
+
+    assertThat(large.get()).isEqualTo(1);
+    advanceClock(Duration.ofMinutes(2));
+    assertThat(large.get()).isEqualTo(1);
+    advanceClock(Duration.ofSeconds(20));
+    await().until(large::get, number -> number == 2);
   }
 
   @Test

@@ -20,13 +20,15 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Pages load quickly from a large database. Filling it takes minutes, so the test needs {@code
  * -Plong}.
  */
 @Tag("long")
-class LargeConsoleTest {
+@Isolated("it measures times")
+class LargeConsoleIT {
   private static final Duration LIMIT = Duration.ofMillis(200);
   private static final int REQUESTS = 40;
   private static final List<String> PAGES =
@@ -57,7 +59,7 @@ class LargeConsoleTest {
     String url = TestDatabases.newUrl(DatabaseProduct.POSTGRESQL);
     try (Database database = TestDatabases.open(url)) {
       // A plain connection, because vacuum cannot run in a transaction.
-      Jdbi.create(url).useHandle(LargeConsoleTest::fill);
+      Jdbi.create(url).useHandle(LargeConsoleIT::fill);
       try (Console console =
           new Console(
               new ConsoleSettings(
@@ -95,7 +97,6 @@ class LargeConsoleTest {
 
   /** 5 million settled messages, 100,000 parked groups, 1 million held messages. */
   private static void fill(Handle handle) {
-
     handle.execute(
         """
         insert into inbox
