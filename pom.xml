@@ -53,6 +53,8 @@
     <test.tier>basic</test.tier>
     <test.tags>!ci &amp; !long</test.tags>
     <it.tags>basic</it.tags>
+    <!-- Each test JVM warms up by itself. A second one pays off only for many tests, or if no other module builds. -->
+    <forkCount>1</forkCount>
     <shade.skip>false</shade.skip>
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
 
@@ -61,10 +63,10 @@
     <rocketmq.classic-client.version>5.3.2</rocketmq.classic-client.version>
     <netty.version>4.1.142.Final</netty.version>
     <rocketmq.server.version>5.5.0</rocketmq.server.version>
-    <jackson.version>3.3.0</jackson.version>
-    <!-- The libraries' version. With later ones, the starter cannot use Jackson 3 for payloads on Spring Boot 3.5. -->
-    <jackson.libraries.version>3.1.8</jackson.libraries.version>
-    <cloudevents.version>4.0.1</cloudevents.version>
+    <jackson.version>3.3.1</jackson.version>
+    <!-- The libraries' version. From 3.2 on, the starter cannot use Jackson 3 for payloads on Spring Boot 3.5. -->
+    <jackson.libraries.version>3.1.10</jackson.libraries.version>
+    <cloudevents.version>4.0.2</cloudevents.version>
     <picocli.version>4.7.7</picocli.version>
     <smallrye-config.version>3.18.1</smallrye-config.version>
     <fastcsv.version>4.4.0</fastcsv.version>
@@ -75,19 +77,21 @@
     <jdbi.version>3.55.0</jdbi.version>
     <!-- Not 2.5, which can lose commits when its process is killed; see H2KillsTest. -->
     <h2.version>2.6.260</h2.version>
-    <postgresql.version>42.7.14</postgresql.version>
+    <postgresql.version>42.7.15</postgresql.version>
     <mariadb.version>3.5.11</mariadb.version>
     <flyway.version>13.12.1</flyway.version>
-    <micrometer.version>1.17.2</micrometer.version>
-    <opentelemetry.version>1.68.0</opentelemetry.version>
-    <httpclient.version>5.6.5</httpclient.version>
+    <micrometer.version>1.17.4</micrometer.version>
+    <!-- The version that Micrometer depends on. -->
+    <prometheus.version>1.7.0</prometheus.version>
+    <opentelemetry.version>1.69.1</opentelemetry.version>
+    <httpclient.version>5.6.6</httpclient.version>
     <resilience4j.version>2.4.0</resilience4j.version>
     <javalin.version>7.3.0</javalin.version>
     <jte.version>3.2.5</jte.version>
-    <htmx.version>2.0.8</htmx.version>
-    <java-diff-utils.version>4.12</java-diff-utils.version>
+    <htmx.version>2.0.10</htmx.version>
+    <java-diff-utils.version>4.18</java-diff-utils.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <logback.version>1.6.6</logback.version>
+    <logback.version>1.6.10</logback.version>
     <jspecify.version>1.0.1</jspecify.version>
     <programs.commons-lang3.version>3.22.0</programs.commons-lang3.version>
     <programs.commons-validator.version>1.11.0</programs.commons-validator.version>
@@ -209,6 +213,13 @@
         <groupId>io.smallrye.config</groupId>
         <artifactId>smallrye-config</artifactId>
         <version>${smallrye-config.version}</version>
+        <exclusions>
+          <!-- Needed only to map settings to interfaces. -->
+          <exclusion>
+            <groupId>org.ow2.asm</groupId>
+            <artifactId>asm</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <!-- smallrye-config and smallrye-common require different versions. -->
       <dependency>
@@ -302,6 +313,11 @@
           <exclusion>
             <groupId>org.eclipse.jetty.ee10</groupId>
             <artifactId>jetty-ee10-annotations</artifactId>
+          </exclusion>
+          <!-- Annotations that are never loaded. -->
+          <exclusion>
+            <groupId>org.jetbrains</groupId>
+            <artifactId>annotations</artifactId>
           </exclusion>
         </exclusions>
       </dependency>
@@ -486,6 +502,7 @@
         <test.tier>ci</test.tier>
         <test.tags>(ci | databases) &amp; !long</test.tags>
         <it.tags>!basic &amp; !long</it.tags>
+        <forkCount>2</forkCount>
       </properties>
     </profile>
     <profile>
@@ -497,6 +514,7 @@
         <test.tier>long</test.tier>
         <test.tags />
         <it.tags />
+        <forkCount>2</forkCount>
       </properties>
     </profile>
     <!-- Spotless requires a newer formatter on newer JDKs. Both versions format this code identically. -->
@@ -727,8 +745,6 @@
           <version>3.6.1</version>
           <configuration>
             <groups>${test.tags}</groups>
-            <!-- Distributes the test classes over two JVMs, one per core. -->
-            <forkCount>2</forkCount>
             <argLine>${jvm.of-short-life}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
@@ -948,6 +964,10 @@
                 <path>${project.build.directory}/${project.build.finalName}.jar</path>
               </file>
             </newVersion>
+            <!-- Keeps only the report in Markdown. -->
+            <skipDiffReport>true</skipDiffReport>
+            <skipHtmlReport>true</skipHtmlReport>
+            <skipXmlReport>true</skipXmlReport>
             <parameter>
               <onlyModified>true</onlyModified>
               <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>

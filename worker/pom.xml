@@ -12,6 +12,7 @@
   <properties>
     <module.name>dev.lanekeeper.worker</module.name>
     <maven.deploy.skip>false</maven.deploy.skip>
+    <forkCount>2</forkCount>
     <!-- The jar contains its dependencies. -->
     <published.dependencies>remove</published.dependencies>
     <lanekeeper.image.rocketmq>apache/rocketmq:${rocketmq.server.version}</lanekeeper.image.rocketmq>
@@ -77,6 +78,19 @@
     <dependency>
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-registry-prometheus</artifactId>
+      <exclusions>
+        <!-- The worker serves only the text format. This jar adds a hidden copy of Protobuf. -->
+        <exclusion>
+          <groupId>io.prometheus</groupId>
+          <artifactId>prometheus-metrics-exposition-formats</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.prometheus</groupId>
+      <artifactId>prometheus-metrics-exposition-textformats</artifactId>
+      <version>${prometheus.version}</version>
+      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>org.jdbi</groupId>

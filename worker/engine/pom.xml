@@ -14,6 +14,7 @@
   <properties>
     <module.name>dev.lanekeeper.engine</module.name>
     <maven.deploy.skip>false</maven.deploy.skip>
+    <forkCount>2</forkCount>
     <jackson.version>${jackson.libraries.version}</jackson.version>
   </properties>
 

@@ -39,7 +39,7 @@
     <dependency>
       <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
-      <version>3.1.8</version>
+      <version>3.1.10</version>
     </dependency>
     <dependency>
       <groupId>dev.lanekeeper</groupId>

@@ -15,6 +15,19 @@
   <properties>
     <project.build.outputTimestamp>2026-11-30T00:00:00Z</project.build.outputTimestamp>
   </properties>
+  <!-- The version that the classic client gets anyway. For its range, Maven would query a repository of snapshots. -->
+  <dependencyManagement>
+    <dependencies>
+      <dependency>
+        <groupId>io.grpc</groupId>
+        <artifactId>grpc-bom</artifactId>
+        <version>1.53.0</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
+
   <dependencies>
     <dependency>
       <groupId>dev.lanekeeper</groupId>

@@ -10,7 +10,15 @@ import com.tngtech.archunit.lang.ArchRule;
 import dev.lanekeeper.testing.ProductClasses;
 
 /** Imports run one way, with no cycles: from the commands to the records. */
-@AnalyzeClasses(packages = "dev.lanekeeper", importOptions = ProductClasses.class)
+@AnalyzeClasses(
+    packages = {
+      "dev.lanekeeper.producer",
+      "dev.lanekeeper.program",
+      "dev.lanekeeper.ledger",
+      "dev.lanekeeper.common",
+      "dev.lanekeeper.api"
+    },
+    importOptions = ProductClasses.class)
 class LayersTest {
   private static final String PRODUCER = "dev.lanekeeper.producer.";
 

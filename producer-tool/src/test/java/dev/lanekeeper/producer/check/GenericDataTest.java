@@ -76,7 +76,10 @@ class GenericDataTest {
     List<EventMessage> array =
         messages(STOCK, write("l.json", "[\n  " + String.join(",\n  ", objects) + "\n]\n"));
 
-    assertThat(array).usingRecursiveComparison().isEqualTo(lines);
+    assertThat(array)
+        .usingRecursiveComparison()
+        .withEqualsForType(Arrays::equals, byte[].class) // Far quicker than by reflection.
+        .isEqualTo(lines);
     assertThat(array)
         .extracting(message -> new String(message.body(), UTF_8))
         .containsExactlyElementsOf(objects);

@@ -5,6 +5,8 @@ import java.util.Optional;
 
 class HelpTextsTest extends HelpTextsContract {
   HelpTextsTest() {
-    super(() -> WorkerCommand.commandLine((message, handle) -> Optional.empty()), "source");
+    super(
+        arguments -> WorkerCommand.commandLine((message, handle) -> Optional.empty(), arguments),
+        "source");
   }
 }

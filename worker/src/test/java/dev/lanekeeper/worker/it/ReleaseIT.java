@@ -100,7 +100,7 @@ class ReleaseIT {
 
   @Test
   void projectWithTheLibraryAppliesMessages() throws Exception {
-    Path target = build("embedded");
+    Path target = build("worker/samples/embedded");
     LedgerDatabase database = new LedgerDatabase(DatabaseProduct.POSTGRESQL, folder);
     database.execute("create table step (number serial, owner text, name text)");
     try (LocalTestBroker broker = LocalTestBroker.startWith()) {
@@ -129,7 +129,7 @@ class ReleaseIT {
 
   @Test
   void projectWithTheStarterAppliesMessages() throws Exception {
-    Path jar = build("spring-shop").resolve("spring-shop.jar");
+    Path jar = build("worker/samples/spring-shop").resolve("spring-shop.jar");
     try (LocalTestBroker broker = LocalTestBroker.startWith()) {
       broker.createTopic("shop", 1);
       broker.createGroup("points", true);
@@ -141,18 +141,46 @@ class ReleaseIT {
     }
   }
 
-  /** Builds a sample outside the checkout, and returns its folder {@code target}. */
-  private static Path build(String sample) throws Exception {
-    Path project =
-        Files.move(folder.resolve("checkout/worker/samples/" + sample), folder.resolve(sample));
+  @Test
+  void minimalServiceGetsOnlyWhatPullModeUsesInTheVersionsThatItHasChosen() throws Exception {
+    Path target =
+        build(
+            "ops/benchmark/service",
+            "-Dnetty.version=4.1.130.Final",
+            "-Dcommons-lang3.version=3.20.0");
+
+    List<String> libraries;
+    try (JarFile jar = new JarFile(target.resolve("service.jar").toFile())) {
+      libraries =
+          jar.stream()
+              .map(entry -> entry.getName().replace("BOOT-INF/lib/", ""))
+              .filter(name -> name.endsWith(".jar"))
+              .toList();
+    }
+    assertThat(libraries)
+        .hasSizeLessThanOrEqualTo(80)
+        .contains("commons-lang3-3.20.0.jar")
+        .noneMatch(name -> name.matches(".*(beanutils|grpc|rocksdb|quic|mqtt|smtp).*"));
+    assertThat(libraries)
+        .filteredOn(name -> name.startsWith("netty-"))
+        .hasSizeBetween(1, 10)
+        .allMatch(name -> name.endsWith("-4.1.130.Final.jar"));
+  }
+
+  /** Builds a module outside the checkout, and returns its folder {@code target}. */
+  private static Path build(String module, String... options) throws Exception {
+    Path source = folder.resolve("checkout").resolve(module);
+    Path project = Files.move(source, folder.resolve(source.getFileName()));
     String repositories =
         "<repositories><repository><id>staged</id><url>%s</url></repository></repositories>"
             .formatted(repository().toUri());
     Path pom = project.resolve("pom.xml");
     Files.writeString(
         pom, Files.readString(pom).replace("</project>", repositories + "</project>"));
+    Stream<String> command =
+        Stream.of("-B", "-q", "package", "-Dmaven.repo.local=" + folder.resolve("cache"));
     Tool.onThePath("mvn", "maven")
-        .run(project, "-B", "-q", "package", "-Dmaven.repo.local=" + folder.resolve("cache"));
+        .run(project, Stream.concat(command, Stream.of(options)).toArray(String[]::new));
     return project.resolve("target");
   }
 

@@ -8,7 +8,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -25,13 +25,13 @@ public abstract class HelpTextsContract {
   /** Lines that are no sentences: an option without its description, a usage, an example. */
   private final String noSentence;
 
-  private final Supplier<CommandLine> program;
+  private final Function<String[], CommandLine> program;
 
   /**
-   * @param program makes its command line
+   * @param program creates its command line for some arguments, with all commands if there are none
    * @param begin how lines of examples may begin, beside java
    */
-  protected HelpTextsContract(Supplier<CommandLine> program, String begin) {
+  protected HelpTextsContract(Function<String[], CommandLine> program, String begin) {
     this.program = program;
     this.noSentence = "| +--\\S+|Usage: .*| +(java|" + begin + ") .*";
   }
@@ -39,7 +39,7 @@ public abstract class HelpTextsContract {
   @ParameterizedTest
   @ValueSource(ints = {80, 120})
   protected void linesAreFullUntilTheSentenceEnds(int width) {
-    commands(program.get())
+    commands(wholeProgram())
         .forEach(
             command -> {
               String name = command.getCommandSpec().qualifiedName();
@@ -61,13 +61,13 @@ public abstract class HelpTextsContract {
   /** Or a command line that begins with one would not find it. */
   @Test
   protected void commandsAreAddedByTheirNames() {
-    assertThat(program.get().getSubcommands())
+    assertThat(wholeProgram().getSubcommands())
         .allSatisfy((name, command) -> assertThat(command.getCommandName()).isEqualTo(name));
   }
 
   @Test
   protected void summariesAreOneSentence() {
-    assertThat(commands(program.get()))
+    assertThat(commands(wholeProgram()))
         .allSatisfy(
             command ->
                 assertThat(command.getCommandSpec().usageMessage().description()[0])
@@ -77,7 +77,7 @@ public abstract class HelpTextsContract {
 
   @Test
   protected void eachEndsWithTwoExamplesThatAreUnderstood() {
-    commands(program.get())
+    commands(wholeProgram())
         .forEach(
             command -> {
               String text = HelpText.of(command, 80).replaceAll("\\\\\n +", "");
@@ -96,10 +96,15 @@ public abstract class HelpTextsContract {
             .map(HelpTextsContract::word)
             .filter(it -> !it.equals("--help"));
     StringWriter err = new StringWriter();
+    String[] arguments = Stream.concat(words, Stream.of("--help")).toArray(String[]::new);
     int code =
         new Program(Map.of(), new PrintWriter(new StringWriter()), new PrintWriter(err))
-            .run(program.get(), Stream.concat(words, Stream.of("--help")).toArray(String[]::new));
+            .run(program.apply(arguments), arguments);
     assertThat(code).as(example + ": " + err).isZero();
+  }
+
+  private CommandLine wholeProgram() {
+    return program.apply(new String[0]);
   }
 
   private static String word(MatchResult match) {

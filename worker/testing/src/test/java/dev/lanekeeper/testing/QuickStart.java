@@ -3,6 +3,7 @@ package dev.lanekeeper.testing;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
+import dev.lanekeeper.testing.TestOptions.Tier;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -21,7 +22,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * JVM options that shorten the start of the hundreds of child processes in the tests: the quick
  * compiler, the serial collector and a class archive for each jar (JEP 350). The first caller
  * creates the archives while others wait. In the background, running tests would starve that work.
- * Thread-safe.
+ * The basic tier starts too few processes to repay it. Thread-safe.
  */
 final class QuickStart {
   private static final List<String> STARTUP_OPTIONS =
@@ -59,7 +60,7 @@ final class QuickStart {
   }
 
   private static synchronized List<String> withArchive(Path jar) {
-    if (!STARTED.getAndSet(true) && isFirst()) {
+    if (TestOptions.tier() != Tier.BASIC && !STARTED.getAndSet(true) && isFirst()) {
       createArchives();
     }
     if (!Files.exists(archive(jar))) {
