@@ -8,6 +8,8 @@ COPY producer-tool.jar .
 RUN jar -xf producer-tool.jar linux && cp linux/"$(echo "$TARGETARCH" | sed s/arm64/aarch64/)"/libzstd-jni-*.so libzstd-jni.so
 
 FROM eclipse-temurin:17-jre-jammy
+# Since Docker 28.1, COPY would create this folder with the mode of the jar, and only root could enter it.
+RUN mkdir -m 0755 /opt/lanekeeper
 COPY --chmod=0444 producer-tool.jar /opt/lanekeeper/producer-tool.jar
 COPY --from=zstd --chmod=0555 /build/libzstd-jni.so /opt/lanekeeper/libzstd-jni.so
 # An archive of classes, as in worker.Dockerfile. Sending one record loads most of them, then fails: port 1 is closed.

@@ -10,6 +10,8 @@ COPY worker.jar .
 RUN jar -xf worker.jar linux && cp linux/"$(echo "$TARGETARCH" | sed s/arm64/aarch64/)"/libzstd-jni-*.so libzstd-jni.so
 
 FROM eclipse-temurin:17-jre-jammy
+# Since Docker 28.1, COPY would create this folder with the mode of the jar, and only root could enter it.
+RUN mkdir -m 0755 /opt/lanekeeper
 COPY --chmod=0444 worker.jar /opt/lanekeeper/worker.jar
 COPY --from=zstd --chmod=0555 /build/libzstd-jni.so /opt/lanekeeper/libzstd-jni.so
 # The JVM starts faster with an archive of its classes. This worker loads most of them, then fails: port 1 is closed.

@@ -225,6 +225,17 @@ class PackagingTest {
         .isEqualTo("/opt/lanekeeper/" + program + ".jar");
   }
 
+  /** COPY gives its mode to the folders that it creates; see moby/moby#49851. */
+  @ParameterizedTest
+  @ValueSource(strings = {"worker", "producer-tool"})
+  void userOfTheImageCanEnterTheFolderOfTheJar(String program) throws IOException {
+    List<String> lines = instructions(program);
+
+    assertThat(lines)
+        .containsSubsequence(
+            "RUN mkdir -m 0755 /opt/lanekeeper", lineStartingWith(lines, "COPY --chmod"));
+  }
+
   /** Without the -Xlog options, the JVM prints a warning if the CDS archive does not match. */
   @ParameterizedTest
   @ValueSource(strings = {"worker", "producer-tool"})
