@@ -557,6 +557,7 @@
                   <goal>verify</goal>
                 </goals>
                 <configuration>
+                  <excludedGroups>no-container</excludedGroups>
                   <systemPropertyVariables>
                     <lanekeeper.broker>testcontainers</lanekeeper.broker>
                   </systemPropertyVariables>

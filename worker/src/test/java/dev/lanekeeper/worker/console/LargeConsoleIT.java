@@ -28,6 +28,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  */
 @Tag("long")
 @Isolated("it measures times")
+@Tag("no-container")
 class LargeConsoleIT {
   private static final Duration LIMIT = Duration.ofMillis(200);
   private static final int REQUESTS = 40;

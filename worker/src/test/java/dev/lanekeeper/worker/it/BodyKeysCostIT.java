@@ -24,6 +24,7 @@ import tools.jackson.databind.node.ObjectNode;
  * same values from properties. The messages have no content type, so the baseline parses nothing.
  */
 @Tag("long")
+@Tag("no-container")
 class BodyKeysCostIT {
   private static final String TOPIC = "body-keys";
   private static final String OPTIONS =

@@ -36,6 +36,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Resources;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -44,7 +46,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 class CrashMatrixIT {
   private static final int SIGKILL = 128 + 9;
 
-  private static final int PARALLELISM = 3;
+  /** Cells mostly wait for leases and idle times. */
+  private static final int PARALLELISM = 8;
 
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
@@ -166,6 +169,7 @@ class CrashMatrixIT {
   /** Writes its results to {@code worker/target/crash-matrix.md}. */
   @Test
   @Tag("long")
+  @ResourceLock(Resources.GLOBAL) // Its cells need the whole machine.
   void crashIsSurvivedAtEveryStepInEveryModeAndEngine(TestBroker broker) throws Exception {
     Map<CrashCell, String> results = new LinkedHashMap<>();
     Map<String, String> failures = new TreeMap<>();
