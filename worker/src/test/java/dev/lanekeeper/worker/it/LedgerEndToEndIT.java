@@ -39,13 +39,19 @@ class LedgerEndToEndIT {
   @Execution(ExecutionMode.CONCURRENT)
   @CsvSource({
     "simple, H2, LC_ALL, C",
-    "push, POSTGRESQL, JDK_JAVA_OPTIONS, -Duser.language=fa -Duser.country=IR",
-    "pull, POSTGRESQL, JDK_JAVA_OPTIONS, -Duser.language=tr -Duser.country=TR"
+    "push, POSTGRESQL, JDK_JAVA_OPTIONS, -Duser.language=fa -Duser.country=IR"
   })
   void packagedProgramsApplyALedgerInAnyLocale(
       String mode, DatabaseProduct product, String variable, String locale, TestBroker broker)
       throws InterruptedException {
     applyTwice(mode, product, Map.of(variable, locale), broker);
+  }
+
+  @Test
+  @Execution(ExecutionMode.CONCURRENT)
+  void packagedProgramsApplyALedgerInPullMode(TestBroker broker) throws InterruptedException {
+    Map<String, String> locale = Map.of("JDK_JAVA_OPTIONS", "-Duser.language=tr -Duser.country=TR");
+    applyTwice("pull", DatabaseProduct.POSTGRESQL, locale, broker);
   }
 
   private void applyTwice(
