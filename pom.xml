@@ -48,6 +48,8 @@
 
     <!-- Tests end before the C2 compiler and a parallel collector pay off. These flags halve the CPU time. -->
     <jvm.of-short-life>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</jvm.of-short-life>
+    <!-- Java 24 and newer would warn about the RocketMQ client in each test JVM. Older ones ignore these flags. -->
+    <jvm.without-warnings>--sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED</jvm.without-warnings>
 
     <!-- The basic tier of the tests. The profiles "ci" and "long" select the others; see CONTRIBUTING.md. -->
     <test.tier>basic</test.tier>
@@ -745,7 +747,7 @@
           <version>3.6.1</version>
           <configuration>
             <groups>${test.tags}</groups>
-            <argLine>${jvm.of-short-life}</argLine>
+            <argLine>${jvm.of-short-life} ${jvm.without-warnings}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
               <test.tier>${test.tier}</test.tier>
@@ -759,7 +761,7 @@
           <configuration>
             <groups>${it.tags}</groups>
             <forkCount>2</forkCount>
-            <argLine>${jvm.of-short-life}</argLine>
+            <argLine>${jvm.of-short-life} ${jvm.without-warnings}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
               <test.tier>${test.tier}</test.tier>
