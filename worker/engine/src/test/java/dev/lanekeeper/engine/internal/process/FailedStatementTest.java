@@ -129,6 +129,7 @@ class FailedStatementTest {
   @Test
   void addedColumnCostsNoAttempt() {
     assumeThat(fixture.database().product()).isEqualTo(DatabaseProduct.POSTGRESQL);
+    assumeThat(Boolean.getBoolean("session.shared")).as("the server keeps no plans").isFalse();
     fixture.handlerDoes(
         (message, handle) -> {
           handle.select("select * from effect_log").mapToMap().list();
