@@ -46,7 +46,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class CrashMatrixIT {
   private static final int SIGKILL = 128 + 9;
 
-  /** Cells mostly wait for leases and idle times. */
+  /** More cells than cores, because they often wait for leases and idle times. */
   private static final int PARALLELISM = 8;
 
   private static final Duration TIMEOUT = Duration.ofMinutes(2);

@@ -67,14 +67,10 @@ class StatementsPerMessageTest {
   private int statementsOf(RawMessage message) {
     statements.set(0);
     assertThat(fixture.process(message)).isInstanceOf(Outcome.Applied.class);
-    // Savepoints are plain JDBC statements, which Jdbi does not log.
+    // Savepoints are plain JDBC statements, which Jdbi does not log. PostgreSQL needs no query.
     int checkStatements =
         switch (Dialect.of(product).transactionCheck()) {
-          case SAVEPOINT -> 0;
-          case INBOX_ROW ->
-              System.getProperty("application.pool") == null && !fixture.database().sharesSessions()
-                  ? 0
-                  : 1;
+          case SAVEPOINT, INBOX_ROW -> 0;
           case TABLE_LOCK -> 2;
         };
     return statements.get() - HANDLER_STATEMENTS - checkStatements;
