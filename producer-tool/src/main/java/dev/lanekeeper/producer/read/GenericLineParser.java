@@ -47,9 +47,6 @@ final class GenericLineParser implements JsonLinesRecordReader.LineParser {
       // exception for most errors.
       JsonObjectParser.parse(json, JsonLimits.GENERIC_PARSERS);
       throw new MalformedObjectException(JsonLimits.describe(malformed));
-    } catch (NumberFormatException overflow) {
-      throw new MalformedObjectException(
-          "a number has an exponent beyond " + Integer.MAX_VALUE + "; write it as a string");
     }
   }
 }

@@ -88,6 +88,8 @@ class ParserLimitsTest {
   void hugeExponentIsRefused() throws IOException {
     assertThat(refused(json("a.jsonl", "1e99999999999"), FIELDS))
         .contains("line 2", "exponent beyond 2147483647");
+    assertThat(refused(json("a.json", "1e99999999999"), FIELDS))
+        .contains("exponent beyond 2147483647");
   }
 
   @Test

@@ -50,6 +50,9 @@ public final class JsonLimits {
 
   /** Describes a syntax error or an exceeded limit without naming Jackson's settings. */
   public static String describe(JacksonException failure) {
+    if (failure.getCause() instanceof NumberFormatException) {
+      return "a number has an exponent beyond " + Integer.MAX_VALUE + "; write it as a string";
+    }
     String message = String.valueOf(failure.getOriginalMessage());
     Matcher limit = EXCEEDED_LIMIT.matcher(message);
     if (limit.find()) {
