@@ -219,6 +219,9 @@ public final class MessageTransaction {
 
   private void rollBack() {
     try {
+      // Throws if the connection is lost. After a failed commit, Druid passes neither of the next
+      // two calls on to the driver.
+      var unused = connection.getAutoCommit();
       // A handler may have enabled auto-commit, in which mode JDBC does not allow a rollback.
       connection.setAutoCommit(false);
       handle.rollback();
