@@ -19,14 +19,14 @@ class LockWaitsTest {
     try (ProcessingFixture fixture =
             new ProcessingFixture(DatabaseProduct.POSTGRESQL, OnExhausted.PARK, FirstSequence.ONE);
         Handle rival = Jdbi.open(fixture.url())) {
-      rival.execute("create table stock (amount integer)");
-      rival.begin().execute("lock table stock");
+      rival.execute("create table stock as select 1 as amount");
+      rival.begin().execute("update stock set amount = 2");
       fixture.handlerDoes(
           (message, handle) -> {
             if (fixture.runs() == 4) {
               rival.rollback();
             }
-            handle.execute("lock table stock nowait");
+            handle.execute("select amount from stock for update nowait");
             return Optional.empty();
           });
 

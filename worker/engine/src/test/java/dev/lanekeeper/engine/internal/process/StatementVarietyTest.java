@@ -43,13 +43,15 @@ class StatementVarietyTest {
   @Test
   void applyingAndPurgingUseFewStatementsThatTheDriverCaches() {
     Jdbi jdbi = fixture.database().jdbi();
-    jdbi.setSqlLogger(
+    SqlLogger recorder =
         new SqlLogger() {
           @Override
           public void logBeforeExecution(StatementContext context) {
             statements.add(context.getParsedSql().getSql().strip());
           }
-        });
+        };
+    jdbi.setSqlLogger(recorder);
+    fixture.setSqlLogger(recorder); // On an application's pool, messages use another Jdbi.
     fixture.useBatchHandler((messages, handle) -> {});
     Purge purge =
         new Purge(
