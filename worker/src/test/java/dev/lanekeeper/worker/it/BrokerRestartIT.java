@@ -34,7 +34,10 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 class BrokerRestartIT {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-  /** The slow message must still be unacknowledged when the broker loses its lock. */
+  /**
+   * The slow message must still be unacknowledged when the broker loses its lock. Its first attempt
+   * must also outlast the broker's restart.
+   */
   private static final String[] OPTIONS = {
     "--receive-loops",
     "4",
@@ -45,7 +48,9 @@ class BrokerRestartIT {
     "--max-attempts",
     "3",
     "--defer-after",
-    "off"
+    "off",
+    "--idle-in-transaction-timeout",
+    "5m"
   };
 
   @TempDir Path folder = Path.of("");
