@@ -77,10 +77,10 @@ class IdleConsumerIT {
           .atMost(TIMEOUT)
           .until(() -> query(consumer, "select next_offset from queue_checkpoint").contains("6"));
 
-      statements.clear();
-      await().during(WINDOW).atMost(TIMEOUT).until(consumer.health()::isReady);
-      System.out.println("statements in " + WINDOW + ": " + statements.size());
-      assertThat(statements).hasSizeBetween((int) WINDOW.toSeconds(), 5 * (int) WINDOW.toSeconds());
+      // The first windows may still have the audit of the last messages, and the first purge.
+      await()
+          .atMost(TIMEOUT.multipliedBy(2))
+          .untilAsserted(() -> assertThat(statementsPerSecond(consumer)).isBetween(1.0, 5.0));
 
       isFixed = true;
       // The median, because other tests share the processors.
@@ -93,6 +93,16 @@ class IdleConsumerIT {
 
       assertOneIdentity(consumer);
     }
+  }
+
+  /** Observes one window. It takes longer if other tests keep the processors busy. */
+  private double statementsPerSecond(EngineConsumer consumer) {
+    long start = System.nanoTime();
+    statements.clear();
+    await().during(WINDOW).atMost(TIMEOUT).until(consumer.health()::isReady);
+    double perSecond = statements.size() * 1e9 / (System.nanoTime() - start);
+    System.out.println("statements a second: " + perSecond);
+    return perSecond;
   }
 
   /** Returns the time from the request to the handler's call. */
