@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -24,6 +25,7 @@ import tools.jackson.databind.node.ObjectNode;
  * same values from properties. The messages have no content type, so the baseline parses nothing.
  */
 @Tag("long")
+@Isolated("it measures times")
 @Tag("no-container")
 class BodyKeysCostIT {
   private static final String TOPIC = "body-keys";

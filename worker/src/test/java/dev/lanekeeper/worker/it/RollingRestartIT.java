@@ -20,10 +20,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Two workers under load that are replaced one after the other, as in a rollout. */
 @ExtendWith(BrokerExtension.class)
 @Tag("long")
+@Isolated("it measures times")
 class RollingRestartIT {
   private static final int ORDERS = 40;
   private static final int BASELINE_MESSAGES = 75;
