@@ -29,6 +29,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
@@ -46,6 +47,7 @@ class BacklogIT {
   @TempDir Path folder = Path.of("");
   private final Instant begin = Instant.now().truncatedTo(ChronoUnit.MILLIS);
   private long now;
+  private Instant updatedAt = begin;
 
   @Incident("a-queue-is-blocked")
   @Test
@@ -64,7 +66,9 @@ class BacklogIT {
         new BacklogReader(NameServers.parse(broker.nameServer()), NAME, NAME, false);
     BlockedQueues queues =
         new BlockedQueues(
-            INVISIBLE, () -> now, TestEvents.broker(new SimpleMeterRegistry(), NAME, () -> now));
+            INVISIBLE,
+            this::nanoTime,
+            TestEvents.broker(new SimpleMeterRegistry(), NAME, () -> now));
     ListAppender<ILoggingEvent> lines = new ListAppender<>();
     lines.start();
     Logger events = (Logger) LoggerFactory.getLogger("dev.lanekeeper.events");
@@ -82,7 +86,10 @@ class BacklogIT {
       assertThat(health.metric("lanekeeper_queues_blocked{")).isZero();
       assertThat(backlog(reader)).isEqualTo(3).isEqualTo(broker.lag(NAME, NAME));
 
-      new BacklogWatch(reader, queues, () -> true, states -> {}).run(); // In an outage, too.
+      List<Instant> starts = new ArrayList<>();
+      // The watch reads in an outage, too.
+      new BacklogWatch(reader, queues, () -> true, (states, start) -> starts.add(start)).run();
+      assertThat(starts).singleElement().matches(updatedAt::isAfter, "precedes the reading");
       assertThat(queues.backlog()).isEqualTo(3);
       assertThat(queues.oldest()).hasValueSatisfying(this::assertSentInThisTest);
       assertThat(health.metric("lanekeeper_backlog_oldest_seconds{")).isPositive();
@@ -153,6 +160,11 @@ class BacklogIT {
         .allSatisfy(line -> assertThat(line).startsWith("{\"timestamp\":").endsWith("}"))
         .anySatisfy(line -> assertThat(line).contains("\"event\":\"receiving\""))
         .anySatisfy(line -> assertThat(line).contains("the RocketMQ client writes no log"));
+  }
+
+  private long nanoTime() {
+    updatedAt = Instant.now();
+    return now;
   }
 
   private void assertSentInThisTest(Instant bornAt) {

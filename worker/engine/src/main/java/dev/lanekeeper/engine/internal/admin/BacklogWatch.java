@@ -2,11 +2,13 @@ package dev.lanekeeper.engine.internal.admin;
 
 import dev.lanekeeper.common.output.CountText;
 import java.io.IOException;
+import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,7 +26,7 @@ public final class BacklogWatch implements Runnable {
   private final BacklogReader reader;
   private final BlockedQueues queues;
   private final BooleanSupplier isOutage;
-  private final Consumer<List<QueueState>> statesListener;
+  private final BiConsumer<List<QueueState>, Instant> statesListener;
   private boolean failing;
   private volatile boolean isCurrent;
   private volatile OptionalLong retryBacklog = OptionalLong.empty();
@@ -33,13 +35,14 @@ public final class BacklogWatch implements Runnable {
    * Creates the task.
    *
    * @param isOutage whether processing is interrupted for a reason that is already logged
-   * @param statesListener receives the offsets of all queues after each reading
+   * @param statesListener receives the offsets of all queues after each reading, and the time at
+   *     which that began
    */
   public BacklogWatch(
       BacklogReader reader,
       BlockedQueues queues,
       BooleanSupplier isOutage,
-      Consumer<List<QueueState>> statesListener) {
+      BiConsumer<List<QueueState>, Instant> statesListener) {
     this.reader = reader;
     this.queues = queues;
     this.isOutage = isOutage;
@@ -53,9 +56,10 @@ public final class BacklogWatch implements Runnable {
       queues.restartTimers();
     }
     try {
+      Instant start = Clock.systemUTC().instant();
       List<QueueState> states = reader.read();
       queues.update(states);
-      statesListener.accept(states);
+      statesListener.accept(states, start);
       updateRetryBacklog(reader.countRetries());
       isCurrent = true;
       logSuccess();

@@ -83,10 +83,10 @@ final class HealthChecks {
                     && context.definition().kind() == HandlerKind.LISTENER),
             queues,
             isHalted,
-            states -> {
+            (states, start) -> {
               // A receiver that owns its queues reports their offsets after it has verified them.
               if (!context.settings().mode().ownsQueues() && !isHalted.getAsBoolean()) {
-                losses.acknowledged(states);
+                losses.acknowledged(states, start);
               }
             });
     events.registerBacklogGauges(

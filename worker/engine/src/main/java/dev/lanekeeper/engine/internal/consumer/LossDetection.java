@@ -18,7 +18,6 @@ import dev.lanekeeper.engine.internal.settings.ConsumerSettings;
 import dev.lanekeeper.engine.internal.store.retention.Retention;
 import dev.lanekeeper.engine.internal.telemetry.ConsumerEvents;
 import java.io.IOException;
-import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -89,13 +88,19 @@ final class LossDetection {
             .onlyIf(guard::isBlocked));
   }
 
-  /** Takes the offsets that the brokers have, for the next comparison with the database. */
-  void acknowledged(List<QueueState> queues) {
-    Instant now = Clock.systemUTC().instant();
+  /**
+   * Takes the offsets that the brokers have, for the next comparison with the database.
+   *
+   * @param start a time before the offsets were read. An empty queue may have got messages since,
+   *     and with a later time, its old offset would look like that of a topic that was created
+   *     again
+   */
+  void acknowledged(List<QueueState> queues, Instant start) {
     queues.forEach(
         queue ->
             guard.acknowledgedBelow(
-                new QueueOffset(queue.name(), queue.consumerOffset()), queue.oldest().orElse(now)));
+                new QueueOffset(queue.name(), queue.consumerOffset()),
+                queue.oldest().orElse(start)));
   }
 
   private static Map<String, Long> firstOffsets(NameServers servers, ConsumerDefinition consumer) {
