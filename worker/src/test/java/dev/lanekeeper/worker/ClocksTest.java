@@ -38,8 +38,8 @@ class ClocksTest {
               "dev.lanekeeper.worker.handler.http.HttpProvider",
               "a signature and the date of a Retry-After are compared with clocks of others"),
           Map.entry(
-              "dev.lanekeeper.engine.internal.consumer.LossDetection",
-              "the time only suggests where a rewind starts, with a margin"),
+              "dev.lanekeeper.engine.internal.admin.BacklogWatch",
+              "for an empty queue, it stands in for the producer's clock"),
           Map.entry(
               "dev.lanekeeper.engine.internal.consumer.Transport$Local",
               "it stands in for the producer's clock"),
