@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jdbi.v3.core.Handle;
 
 /**
@@ -120,7 +121,8 @@ final class Audit {
         .forEach(
             (queue, known) -> {
               Instant knownAt = known.reuse().map(Checkpoints.Reuse::at).orElse(Instant.EPOCH);
-              if (reuse(queue).filter(reuse -> reuse.at().isAfter(knownAt)).isPresent()) {
+              if (checkpoints.containsKey(queue)
+                  && reuse(queue).filter(reuse -> reuse.at().isAfter(knownAt)).isPresent()) {
                 truncatedQueues.add(queue);
               }
             });
@@ -139,8 +141,9 @@ final class Audit {
    */
   private boolean scan(Instant since, Instant until, Consumer<QueueOffset> action) {
     Instant end =
-        checkpoints.values().stream()
-            .flatMap(checkpoint -> checkpoint.reuse().stream())
+        Stream.concat(
+                checkpoints.values().stream().flatMap(checkpoint -> checkpoint.reuse().stream()),
+                state.recreation().stream())
             .map(Checkpoints.Reuse::at)
             .filter(at -> at.isAfter(since) && at.isBefore(until))
             .min(Comparator.naturalOrder())
@@ -162,8 +165,14 @@ final class Audit {
     return (end.equals(until) || scan(end, until, action)) && isComplete;
   }
 
-  private Optional<Checkpoints.Reuse> reuse(String queue) {
-    return Optional.ofNullable(checkpoints.get(queue)).flatMap(Checkpoint::reuse);
+  /**
+   * Returns the last time that a queue's offsets were given to other messages. A topic that was
+   * created again affects only the queues whose checkpoints were deleted then, not those of other
+   * brokers. Their new checkpoints keep this value.
+   */
+  Optional<Checkpoints.Reuse> reuse(String queue) {
+    Checkpoint checkpoint = checkpoints.get(queue);
+    return checkpoint == null ? state.recreation() : checkpoint.reuse();
   }
 
   /**
@@ -174,12 +183,7 @@ final class Audit {
   }
 
   private Instant scanStart() {
-    return notBeforeRecreation(state.scannedAt().minus(SCAN_OVERLAP));
-  }
-
-  /** Limits a scan to the rows of the current topic. A deleted one has used the same offsets. */
-  private Instant notBeforeRecreation(Instant time) {
-    return time.isBefore(state.recreatedAt()) ? state.recreatedAt() : time;
+    return state.scannedAt().minus(SCAN_OVERLAP);
   }
 
   private void add(QueueOffset offset) {
@@ -345,8 +349,7 @@ final class Audit {
     lookBack(
         queue,
         offset,
-        notBeforeRecreation(
-            Objects.requireNonNull(checkpoints.get(queue)).advancedAt().minus(MAX_TIME_ERROR)));
+        Objects.requireNonNull(checkpoints.get(queue)).advancedAt().minus(MAX_TIME_ERROR));
     long missing = firstUnrecordedOffset(queue);
     return missing < offset
         ? Optional.of(
@@ -369,7 +372,7 @@ final class Audit {
     Duration period = FIRST_SCAN_PERIOD;
     while (isExact(queue) && firstUnrecordedOffset(queue) < offset && until.isAfter(earliest)) {
       scan(
-          notBeforeRecreation(until.minus(period)),
+          until.minus(period),
           until,
           found -> {
             if (isExact(found.queue())) {

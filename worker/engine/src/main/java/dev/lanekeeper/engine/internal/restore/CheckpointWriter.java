@@ -9,7 +9,6 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
@@ -62,7 +61,8 @@ final class CheckpointWriter {
     audit
         .expected()
         .startingPoints()
-        .forEach((queue, position) -> next.put(queue, start(audit, next.get(queue), position)));
+        .forEach(
+            (queue, position) -> next.put(queue, start(audit, queue, next.get(queue), position)));
 
     Checkpoints checkpoints = settings.checkpoints();
     checkpoints.write(handle, audit.checkpoints(), next);
@@ -96,11 +96,11 @@ final class CheckpointWriter {
    * disappeared. Otherwise returns the current checkpoint.
    */
   private static Checkpoint start(
-      Audit audit, @Nullable Checkpoint current, BrokerPosition position) {
+      Audit audit, String queue, @Nullable Checkpoint current, BrokerPosition position) {
     Instant sentAt = position.storedAfter(audit.now());
     if (current == null) {
       return new Checkpoint(
-          position.offset(), !audit.hasGaps(), sentAt, audit.now(), Optional.empty());
+          position.offset(), !audit.hasGaps(), sentAt, audit.now(), audit.reuse(queue));
     }
     if (current.exact() || audit.hasGaps()) {
       return current;

@@ -115,9 +115,11 @@ public record Checkpoints(String consumerGroup, String topic) {
   private static final String INSERT_QUEUE =
       """
       insert into queue_checkpoint
-        (consumer_group, topic, queue_name, next_offset, exact, sent_at, advanced_at)
+        (consumer_group, topic, queue_name, next_offset, exact, sent_at, advanced_at,
+         reused_from, reused_at)
       values
-        (:consumer_group, :topic, :queue_name, :next_offset, :exact, :sent_at, :advanced_at)
+        (:consumer_group, :topic, :queue_name, :next_offset, :exact, :sent_at, :advanced_at,
+         :reused_from, :reused_at)
       """;
 
   private static final String UPDATE_QUEUE =
@@ -160,7 +162,7 @@ public record Checkpoints(String consumerGroup, String topic) {
    * @param nextOffset the offset below which the database has the results of all messages
    * @param exact whether every later offset is recorded before it is acknowledged
    * @param sentAt a time before the broker stored the message at {@code nextOffset}
-   * @param reuse the last time that the broker lost the end of the queue
+   * @param reuse the last time that the broker lost the end of the queue, or all of it
    */
   record Checkpoint(
       long nextOffset, boolean exact, Instant sentAt, Instant advancedAt, Optional<Reuse> reuse) {}
@@ -203,7 +205,15 @@ public record Checkpoints(String consumerGroup, String topic) {
       Instant resolvedAt,
       Instant recreatedAt,
       boolean hasGaps,
-      Optional<Duration> inboxRetention) {}
+      Optional<Duration> inboxRetention) {
+
+    /** Returns the reuse of all offsets by the topic that was last created again. */
+    Optional<Reuse> recreation() {
+      return recreatedAt.equals(Instant.EPOCH)
+          ? Optional.empty()
+          : Optional.of(new Reuse(0, recreatedAt));
+    }
+  }
 
   /**
    * Returns the state of the topic's checkpoints; empty if only earlier versions have used the
@@ -330,19 +340,28 @@ public record Checkpoints(String consumerGroup, String topic) {
         PreparedBatch updates = handle.prepareBatch(UPDATE_QUEUE)) {
       current.forEach(
           (queue, checkpoint) -> {
-            if (!checkpoint.equals(stored.get(queue))) {
-              bind(stored.containsKey(queue) ? updates : inserts)
-                  .bind("queue_name", queue)
-                  .bind("next_offset", checkpoint.nextOffset())
-                  .bind("exact", checkpoint.exact())
-                  .bind("sent_at", Timestamp.from(checkpoint.sentAt()))
-                  .bind("advanced_at", Timestamp.from(checkpoint.advancedAt()))
+            if (!stored.containsKey(queue)) {
+              Optional<Reuse> reuse = checkpoint.reuse();
+              bind(inserts, queue, checkpoint)
+                  .bind("reused_from", reuse.map(Reuse::from).orElse(null))
+                  .bind("reused_at", reuse.map(Reuse::at).map(Timestamp::from).orElse(null))
                   .add();
+            } else if (!checkpoint.equals(stored.get(queue))) {
+              bind(updates, queue, checkpoint).add();
             }
           });
       inserts.execute();
       updates.execute();
     }
+  }
+
+  private PreparedBatch bind(PreparedBatch batch, String queue, Checkpoint checkpoint) {
+    return bind(batch)
+        .bind("queue_name", queue)
+        .bind("next_offset", checkpoint.nextOffset())
+        .bind("exact", checkpoint.exact())
+        .bind("sent_at", Timestamp.from(checkpoint.sentAt()))
+        .bind("advanced_at", Timestamp.from(checkpoint.advancedAt()));
   }
 
   private <S extends SqlStatement<S>> S bind(S statement) {

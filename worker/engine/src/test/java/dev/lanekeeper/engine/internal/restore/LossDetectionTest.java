@@ -65,6 +65,7 @@ class LossDetectionTest {
 
   private static final String TOPIC = "test";
   private static final String QUEUE = "a/0";
+  private static final String OTHER_QUEUE = "b/0";
   private static final Instant SENT = Instant.parse("2024-05-02T14:30:00Z");
   private static final Operator OPERATOR = new Operator("ada", "test");
 
@@ -407,6 +408,29 @@ class LossDetectionTest {
     other.guard.delivered(new QueueOffset(QUEUE, 3), databaseTime());
     other.tick();
     assertThat(loss().evidence()).contains("offset 1 is not recorded");
+  }
+
+  @Test
+  void topicThatWasCreatedAgainOnOneBrokerKeepsTheRecordsOfTheOthers() {
+    Worker worker = new Worker();
+    worker.guard.delivered(new QueueOffset(OTHER_QUEUE, 0), SENT);
+    worker.receive(0, 1);
+    worker.tick();
+    worker.fixture.process(
+        Messages.unsequenced("B", "other")
+            .withQueueOffset(Optional.of(new QueueOffset(OTHER_QUEUE, 0))));
+
+    worker.guard.delivered(new QueueOffset(QUEUE, 0), databaseTime());
+    worker.tick();
+    worker.tick();
+    worker.guard.delivered(new QueueOffset(QUEUE, 0), databaseTime());
+    worker.guard.delivered(new QueueOffset(OTHER_QUEUE, 1), SENT);
+    worker.tick();
+    worker.tick();
+
+    assertThat(consumer.status(CONSUMER_GROUP).losses()).isEmpty();
+    assertThat(database.query("select next_offset from queue_checkpoint order by queue_name"))
+        .containsExactly("0", "1");
   }
 
   @Test
