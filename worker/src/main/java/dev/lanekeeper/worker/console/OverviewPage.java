@@ -6,12 +6,14 @@ import dev.lanekeeper.engine.internal.operate.ConsumerStatus;
 import dev.lanekeeper.engine.internal.store.group.GroupCounts;
 import dev.lanekeeper.engine.internal.store.group.GroupQueries;
 import dev.lanekeeper.engine.internal.store.group.GroupState;
+import dev.lanekeeper.engine.internal.store.sql.Dialect;
 import dev.lanekeeper.worker.store.RecentActivity;
 import io.javalin.http.Context;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
+import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 
 /**
@@ -21,11 +23,18 @@ import org.jdbi.v3.core.Jdbi;
 final class OverviewPage {
   private static final int MAX_CAUSES = 5;
 
+  private record Figures(GroupCounts counts, RecentActivity activity) {
+    /** The queries can be slow. They use only one core, because pages and workers need the rest. */
+    static Figures read(Handle handle, String group) {
+      Dialect.of(handle).disableParallelQueries(handle);
+      return new Figures(GroupQueries.counts(handle, group), RecentActivity.read(handle, group));
+    }
+  }
+
   private final Pages pages;
   private final VisibleConsumers visible;
   private final ConsumerOperations consumers;
-  private final QueryCache<GroupCounts> counts;
-  private final QueryCache<RecentActivity> activity;
+  private final QueryCache<Figures> figures;
   private final QueryCache<List<BlockedGroups.Cause>> causes;
 
   OverviewPage(Pages pages, Jdbi jdbi, Executor queries, VisibleConsumers visible) {
@@ -33,25 +42,25 @@ final class OverviewPage {
     this.visible = visible;
     String group = pages.consumerGroup();
     this.consumers = new ConsumerOperations(jdbi);
-    this.counts =
-        new QueryCache<>(() -> new GroupQueries(jdbi, group).counts(), queries, System::nanoTime);
-    this.activity =
-        new QueryCache<>(() -> RecentActivity.read(jdbi, group), queries, System::nanoTime);
+    this.figures =
+        new QueryCache<>(
+            () -> jdbi.inTransaction(handle -> Figures.read(handle, group)),
+            queries,
+            System::nanoTime);
     this.causes =
         new QueryCache<>(
             () -> pages.blocked().causes(group, EnumSet.of(GroupState.PARKED, GroupState.PAUSED)),
             queries,
             System::nanoTime);
-    counts.prepare();
-    activity.prepare();
+    figures.prepare();
     causes.prepare();
   }
 
   void show(Context request) {
     PageLayout layout = pages.layout(request, "Overview", PageLayout.Section.OVERVIEW);
     ConsumerStatus status = consumers.status(pages.consumerGroup());
-    GroupCounts groupCounts = counts.get();
-    RecentActivity recent = activity.get();
+    Figures latest = figures.get();
+    RecentActivity recent = latest.activity();
     List<BlockedGroups.Cause> blockingCauses = causes.get();
     pages.show(
         request,
@@ -61,7 +70,7 @@ final class OverviewPage {
             "status",
             status,
             "counts",
-            groupCounts,
+            latest.counts(),
             "others",
             othersWithProblems(),
             "applied",

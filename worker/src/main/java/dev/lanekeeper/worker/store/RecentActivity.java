@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.jdbi.v3.core.Jdbi;
+import org.jdbi.v3.core.Handle;
 
 /**
  * The numbers of applied messages and failed attempts per minute of the last hour. Minutes without
@@ -45,16 +45,16 @@ public record RecentActivity(Instant until, Map<Instant, Long> applied, Map<Inst
     failed = Map.copyOf(failed);
   }
 
-  public static RecentActivity read(Jdbi jdbi, String consumerGroup) {
-    Instant now = jdbi.withHandle(handle -> Dialect.of(handle).now(handle));
+  public static RecentActivity read(Handle handle, String consumerGroup) {
+    Instant now = Dialect.of(handle).now(handle);
     return new RecentActivity(
-        minute(now), count(jdbi, APPLIED, consumerGroup), count(jdbi, FAILED, consumerGroup));
+        minute(now), count(handle, APPLIED, consumerGroup), count(handle, FAILED, consumerGroup));
   }
 
   private record Count(Instant since, long number) {}
 
-  private static Map<Instant, Long> count(Jdbi jdbi, String query, String consumerGroup) {
-    return Rows.list(jdbi, consumerGroup, Count.class, query, Map.of()).stream()
+  private static Map<Instant, Long> count(Handle handle, String query, String consumerGroup) {
+    return Rows.list(handle, consumerGroup, Count.class, query, Map.of()).stream()
         .collect(Collectors.toMap(row -> minute(row.since), Count::number, Long::sum));
   }
 

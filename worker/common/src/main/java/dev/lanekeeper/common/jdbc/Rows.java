@@ -36,17 +36,23 @@ public final class Rows {
   public static <T> List<T> list(
       Jdbi jdbi, String consumerGroup, Class<T> type, String sql, Map<String, ?> parameters) {
     try (Handle handle = jdbi.open()) {
-      Query query = handle.createQuery(sql).bind("consumer_group", consumerGroup);
-      parameters.forEach(
-          (name, value) -> {
-            if (value instanceof Collection<?> values) {
-              query.bindList(name, values);
-            } else {
-              query.bindByType(name, value, value.getClass());
-            }
-          });
-      return of(query, type).list();
+      return list(handle, consumerGroup, type, sql, parameters);
     }
+  }
+
+  /** Runs a query about a consumer group on an open handle. */
+  public static <T> List<T> list(
+      Handle handle, String consumerGroup, Class<T> type, String sql, Map<String, ?> parameters) {
+    Query query = handle.createQuery(sql).bind("consumer_group", consumerGroup);
+    parameters.forEach(
+        (name, value) -> {
+          if (value instanceof Collection<?> values) {
+            query.bindList(name, values);
+          } else {
+            query.bindByType(name, value, value.getClass());
+          }
+        });
+    return of(query, type).list();
   }
 
   /**

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 import org.jdbi.v3.core.mapper.Nested;
 
@@ -108,8 +109,14 @@ public record GroupQueries(Jdbi jdbi, String consumerGroup) {
       long heldCount) {}
 
   public GroupCounts counts() {
-    Counts row =
-        list(Counts.class, COUNTS, Map.of("max_recoveries", RedriveSchedule.MAX_RECOVERIES)).get(0);
+    try (Handle handle = jdbi.open()) {
+      return counts(handle, consumerGroup);
+    }
+  }
+
+  public static GroupCounts counts(Handle handle, String consumerGroup) {
+    Map<String, Integer> parameters = Map.of("max_recoveries", RedriveSchedule.MAX_RECOVERIES);
+    Counts row = Rows.list(handle, consumerGroup, Counts.class, COUNTS, parameters).get(0);
     Map<GroupState, Long> groups = new EnumMap<>(GroupState.class);
     groups.put(GroupState.WAITING, row.waiting);
     groups.put(GroupState.PARKED, row.parked);

@@ -86,6 +86,9 @@ public interface Dialect {
     return handle.createQuery("select " + clock()).mapTo(Timestamp.class).one().toInstant();
   }
 
+  /** Keeps the queries of the current transaction on one core of the server. */
+  default void disableParallelQueries(Handle handle) {}
+
   /** Returns the check that detects whether a handler has ended its transaction. */
   TransactionCheck transactionCheck();
 

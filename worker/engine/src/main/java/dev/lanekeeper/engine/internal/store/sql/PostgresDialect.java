@@ -140,6 +140,11 @@ final class PostgresDialect implements Dialect {
   }
 
   @Override
+  public void disableParallelQueries(Handle handle) {
+    handle.execute("set local max_parallel_workers_per_gather = 0");
+  }
+
+  @Override
   public TransactionCheck transactionCheck() {
     return TransactionCheck.INBOX_ROW;
   }
