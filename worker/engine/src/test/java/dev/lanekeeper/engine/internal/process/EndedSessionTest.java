@@ -6,6 +6,7 @@ import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.engine.internal.message.ErrorText;
 import dev.lanekeeper.engine.internal.process.failure.FailureClassifier;
 import dev.lanekeeper.engine.internal.store.group.FirstSequence;
+import dev.lanekeeper.testing.ApplicationPool;
 import dev.lanekeeper.testing.Messages;
 import dev.lanekeeper.testing.ProcessingFixture;
 import java.util.Optional;
@@ -53,6 +54,13 @@ class EndedSessionTest {
 
   @Test
   void beforeTheCommit() {
+    assertReportedPlainly(handle -> {});
+  }
+
+  @Test
+  void beforeTheCommitWithDruid() {
+    fixture.borrowFrom(ApplicationPool.Kind.DRUID, false);
+
     assertReportedPlainly(handle -> {});
   }
 
