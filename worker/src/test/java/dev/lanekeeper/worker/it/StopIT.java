@@ -27,13 +27,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests the shutdown of workers that are processing messages. */
 @ExtendWith(BrokerExtension.class)
+@Isolated("it measures times")
 class StopIT {
   private static final int ORDERS = 50;
   private static final int OPERATIONS = 4;
@@ -51,7 +51,6 @@ class StopIT {
 
   @TempDir Path folder = Path.of("");
 
-  @Execution(ExecutionMode.CONCURRENT)
   @ParameterizedTest
   @MethodSource("dev.lanekeeper.testing.TestOptions#modes")
   void sigtermFinishesRunningMessagesAndReleasesWaitingOnes(String mode, TestBroker broker)
@@ -117,7 +116,6 @@ class StopIT {
                     .isEqualTo(LongStream.rangeClosed(1, OPERATIONS).boxed().toList()));
   }
 
-  @Execution(ExecutionMode.CONCURRENT)
   @Test
   void longHandlerRollsBackAtTheDrainTimeoutOrASecondSigterm(TestBroker broker) throws Exception {
     Programs programs = programs(broker, "stop-long", 1);
@@ -156,7 +154,6 @@ class StopIT {
     assertThat(database.applied()).isEqualTo(1);
   }
 
-  @Execution(ExecutionMode.CONCURRENT)
   @Test
   void secondSigtermRollsBackAndExitsImmediatelyInPushMode(TestBroker broker) throws Exception {
     Programs programs = programs(broker, "stop-push-twice", 1);
@@ -177,7 +174,6 @@ class StopIT {
     assertThat(database.applied()).isZero();
   }
 
-  @Execution(ExecutionMode.CONCURRENT)
   @Test
   @Tag("long")
   void longHandlerRollsBackAtTheDrainTimeoutInPushMode(TestBroker broker) throws Exception {
@@ -218,7 +214,6 @@ class StopIT {
     assertThat(database.balances()).isEqualTo(ledger.balances());
   }
 
-  @Execution(ExecutionMode.CONCURRENT)
   @Test
   void abortedHandlerDoesNotDelayClosingH2(TestBroker broker) throws Exception {
     Programs programs = programs(broker, "stop-h2", 1);
