@@ -52,6 +52,7 @@ class BenchmarkIT {
   }
 
   @Test
+  @Timeout(900) // It sends the ledger four times, one record after the other.
   void ledgerIsTimedAndHasTheRightBalances() throws Exception {
     assertThat(
             runBriefly(
