@@ -7,10 +7,12 @@ import dev.lanekeeper.engine.Lanekeeper;
 import dev.lanekeeper.engine.LanekeeperException;
 import dev.lanekeeper.engine.OutboxHealth;
 import dev.lanekeeper.engine.internal.consumer.WorkerRuntime;
+import dev.lanekeeper.engine.internal.schedule.Deadline;
 import dev.lanekeeper.engine.internal.schema.Schema;
 import dev.lanekeeper.engine.internal.settings.ConsumerSettings;
 import dev.lanekeeper.engine.internal.shared.Host;
 import dev.lanekeeper.engine.internal.shared.SharedRuntime;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +20,9 @@ import java.util.function.UnaryOperator;
 
 /** Starts and stops the consumers and the outbox relay of one engine together. Thread-safe. */
 public final class EngineRuntime implements Lanekeeper {
+  private static final Duration MIN_JOB_WAIT = Duration.ofMillis(100);
+  private static final Duration MAX_JOB_WAIT = Duration.ofSeconds(1);
+
   private final Host host;
   private final SharedRuntime shared;
   private final ConsumerSettings sharedSettings;
@@ -102,14 +107,29 @@ public final class EngineRuntime implements Lanekeeper {
     List<WorkerRuntime> workers =
         consumers.stream().flatMap(consumer -> consumer.worker().stream()).toList();
     // Signal all workers before waiting for any, so that they stop in parallel.
-    workers.forEach(WorkerRuntime::beginStop);
+    List<Deadline> deadlines = workers.stream().map(WorkerRuntime::beginStop).toList();
     boolean drained = true;
     for (WorkerRuntime worker : workers) {
       drained &= worker.stop();
     }
-    outboxRuntime.stop();
-    shared.stop();
+    Deadline jobs = deadlineOfJobs(deadlines);
+    outboxRuntime.stop(jobs);
+    shared.stop(jobs);
     return drained;
+  }
+
+  /**
+   * Returns how long to wait for the periodic jobs that are still running. They get what is left of
+   * the drain timeout, but at least the time for a statement.
+   */
+  private static Deadline deadlineOfJobs(List<Deadline> workers) {
+    long left =
+        workers.stream()
+            .mapToLong(deadline -> deadline.remaining().toNanos())
+            .max()
+            .orElse(Long.MAX_VALUE);
+    long wait = Math.max(MIN_JOB_WAIT.toNanos(), Math.min(left, MAX_JOB_WAIT.toNanos()));
+    return Deadline.after(Duration.ofNanos(wait), System::nanoTime);
   }
 
   @Override

@@ -12,6 +12,7 @@ import dev.lanekeeper.common.send.MessageSender;
 import dev.lanekeeper.engine.OutboxHealth;
 import dev.lanekeeper.engine.internal.consumer.EngineContext;
 import dev.lanekeeper.engine.internal.consumer.Transport;
+import dev.lanekeeper.engine.internal.schedule.Deadline;
 import dev.lanekeeper.engine.internal.schema.Schema;
 import dev.lanekeeper.engine.internal.settings.ConsumerSettings;
 import dev.lanekeeper.engine.internal.settings.OutboxSettings;
@@ -146,10 +147,11 @@ final class OutboxRuntime {
     relay.ifPresent(EmbeddedRelay::start);
   }
 
-  synchronized void stop() {
+  /** Stops the watch by the deadline, and then the relay, which has its own timeout. */
+  synchronized void stop(Deadline deadline) {
+    watch.ifPresent(running -> running.stop(deadline));
+    watch = Optional.empty();
     relay.ifPresent(EmbeddedRelay::close);
     relay = Optional.empty();
-    watch.ifPresent(OutboxWatch::close);
-    watch = Optional.empty();
   }
 }

@@ -20,10 +20,9 @@ import org.slf4j.LoggerFactory;
  * Reads the outbox's backlog periodically, for metrics and health reports. It runs with or without
  * a relay, because a relay that does not run reports nothing. Thread-safe.
  */
-final class OutboxWatch implements AutoCloseable {
+final class OutboxWatch {
   private static final Logger log = LoggerFactory.getLogger(OutboxWatch.class);
   private static final Duration INTERVAL = Duration.ofSeconds(5);
-  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(1);
 
   private final Scheduler.Job job;
   private final boolean isInterruptible;
@@ -77,12 +76,11 @@ final class OutboxWatch implements AutoCloseable {
       boolean isStuck)
       implements OutboxHealth {}
 
-  @Override
-  public void close() {
+  void stop(Deadline deadline) {
     gauges.close();
     job.cancel(false);
     try {
-      job.awaitEnd(Deadline.after(STOP_TIMEOUT, System::nanoTime));
+      job.awaitEnd(deadline);
       job.cancel(isInterruptible);
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();

@@ -6,7 +6,6 @@ import dev.lanekeeper.common.jdbc.SqlDatabase;
 import dev.lanekeeper.engine.internal.process.SuspectSlot;
 import dev.lanekeeper.engine.internal.schedule.Deadline;
 import dev.lanekeeper.engine.internal.schedule.Scheduler;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -21,8 +20,6 @@ import org.jspecify.annotations.Nullable;
  * first needed, also after a stop. Thread-safe.
  */
 public final class SharedRuntime {
-  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(1);
-
   private record Location(Host host, Optional<SchemaName> schema) {}
 
   private record Sessions(Host host, SessionSettings settings) {}
@@ -64,11 +61,14 @@ public final class SharedRuntime {
     checked.add(new Sessions(host, database.sessionSettings()));
   }
 
-  /** Ends the threads and closes the connections. All consumers must have stopped. */
-  public synchronized void stop() {
+  /**
+   * Ends the threads and closes the connections. All consumers must have stopped.
+   *
+   * @param deadline the end of the wait for running jobs
+   */
+  public synchronized void stop(Deadline deadline) {
     jobs.forEach(job -> job.cancel(false));
     try {
-      Deadline deadline = Deadline.after(STOP_TIMEOUT, System::nanoTime);
       for (Scheduler.Job job : jobs) {
         job.awaitEnd(deadline);
       }
