@@ -35,6 +35,9 @@ import dev.lanekeeper.testing.TestDelivery;
 import dev.lanekeeper.testing.TestEvents;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -407,6 +410,30 @@ class LossDetectionTest {
 
     other.guard.delivered(new QueueOffset(QUEUE, 3), databaseTime());
     other.tick();
+    assertThat(loss().evidence()).contains("offset 1 is not recorded");
+  }
+
+  @Test
+  void migrationKeepsTheRowsOfADeletedTopicFromHidingAGap() throws IOException {
+    Worker worker = new Worker();
+    worker.receive(0, 1, 2, 3, 4);
+    worker.tick();
+    worker.guard.delivered(new QueueOffset(QUEUE, 0), databaseTime());
+    worker.tick();
+    worker.tick();
+    worker.guard.delivered(new QueueOffset(QUEUE, 0), databaseTime());
+    worker.fixture.process(message("new", 0));
+    worker.tick();
+    // Version 0.5.0 has only topic_checkpoint.recreated_at.
+    execute("update queue_checkpoint set reused_from = null, reused_at = null");
+
+    String folder = product == DatabaseProduct.MARIADB ? "mariadb" : "common";
+    execute(
+        Files.readString(Path.of("../../sql", folder, "V30_2__queues_of_recreated_topics.sql")));
+
+    Worker upgraded = new Worker();
+    upgraded.guard.delivered(new QueueOffset(QUEUE, 3), databaseTime());
+    upgraded.tick();
     assertThat(loss().evidence()).contains("offset 1 is not recorded");
   }
 
