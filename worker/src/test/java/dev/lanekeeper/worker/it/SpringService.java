@@ -19,6 +19,7 @@ import java.util.UUID;
 import java.util.jar.JarFile;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.awaitility.core.ConditionTimeoutException;
 import org.jdbi.v3.core.Jdbi;
 
 /** The instances of a packaged Spring Boot service, with their own topic. Not thread-safe. */
@@ -93,13 +94,18 @@ final class SpringService implements AutoCloseable {
     return instances.stream().filter(JavaProcess::isAlive).toList();
   }
 
-  /** Waits until a process prints a match, and fails with its output if it ends without one. */
+  /** Waits until a process prints a match, and fails with its output if it does not. */
   static Matcher awaitOutput(JavaProcess process, String regex) {
     Pattern pattern = Pattern.compile(regex);
-    await()
-        .atMost(TIMEOUT)
-        .pollInterval(Duration.ofMillis(250))
-        .until(() -> !process.isAlive() || pattern.matcher(process.stdout()).find());
+    try {
+      await()
+          .atMost(TIMEOUT)
+          .pollInterval(Duration.ofMillis(250))
+          .until(() -> !process.isAlive() || pattern.matcher(process.stdout()).find());
+    } catch (ConditionTimeoutException timeout) {
+      throw new AssertionError(
+          "no '" + regex + "' in:\n" + process.stdout() + process.stderr(), timeout);
+    }
     Matcher match = pattern.matcher(process.stdout());
     assertThat(match.find()).as("%s%s", process.stdout(), process.stderr()).isTrue();
     return match;

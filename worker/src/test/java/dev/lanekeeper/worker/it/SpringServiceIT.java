@@ -32,6 +32,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -42,6 +43,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * with more kills.
  */
 @ExtendWith(BrokerExtension.class)
+@Isolated("two starting services fill two cores")
 class SpringServiceIT {
   private static final boolean ALL = TestOptions.isLong();
   private static final int KILLS = ALL ? 4 : 1;

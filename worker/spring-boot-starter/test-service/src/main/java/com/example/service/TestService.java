@@ -1,5 +1,6 @@
 package com.example.service;
 
+import java.lang.reflect.Method;
 import org.apache.rocketmq.client.producer.DefaultMQProducer;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.SpringApplication;
@@ -17,8 +18,17 @@ public class TestService {
 
     // Use reflection, because HealthIndicator is in different packages in Spring Boot 3 and 4.
     Object indicator = context.getBean("lanekeeperHealthIndicator");
-    System.out.println(
-        "health: " + indicator.getClass().getInterfaces()[0].getMethod("health").invoke(indicator));
+    Method health = indicator.getClass().getInterfaces()[0].getMethod("health");
+    // If the broker was slow during the start, the consumers connect in the background.
+    String printed = "";
+    while (!printed.startsWith("UP")) {
+      String current = health.invoke(indicator).toString();
+      if (!current.equals(printed)) {
+        System.out.println("health: " + current);
+        printed = current;
+      }
+      Thread.sleep(250);
+    }
   }
 
   /**
