@@ -154,7 +154,8 @@ final class PeerWatch {
     crashed = Set.copyOf(nowCrashed);
     gone = Set.copyOf(nowGone);
     hasMissingWorkers =
-        !crashed.isEmpty()
+        self.isGone() // Until its next heartbeat, after which a check reports the return.
+            || !crashed.isEmpty()
             || !gone.isEmpty()
             || all.stream().anyMatch(peer -> peer.isSilentFor(SUSPICIOUS_SILENCE));
     freeClaims(handle);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.engine.internal.operate.ConsumerOperations;
+import dev.lanekeeper.engine.internal.shared.TestSharedHeartbeat;
 import dev.lanekeeper.engine.internal.store.consumer.Condition;
 import dev.lanekeeper.engine.internal.store.consumer.ConsumerRules;
 import dev.lanekeeper.engine.internal.store.consumer.Rule;
@@ -152,6 +153,25 @@ class HeartbeatTest {
     changed.peers.check(changed.disconnected::contains);
     assertThat(changed.peers.gone()).isEmpty();
     assertThat(silent.admission.isAdmitted()).isFalse();
+  }
+
+  /** The second check reports the return. No change of a row triggers it after a short freeze. */
+  @Test
+  void workerThatFindsItselfGoneChecksAgainAfterItsNextHeartbeat() {
+    TestSharedHeartbeat shared = new TestSharedHeartbeat(database.jdbi(), worker.member);
+    worker.beatSteadily(1);
+    execute("update worker set heartbeat_at = heartbeat_at - interval '2' second");
+    execute("update worker set gone_at = heartbeat_at");
+    shared.beat();
+    worker.peers.check(worker.disconnected::contains);
+
+    worker.beat();
+    shared.beat();
+    assertThat(worker.peers.isDue()).isTrue();
+
+    worker.peers.check(worker.disconnected::contains);
+    worker.beat();
+    assertThat(worker.peers.isDue()).isFalse();
   }
 
   @Test
