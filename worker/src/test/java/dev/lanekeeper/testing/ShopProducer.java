@@ -5,7 +5,6 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.List;
-import org.apache.rocketmq.client.apis.ClientConfiguration;
 import org.apache.rocketmq.client.apis.ClientException;
 import org.apache.rocketmq.client.apis.ClientServiceProvider;
 import org.apache.rocketmq.client.apis.producer.Producer;
@@ -47,11 +46,7 @@ public final class ShopProducer implements AutoCloseable {
     this.producer =
         client
             .newProducerBuilder()
-            .setClientConfiguration(
-                ClientConfiguration.newBuilder()
-                    .setEndpoints(broker.endpoints())
-                    .enableSsl(false)
-                    .build())
+            .setClientConfiguration(WireSender.configuration(broker))
             .setTopics("shop")
             .build();
   }

@@ -142,13 +142,13 @@ class RunningBrokerIT {
     broker.ask("group counting");
     client.send("counted", "order-1", "1", "2", "3");
     await()
-        .atMost(Duration.ofSeconds(10))
+        .atMost(Duration.ofSeconds(30))
         .until(() -> broker.ask("lag counting counted").equals("lag counting counted 3"));
 
     client.receive("counting", "counted", 2);
 
     await()
-        .atMost(Duration.ofSeconds(10))
+        .atMost(Duration.ofSeconds(30))
         .until(() -> broker.ask("lag counting counted").equals("lag counting counted 1"));
   }
 

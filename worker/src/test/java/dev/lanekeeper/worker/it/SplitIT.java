@@ -12,9 +12,9 @@ import dev.lanekeeper.testing.OnceAndInOrder;
 import dev.lanekeeper.testing.Programs;
 import dev.lanekeeper.testing.TestBroker;
 import dev.lanekeeper.testing.TestLedger;
+import dev.lanekeeper.testing.WireSender;
 import java.nio.file.Path;
 import java.time.Duration;
-import org.apache.rocketmq.client.apis.ClientConfiguration;
 import org.apache.rocketmq.client.apis.ClientServiceProvider;
 import org.apache.rocketmq.client.apis.producer.Producer;
 import org.junit.jupiter.api.Tag;
@@ -147,11 +147,7 @@ class SplitIT {
     try (Producer producer =
         client
             .newProducerBuilder()
-            .setClientConfiguration(
-                ClientConfiguration.newBuilder()
-                    .setEndpoints(broker.endpoints())
-                    .enableSsl(false)
-                    .build())
+            .setClientConfiguration(WireSender.configuration(broker))
             .setTopics(topic)
             .build()) {
       return producer

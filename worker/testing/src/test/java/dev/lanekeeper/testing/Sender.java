@@ -29,7 +29,12 @@ public final class Sender implements AutoCloseable {
         client
             .newProducerBuilder()
             .setClientConfiguration(
-                ClientConfiguration.newBuilder().setEndpoints(endpoints).enableSsl(false).build())
+                ClientConfiguration.newBuilder()
+                    .setEndpoints(endpoints)
+                    .enableSsl(false)
+                    // A send that times out can be stored twice, and some tests count offsets.
+                    .setRequestTimeout(Duration.ofSeconds(20))
+                    .build())
             .setTopics(topic)
             .setMaxAttempts(1)
             .build();

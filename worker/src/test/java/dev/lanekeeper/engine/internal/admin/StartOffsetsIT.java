@@ -6,9 +6,9 @@ import static org.awaitility.Awaitility.await;
 import dev.lanekeeper.common.broker.NameServers;
 import dev.lanekeeper.testing.LocalTestBroker;
 import dev.lanekeeper.testing.Sender;
+import dev.lanekeeper.testing.WireSender;
 import java.time.Duration;
 import java.util.Map;
-import org.apache.rocketmq.client.apis.ClientConfiguration;
 import org.apache.rocketmq.client.apis.ClientServiceProvider;
 import org.apache.rocketmq.client.apis.consumer.FilterExpression;
 import org.apache.rocketmq.client.apis.consumer.SimpleConsumer;
@@ -54,11 +54,7 @@ class StartOffsetsIT {
     try (SimpleConsumer consumer =
         ClientServiceProvider.loadService()
             .newSimpleConsumerBuilder()
-            .setClientConfiguration(
-                ClientConfiguration.newBuilder()
-                    .setEndpoints(broker.endpoints())
-                    .enableSsl(false)
-                    .build())
+            .setClientConfiguration(WireSender.configuration(broker))
             .setConsumerGroup(group)
             .setAwaitDuration(Duration.ofSeconds(5))
             .setSubscriptionExpressions(Map.of(TOPIC, FilterExpression.SUB_ALL))

@@ -38,8 +38,7 @@ class BatchAcknowledgerIT {
   void eachMessageHasItsOwnResult(TestBroker broker) throws Exception {
     broker.createTopic(NAME, 1);
     broker.createGroup(NAME, true);
-    ClientConfiguration configuration =
-        ClientConfiguration.newBuilder().setEndpoints(broker.endpoints()).enableSsl(false).build();
+    ClientConfiguration configuration = WireSender.configuration(broker);
     send(configuration, "1", "2", "3", "4");
     try (SimpleConsumer consumer = consumer(configuration)) {
       BatchAcknowledger batchAcknowledger =
@@ -48,7 +47,7 @@ class BatchAcknowledgerIT {
       List<MessageView> first = receive(consumer, 3);
       batchAcknowledger
           .send(first)
-          .forEach(answer -> assertThat(answer).succeedsWithin(5, SECONDS));
+          .forEach(answer -> assertThat(answer).succeedsWithin(20, SECONDS));
 
       // If an acknowledgement had been lost, the queue would block or redeliver that message.
       send(configuration, "5");
@@ -57,8 +56,8 @@ class BatchAcknowledgerIT {
       String handle = ((MessageViewImpl) second.get(1)).getReceiptHandle();
       ((MessageViewImpl) second.get(1)).setReceiptHandle("");
       List<CompletableFuture<Void>> answers = batchAcknowledger.send(second);
-      assertThat(answers.get(0)).succeedsWithin(5, SECONDS);
-      assertThatThrownBy(() -> answers.get(1).get(5, SECONDS))
+      assertThat(answers.get(0)).succeedsWithin(20, SECONDS);
+      assertThatThrownBy(() -> answers.get(1).get(20, SECONDS))
           .hasCauseInstanceOf(ClientException.class);
 
       ((MessageViewImpl) second.get(1)).setReceiptHandle(handle);

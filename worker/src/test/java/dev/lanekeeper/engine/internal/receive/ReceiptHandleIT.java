@@ -9,6 +9,7 @@ import dev.lanekeeper.common.broker.Lease;
 import dev.lanekeeper.testing.BrokerExtension;
 import dev.lanekeeper.testing.TestBroker;
 import dev.lanekeeper.testing.TestEvents;
+import dev.lanekeeper.testing.WireSender;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.Map;
@@ -39,8 +40,7 @@ class ReceiptHandleIT {
   void receiptHandleSurvivesAFailedExtension(TestBroker broker) throws Exception {
     broker.createTopic(NAME, 1);
     broker.createGroup(NAME, true);
-    ClientConfiguration configuration =
-        ClientConfiguration.newBuilder().setEndpoints(broker.endpoints()).enableSsl(false).build();
+    ClientConfiguration configuration = WireSender.configuration(broker);
     send(configuration, "1");
     send(configuration, "2");
     ManualTimer timer = new ManualTimer();
