@@ -133,11 +133,9 @@ class BrokerRestartIT {
         proxy.set(Fault.REFUSING);
         try (JavaProcess worker =
             programs.worker(new LedgerDatabase(DatabaseProduct.H2, folder), "--mode", "push")) {
-          await()
-              .atMost(TIMEOUT)
-              .until(() -> worker.stderr().contains("in case the broker has just started"));
+          worker.awaitLog(TIMEOUT, "in case the broker has just started");
           proxy.set(Fault.NONE);
-          await().atMost(TIMEOUT).until(() -> worker.stderr().contains("receiving:"));
+          worker.awaitLog(TIMEOUT, "receiving:");
           stop(worker);
         }
       }

@@ -40,7 +40,7 @@ class DifferentRulesIT {
         await().atMost(TIMEOUT).until(health::isReady);
         sendAndAwait(stream, "paid");
         String difference = "--tags \"shipped\" instead of \"paid\"";
-        assertThat(updated.stderr()).contains(difference);
+        updated.awaitLog(TIMEOUT, difference);
         assertThat(stream.programs().operate(database, "status").stdout())
             .contains("Workers have different rules", difference);
         assertThat(
@@ -53,7 +53,7 @@ class DifferentRulesIT {
         old.terminate();
         assertThat(old.await(TIMEOUT).exitCode()).isZero();
         sendAndAwait(stream, "shipped");
-        assertThat(updated.stderr()).contains("was \"paid\" and is \"shipped\" now");
+        updated.awaitLog(TIMEOUT, "was \"paid\" and is \"shipped\" now");
       }
       stream.assertOnceAndInOrder();
     }

@@ -178,10 +178,8 @@ class DriversIT {
         stream.send("A", "finish");
         stream.awaitApplied();
 
-        assertThat(next.stderr())
-            .as(url)
-            .contains("has stopped reporting")
-            .doesNotContain("has lost");
+        next.awaitLog(TIMEOUT, "has stopped reporting");
+        assertThat(next.stderr()).as(url).doesNotContain("has lost");
       }
     }
   }

@@ -79,9 +79,9 @@ class ExistingProducersIT {
     send(broker, runs);
 
     runs.forEach(Run::assertExpectedRows);
-    assertThat(processes.get(0).stderr()).contains("gives more parallelism", "leave gaps");
+    processes.get(0).awaitLog(TIMEOUT, "gives more parallelism", "leave gaps");
     assertThat(runs.get(0).database.query("select name from message_group")).hasSize(QUEUES);
-    assertThat(processes.get(2).stderr()).contains("stale: ");
+    processes.get(2).awaitLog(TIMEOUT, "stale: ");
   }
 
   @ParameterizedTest

@@ -116,8 +116,12 @@ class FailoverIT {
                 applied(database).stream()
                     .collect(Collectors.groupingBy(id -> id.substring(0, id.indexOf('-')))))
             .isEqualTo(sent);
-        assertThat(first.stderr() + second.stderr())
-            .contains("the database has lost commits", "rewound the consumer group");
+        await()
+            .atMost(TIMEOUT)
+            .untilAsserted(
+                () ->
+                    assertThat(first.stderr() + second.stderr())
+                        .contains("the database has lost commits", "rewound the consumer group"));
         assertThat(database.query("select reason from consumer_pause")).isEmpty();
       }
     }

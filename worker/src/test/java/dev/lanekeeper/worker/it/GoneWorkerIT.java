@@ -50,13 +50,13 @@ class GoneWorkerIT {
           .atMost(TIMEOUT)
           .until(() -> victim.stderr().contains("waiting for " + latch) && stream.deferred() == 1);
       try (JavaProcess survivor = stream.worker(Jars.worker(), options)) {
-        await().atMost(TIMEOUT).until(() -> survivor.stderr().contains("receiving:"));
+        survivor.awaitLog(TIMEOUT, "receiving:");
         victim.suspend();
         Files.createFile(latch);
         assertContinuesSoon(stream);
 
         victim.resume();
-        await().atMost(TIMEOUT).until(() -> victim.stderr().contains("it has joined again"));
+        victim.awaitLog(TIMEOUT, "it has joined again");
         awaitShare(stream, health);
         victim.kill();
         assertContinuesSoon(stream);

@@ -55,7 +55,7 @@ class GroupCommandsIT {
         running.add(programs.faultyWorker(database, "--max-attempts", "2"));
       }
       for (JavaProcess worker : running) {
-        await().atMost(TIMEOUT).until(() -> worker.stderr().contains("receiving:"));
+        worker.awaitLog(TIMEOUT, "receiving:");
       }
       programs.replay(ledger(1, 10));
       await().atMost(TIMEOUT).until(() -> programs.groups(database, "list").contains("parked"));
@@ -106,7 +106,7 @@ class GroupCommandsIT {
     LedgerDatabase database = new LedgerDatabase(product, folder);
     database.migrate();
     try (JavaProcess worker = programs.worker(database)) {
-      await().atMost(TIMEOUT).until(() -> worker.stderr().contains("receiving:"));
+      worker.awaitLog(TIMEOUT, "receiving:");
       assertThat(programs.groups(database, "pause", "P", "--reason", "stock-taking"))
           .contains("is paused");
       programs.replay(ledger(1, 10));
@@ -137,7 +137,7 @@ class GroupCommandsIT {
     LedgerDatabase database = new LedgerDatabase(product, folder);
     database.migrate();
     try (JavaProcess worker = programs.faultyWorker(database, "--max-attempts", "2")) {
-      await().atMost(TIMEOUT).until(() -> worker.stderr().contains("receiving:"));
+      worker.awaitLog(TIMEOUT, "receiving:");
       programs.replay(ledger(1, 10));
       await().atMost(TIMEOUT).until(() -> programs.groups(database, "list").contains("attempts"));
 

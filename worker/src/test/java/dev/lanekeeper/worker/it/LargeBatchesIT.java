@@ -80,7 +80,7 @@ class LargeBatchesIT {
                   victim.stderr().contains(blocking)
                       && number(database, "select count(*) from deferred_message") > 0);
       try (JavaProcess survivor = programs.worker(database, options)) {
-        await().atMost(TIMEOUT).until(() -> survivor.stderr().contains("receiving:"));
+        survivor.awaitLog(TIMEOUT, "receiving:");
         for (String topic : topics) {
           send(broker, topic, "fail");
         }

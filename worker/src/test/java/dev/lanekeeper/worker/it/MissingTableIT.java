@@ -42,7 +42,7 @@ class MissingTableIT {
       programs.replay(ledger);
       await().atMost(TIMEOUT).until(() -> !health.isReady());
       assertThat(health.metric("lanekeeper_outage{side=\"settling\"")).isEqualTo(1);
-      assertThat(worker.stderr()).contains("worker.jar doctor");
+      worker.awaitLog(TIMEOUT, "worker.jar doctor");
 
       database.execute("alter table misplaced rename to inbox");
       await().atMost(TIMEOUT).until(() -> database.applied() == ledger.size());

@@ -50,7 +50,7 @@ class OffsetGapsIT {
       broker.deleteTopic("recreated");
       broker.createTopic("recreated", 1);
       stream.send("A", "finish");
-      await().atMost(TIMEOUT).until(() -> worker.stderr().contains("was created again"));
+      worker.awaitLog(TIMEOUT, "was created again");
       // The queue gets a new checkpoint with its next message.
       await()
           .atMost(TIMEOUT)
@@ -93,12 +93,9 @@ class OffsetGapsIT {
                       .containsPattern("5 +15 +0 +10"));
 
       try (JavaProcess worker = stream.worker(Jars.worker(), admin, "--on-lost-commits=rewind")) {
-        await()
-            .atMost(TIMEOUT)
-            .until(() -> worker.stderr().contains("has already deleted 10 messages"));
-        assertThat(worker.stderr())
-            .contains("messages have expired at the broker")
-            .doesNotContain("backup", "retrying");
+        worker.awaitLog(
+            TIMEOUT, "has already deleted 10 messages", "messages have expired at the broker");
+        assertThat(worker.stderr()).doesNotContain("backup", "retrying");
 
         assertThat(
                 stream
@@ -144,13 +141,10 @@ class OffsetGapsIT {
                       .containsPattern("1 +11 +0"));
 
       try (JavaProcess worker = stream.worker(Jars.worker(), options)) {
-        await()
-            .atMost(TIMEOUT)
-            .until(
-                () ->
-                    stream.pending() == 0
-                        || worker.stderr().contains("messages have expired at the broker"));
-        assertThat(worker.stderr()).contains("had reached offset 1, but now begins at 11");
+        worker.awaitLog(
+            TIMEOUT,
+            "messages have expired at the broker",
+            "had reached offset 1, but now begins at 11");
         assertThat(stream.pending()).isOne();
 
         stream.programs().operate(database, "resume", "--accept-loss", "--reason=expired");

@@ -82,7 +82,7 @@ class OldListenerIT {
           (MessageListenerConcurrently)
               (messages, context) -> apply(messages, ConsumeConcurrentlyStatus.CONSUME_SUCCESS));
       listener.start();
-      await().atMost(TIMEOUT).until(() -> worker.stderr().contains("is a concurrent listener"));
+      worker.awaitLog(TIMEOUT, "is a concurrent listener");
 
       sendToAllQueues();
       assertThat(appliedByListener).hasValueBetween(1, 19);
@@ -135,9 +135,7 @@ class OldListenerIT {
         HealthWatch health = HealthWatch.of(worker)) {
       deferBehind("service " + service);
       startOrderedListener();
-      await()
-          .atMost(TIMEOUT)
-          .until(() -> worker.stderr().contains("until the takeover is complete"));
+      worker.awaitLog(TIMEOUT, "until the takeover is complete");
 
       worker.terminate();
       await().atMost(TIMEOUT).until(() -> !health.isReady());
@@ -178,11 +176,8 @@ class OldListenerIT {
   void goingBackAndForwardAgainRepeatsNothing() throws Exception {
     try (JavaProcess first = stream.worker(Jars.worker(), PULL);
         JavaProcess second = stream.worker(Jars.worker(), PULL)) {
-      await()
-          .atMost(TIMEOUT)
-          .until(
-              () ->
-                  first.stderr().contains("receiving:") && second.stderr().contains("receiving:"));
+      first.awaitLog(TIMEOUT, "receiving:");
+      second.awaitLog(TIMEOUT, "receiving:");
       sendToAllQueues();
       deferBehind("sleep 5000");
       first.terminate();
@@ -196,10 +191,8 @@ class OldListenerIT {
     listener.shutdown();
 
     try (JavaProcess worker = stream.worker(Jars.worker(), PULL, "--on-lost-commits=rewind")) {
-      await()
-          .atMost(TIMEOUT)
-          .until(() -> worker.stderr().contains("The consumer group is paused;"));
-      assertThat(worker.stderr()).contains("right if another listener has applied them");
+      worker.awaitLog(
+          TIMEOUT, "The consumer group is paused;", "right if another listener has applied them");
       await("time for a rewind")
           .during(Duration.ofSeconds(5))
           .atMost(TIMEOUT)

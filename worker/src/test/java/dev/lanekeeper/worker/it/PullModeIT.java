@@ -84,7 +84,8 @@ class PullModeIT {
       Programs programs = stream.programs();
       stream.sendMixed(40, random);
       try (JavaProcess first = stream.worker(Jars.worker(), PULL)) {
-        await().atMost(TIMEOUT).until(() -> stream.deferred() > 0);
+        first.awaitLog(TIMEOUT, "receiving:");
+        sendUntil(stream, random, () -> stream.deferred() > 0);
         try (JavaProcess second = stream.worker(Jars.worker(), PULL);
             HealthWatch health = HealthWatch.of(second)) {
           sendUntil(
@@ -126,9 +127,7 @@ class PullModeIT {
       sendAndAwait(stream);
       try (JavaProcess pulling = stream.worker(Jars.worker(), PULL);
           HealthWatch health = HealthWatch.of(pulling)) {
-        await()
-            .atMost(TIMEOUT)
-            .until(() -> pulling.stderr().contains("--mode \"pull\" instead of \"simple\""));
+        pulling.awaitLog(TIMEOUT, "--mode \"pull\" instead of \"simple\"");
         sendAndAwait(stream);
         assertThat(health.metric("lanekeeper_received_total")).isZero();
         popping.terminate();
@@ -136,9 +135,7 @@ class PullModeIT {
         sendAndAwait(stream);
 
         try (JavaProcess again = stream.worker(Jars.worker())) {
-          await()
-              .atMost(TIMEOUT)
-              .until(() -> again.stderr().contains("--mode \"simple\" instead of \"pull\""));
+          again.awaitLog(TIMEOUT, "--mode \"simple\" instead of \"pull\"");
           pulling.terminate();
           assertThat(pulling.await(TIMEOUT).exitCode()).isZero();
           sendAndAwait(stream);
@@ -446,9 +443,7 @@ class PullModeIT {
     try (PlainStream stream = new PlainStream(folder, broker, "pull-bookmark", 1, database);
         JavaProcess worker = stream.worker(Jars.worker(), PULL)) {
       sendAndAwait(stream);
-      await()
-          .atMost(TIMEOUT)
-          .until(() -> worker.stderr().contains("cannot use the table queue_bookmark"));
+      worker.awaitLog(TIMEOUT, "cannot use the table queue_bookmark");
       assertThat(lag("pull-bookmark")).isGreaterThanOrEqualTo(20);
 
       database.execute("alter table queue_bookmark drop constraint refused");

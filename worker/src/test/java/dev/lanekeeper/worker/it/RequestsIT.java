@@ -86,7 +86,7 @@ class RequestsIT {
   void groupThatFailedOnHttp500IsRedrivenAutomaticallyDespiteAnOutage() {
     endpoint.answers(Endpoint.status(500), Endpoint.status(503));
     sender.sendPlain("A", "a1", "{}");
-    startWorker(httpHandler() + " --redrive-after 1s");
+    startWorker(httpHandler() + " --redrive-after 10s"); // Time for 'explain'.
     awaitRows("select reason from message_group", "unknown effect");
 
     assertThat(run(0, "groups explain A"))
@@ -115,7 +115,7 @@ class RequestsIT {
       assertThat(command.await(TIMEOUT).stdout()).contains("stopped before its next message");
     }
 
-    FutureTask<String> redrive = new FutureTask<>(() -> run(0, "groups redrive A --rate 4"));
+    FutureTask<String> redrive = new FutureTask<>(() -> run(0, "groups redrive A --rate 2"));
     new Thread(redrive).start();
     await().atMost(TIMEOUT).until(() -> database.query(applied("A")).size() > 2);
     String status = run(0, "status");
@@ -170,7 +170,7 @@ class RequestsIT {
     JavaProcess worker =
         programs.worker(database, (options + " --dedup-key key --max-attempts 1").split(" ", -1));
     workers.add(worker);
-    await().atMost(TIMEOUT).until(() -> worker.stderr().contains("receiving:"));
+    worker.awaitLog(TIMEOUT, "receiving:");
   }
 
   private String run(int exitCode, String command) {

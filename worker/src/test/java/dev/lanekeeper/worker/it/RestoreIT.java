@@ -172,9 +172,8 @@ class RestoreIT {
     try (JavaProcess worker = startWorker(programs);
         HealthWatch health = HealthWatch.of(worker)) {
       await().atMost(TIMEOUT).until(() -> health.metric("lanekeeper_database_restored") == 1);
-      assertThat(worker.stderr())
-          .contains("offset 10 is not recorded")
-          .containsPattern("offsets to \\d{4}-");
+      worker.awaitLog(TIMEOUT, "offset 10 is not recorded");
+      assertThat(worker.stderr()).containsPattern("offsets to \\d{4}-");
       assertThat(programs.operate(database, "status").stdout())
           .contains("The database has lost commits, or messages were skipped");
       assertThat(operate(78, "doctor", "--endpoints", broker.endpoints()).stdout())

@@ -33,14 +33,20 @@ class ServiceOutageIT {
             stream.worker(Jars.worker(), "--outage-threshold", "1s", "--backoff-max", "200ms")) {
       stream.send("first", "service " + service);
       await().atMost(TIMEOUT).ignoreExceptions().until(() -> stream.deferred() == 1);
-      await().during(Duration.ofSeconds(3)).until(() -> !worker.stderr().contains("outage:"));
+      await()
+          .during(Duration.ofSeconds(3))
+          .atMost(TIMEOUT)
+          .until(() -> !worker.stderr().contains("outage:"));
 
       stream.send("second", "service " + service);
-      await().atMost(TIMEOUT).until(() -> worker.stderr().contains("outage:"));
-      await().during(Duration.ofSeconds(8)).until(() -> !worker.stderr().contains("outage over"));
+      worker.awaitLog(TIMEOUT, "outage:");
+      await()
+          .during(Duration.ofSeconds(8))
+          .atMost(TIMEOUT)
+          .until(() -> !worker.stderr().contains("outage over"));
 
       Files.createFile(service);
-      await().atMost(TIMEOUT).until(() -> worker.stderr().contains("outage over"));
+      worker.awaitLog(TIMEOUT, "outage over");
       await().atMost(TIMEOUT).untilAsserted(stream::assertOnceAndInOrder);
       assertThat(worker.stderr()).containsOnlyOnce("outage:");
     }

@@ -2,7 +2,6 @@ package dev.lanekeeper.worker.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.testing.BrokerExtension;
@@ -73,14 +72,10 @@ class StartupErrorsIT {
     try (JavaProcess worker =
         new Programs(folder, broker, "errors-topic", "late-group")
             .worker(new LedgerDatabase(DatabaseProduct.H2, folder))) {
-      await()
-          .atMost(TIMEOUT)
-          .until(
-              () ->
-                  worker.stderr().contains("consumer group 'late-group' does not exist")
-                      && worker.stderr().contains("mqadmin updateSubGroup"));
+      worker.awaitLog(
+          TIMEOUT, "consumer group 'late-group' does not exist", "mqadmin updateSubGroup");
       broker.createGroup("late-group", true);
-      await().atMost(TIMEOUT).until(() -> worker.stderr().contains("receiving:"));
+      worker.awaitLog(TIMEOUT, "receiving:");
     }
   }
 
@@ -175,7 +170,7 @@ class StartupErrorsIT {
     LedgerDatabase database = new LedgerDatabase(DatabaseProduct.H2, folder);
 
     try (JavaProcess first = programs.worker(database)) {
-      await().atMost(TIMEOUT).until(() -> first.stderr().contains("receiving:"));
+      first.awaitLog(TIMEOUT, "receiving:");
       assertOneLineError(programs.run(database), 69, "is open in another process");
       assertThat(first.isAlive()).isTrue();
     }

@@ -63,7 +63,7 @@ class StoppedCallerIT {
       await().atMost(TIMEOUT).until(() -> scenario.inbox().size() == 1);
       List<String> settled = scenario.effect();
       assertThat(settled).singleElement().asString().startsWith("done 3 ");
-      assertThat(other.stderr()).contains("effect taken over: ");
+      other.awaitLog(TIMEOUT, "effect taken over: ");
       assertThat(watch.metric("lanekeeper_effects_total{outcome=\"called again")).isEqualTo(1);
 
       scenario.first.resume();

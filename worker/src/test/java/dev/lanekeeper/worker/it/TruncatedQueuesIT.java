@@ -81,6 +81,7 @@ class TruncatedQueuesIT {
 
     cases.forEach(Case::awaitStored);
     for (Case each : List.of(grown, filtered, stopped)) {
+      each.worker.awaitLog(TIMEOUT, REPORT);
       // A send that has timed out can be stored twice.
       assertThat(each.worker.stderr())
           .containsOnlyOnce(REPORT)
@@ -102,8 +103,7 @@ class TruncatedQueuesIT {
     stopped.start();
 
     cases.forEach(Case::awaitStored);
-    assertThat(List.of(grown.worker.stderr(), stopped.worker.stderr()))
-        .allMatch(log -> log.contains("was created again"));
+    List.of(grown, stopped).forEach(each -> each.worker.awaitLog(TIMEOUT, "was created again"));
     await()
         .atMost(TIMEOUT)
         .until(
@@ -151,7 +151,7 @@ class TruncatedQueuesIT {
         .allSatisfy(each -> assertThat(each.stream.applied("old").size()).as(each.name).isZero());
     cases.forEach(Case::awaitStored);
     assertThat(tiered.worker.stderr()).doesNotContain(REPORT);
-    assertThat(truncated.worker.stderr()).contains(REPORT);
+    truncated.worker.awaitLog(TIMEOUT, REPORT);
   }
 
   /** A topic with one queue, and its worker. */

@@ -101,7 +101,7 @@ class UnusualDeliveriesIT {
           HealthWatch health = HealthWatch.of(first)) {
         await().atMost(TIMEOUT).until(() -> !applied().isEmpty());
         try (JavaProcess second = worker(Map.of(), "--mode", mode)) {
-          await().atMost(TIMEOUT).until(() -> second.stderr().contains("receiving: "));
+          second.awaitLog(TIMEOUT, "receiving: ");
           sendPhase(sender, 1);
           second.terminate();
           broker.createGroup(name, true);
@@ -122,7 +122,7 @@ class UnusualDeliveriesIT {
               .isEqualTo(
                   IntStream.range(0, 3 * MESSAGES_PER_PHASE).mapToObj(n -> group + n).toList());
         }
-        assertThat(first.stderr()).contains("unordered, such as offset");
+        first.awaitLog(TIMEOUT, "unordered, such as offset");
         assertThat(health.metric("lanekeeper_unordered_deliveries_total")).isPositive();
       }
     }

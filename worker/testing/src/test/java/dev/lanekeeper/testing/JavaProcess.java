@@ -1,6 +1,7 @@
 package dev.lanekeeper.testing;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 
 /** A real child JVM, with its output in files. Closing it kills it. */
@@ -66,6 +68,14 @@ public final class JavaProcess implements AutoCloseable {
       throw new AssertionError("not ended after " + limit + ":\n" + stdout() + stderr());
     }
     return new Result(process.exitValue(), stdout(), stderr());
+  }
+
+  /**
+   * Waits until standard error has all of these texts. A line can come later than the event that it
+   * reports, and the lines of different threads come in any order.
+   */
+  public void awaitLog(Duration limit, String... texts) {
+    Awaitility.await().atMost(limit).untilAsserted(() -> assertThat(stderr()).contains(texts));
   }
 
   public boolean isAlive() {
