@@ -296,7 +296,11 @@ class RunningApplicationIT {
       await().atMost(TIMEOUT).until(() -> gifts.parkedGroups().equals(List.of("bob")));
     }
 
-    assertThat(context.getBean(Gifts.class).vouchers).containsExactly("1", "2");
+    // The group opens with its first message, before the second one is applied.
+    await()
+        .atMost(TIMEOUT)
+        .untilAsserted(
+            () -> assertThat(context.getBean(Gifts.class).vouchers).containsExactly("1", "2"));
     assertThat(
             context
                 .getBean(JdbcTemplate.class)

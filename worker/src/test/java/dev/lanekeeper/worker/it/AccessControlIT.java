@@ -251,10 +251,19 @@ class AccessControlIT {
   }
 
   /** Asserts that no file under the folder, whether captured output or log, contains the secret. */
-  private static void assertNotLeaked(String secret, Path folder) throws IOException {
+  private static void assertNotLeaked(String secret, Path folder) {
+    // The running broker replaces its files, so a listed one can be gone.
+    List<Path> leaks =
+        await()
+            .atMost(TIMEOUT)
+            .ignoreException(UncheckedIOException.class)
+            .until(() -> filesWith(secret, folder), files -> true);
+    assertThat(leaks).isEmpty();
+  }
+
+  private static List<Path> filesWith(String text, Path folder) throws IOException {
     try (Stream<Path> files = Files.walk(folder)) {
-      assertThat(files.filter(Files::isRegularFile).filter(file -> fileContains(file, secret)))
-          .isEmpty();
+      return files.filter(Files::isRegularFile).filter(file -> fileContains(file, text)).toList();
     }
   }
 

@@ -57,11 +57,16 @@ class KilledWorkerIT {
     database.migrate();
 
     programs.replay(ledger);
+    // Without the pause, one worker could apply everything while the other one starts.
+    assertThat(programs.operate(database, "pause", "--reason=test").exitCode()).isZero();
 
     try (JavaProcess one = programs.faultyWorker(database, arguments);
         JavaProcess other = programs.faultyWorker(database, arguments)) {
-      await().atMost(Duration.ofMinutes(3)).until(() -> isReceiving(one));
-      await().atMost(Duration.ofMinutes(3)).until(() -> isReceiving(other));
+      one.awaitLog(Duration.ofMinutes(3), "is paused");
+      other.awaitLog(Duration.ofMinutes(3), "is paused");
+      assertThat(programs.operate(database, "resume").exitCode()).isZero();
+      one.awaitLog(Duration.ofMinutes(1), "the pause is over");
+      other.awaitLog(Duration.ofMinutes(1), "the pause is over");
       await().atMost(Duration.ofMinutes(1)).until(() -> database.applied() > 20);
       boolean otherDies = mode.equals("simple") && !commitsSharedTransactions(one, other);
       JavaProcess victim = otherDies ? other : one;
@@ -90,13 +95,6 @@ class KilledWorkerIT {
           .until(() -> oneHealth.metric(SHARED) > 0 || otherHealth.metric(SHARED) > 0);
       return oneHealth.metric(SHARED) > 0;
     }
-  }
-
-  private static boolean isReceiving(JavaProcess worker) {
-    if (!worker.isAlive()) {
-      throw new AssertionError(worker.stderr());
-    }
-    return worker.stderr().contains("receiving:");
   }
 
   private static void assertEveryOperationOnceAndInOrder(

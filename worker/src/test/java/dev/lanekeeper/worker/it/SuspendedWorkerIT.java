@@ -46,7 +46,7 @@ class SuspendedWorkerIT {
     broker.createGroup("zombie", true);
     Programs programs = new Programs(folder, broker, "zombie", "zombie");
     LedgerDatabase database = new LedgerDatabase(DatabaseProduct.POSTGRESQL, folder);
-    TestLedger ledger = TestLedger.interleaved(ORDERS, LAST, 5).withNote("pause:300");
+    TestLedger ledger = TestLedger.interleaved(ORDERS, LAST, 5).withNote("pause:700");
     // No cautious start: a recorded start would look like a crash and count as an attempt.
     String[] arguments = {
       "--invisible-time",

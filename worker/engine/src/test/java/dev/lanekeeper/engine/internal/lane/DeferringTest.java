@@ -179,7 +179,7 @@ class DeferringTest {
 
   @Test
   void attemptsAndTheTimeOfTheRetrySurviveAChangeOfWorker() throws Exception {
-    Duration delay = Duration.ofSeconds(1);
+    Duration delay = Duration.ofSeconds(3);
     List<Long> starts = new CopyOnWriteArrayList<>();
     fixture.handlerDoes(
         (message, handle) -> {

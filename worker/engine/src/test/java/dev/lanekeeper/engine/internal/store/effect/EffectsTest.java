@@ -79,7 +79,7 @@ class EffectsTest {
 
   @Test
   void claimIsTakenOverOnlyAfterItExpires() {
-    begin("w1", Duration.ofMillis(300));
+    begin("w1", Duration.ofSeconds(2));
     assertThat(begin("w2", LONG).status()).isEqualTo(Status.BUSY);
     await()
         .atMost(Duration.ofSeconds(10))
