@@ -76,7 +76,11 @@ class KilledWorkerIT {
       await()
           .atMost(COMPLETION_TIMEOUT)
           .pollInterval(Duration.ofSeconds(1))
-          .until(() -> database.applied() >= ledger.size());
+          .untilAsserted(
+              () ->
+                  assertThat(database.applied())
+                      .as(survivor::stderr)
+                      .isGreaterThanOrEqualTo(ledger.size()));
       survivor.terminate();
       assertThat(survivor.await(Duration.ofSeconds(60)).exitCode()).isZero();
     }

@@ -160,11 +160,7 @@ final class Receiving {
   }
 
   void start() {
-    if (membership.admission.mayReceive()) {
-      receiver.start(); // Even one receive call with another filter makes the broker skip messages.
-    } else {
-      recovery.run();
-    }
+    recovery.start();
   }
 
   List<Task> tasks() {

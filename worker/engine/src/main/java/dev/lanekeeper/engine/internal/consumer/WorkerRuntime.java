@@ -200,9 +200,6 @@ public final class WorkerRuntime {
     started = true;
     losses.watch.start();
     membership.join();
-    if (membership.isPaused()) {
-      lanes.pause();
-    }
     processing.deferrals().refresh();
     receiving.start();
     checks.health.receiving();

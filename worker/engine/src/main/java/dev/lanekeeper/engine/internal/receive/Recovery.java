@@ -59,6 +59,7 @@ public final class Recovery implements Runnable {
   private final Consumer<Throwable> onFatal;
   private Stage stage = Stage.CLOSED;
   private boolean receives = true;
+  private boolean startedPaused;
   private int pauses;
   private long nextProbe;
   private long trialBegan;
@@ -93,6 +94,19 @@ public final class Recovery implements Runnable {
     this.onFatal = onFatal;
   }
 
+  /** Starts the receiver if it may receive. Call this once, before the task runs. */
+  public void start() {
+    if (!mayReceive.getAsBoolean()) {
+      run(); // Even one receive call with another filter makes the broker skip messages.
+      return;
+    }
+    startedPaused = isPaused.getAsBoolean();
+    if (startedPaused) {
+      lanes.pause();
+    }
+    receiver.start();
+  }
+
   @Override
   public void run() {
     try {
@@ -108,7 +122,9 @@ public final class Recovery implements Runnable {
     boolean hasReceived = receives;
     receives = mayReceive.getAsBoolean();
     // After a change, the end of this pause starts the lanes with or without the receiver.
-    if (isPaused.getAsBoolean() || receives != hasReceived) {
+    // A pause at the start may be over by now, but the lanes still wait for its end.
+    if (isPaused.getAsBoolean() || receives != hasReceived || startedPaused) {
+      startedPaused = false;
       if (stage != Stage.PAUSED) {
         lanes.pause();
         receiver.pause();

@@ -112,10 +112,7 @@ class RecoveryTest {
     databaseDown = true;
     openBreaker();
     assertThat(receiver.open).isFalse();
-    assertThat(
-            TestParts.submit(lanes, new DeliveredMessage(sequenced("A", 1), () -> true))
-                .get(30, TimeUnit.SECONDS))
-        .isInstanceOf(Outcome.Unprocessed.class);
+    assertThat(process()).isInstanceOf(Outcome.Unprocessed.class);
     assertThat(fixture.runs()).isZero();
   }
 
@@ -139,19 +136,26 @@ class RecoveryTest {
     databaseDown = true;
     runFor(Duration.ofMinutes(5));
     assertThat(probes).as("the database may be stopped").isZero();
-    assertThat(
-            TestParts.submit(lanes, new DeliveredMessage(sequenced("A", 1), () -> true))
-                .get(30, TimeUnit.SECONDS))
-        .isInstanceOf(Outcome.Unprocessed.class);
+    assertThat(process()).isInstanceOf(Outcome.Unprocessed.class);
 
     databaseDown = false;
     paused.set(false);
     runFor(Duration.ofMillis(200));
     assertThat(receiver.open).isTrue();
-    assertThat(
-            TestParts.submit(lanes, new DeliveredMessage(sequenced("A", 1), () -> true))
-                .get(30, TimeUnit.SECONDS))
-        .isInstanceOf(Outcome.Applied.class);
+    assertThat(process()).isInstanceOf(Outcome.Applied.class);
+  }
+
+  @Test
+  void pauseThatEndsDuringTheStartEndsForTheLanesToo() throws Exception {
+    paused.set(true);
+    recovery.start();
+    assertThat(process()).isInstanceOf(Outcome.Unprocessed.class);
+
+    paused.set(false);
+    runFor(Duration.ofMillis(200));
+
+    assertThat(receiver.open).isTrue();
+    assertThat(process()).isInstanceOf(Outcome.Applied.class);
   }
 
   @Test
@@ -293,6 +297,11 @@ class RecoveryTest {
     }
     assertThat(receiver.open).isFalse();
     return seconds;
+  }
+
+  private Outcome process() throws Exception {
+    return TestParts.submit(lanes, new DeliveredMessage(sequenced("A", 1), () -> true))
+        .get(30, TimeUnit.SECONDS);
   }
 
   private void probe() {
