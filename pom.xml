@@ -23,17 +23,10 @@
     <module>producer-tool</module>
     <module>worker/samples/points</module>
     <module>worker/samples/mirror</module>
-    <module>worker/samples/embedded</module>
     <module>worker/spring-boot-starter</module>
     <module>worker/pull/spring-boot-starter</module>
     <module>worker/samples/spring-shop</module>
-    <module>worker/spring-boot-starter/test-service/boot3</module>
-    <module>worker/spring-boot-starter/test-service/boot4</module>
-    <module>worker/spring-boot-starter/test-service/listeners</module>
-    <module>worker/spring-boot-starter/test-producer</module>
     <module>worker</module>
-    <module>ops/benchmark/service</module>
-    <module>ops/benchmark</module>
   </modules>
 
   <properties>
@@ -53,11 +46,11 @@
 
     <!-- The basic tier of the tests. The profiles "ci" and "long" select the others; see CONTRIBUTING.md. -->
     <test.tier>basic</test.tier>
-    <test.tags>!ci &amp; !long</test.tags>
-    <it.tags>basic</it.tags>
+    <test.tags />
+    <it.tags>!long</it.tags>
+    <linted>false</linted>
     <!-- Each test JVM warms up by itself. A second one pays off only for many tests, or if no other module builds. -->
     <forkCount>1</forkCount>
-    <shade.skip>false</shade.skip>
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
 
     <rocketmq.client.version>5.2.2</rocketmq.client.version>
@@ -77,7 +70,7 @@
     <jline.version>3.29.0</jline.version>
     <hikaricp.version>7.1.0</hikaricp.version>
     <jdbi.version>3.55.0</jdbi.version>
-    <!-- Not 2.5, which can lose commits when its process is killed; see H2KillsTest. -->
+    <!-- Not 2.5, which can lose commits when its process is killed; see H2KillsIT. -->
     <h2.version>2.6.260</h2.version>
     <postgresql.version>42.7.15</postgresql.version>
     <mariadb.version>3.5.11</mariadb.version>
@@ -453,6 +446,73 @@
   </dependencyManagement>
 
   <profiles>
+    <profile>
+      <id>tests</id>
+      <activation>
+        <property>
+          <name>!quick</name>
+        </property>
+      </activation>
+      <modules>
+        <module>worker/e2e</module>
+      </modules>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>integration-test</goal>
+                  <goal>verify</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- Runs what the basic tier leaves out: src/it, and the unit tests on the other databases. -->
+    <profile>
+      <id>ci</id>
+      <modules>
+        <module>worker/samples/embedded</module>
+        <module>worker/e2e/services/boot3</module>
+        <module>worker/e2e/services/boot4</module>
+        <module>worker/e2e/services/listeners</module>
+        <module>worker/e2e/services/producer</module>
+        <module>worker/e2e/services/sharding</module>
+        <module>ops/benchmark/service</module>
+        <module>ops/benchmark</module>
+      </modules>
+      <properties>
+        <test.tier>ci</test.tier>
+        <test.tags>databases</test.tags>
+        <forkCount>2</forkCount>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>build-helper-maven-plugin</artifactId>
+            <version>3.6.2</version>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>add-test-source</goal>
+                </goals>
+                <configuration>
+                  <sources>
+                    <source>src/it/java</source>
+                  </sources>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- Since version 3.6, Failsafe ignores -DskipTests. -->
     <profile>
       <id>skip-all-tests</id>
@@ -494,30 +554,39 @@
         <it.tags />
       </properties>
     </profile>
-    <!-- Runs what the basic tier leaves out, except the long tests. -->
-    <profile>
-      <id>ci</id>
-      <modules>
-        <module>worker/spring-boot-starter/test-service/sharding</module>
-      </modules>
-      <properties>
-        <test.tier>ci</test.tier>
-        <test.tags>(ci | databases) &amp; !long</test.tags>
-        <it.tags>!basic &amp; !long</it.tags>
-        <forkCount>2</forkCount>
-      </properties>
-    </profile>
+    <!-- Together with "ci", runs every test. -->
     <profile>
       <id>long</id>
-      <modules>
-        <module>worker/spring-boot-starter/test-service/sharding</module>
-      </modules>
       <properties>
         <test.tier>long</test.tier>
         <test.tags />
         <it.tags />
-        <forkCount>2</forkCount>
       </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <inherited>false</inherited>
+            <executions>
+              <execution>
+                <id>long-needs-ci</id>
+                <goals>
+                  <goal>enforce</goal>
+                </goals>
+                <configuration>
+                  <rules>
+                    <requireActiveProfile>
+                      <profiles>ci</profiles>
+                      <message>The long tests are in src/it. Run them with -Pci,long.</message>
+                    </requireActiveProfile>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <!-- Spotless requires a newer formatter on newer JDKs. Both versions format this code identically. -->
     <profile>
@@ -532,7 +601,7 @@
         <lint.of-newer-jdks>,-this-escape</lint.of-newer-jdks>
       </properties>
     </profile>
-    <!-- -Dquick builds the jars without tests, linters, Javadoc and bills of materials. -->
+    <!-- -Dquick builds the jars without compiling or running tests. -->
     <profile>
       <id>quick</id>
       <activation>
@@ -609,13 +678,12 @@
         </plugins>
       </build>
     </profile>
+    <!-- Checks format, code and APIs. Modules add japicmp, Javadoc and bills of materials. -->
     <profile>
-      <id>checks</id>
-      <activation>
-        <property>
-          <name>!quick</name>
-        </property>
-      </activation>
+      <id>lint</id>
+      <properties>
+        <linted>true</linted>
+      </properties>
       <build>
         <pluginManagement>
           <plugins>
@@ -648,6 +716,32 @@
           </plugins>
         </pluginManagement>
         <plugins>
+          <!-- Error Prone runs inside the compiler, which skips what an earlier build has compiled. -->
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-clean-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>compile-everything-again</id>
+                <phase>initialize</phase>
+                <goals>
+                  <goal>clean</goal>
+                </goals>
+                <configuration>
+                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                  <filesets>
+                    <fileset>
+                      <directory>${project.build.directory}</directory>
+                      <includes>
+                        <include>classes/**</include>
+                        <include>test-classes/**</include>
+                      </includes>
+                    </fileset>
+                  </filesets>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-enforcer-plugin</artifactId>
@@ -675,16 +769,6 @@
           <plugin>
             <groupId>com.diffplug.spotless</groupId>
             <artifactId>spotless-maven-plugin</artifactId>
-            <configuration>
-              <java>
-                <googleJavaFormat>
-                  <version>${google-java-format.version}</version>
-                  <style>GOOGLE</style>
-                  <reflowLongStrings>false</reflowLongStrings>
-                </googleJavaFormat>
-                <removeUnusedImports/>
-              </java>
-            </configuration>
             <executions>
               <execution>
                 <id>format</id>
@@ -760,7 +844,8 @@
           <version>3.6.1</version>
           <configuration>
             <groups>${it.tags}</groups>
-            <forkCount>2</forkCount>
+            <!-- The jar of a program would put each library on the class path twice. -->
+            <classesDirectory>${project.build.outputDirectory}</classesDirectory>
             <argLine>${jvm.of-short-life} ${jvm.without-warnings}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
@@ -793,7 +878,6 @@
           <version>3.6.2</version>
           <!-- Shared configuration. Each executable module binds the goal and names its jar and main class. -->
           <configuration>
-            <skip>${shade.skip}</skip>
             <createDependencyReducedPom>false</createDependencyReducedPom>
             <filters>
               <filter>
@@ -892,6 +976,19 @@
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
           <version>3.11.0</version>
+          <configuration>
+            <java>
+              <includes>
+                <include>src/*/java/**/*.java</include>
+              </includes>
+              <googleJavaFormat>
+                <version>${google-java-format.version}</version>
+                <style>GOOGLE</style>
+                <reflowLongStrings>false</reflowLongStrings>
+              </googleJavaFormat>
+              <removeUnusedImports/>
+            </java>
+          </configuration>
         </plugin>
         <plugin>
           <groupId>org.cyclonedx</groupId>

@@ -6,7 +6,7 @@ updates:
       interval: weekly
     # These services test the oldest supported versions.
     exclude-paths:
-      - worker/spring-boot-starter/test-service/**
+      - worker/e2e/services/**
     groups:
       patches:
         update-types: [patch]

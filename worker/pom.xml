@@ -15,7 +15,6 @@
     <forkCount>2</forkCount>
     <!-- The jar contains its dependencies. -->
     <published.dependencies>remove</published.dependencies>
-    <lanekeeper.image.rocketmq>apache/rocketmq:${rocketmq.server.version}</lanekeeper.image.rocketmq>
     <!-- Otherwise a second build shades the shaded jar again. -->
     <maven.jar.forceCreation>true</maven.jar.forceCreation>
   </properties>
@@ -184,49 +183,12 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <!-- With one JVM, all test classes share one broker and one server of each database. -->
-          <forkCount>1</forkCount>
           <systemPropertyVariables>
-            <lanekeeper.jar.worker>${project.build.directory}/worker.jar</lanekeeper.jar.worker>
-            <lanekeeper.jar.producer-tool>${project.basedir}/../producer-tool/target/producer-tool.jar</lanekeeper.jar.producer-tool>
-            <lanekeeper.jar.local-broker>${project.basedir}/../ops/local-broker/target/local-broker.jar</lanekeeper.jar.local-broker>
-            <lanekeeper.jar.points-handler>${project.basedir}/samples/points/target/points-handler.jar</lanekeeper.jar.points-handler>
-            <lanekeeper.jar.mirror-handler>${project.basedir}/samples/mirror/target/mirror-handler.jar</lanekeeper.jar.mirror-handler>
-            <lanekeeper.jar.spring-test-producer>${project.basedir}/spring-boot-starter/test-producer/target/spring-test-producer.jar</lanekeeper.jar.spring-test-producer>
-            <lanekeeper.jar.spring-test-service-boot3>${project.basedir}/spring-boot-starter/test-service/boot3/target/service.jar</lanekeeper.jar.spring-test-service-boot3>
-            <lanekeeper.jar.spring-test-service-boot4>${project.basedir}/spring-boot-starter/test-service/boot4/target/service.jar</lanekeeper.jar.spring-test-service-boot4>
-            <lanekeeper.jar.spring-test-service-listeners>${project.basedir}/spring-boot-starter/test-service/listeners/target/service.jar</lanekeeper.jar.spring-test-service-listeners>
-            <lanekeeper.maven>offline ${settings.offline}</lanekeeper.maven>
-            <lanekeeper.image.rocketmq>${lanekeeper.image.rocketmq}</lanekeeper.image.rocketmq>
-            <!-- The model check uses the RocketMQ client directly, which would log to the terminal and to $HOME/logs. -->
-            <rocketmq.logback.configurationFile>dev/lanekeeper/program/broker/client-log-off.xml</rocketmq.logback.configurationFile>
+            <!-- The same values as in HttpEndpoints. The JDK reads them only once, when the first server starts. -->
+            <sun.net.httpserver.maxReqTime>2</sun.net.httpserver.maxReqTime>
+            <sun.net.httpserver.maxReqHeaderSize>16384</sun.net.httpserver.maxReqHeaderSize>
           </systemPropertyVariables>
-          <properties>
-            <!-- More threads than cores, since these tests wait for leases, long polls and stops. -->
-            <configurationParameters>
-              junit.jupiter.execution.parallel.enabled = true
-              junit.jupiter.execution.parallel.mode.classes.default = concurrent
-              junit.jupiter.execution.parallel.config.executor-service = worker_thread_pool
-              junit.jupiter.execution.parallel.config.strategy = fixed
-              junit.jupiter.execution.parallel.config.fixed.parallelism = 3
-              junit.jupiter.testclass.order.default = org.junit.jupiter.api.ClassOrderer$OrderAnnotation
-            </configurationParameters>
-          </properties>
         </configuration>
-        <executions>
-          <execution>
-            <id>local-broker</id>
-            <goals>
-              <goal>integration-test</goal>
-              <goal>verify</goal>
-            </goals>
-            <configuration>
-              <systemPropertyVariables>
-                <lanekeeper.broker>local</lanekeeper.broker>
-              </systemPropertyVariables>
-            </configuration>
-          </execution>
-        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -255,7 +217,7 @@
 
   <profiles>
     <profile>
-      <id>checks</id>
+      <id>tests</id>
       <activation>
         <property>
           <name>!quick</name>
@@ -288,129 +250,6 @@
         <dependency>
           <groupId>org.flywaydb</groupId>
           <artifactId>flyway-mysql</artifactId>
-          <scope>test</scope>
-        </dependency>
-        <!-- Declared only for the build order: the integration tests run the jars of these modules. -->
-        <dependency>
-          <groupId>dev.lanekeeper</groupId>
-          <artifactId>lanekeeper-local-broker</artifactId>
-          <version>${project.version}</version>
-          <type>pom</type>
-          <scope>test</scope>
-          <exclusions>
-            <exclusion>
-              <groupId>*</groupId>
-              <artifactId>*</artifactId>
-            </exclusion>
-          </exclusions>
-        </dependency>
-        <dependency>
-          <groupId>dev.lanekeeper</groupId>
-          <artifactId>lanekeeper-producer-tool</artifactId>
-          <version>${project.version}</version>
-          <type>pom</type>
-          <scope>test</scope>
-          <exclusions>
-            <exclusion>
-              <groupId>*</groupId>
-              <artifactId>*</artifactId>
-            </exclusion>
-          </exclusions>
-        </dependency>
-        <dependency>
-          <groupId>com.example</groupId>
-          <artifactId>points</artifactId>
-          <version>1.0.0-SNAPSHOT</version>
-          <type>pom</type>
-          <scope>test</scope>
-          <exclusions>
-            <exclusion>
-              <groupId>*</groupId>
-              <artifactId>*</artifactId>
-            </exclusion>
-          </exclusions>
-        </dependency>
-        <dependency>
-          <groupId>com.example</groupId>
-          <artifactId>embedded</artifactId>
-          <version>1.0.0-SNAPSHOT</version>
-          <type>pom</type>
-          <scope>test</scope>
-          <exclusions>
-            <exclusion>
-              <groupId>*</groupId>
-              <artifactId>*</artifactId>
-            </exclusion>
-          </exclusions>
-        </dependency>
-        <dependency>
-          <groupId>com.example</groupId>
-          <artifactId>mirror</artifactId>
-          <version>1.0.0-SNAPSHOT</version>
-          <type>pom</type>
-          <scope>test</scope>
-          <exclusions>
-            <exclusion>
-              <groupId>*</groupId>
-              <artifactId>*</artifactId>
-            </exclusion>
-          </exclusions>
-        </dependency>
-        <dependency>
-          <groupId>com.example</groupId>
-          <artifactId>spring-test-producer</artifactId>
-          <version>1.0.0-SNAPSHOT</version>
-          <type>pom</type>
-          <scope>test</scope>
-          <exclusions>
-            <exclusion>
-              <groupId>*</groupId>
-              <artifactId>*</artifactId>
-            </exclusion>
-          </exclusions>
-        </dependency>
-        <dependency>
-          <groupId>com.example</groupId>
-          <artifactId>spring-test-service-boot3</artifactId>
-          <version>1.0.0-SNAPSHOT</version>
-          <type>pom</type>
-          <scope>test</scope>
-          <exclusions>
-            <exclusion>
-              <groupId>*</groupId>
-              <artifactId>*</artifactId>
-            </exclusion>
-          </exclusions>
-        </dependency>
-        <dependency>
-          <groupId>com.example</groupId>
-          <artifactId>spring-test-service-boot4</artifactId>
-          <version>1.0.0-SNAPSHOT</version>
-          <type>pom</type>
-          <scope>test</scope>
-          <exclusions>
-            <exclusion>
-              <groupId>*</groupId>
-              <artifactId>*</artifactId>
-            </exclusion>
-          </exclusions>
-        </dependency>
-        <dependency>
-          <groupId>com.example</groupId>
-          <artifactId>spring-test-service-listeners</artifactId>
-          <version>1.0.0-SNAPSHOT</version>
-          <type>pom</type>
-          <scope>test</scope>
-          <exclusions>
-            <exclusion>
-              <groupId>*</groupId>
-              <artifactId>*</artifactId>
-            </exclusion>
-          </exclusions>
-        </dependency>
-        <dependency>
-          <groupId>org.testcontainers</groupId>
-          <artifactId>testcontainers</artifactId>
           <scope>test</scope>
         </dependency>
         <dependency>
@@ -450,63 +289,26 @@
         <plugins>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-dependency-plugin</artifactId>
+            <artifactId>maven-jar-plugin</artifactId>
             <executions>
-              <!-- The version that rocketmq-spring 2.3.0 brings, for OldestClassicClientIT. -->
               <execution>
-                <id>oldest-classic-client</id>
-                <phase>pre-integration-test</phase>
                 <goals>
-                  <goal>copy</goal>
+                  <goal>test-jar</goal>
                 </goals>
                 <configuration>
-                  <outputDirectory>${project.build.directory}/oldest-classic-client</outputDirectory>
-                  <artifactItems>
-                    <!-- The clients of Spring Cloud Alibaba and of rocketmq-spring 2.2.3, for StepOneIT. -->
-                    <artifactItem>
-                      <groupId>org.apache.rocketmq</groupId>
-                      <artifactId>rocketmq-client</artifactId>
-                      <version>4.9.4</version>
-                      <outputDirectory>${project.build.directory}/classic-client-4.9.4</outputDirectory>
-                    </artifactItem>
-                    <artifactItem>
-                      <groupId>org.apache.rocketmq</groupId>
-                      <artifactId>rocketmq-client</artifactId>
-                      <version>5.0.0</version>
-                      <outputDirectory>${project.build.directory}/classic-client-5.0.0</outputDirectory>
-                    </artifactItem>
-                    <artifactItem>
-                      <groupId>org.apache.rocketmq</groupId>
-                      <artifactId>rocketmq-common</artifactId>
-                      <version>5.0.0</version>
-                      <outputDirectory>${project.build.directory}/classic-client-5.0.0</outputDirectory>
-                    </artifactItem>
-                    <artifactItem>
-                      <groupId>org.apache.rocketmq</groupId>
-                      <artifactId>rocketmq-remoting</artifactId>
-                      <version>5.0.0</version>
-                      <outputDirectory>${project.build.directory}/classic-client-5.0.0</outputDirectory>
-                    </artifactItem>
-                    <artifactItem>
-                      <groupId>org.apache.rocketmq</groupId>
-                      <artifactId>rocketmq-client</artifactId>
-                      <version>5.2.0</version>
-                    </artifactItem>
-                    <artifactItem>
-                      <groupId>org.apache.rocketmq</groupId>
-                      <artifactId>rocketmq-common</artifactId>
-                      <version>5.2.0</version>
-                    </artifactItem>
-                    <artifactItem>
-                      <groupId>org.apache.rocketmq</groupId>
-                      <artifactId>rocketmq-remoting</artifactId>
-                      <version>5.2.0</version>
-                    </artifactItem>
-                  </artifactItems>
+                  <!-- Other modules resolve this jar even if tests are skipped. -->
+                  <skip>false</skip>
                 </configuration>
               </execution>
             </executions>
           </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <id>lint</id>
+      <build>
+        <plugins>
           <plugin>
             <groupId>org.cyclonedx</groupId>
             <artifactId>cyclonedx-maven-plugin</artifactId>
@@ -517,73 +319,6 @@
                 <goals>
                   <goal>makeBom</goal>
                 </goals>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <!-- Repeats the integration tests on RocketMQ's official image, if Docker is available, and runs ClusterIT. -->
-    <profile>
-      <id>long</id>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
-            <version>3.6.4</version>
-            <executions>
-              <execution>
-                <id>cluster</id>
-                <phase>pre-integration-test</phase>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
-                <configuration>
-                  <skip>${cluster.skip}</skip>
-                  <executable>${project.basedir}/../ops/cluster/resolve</executable>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-failsafe-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>testcontainers</id>
-                <goals>
-                  <goal>integration-test</goal>
-                  <goal>verify</goal>
-                </goals>
-                <configuration>
-                  <excludedGroups>no-container</excludedGroups>
-                  <systemPropertyVariables>
-                    <lanekeeper.broker>testcontainers</lanekeeper.broker>
-                  </systemPropertyVariables>
-                  <reportsDirectory>${project.build.directory}/failsafe-reports-testcontainers</reportsDirectory>
-                  <summaryFile>${project.build.directory}/failsafe-reports-testcontainers/summary.xml</summaryFile>
-                </configuration>
-              </execution>
-              <execution>
-                <id>cluster</id>
-                <goals>
-                  <goal>integration-test</goal>
-                  <goal>verify</goal>
-                </goals>
-                <configuration>
-                  <skip>${cluster.skip}</skip>
-                  <includes>
-                    <include>**/ClusterIT.java</include>
-                  </includes>
-                  <jvm>${project.basedir}/../ops/cluster/bin/java</jvm>
-                  <systemPropertyVariables>
-                    <lanekeeper.broker>local</lanekeeper.broker>
-                    <cluster.folder>${project.basedir}/../ops/cluster/target</cluster.folder>
-                  </systemPropertyVariables>
-                  <reportsDirectory>${project.build.directory}/failsafe-reports-cluster</reportsDirectory>
-                  <summaryFile>${project.build.directory}/failsafe-reports-cluster/summary.xml</summaryFile>
-                </configuration>
               </execution>
             </executions>
           </plugin>

@@ -29,7 +29,7 @@ jobs:
           distribution: temurin
           java-version: ${{ matrix.java }}
           cache: maven
-      - run: mvn -B verify
+      - run: mvn -B verify -Plint
       - name: Build and start the images
         if: matrix.java == 17
         run: |

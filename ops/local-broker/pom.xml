@@ -134,6 +134,7 @@
   </dependencies>
 
   <build>
+    <finalName>local-broker</finalName>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -146,7 +147,6 @@
               <goal>shade</goal>
             </goals>
             <configuration>
-              <finalName>local-broker</finalName>
               <filters combine.children="append">
                 <filter>
                   <artifact>*:*</artifact>
@@ -193,14 +193,6 @@
             <lanekeeper.broker.log.level>ERROR</lanekeeper.broker.log.level>
           </systemPropertyVariables>
         </configuration>
-        <executions>
-          <execution>
-            <goals>
-              <goal>integration-test</goal>
-              <goal>verify</goal>
-            </goals>
-          </execution>
-        </executions>
       </plugin>
     </plugins>
   </build>

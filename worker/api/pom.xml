@@ -45,12 +45,7 @@
 
   <profiles>
     <profile>
-      <id>checks</id>
-      <activation>
-        <property>
-          <name>!quick</name>
-        </property>
-      </activation>
+      <id>lint</id>
       <build>
         <plugins>
           <!-- Attaches the sources, so that an IDE can show them to authors of handlers. -->

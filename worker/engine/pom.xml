@@ -81,12 +81,22 @@
           </systemPropertyVariables>
         </configuration>
       </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-failsafe-plugin</artifactId>
+        <configuration>
+          <systemPropertyVariables>
+            <logback.configurationFile>engine-tests-log.xml</logback.configurationFile>
+            <rocketmq.logback.configurationFile>dev/lanekeeper/program/broker/client-log-off.xml</rocketmq.logback.configurationFile>
+          </systemPropertyVariables>
+        </configuration>
+      </plugin>
     </plugins>
   </build>
 
   <profiles>
     <profile>
-      <id>checks</id>
+      <id>tests</id>
       <activation>
         <property>
           <name>!quick</name>
@@ -138,6 +148,117 @@
               </execution>
             </executions>
           </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- Repeats the tests of processing on the connections that users' set-ups provide. -->
+    <profile>
+      <id>long</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>shared-sessions</id>
+                <goals>
+                  <goal>test</goal>
+                </goals>
+                <configuration>
+                  <includes>
+                    <include>**/effect/*Test.java</include>
+                    <include>**/lane/*Test.java</include>
+                    <include>**/lane/*IT.java</include>
+                    <include>**/process/*Test.java</include>
+                    <include>**/process/*IT.java</include>
+                  </includes>
+                  <systemPropertyVariables>
+                    <session.shared>true</session.shared>
+                  </systemPropertyVariables>
+                </configuration>
+              </execution>
+              <execution>
+                <id>druid</id>
+                <goals>
+                  <goal>test</goal>
+                </goals>
+                <configuration>
+                  <includes>
+                    <include>**/effect/*Test.java</include>
+                    <include>**/lane/*Test.java</include>
+                    <include>**/lane/*IT.java</include>
+                    <include>**/process/*Test.java</include>
+                    <include>**/process/*IT.java</include>
+                  </includes>
+                  <systemPropertyVariables>
+                    <application.pool>DRUID</application.pool>
+                  </systemPropertyVariables>
+                </configuration>
+              </execution>
+              <execution>
+                <id>druid-with-wall</id>
+                <goals>
+                  <goal>test</goal>
+                </goals>
+                <configuration>
+                  <includes>
+                    <include>**/effect/*Test.java</include>
+                    <include>**/lane/*Test.java</include>
+                    <include>**/lane/*IT.java</include>
+                    <include>**/process/*Test.java</include>
+                    <include>**/process/*IT.java</include>
+                  </includes>
+                  <systemPropertyVariables>
+                    <application.pool>DRUID_WITH_WALL</application.pool>
+                  </systemPropertyVariables>
+                </configuration>
+              </execution>
+              <execution>
+                <id>hikari</id>
+                <goals>
+                  <goal>test</goal>
+                </goals>
+                <configuration>
+                  <includes>
+                    <include>**/effect/*Test.java</include>
+                    <include>**/lane/*Test.java</include>
+                    <include>**/lane/*IT.java</include>
+                    <include>**/process/*Test.java</include>
+                    <include>**/process/*IT.java</include>
+                  </includes>
+                  <systemPropertyVariables>
+                    <application.pool>HIKARI</application.pool>
+                  </systemPropertyVariables>
+                </configuration>
+              </execution>
+              <execution>
+                <id>hikari-without-auto-commit</id>
+                <goals>
+                  <goal>test</goal>
+                </goals>
+                <configuration>
+                  <includes>
+                    <include>**/effect/*Test.java</include>
+                    <include>**/lane/*Test.java</include>
+                    <include>**/lane/*IT.java</include>
+                    <include>**/process/*Test.java</include>
+                    <include>**/process/*IT.java</include>
+                  </includes>
+                  <systemPropertyVariables>
+                    <application.pool>HIKARI_WITHOUT_AUTO_COMMIT</application.pool>
+                  </systemPropertyVariables>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <id>lint</id>
+      <build>
+        <plugins>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-enforcer-plugin</artifactId>
@@ -196,100 +317,6 @@
                 </overrideCompatibilityChangeParameters>
               </parameter>
             </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <!-- Repeats the tests of processing on the connections that users' set-ups provide. -->
-    <profile>
-      <id>long</id>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>shared-sessions</id>
-                <goals>
-                  <goal>test</goal>
-                </goals>
-                <configuration>
-                  <includes>
-                    <include>**/effect/*Test.java</include>
-                    <include>**/lane/*Test.java</include>
-                    <include>**/process/*Test.java</include>
-                  </includes>
-                  <systemPropertyVariables>
-                    <session.shared>true</session.shared>
-                  </systemPropertyVariables>
-                </configuration>
-              </execution>
-              <execution>
-                <id>druid</id>
-                <goals>
-                  <goal>test</goal>
-                </goals>
-                <configuration>
-                  <includes>
-                    <include>**/effect/*Test.java</include>
-                    <include>**/lane/*Test.java</include>
-                    <include>**/process/*Test.java</include>
-                  </includes>
-                  <systemPropertyVariables>
-                    <application.pool>DRUID</application.pool>
-                  </systemPropertyVariables>
-                </configuration>
-              </execution>
-              <execution>
-                <id>druid-with-wall</id>
-                <goals>
-                  <goal>test</goal>
-                </goals>
-                <configuration>
-                  <includes>
-                    <include>**/effect/*Test.java</include>
-                    <include>**/lane/*Test.java</include>
-                    <include>**/process/*Test.java</include>
-                  </includes>
-                  <systemPropertyVariables>
-                    <application.pool>DRUID_WITH_WALL</application.pool>
-                  </systemPropertyVariables>
-                </configuration>
-              </execution>
-              <execution>
-                <id>hikari</id>
-                <goals>
-                  <goal>test</goal>
-                </goals>
-                <configuration>
-                  <includes>
-                    <include>**/effect/*Test.java</include>
-                    <include>**/lane/*Test.java</include>
-                    <include>**/process/*Test.java</include>
-                  </includes>
-                  <systemPropertyVariables>
-                    <application.pool>HIKARI</application.pool>
-                  </systemPropertyVariables>
-                </configuration>
-              </execution>
-              <execution>
-                <id>hikari-without-auto-commit</id>
-                <goals>
-                  <goal>test</goal>
-                </goals>
-                <configuration>
-                  <includes>
-                    <include>**/effect/*Test.java</include>
-                    <include>**/lane/*Test.java</include>
-                    <include>**/process/*Test.java</include>
-                  </includes>
-                  <systemPropertyVariables>
-                    <application.pool>HIKARI_WITHOUT_AUTO_COMMIT</application.pool>
-                  </systemPropertyVariables>
-                </configuration>
-              </execution>
-            </executions>
           </plugin>
         </plugins>
       </build>

@@ -86,7 +86,6 @@ public final class StepsHandler implements HandlerProvider, MessageHandler {
       case "unwrapped" -> call(rest, handle.getConnection().unwrap(Connection.class));
       case "sleep" -> TimeUnit.MILLISECONDS.sleep(Long.parseLong(rest));
       case "await" -> {
-        System.err.println("waiting for " + rest);
         while (!Files.exists(Path.of(rest))) {
           TimeUnit.MILLISECONDS.sleep(20);
         }

@@ -1,11 +1,13 @@
 package dev.lanekeeper.testing;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 
 import com.example.steps.StepsHandler;
 import dev.lanekeeper.api.HandlerProvider;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -41,12 +43,14 @@ public final class StepsJar {
       throws IOException {
     String name = provider.getName();
 
-    Path jar = folder.resolve("steps.jar");
+    Path jar = folder.resolve(provider.getSimpleName() + ".jar");
     try (JarOutputStream entries = new JarOutputStream(Files.newOutputStream(jar))) {
       for (Class<?> member : provider.getNestMembers()) {
         String classFile = member.getName().replace('.', '/') + ".class";
         entries.putNextEntry(new JarEntry(classFile));
-        Files.copy(Jars.testClasses().resolve(classFile), entries);
+        try (InputStream content = requireNonNull(provider.getResourceAsStream("/" + classFile))) {
+          content.transferTo(entries);
+        }
       }
       entries.putNextEntry(new JarEntry("META-INF/services/" + HandlerProvider.class.getName()));
       entries.write(name.getBytes(UTF_8));

@@ -102,17 +102,24 @@ final class MariaDbServer {
 
   /** Creates a database with the current schema, or reuses one that is no longer in use. */
   synchronized String createMigrated(String name) {
-    if (tables.isEmpty()) {
-      TestDatabases.open(create(MIGRATED)).close();
-      tables = query(TABLES, MIGRATED);
-      parts = query(PARTS, MIGRATED);
-    }
     String oldest = used.size() < REUSE_DISTANCE ? null : used.remove();
     if (oldest != null
         && query(SESSIONS, oldest).equals(NONE)
         && new HashSet<>(query(PARTS, oldest)).containsAll(parts)) {
       query(TABLES, oldest).forEach(table -> empty(oldest, table));
+      used.add(oldest);
       return handOut(oldest);
+    }
+    used.add(name);
+    return createCopy(name);
+  }
+
+  /** Creates a database with the current schema that no other test gets. */
+  synchronized String createCopy(String name) {
+    if (tables.isEmpty()) {
+      TestDatabases.open(create(MIGRATED)).close();
+      tables = query(TABLES, MIGRATED);
+      parts = query(PARTS, MIGRATED);
     }
     create(name);
     for (String table : tables) {
@@ -124,7 +131,6 @@ final class MariaDbServer {
   /** Copies the migration history into a database with empty tables, and returns its JDBC URL. */
   private String handOut(String name) {
     run("insert into " + name + "." + HISTORY + " select * from " + MIGRATED + "." + HISTORY);
-    used.add(name);
     return urls.apply(name);
   }
 

@@ -5,6 +5,9 @@ import static java.util.stream.Collectors.joining;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.engine.internal.schema.Schema;
 import dev.lanekeeper.program.database.Database;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.Arrays;
@@ -19,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 public enum TestDatabase {
   H2(DatabaseProduct.H2, "H2") {
     private String script = "";
+    private byte[] migratedFile = {};
 
     @Override
     String create(String name) {
@@ -28,6 +32,27 @@ public enum TestDatabase {
     @Override
     String createIn(Path folder, String name) {
       return "jdbc:h2:file:" + folder.resolve("worker");
+    }
+
+    @Override
+    synchronized String createMigratedIn(Path folder, String name) {
+      String url = createIn(folder, name);
+      Path file = folder.resolve("worker.mv.db");
+      if (Files.exists(file)) {
+        return url;
+      }
+      try {
+        if (migratedFile.length == 0) {
+          TestDatabases.open(url).close();
+          migratedFile = Files.readAllBytes(file);
+        } else {
+          Files.createDirectories(folder);
+          Files.write(file, migratedFile);
+        }
+        return url;
+      } catch (IOException failure) {
+        throw new UncheckedIOException(failure);
+      }
     }
 
     @Override
@@ -171,6 +196,11 @@ public enum TestDatabase {
       return server().createMigrated(name);
     }
 
+    @Override
+    String createMigratedIn(Path folder, String name) {
+      return server().createCopy(name);
+    }
+
     /** Does nothing, because the database was created with its tables. */
     @Override
     void copySchema(Database database) {}
@@ -260,6 +290,11 @@ public enum TestDatabase {
    */
   String createIn(Path folder, String name) {
     return create(name);
+  }
+
+  /** Like {@link #createIn}, but with the current schema. */
+  String createMigratedIn(Path folder, String name) {
+    return createToCopy(name);
   }
 
   /** Creates a database for {@link #copySchema} and returns its JDBC URL. */

@@ -66,6 +66,11 @@ public final class TestDatabases {
     return TestDatabase.of(product).createIn(folder, newName());
   }
 
+  /** Like {@link #newUrl(DatabaseProduct, Path)}, but with a copy of the current schema. */
+  public static String newMigratedUrl(DatabaseProduct product, Path folder) {
+    return TestDatabase.of(product).createMigratedIn(folder, newName());
+  }
+
   /** Returns the first column of a query, which may concatenate with {@code ||} on any database. */
   public static List<String> query(Jdbi jdbi, String sql) {
     try {

@@ -29,8 +29,7 @@ class TierDatabases implements ArgumentsProvider {
   }
 
   boolean includes(DatabaseProduct product, ExtensionContext test) {
-    boolean isOnlyInCi =
-        test.getTags().contains("ci") || test.getRequiredTestClass().getName().endsWith("IT");
+    boolean isOnlyInCi = test.getRequiredTestClass().getName().endsWith("IT");
     return switch (TestOptions.tier()) {
       case BASIC -> product == DatabaseProduct.POSTGRESQL;
       case CI -> product != DatabaseProduct.POSTGRESQL || isOnlyInCi;

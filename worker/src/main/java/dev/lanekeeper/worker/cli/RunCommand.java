@@ -2,6 +2,7 @@ package dev.lanekeeper.worker.cli;
 
 import dev.lanekeeper.api.HandlerProvider;
 import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.common.StopSignal;
 import dev.lanekeeper.common.settings.Problems;
 import dev.lanekeeper.engine.internal.runtime.EngineBuilder;
 import dev.lanekeeper.engine.internal.settings.ConsumerSettings;
@@ -35,6 +36,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -65,6 +67,7 @@ final class RunCommand extends ProgramCommand implements ValidatingCommand {
   private static final Duration SPAN_EXPORT_TIMEOUT = Duration.ofSeconds(3);
 
   private final List<HandlerProvider> builtIn;
+  private final Consumer<StopSignal> stopSource;
 
   @Mixin private BrokerOptions broker = new BrokerOptions();
   @Mixin private ReceiveOptions receive = new ReceiveOptions();
@@ -76,8 +79,9 @@ final class RunCommand extends ProgramCommand implements ValidatingCommand {
   @Mixin private LogOptions logging = new LogOptions();
   @Mixin private OutputOptions output = new OutputOptions();
 
-  RunCommand(List<HandlerProvider> builtIn) {
+  RunCommand(List<HandlerProvider> builtIn, Consumer<StopSignal> stopSource) {
     this.builtIn = builtIn;
+    this.stopSource = stopSource;
   }
 
   @Override
@@ -157,7 +161,8 @@ final class RunCommand extends ProgramCommand implements ValidatingCommand {
         LoggerFactory.getLogger(RunCommand.class)
             .info("{}embedded database: {}", isNew ? "new " : "", Database.nameOf(access.url()));
       }
-      WorkerProcess host = new WorkerProcess(open, database.flags(), lifecycle, settings.mode());
+      WorkerProcess host =
+          new WorkerProcess(open, database.flags(), lifecycle, settings.mode(), stopSource);
       EngineBuilder builder =
           host.builder().broker(broker.clientConfiguration()).spans(tracing.spans());
       settings.values().forEach((setting, value) -> builder.set(setting.key(), value));

@@ -2,6 +2,7 @@ package dev.lanekeeper.worker.cli;
 
 import dev.lanekeeper.api.HandlerProvider;
 import dev.lanekeeper.api.MessageHandler;
+import dev.lanekeeper.common.StopSignal;
 import dev.lanekeeper.program.ParentCommand;
 import dev.lanekeeper.program.Subcommands;
 import dev.lanekeeper.program.config.ConfigCommand;
@@ -21,6 +22,7 @@ import dev.lanekeeper.worker.cli.groups.HistoryCommand;
 import dev.lanekeeper.worker.cli.top.TopCommand;
 import dev.lanekeeper.worker.handler.ledger.LedgerProvider;
 import java.util.List;
+import java.util.function.Consumer;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -42,9 +44,19 @@ public final class WorkerCommand extends ParentCommand {
    * @param ledger the built-in handler for ledger records
    */
   public static CommandLine commandLine(MessageHandler ledger, String... arguments) {
+    return commandLine(ledger, StopSignal::install, arguments);
+  }
+
+  /**
+   * Builds the command line of a worker that shares its JVM, and so cannot use its signals.
+   *
+   * @param stopSource connects a running worker to the source of its stop request
+   */
+  public static CommandLine commandLine(
+      MessageHandler ledger, Consumer<StopSignal> stopSource, String... arguments) {
     List<HandlerProvider> builtIn = List.of(new LedgerProvider(ledger));
     return new Subcommands()
-        .add("run", () -> new RunCommand(builtIn))
+        .add("run", () -> new RunCommand(builtIn, stopSource))
         .add("doctor", () -> new DoctorCommand(builtIn))
         .add("migrate", MigrateCommand::new)
         .add("console", () -> new ConsoleCommand(builtIn))
@@ -64,7 +76,9 @@ public final class WorkerCommand extends ParentCommand {
         .add("history", HistoryCommand::new)
         .add("verify", VerifyCommand::new)
         .add("orders", OrdersCommand::new)
-        .add("config", () -> ConfigCommand.commandLine("worker.jar", new RunCommand(builtIn)))
+        .add(
+            "config",
+            () -> ConfigCommand.commandLine("worker.jar", new RunCommand(builtIn, stopSource)))
         .of(new WorkerCommand(), arguments)
         .addSubcommand(Completion.commandLine("worker.jar"));
   }

@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jdbi.v3.core.JdbiException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,6 +43,7 @@ final class WorkerProcess implements Host {
 
   private final StopSignal stopSignal = new StopSignal();
   private final OwnJar jar = new OwnJar();
+  private final Consumer<StopSignal> stopSource;
   private final Database database;
   private final String databaseFlags;
   private final LifecycleOptions lifecycle;
@@ -50,7 +52,13 @@ final class WorkerProcess implements Host {
   /** The exit code and statistics of a worker that has stopped. */
   record Result(ExitCode exitCode, Summary summary) {}
 
-  WorkerProcess(Database database, String databaseFlags, LifecycleOptions lifecycle, Mode mode) {
+  WorkerProcess(
+      Database database,
+      String databaseFlags,
+      LifecycleOptions lifecycle,
+      Mode mode,
+      Consumer<StopSignal> stopSource) {
+    this.stopSource = stopSource;
     this.database = database;
     this.databaseFlags = databaseFlags;
     this.lifecycle = lifecycle;
@@ -100,7 +108,7 @@ final class WorkerProcess implements Host {
    */
   private ExitCode serve(EngineRuntime engine, List<WorkerRuntime> workers)
       throws InterruptedException {
-    stopSignal.install();
+    stopSource.accept(stopSignal);
     try (HttpEndpoints http =
         HttpEndpoints.open(
             lifecycle.httpHost(),

@@ -94,7 +94,7 @@ class ErasureTest {
     assertThat(tablesWithTheName()).contains("inbox", "held_message");
 
     for (String statement :
-        new ManualPage("docs/retention.md").examples("sql").get(0).lines().toList()) {
+        new ManualPage("worker/docs/retention.md").examples("sql").get(0).lines().toList()) {
       fixture.database().jdbi().useHandle(handle -> handle.execute(statement));
     }
 

@@ -3,14 +3,12 @@ package dev.lanekeeper.worker.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.testing.Checkout;
-import dev.lanekeeper.testing.Tool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -60,22 +58,6 @@ class ReleaseTest {
         .containsExactlyInAnyOrderElementsOf(libraries)
         .contains("lanekeeper-engine", "lanekeeper-spring-boot-starter")
         .doesNotContain("lanekeeper-testing");
-  }
-
-  @Tag("ci")
-  @Test
-  void workflowIsValidAndRunsTheTestsOnBothJdks() throws Exception {
-    Path workflow = Checkout.ROOT.resolve(".github/workflows/build.yml");
-
-    Tool.onThePath("actionlint", "actionlint").run(Checkout.ROOT, workflow.toString());
-
-    assertThat(workflow)
-        .content()
-        .contains(
-            "java: [17, 25]",
-            "run: mvn -B verify",
-            "worker.Dockerfile",
-            "producer-tool.Dockerfile");
   }
 
   private static List<String> matches(Pattern pattern, String text) {

@@ -2,6 +2,7 @@ package dev.lanekeeper.worker.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lanekeeper.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,7 +16,7 @@ import java.util.stream.Stream;
 
 /** A section of ops/README.md that begins with a symptom. Immutable. */
 record Runbook(String anchor, String text) {
-  private static final Path PAGE = Path.of("..", "ops", "README.md");
+  private static final Path PAGE = Checkout.ROOT.resolve("ops/README.md");
 
   /** Matches a command in backticks, or on its own line with an optional trailing comment. */
   private static final Pattern COMMAND =

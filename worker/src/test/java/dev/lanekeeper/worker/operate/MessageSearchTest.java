@@ -90,7 +90,7 @@ class MessageSearchTest {
     assertThat(find("second-old", Optional.of(Duration.ofHours(3))).messages()).hasSize(1);
     assertThat(find("A", Optional.of(Duration.ofHours(1))).messages()).isEmpty();
 
-    new ManualPage("docs/console.md")
+    new ManualPage("worker/docs/console.md")
         .examples("sql")
         .get(0)
         .lines()

@@ -2,10 +2,8 @@ package dev.lanekeeper.testing;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -17,7 +15,7 @@ public final class ManualPage {
 
   /** Reads a page, given its path relative to this module. */
   public ManualPage(String path) throws IOException {
-    this.text = Files.readString(Path.of(path));
+    this.text = Files.readString(Checkout.ROOT.resolve(path));
   }
 
   /** Returns the examples in one language, in the page's order. */
@@ -31,15 +29,4 @@ public final class ManualPage {
     }
     return examples;
   }
-
-  /** Runs lines in a shell in the given folder, and returns the exit code and output. */
-  public static Shell paste(Path folder, Map<String, String> environment, String lines)
-      throws IOException, InterruptedException {
-    try (Terminal terminal = Terminal.start(folder, environment, lines)) {
-      return new Shell(terminal.awaitExit(), terminal.output());
-    }
-  }
-
-  /** The exit code and output of a shell. */
-  public record Shell(int exitCode, String output) {}
 }

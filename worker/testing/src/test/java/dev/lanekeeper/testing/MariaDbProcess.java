@@ -67,6 +67,7 @@ public final class MariaDbProcess extends DB {
         "Linux on x86-64 for MariaDB");
     String user = System.getProperty("user.name");
     Path kept = programFolder();
+    StartedProcesses.add("MariaDB");
     try {
       Path own = Files.createTempDirectory(Files.createDirectories(kept), "run");
       Path pidFile = own.resolve("pid");

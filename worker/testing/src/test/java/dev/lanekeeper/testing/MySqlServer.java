@@ -11,12 +11,15 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.commons.io.FileUtils;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the installed MySQL on loopback with a new data folder. The test is skipped if MySQL is not
  * installed. The server stops when it is closed or this JVM exits.
  */
 public final class MySqlServer implements AutoCloseable {
+  private static @Nullable MySqlServer shared;
+
   private final Path folder;
   private final Process process;
   private final int port;
@@ -55,6 +58,7 @@ public final class MySqlServer implements AutoCloseable {
                 "--character-set-server=utf8mb4")); // The default varies by package.
     all.addAll(List.of(arguments));
     Process process = program.start(folder, all.toArray(String[]::new));
+    StartedProcesses.add("MySQL");
     MySqlServer server = new MySqlServer(folder, process, port);
     Runtime.getRuntime().addShutdownHook(new Thread(server::close));
     await()
@@ -62,6 +66,14 @@ public final class MySqlServer implements AutoCloseable {
         .ignoreExceptionsInstanceOf(SQLException.class)
         .until(server::acceptsConnections);
     return server;
+  }
+
+  /** Returns a server with default settings that the tests of this JVM share. Do not close it. */
+  public static synchronized MySqlServer shared() throws IOException, InterruptedException {
+    if (shared == null) {
+      shared = start();
+    }
+    return shared;
   }
 
   private boolean acceptsConnections() throws SQLException {

@@ -31,6 +31,7 @@ public final class PostgresProcess {
               .setServerConfig("wal_level", "minimal")
               .setServerConfig("max_wal_senders", "0")
               .start();
+      StartedProcesses.add("PostgreSQL");
       Runtime.getRuntime().addShutdownHook(new Thread(() -> end(server, data)));
       return new PostgresProcess(server);
     } catch (IOException failure) {

@@ -65,6 +65,7 @@ final class RestartableMariaDb implements RestartableServer {
   @Override
   public void startAgain() {
     try {
+      StartedProcesses.add("MariaDB");
       process.start();
     } catch (ManagedProcessException failure) {
       throw new IllegalStateException(failure);

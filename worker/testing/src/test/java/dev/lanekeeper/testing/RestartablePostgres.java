@@ -163,6 +163,7 @@ public final class RestartablePostgres implements RestartableServer {
   }
 
   private Process launch() throws IOException {
+    StartedProcesses.add("PostgreSQL");
     List<String> command = new ArrayList<>(asUser());
     command.addAll(List.of(program, "-D", data.toString(), "-p", Integer.toString(port)));
     command.addAll(List.of("-c", "listen_addresses=127.0.0.1"));

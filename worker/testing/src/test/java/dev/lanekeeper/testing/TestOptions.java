@@ -40,7 +40,7 @@ public final class TestOptions {
    */
   public static void require(boolean isInstalled, String what) {
     assertThat(tier())
-        .as("the test needs %s, so it needs @Tag(\"ci\")", what)
+        .as("the test needs %s, so it belongs in src/it", what)
         .isNotEqualTo(Tier.BASIC);
     assumeTrue(isInstalled || tier() == Tier.CI, "the test needs " + what);
     assertThat(isInstalled).as("the test needs %s", what).isTrue();

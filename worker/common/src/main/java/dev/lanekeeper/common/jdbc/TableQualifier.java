@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
 final class TableQualifier {
   /**
    * The resource that lists Lanekeeper's tables. It is generated from the migrations by {@code
-   * SchemaPartsTest}.
+   * SchemaPartsIT}.
    */
   private static final String TABLE_LIST = "tables.txt";
 

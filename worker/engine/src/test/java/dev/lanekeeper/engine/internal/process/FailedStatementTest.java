@@ -19,7 +19,6 @@ import java.util.stream.IntStream;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 
@@ -93,7 +92,6 @@ class FailedStatementTest {
   }
 
   /** The handler uses the driver's own connection, whose statements the worker cannot see. */
-  @Tag("ci")
   @Test
   void caughtDeadlockIsNotHiddenByALaterSavepoint() {
     assumeThat(fixture.database().product()).isEqualTo(DatabaseProduct.MARIADB);
@@ -169,7 +167,6 @@ class FailedStatementTest {
   }
 
   /** After a lock timeout MariaDB rolls back only the statement, so the rest would commit. */
-  @Tag("ci")
   @Test
   void swallowedLockTimeoutCostsNoAttempt() {
     assumeThat(fixture.database().product()).isEqualTo(DatabaseProduct.MARIADB);
@@ -191,7 +188,6 @@ class FailedStatementTest {
   }
 
   /** The implicit commit would store the inbox row before the handler has finished. */
-  @Tag("ci")
   @Test
   void ddlIsRefusedWhereItCommitsImplicitly() {
     assumeThat(fixture.database().product()).isEqualTo(DatabaseProduct.MARIADB);

@@ -1,0 +1,127 @@
+package dev.lanekeeper.e2e.faults;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lanekeeper.engine.internal.fault.Step;
+import dev.lanekeeper.testing.BrokerExtension;
+import dev.lanekeeper.testing.Incident;
+import dev.lanekeeper.testing.LocalTestBroker;
+import dev.lanekeeper.testing.TestBroker;
+import dev.lanekeeper.testing.TestOptions;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Runs workers through faults, and compares the handler's table with a simple {@link Model}. CI has
+ * each fault, mode and database at least once, and the long tier has all combinations.
+ */
+@EnabledIfSystemProperty(
+    named = "lanekeeper.broker",
+    matches = "local",
+    disabledReason = "it kills its broker and starts it again, which only the local one can do")
+@ExtendWith(BrokerExtension.class)
+@Execution(ExecutionMode.CONCURRENT)
+@Order(1)
+class FaultTableIT {
+  /** Seed, mode, database, handler, topics, and the faults in their order. */
+  private static final String TABLE =
+      """
+       2  simple  POSTGRESQL  BATCH   1  LOSE_COMMIT_REPLIES DELIVER_UNORDERED PAUSE_GROUP LOSE_ACKNOWLEDGEMENTS \
+                                         KILL_WORKER REPAIR KILL_BROKER RESTART_BROKER
+       3  push    MARIADB     SINGLE  1  RESTORE_DATABASE KILL_DATABASE LOSE_COMMIT_REPLIES DELIVER_UNORDERED
+       4  pull    POSTGRESQL  BATCH   2  BLOCK_HANDLER TRUNCATE_BROKER SUSPECT_WORKER RESTORE_DATABASE \
+                                         FATAL_MESSAGE_ALONE
+       6  simple  MARIADB     SINGLE  1  REPAIR EXHAUST_POOL BAD_RELEASE_ON_ONE BAD_RELEASE_ON_BOTH BROKEN_RUN
+       7  simple  POSTGRESQL  SINGLE  1  CRASH_AFTER_LEASE_EXTENSION CRASH_AFTER_RECEIVE CRASH_WHILE_RECOVERING \
+                                         CRASH_AFTER_HANDLER CRASH_AFTER_ACKNOWLEDGEMENT CRASH_WHILE_DRAINING
+       8  simple  H2          SINGLE  1  CRASH_AFTER_COMMIT CRASH_AFTER_HOLDING CRASH_AFTER_PARKING
+       9  pull    MARIADB     SHARED  2  CRASH_AFTER_HANDLER CRASH_AFTER_COMMIT CRASH_WHILE_DEFERRING \
+                                         KILL_IN_TRANSACTION
+      11  push    POSTGRESQL  SINGLE  1  CRASH_BEFORE_HANDLER KILL_IN_TRANSACTION RESTART_WORKER PAUSE_CONSUMER
+      12  simple  MARIADB     SHARED  1  FREEZE_IN_TRANSACTION KILL_IN_TRANSACTION FREEZE_WORKER
+      13  pull    POSTGRESQL  SINGLE  1  FREEZE_IN_TRANSACTION CRASH_WHILE_REDRIVING FATAL_MESSAGE
+      14  pull    MYSQL       EFFECT  1  CRASH_BEFORE_CALL CRASH_AFTER_CALL
+      """;
+
+  @TempDir Path folder = Path.of("");
+
+  private static Scenario parse(String row) {
+    String[] cells = row.strip().split(" +");
+    Setup setup =
+        new Setup(
+            cells[1],
+            Setup.Database.valueOf(cells[2]),
+            Setup.Handler.valueOf(cells[3]),
+            Integer.parseInt(cells[4]));
+    return Scenario.draw(
+        Long.parseLong(cells[0]), setup, Stream.of(cells).skip(5).map(Fault::valueOf).toList());
+  }
+
+  /** Returns the selected rows of the table, or the one in {@code -Dtest.row}. */
+  static Stream<Scenario> rows() {
+    return System.getProperty("test.row", TABLE)
+        .lines()
+        .map(FaultTableIT::parse)
+        .filter(row -> row.setup().isSelected());
+  }
+
+  static List<Setup> setups() {
+    return Setup.all(TestOptions.seed(1));
+  }
+
+  @Test
+  void tableHasEveryFaultStepModeAndDatabase() {
+    List<Scenario> rows = TABLE.lines().map(FaultTableIT::parse).toList();
+    assertThat(rows)
+        .flatMap(Scenario::faults)
+        .contains(Fault.values())
+        .flatMap(Fault::steps)
+        .contains(Step.values());
+    assertThat(rows).map(row -> row.setup().mode()).contains("simple", "push", "pull");
+    assertThat(rows).map(row -> row.setup().database()).contains(Setup.Database.values());
+    assertThat(rows).map(row -> row.setup().handler()).contains(Setup.Handler.values());
+  }
+
+  @Incident("a-worker-is-down")
+  @ParameterizedTest
+  @MethodSource("rows")
+  void rowKeepsTheGuarantees(Scenario row, TestBroker broker) {
+    try {
+      Path files = Files.createTempDirectory(folder, "history");
+      try (Servers servers = new Servers(row, files, (LocalTestBroker) broker);
+          TestBed bed = new TestBed(row, files, servers)) {
+        new History(row, bed).run();
+      }
+    } catch (Exception | AssertionError failure) {
+      throw new AssertionError(
+          "the history differs from the model: -Dtest.row='" + row + "'", failure);
+    }
+  }
+
+  @Tag("long")
+  @ParameterizedTest
+  @MethodSource("setups")
+  void everyFaultKeepsTheGuaranteesInEverySetup(Setup setup, TestBroker broker) {
+    Instant end = Instant.now().plus(TestOptions.duration(Duration.ZERO));
+    SplittableRandom seeds =
+        new SplittableRandom(TestOptions.seed(1) + setup.toString().hashCode());
+    do {
+      rowKeepsTheGuarantees(Scenario.draw(seeds.nextInt(1 << 30), setup), broker);
+    } while (Instant.now().isBefore(end));
+  }
+}

@@ -1,0 +1,121 @@
+package dev.lanekeeper.e2e.operating;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.testing.BrokerExtension;
+import dev.lanekeeper.testing.HealthWatch;
+import dev.lanekeeper.testing.Incident;
+import dev.lanekeeper.testing.JavaProcess;
+import dev.lanekeeper.testing.LedgerDatabase;
+import dev.lanekeeper.testing.ProgramResult;
+import dev.lanekeeper.testing.Programs;
+import dev.lanekeeper.testing.SteadyLoad;
+import dev.lanekeeper.testing.TestBroker;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+
+/** Two workers under load that are replaced one after the other, as in a rollout. */
+@ExtendWith(BrokerExtension.class)
+@Tag("long")
+@Isolated("it measures times")
+class RollingRestartIT {
+  private static final int ORDERS = 40;
+  private static final int BASELINE_MESSAGES = 75;
+
+  /**
+   * The documented limit of 2 s assumes a machine that is not busy starting processes. A lease that
+   * was not released would cause a delay of 30 s.
+   */
+  private static final Duration MAX_EXTRA_DELAY = Duration.ofSeconds(10);
+
+  /** Messages fetched by the long poll of a stopping client wait until that client has stopped. */
+  private static final Duration MAX_EXTRA_PUSH_DELAY = Duration.ofSeconds(30);
+
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
+
+  @TempDir Path folder = Path.of("");
+
+  /** No message waits for a stopped worker's lease. */
+  @Incident("versions-differ")
+  @Test
+  void rollingRestartDelaysNoMessage(TestBroker broker) throws Exception {
+    assertRollingRestart("rolling", "simple", MAX_EXTRA_DELAY, broker);
+  }
+
+  @Test
+  void rollingRestartInPushModeDelaysNoMessageForLongerThanALongPoll(TestBroker broker)
+      throws Exception {
+    assertRollingRestart("rolling-push", "push", MAX_EXTRA_PUSH_DELAY, broker);
+  }
+
+  private void assertRollingRestart(
+      String name, String mode, Duration maxExtraDelay, TestBroker broker) throws Exception {
+    broker.createTopic(name, 8);
+    broker.createGroup(name, true);
+    Programs programs = new Programs(folder, broker, name, name);
+    LedgerDatabase database = new LedgerDatabase(DatabaseProduct.POSTGRESQL, folder);
+
+    try (SteadyLoad load = SteadyLoad.start(broker.endpoints(), name, ORDERS)) {
+      JavaProcess first = startReadyWorker(programs, database, mode);
+      JavaProcess second = startReadyWorker(programs, database, mode);
+      int begin = load.sent();
+      await().atMost(TIMEOUT).until(() -> load.sent() >= begin + BASELINE_MESSAGES);
+      int restart = load.sent();
+
+      JavaProcess third = startReadyWorker(programs, database, mode);
+      stop(first);
+      JavaProcess fourth = startReadyWorker(programs, database, mode);
+      stop(second);
+      int end = load.sent();
+      await().atMost(TIMEOUT).until(() -> load.sent() >= end + BASELINE_MESSAGES);
+      load.stop();
+
+      await().atMost(TIMEOUT).until(() -> database.applied() == load.sent());
+      stop(third);
+      stop(fourth);
+      List<Duration> delays = load.delays(database);
+      Duration baseline = longest(delays.subList(begin, restart));
+      Duration longest = longest(delays.subList(restart, delays.size()));
+      System.out.printf(
+          "%s mode, longest delay: %s without a restart, %s with them%n", mode, baseline, longest);
+      assertThat(longest).isLessThan(baseline.plus(maxExtraDelay));
+      assertThat(database.commits())
+          .hasSize(ORDERS)
+          .allSatisfy(
+              (order, sequences) -> assertThat(sequences).isEqualTo(expectedSequences(sequences)));
+    }
+  }
+
+  private static JavaProcess startReadyWorker(
+      Programs programs, LedgerDatabase database, String mode) {
+    JavaProcess worker =
+        programs.faultyProcess(database, "--mode", mode, "--invisible-time", "30s");
+    try (HealthWatch health = HealthWatch.of(worker)) {
+      await().atMost(TIMEOUT).until(health::isReady);
+    }
+    return worker;
+  }
+
+  private static void stop(JavaProcess worker) throws InterruptedException {
+    worker.terminate();
+    ProgramResult result = worker.await(TIMEOUT);
+    assertThat(result.exitCode()).as(result.stderr()).isZero();
+  }
+
+  private static Duration longest(List<Duration> delays) {
+    return delays.stream().max(Duration::compareTo).orElseThrow();
+  }
+
+  private static List<Long> expectedSequences(List<Long> sequences) {
+    return LongStream.rangeClosed(1, sequences.size()).boxed().toList();
+  }
+}

@@ -1,0 +1,110 @@
+package dev.lanekeeper.e2e.processing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.testing.BrokerExtension;
+import dev.lanekeeper.testing.Checkout;
+import dev.lanekeeper.testing.Jars;
+import dev.lanekeeper.testing.LedgerDatabase;
+import dev.lanekeeper.testing.ManualPage;
+import dev.lanekeeper.testing.ProgramResult;
+import dev.lanekeeper.testing.Programs;
+import dev.lanekeeper.testing.ShopEvent;
+import dev.lanekeeper.testing.ShopProducer;
+import dev.lanekeeper.testing.Terminal;
+import dev.lanekeeper.testing.TestBroker;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Follows the handler manual to add the worker to a service that has its own database. */
+@ExtendWith(BrokerExtension.class)
+class CustomHandlersIT {
+  private static final String COMPLETED = "shop.purchase.completed.v1";
+  private static final String REFUNDED = "shop.purchase.refunded.v1";
+
+  @TempDir Path folder = Path.of("");
+
+  @Test
+  @Tag("long")
+  void manualExamplesApplyEventsOnceAndInOrder(TestBroker broker) throws Exception {
+    ManualPage page = new ManualPage("worker/api/README.md");
+    broker.createTopic("shop", 2);
+    broker.createGroup("points", true);
+    LedgerDatabase database = LedgerDatabase.empty(DatabaseProduct.POSTGRESQL, folder);
+    database.execute(
+        """
+        create table customer (id varchar(250) primary key, city varchar(250) not null);
+        insert into customer values ('c-7', 'Hamburg'), ('c-8', 'Osaka');
+        """);
+    database.execute(Files.readString(Checkout.ROOT.resolve("worker/samples/points/points.sql")));
+
+    try (ShopProducer producer = new ShopProducer(folder, broker, page.examples("java"))) {
+      producer.sendPlain(new ShopEvent("p-1", "c-7", COMPLETED, "40.50", 1));
+      producer.sendPlain(new ShopEvent("p-1", "c-7", COMPLETED, "40.50", 1));
+      producer.sendPlain(new ShopEvent("p-2", "c-7", COMPLETED, "10.00", 2));
+      producer.sendPlain(new ShopEvent("r-1", "c-7", REFUNDED, "100.00", 3));
+      producer.sendPlain(new ShopEvent("p-3", "c-7", COMPLETED, "5.00", 4));
+      producer.sendWithApi(new ShopEvent("p-4", "c-8", COMPLETED, "12.00", 1));
+      producer.sendWithApi(new ShopEvent("r-2", "c-8", REFUNDED, "13.00", 2));
+    }
+    List<String> commands = page.examples("sh");
+    String settings =
+        commands
+            .get(0)
+            .replace("rocketmq.example:8081", broker.endpoints())
+            .replace("jdbc:postgresql://db.example/shop", "'" + database.url() + "'")
+            .replace("LANEKEEPER_DB_USER=shop", "LANEKEEPER_DB_USER=postgres")
+            .replace("points-handler.jar", Jars.pointsHandler().toString());
+
+    paste(settings, commands.get(1));
+    assertThat(points(database)).containsExactly("c-7 50", "c-8 12");
+
+    assertThat(database.query("select properties from held_message where message_group = 'c-8'"))
+        .singleElement()
+        .asString()
+        .contains("\"CE_specversion\":\"1.0\"", "\"CE_source\":\"/shop\"", "\"CE_id\":\"r-2\"");
+
+    assertThat(paste(settings, commands.get(2)))
+        .contains("parked", "customer c-7 has 50 points, 100 are to be taken away");
+
+    paste(settings, commands.get(3));
+    assertThat(points(database)).containsExactly("c-7 45", "c-8 12");
+    assertThat(database.query("select id || ' ' || city from customer order by id"))
+        .containsExactly("c-7 Hamburg", "c-8 Osaka");
+  }
+
+  /** Runs the commands in a shell, asserts that each succeeds, and returns their output. */
+  private String paste(String settings, String commands) throws Exception {
+    Terminal.Shell shell =
+        Terminal.paste(
+            folder,
+            Map.of("LANEKEEPER_HTTP_PORT", "0"),
+            "set -ex\n" + settings + commands.replace("worker.jar", Jars.worker().toString()));
+    assertThat(shell.exitCode()).as(shell.output()).isZero();
+    return shell.output();
+  }
+
+  private static List<String> points(LedgerDatabase database) {
+    return database.query("select customer || ' ' || points from points_account order by customer");
+  }
+
+  @Test
+  void unknownHandlerIsReportedBeforeTheDatabaseIsOpened(TestBroker broker) {
+    LedgerDatabase database = LedgerDatabase.empty(DatabaseProduct.H2, folder.resolve("data"));
+    ProgramResult result =
+        new Programs(folder, broker, "shop", "points").run(database, "--handler", "poinst");
+    assertThat(result.exitCode()).isEqualTo(78);
+    assertThat(result.stderr())
+        .isEqualTo(
+            "error: --handler poinst: there is no such handler; found: ledger (built in), http"
+                + " (built in)\n");
+    assertThat(folder.resolve("data")).doesNotExist();
+  }
+}

@@ -1,0 +1,122 @@
+package dev.lanekeeper.e2e.receiving;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.testing.InProcessCommands;
+import dev.lanekeeper.testing.LedgerDatabase;
+import dev.lanekeeper.testing.LocalTestBroker;
+import dev.lanekeeper.testing.ProgramResult;
+import dev.lanekeeper.testing.Programs;
+import dev.lanekeeper.testing.TestLedger;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Runs both programs against servers that all refuse connections without TLS. */
+@Execution(ExecutionMode.CONCURRENT)
+@Tag("no-container")
+class TlsIT {
+  private static final String OTHER_AUTHORITY = "--tls-ca=src/test/resources/other-authority.crt";
+  private static final TestLedger LEDGER = TestLedger.interleaved(2, 3, 1);
+  private static final AtomicInteger TOPICS = new AtomicInteger();
+  private static LocalTestBroker broker;
+
+  private final String name = "tls-" + TOPICS.incrementAndGet();
+  private Programs programs;
+  private LedgerDatabase database;
+
+  @BeforeAll
+  static void startBroker() {
+    broker = LocalTestBroker.startWith("--tls=enforcing");
+  }
+
+  @AfterAll
+  static void stopBroker() {
+    broker.close();
+  }
+
+  @BeforeEach
+  void createTopic(@TempDir Path folder) {
+
+    broker.createTopic(name, 1);
+    broker.createGroup(name, true);
+    programs = new Programs(folder, broker, name, name);
+    database = new LedgerDatabase(DatabaseProduct.H2, folder);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"simple, true", "push, true", "pull, true", "pull, false"})
+  void everyConnectionIsEncrypted(String mode, boolean verifies) throws Exception {
+    String tls = verifies ? "--tls-ca=" + broker.certificate() : "--tls";
+    String nameServer = "--name-server=" + broker.nameServer();
+
+    assertExit(0, programs.replayMore(LEDGER, tls));
+    ProgramResult run = programs.drain(database, "5s", "--mode=" + mode, nameServer, tls);
+
+    assertThat(database.balances()).isEqualTo(LEDGER.balances());
+    assertThat(run.stderr()).doesNotContain("not known", "closed the connection");
+    String since = Instant.now().minusSeconds(3600).toString();
+    assertExit(0, programs.operate(database, "pause", "--reason=test"));
+    assertExit(
+        0, programs.operate(database, "rewind", "--to", since, "--reason=test", nameServer, tls));
+    assertExit(
+        0,
+        InProcessCommands.worker(
+            List.of(
+                "outbox",
+                "resync",
+                "--db=" + database.url(),
+                "--topic=" + name,
+                "--since=" + since,
+                "--dry-run",
+                nameServer,
+                tls)));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"simple, enforce", "simple, off", "push, off", "pull, enforce"})
+  void workerRefusesAnUntrustedServer(String mode, String preflight) {
+    ProgramResult run =
+        programs.run(
+            database,
+            "--mode=" + mode,
+            "--preflight=" + preflight,
+            "--until-idle=1s",
+            OTHER_AUTHORITY);
+
+    assertExit(78, run);
+    assertThat(run.stderr()).contains("is not trusted", "check --tls-ca");
+  }
+
+  @Test
+  void producerRefusesAnUntrustedServer() throws Exception {
+    ProgramResult replay = programs.replayMore(LEDGER, OTHER_AUTHORITY);
+
+    assertExit(78, replay);
+    assertThat(replay.stderr()).contains("is not trusted", "check --tls-ca");
+  }
+
+  @Test
+  void pullModeWithoutTlsNamesTheOption() {
+    ProgramResult run = programs.run(database, "--mode=pull", "--until-idle=1s");
+
+    assertExit(69, run);
+    assertThat(run.stderr()).contains("if it requires TLS, use --tls").doesNotContain("null");
+  }
+
+  private static void assertExit(int code, ProgramResult result) {
+    assertThat(result.exitCode()).as(result.stderr()).isEqualTo(code);
+  }
+}

@@ -1,0 +1,48 @@
+package dev.lanekeeper.e2e;
+
+import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.testing.BrokerExtension;
+import dev.lanekeeper.testing.ContainerTestBroker;
+import dev.lanekeeper.testing.TestBroker;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.testcontainers.DockerClientFactory;
+
+/** The main job on the packaged jars, in simple and in push mode. */
+@ExtendWith(BrokerExtension.class)
+class MainJobIT {
+  @TempDir Path folder = Path.of("");
+
+  @ParameterizedTest
+  @Execution(ExecutionMode.CONCURRENT)
+  @CsvSource({
+    "simple, H2, LC_ALL, C",
+    "push, POSTGRESQL, JDK_JAVA_OPTIONS, -Duser.language=fa -Duser.country=IR"
+  })
+  void packagedProgramsApplyALedgerInAnyLocale(
+      String mode, DatabaseProduct product, String variable, String locale, TestBroker broker)
+      throws InterruptedException {
+    MainJob.applyTwice(folder, mode, product, Map.of(variable, locale), broker);
+  }
+
+  @Test
+  @EnabledIf(value = "hasDocker", disabledReason = "no Docker engine")
+  void packagedProgramsApplyALedgerOnApachesImage() throws InterruptedException {
+    try (TestBroker image = ContainerTestBroker.start()) {
+      MainJob.applyTwice(folder, "simple", DatabaseProduct.H2, Map.of(), image);
+      MainJob.applyTwice(folder, "push", DatabaseProduct.POSTGRESQL, Map.of(), image);
+    }
+  }
+
+  static boolean hasDocker() {
+    return DockerClientFactory.instance().isDockerAvailable();
+  }
+}

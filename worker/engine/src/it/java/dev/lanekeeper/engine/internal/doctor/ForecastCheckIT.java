@@ -1,0 +1,108 @@
+package dev.lanekeeper.engine.internal.doctor;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lanekeeper.common.broker.BrokerConnection;
+import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.common.relay.JdbcOutbox;
+import dev.lanekeeper.engine.internal.message.RawMessage;
+import dev.lanekeeper.engine.internal.process.OnExhausted;
+import dev.lanekeeper.engine.internal.settings.ConsumerSettings;
+import dev.lanekeeper.engine.internal.settings.DoctorSettings;
+import dev.lanekeeper.engine.internal.settings.EngineSetting;
+import dev.lanekeeper.engine.internal.store.group.FirstSequence;
+import dev.lanekeeper.testing.Messages;
+import dev.lanekeeper.testing.ProcessingFixture;
+import dev.lanekeeper.testing.TestDatabase;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiFunction;
+import java.util.stream.IntStream;
+import org.apache.rocketmq.client.apis.ClientConfiguration;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** 2,000 messages of 500 orders were applied in the last twelve hours. */
+@ParameterizedClass
+@EnumSource(
+    value = DatabaseProduct.class,
+    names = {"POSTGRESQL", "MARIADB"})
+class ForecastCheckIT {
+  @AutoClose private final ProcessingFixture fixture;
+
+  ForecastCheckIT(DatabaseProduct product) {
+    fixture = new ProcessingFixture(product, OnExhausted.PARK, FirstSequence.ONE);
+  }
+
+  @Test
+  void ordersThatNeverEndCostMostUntilTheyHaveARetention() throws SQLException {
+    applyOrders(Messages::sequenced);
+
+    SizeForecast forecast = check(Map.of()).read().orElseThrow();
+
+    assertThat(forecast.daily().messages()).isBetween(3950.0, 4000.0);
+    assertThat(forecast.daily().sequences()).isBetween(980.0, 1000.0);
+    assertThat(forecast.daily().outboxGroups()).isEqualTo(24);
+    assertThat(forecast.tables()).containsKey("worker").doesNotContainKey("effect_log");
+    long inbox = requireNonNull(forecast.tables().get("inbox")).bytes();
+    assertThat(forecast.bytesInAYear().get("inbox"))
+        .as("seven days are 14 times as long")
+        .isBetween(11 * inbox, 18 * inbox);
+    assertThat(finding(Map.of()))
+        .contains("in a year (message_group", "--sequence-retention 90d saves most");
+    assertThat(
+            finding(
+                Map.of(
+                    EngineSetting.SEQUENCE_RETENTION, "90d", EngineSetting.INBOX_RETENTION, "60d")))
+        .contains("--inbox-retention 4d saves most");
+  }
+
+  @Test
+  void ordersWithoutSequenceNumbersExpire() throws SQLException {
+    applyOrders((order, step) -> Messages.unsequenced(order, "step-" + step));
+
+    assertThat(check(Map.of()).read().orElseThrow().daily().expiringGroups())
+        .isBetween(980.0, 1000.0);
+    assertThat(finding(Map.of())).contains("--group-retention 7d saves most");
+    assertThat(finding(Map.of(EngineSetting.PURGE, "false"))).contains("--purge --inbox-retention");
+  }
+
+  private void applyOrders(BiFunction<String, Integer, RawMessage> message) throws SQLException {
+    assertThat(finding(Map.of())).contains("0 messages a day").doesNotContain("saves");
+    fixture.useBatchHandler((messages, handle) -> {});
+    for (int step : List.of(1, 2, 3, 4)) {
+      fixture.applyTogether(
+          IntStream.range(0, 500)
+              .mapToObj(order -> message.apply("order-" + order, step))
+              .toList());
+    }
+    fixture
+        .database()
+        .jdbi()
+        .useTransaction(
+            handle -> {
+              new JdbcOutbox(fixture.database(), topic -> {})
+                  .send(handle, "events", "A", "t", "{}");
+              handle.execute("update outbox set sent_at = current_timestamp");
+              handle.execute("update inbox set settled_at = settled_at - interval '12' hour");
+            });
+    fixture.database().jdbi().useHandle(TestDatabase.of(fixture.database().product())::analyze);
+  }
+
+  private String finding(Map<EngineSetting, String> settings) {
+    return check(settings).examine().get(0).line();
+  }
+
+  private ForecastCheck check(Map<EngineSetting, String> settings) {
+    BrokerConnection unused =
+        BrokerConnection.of(ClientConfiguration.newBuilder().setEndpoints("127.0.0.1:1").build());
+    return new ForecastCheck(
+        fixture.database(),
+        new DoctorSettings(new ConsumerSettings(settings))
+            .checkContext("test", "tests", unused, false, ""));
+  }
+}

@@ -1,0 +1,200 @@
+package dev.lanekeeper.engine.internal.operate.request;
+
+import static dev.lanekeeper.testing.Messages.sequenced;
+import static dev.lanekeeper.testing.ProcessingFixture.CONSUMER_GROUP;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.engine.internal.operate.GroupOperations;
+import dev.lanekeeper.engine.internal.operate.Operator;
+import dev.lanekeeper.engine.internal.operate.WorkerSettings;
+import dev.lanekeeper.engine.internal.process.FailureRun;
+import dev.lanekeeper.engine.internal.process.OnExhausted;
+import dev.lanekeeper.engine.internal.process.effect.OnUnknownEffect;
+import dev.lanekeeper.engine.internal.store.group.FirstSequence;
+import dev.lanekeeper.engine.internal.store.group.GroupQueries;
+import dev.lanekeeper.testing.EachDatabase;
+import dev.lanekeeper.testing.ProcessingFixture;
+import dev.lanekeeper.testing.RequestWorker;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+
+/** Groups that were parked while every message failed continue by themselves. */
+@ParameterizedClass
+@EachDatabase
+class RecoveryRedrivesIT {
+  private static final int GROUPS = FailureRun.MIN_GROUPS + 2;
+
+  private final AtomicLong now = new AtomicLong();
+  private final List<RequestWorker> workers = new ArrayList<>();
+  private final ProcessingFixture fixture;
+
+  RecoveryRedrivesIT(DatabaseProduct product) {
+    fixture = new ProcessingFixture(product, OnExhausted.PARK, FirstSequence.ONE);
+    new WorkerSettings(fixture.database().jdbi(), CONSUMER_GROUP)
+        .record(List.of("test"), OnUnknownEffect.AGAIN);
+  }
+
+  @AfterEach
+  void close() {
+    workers.forEach(RequestWorker::close);
+    fixture.close();
+  }
+
+  @Test
+  void newWorkerRedrivesAFewGroupsAndThenTheOthers() {
+    runBadRelease();
+    fixture.handlerSucceeds();
+    Runnable wave = newWorker();
+
+    wave.run();
+    assertThat(parked()).hasSize(GROUPS - RecoveryRedrives.CANARIES);
+    wave.run();
+
+    assertThat(parked()).isEmpty();
+    assertThat(fixture.effects("G0")).containsExactly("1", "2");
+  }
+
+  @Test
+  void brokenWorkerWaitsAfterItsCanariesUntilAMessageSucceeds() {
+    runBadRelease();
+    int runs = fixture.runs();
+    Runnable wave = newWorker();
+    repeat(3, wave);
+    assertThat(fixture.runs()).isEqualTo(runs + RecoveryRedrives.CANARIES);
+
+    fixture.handlerSucceeds();
+    workers.get(0).receive(sequenced("new", 1)).join();
+    backdateRedrives();
+    repeat(2, wave);
+
+    assertThat(parked()).isEmpty();
+  }
+
+  @Test
+  void redrivesAreBoundedAndTheLastOnesAreLeftToAHealthyWorker() {
+    runBadRelease();
+    Runnable wave = newWorker();
+    Runnable anHourLater =
+        () -> {
+          now.addAndGet(Duration.ofHours(1).toNanos());
+          backdateRedrives();
+          wave.run();
+        };
+    String redrivesOfEach = "select count(*) from operator_action group by message_group";
+
+    repeat(30, anHourLater);
+    assertThat(fixture.query(redrivesOfEach)).hasSize(GROUPS).containsOnly("3");
+
+    fixture.handlerSucceeds();
+    workers.get(0).receive(sequenced("new", 1)).join();
+    fixture.handlerFails();
+    repeat(30, anHourLater);
+    assertThat(fixture.query(redrivesOfEach)).hasSize(GROUPS).containsOnly("5");
+  }
+
+  @Test
+  void failuresBetweenSuccessesAreLeftToAnOperator() {
+    for (int i = 0; i < GROUPS; i++) {
+      park("G" + i);
+      evaluate();
+      fixture.handlerSucceeds();
+      fixture.process(sequenced("healthy", i + 1));
+    }
+
+    newWorker().run();
+
+    assertThat(parked()).hasSize(GROUPS);
+  }
+
+  @Test
+  void fewGroupsOfASecondBrokenWorkerContinueToo() {
+    park("G0");
+    fixture.processing().failureRun().evaluate(0, /* hasMarkedGroups= */ true);
+    fixture.handlerSucceeds();
+
+    newWorker().run();
+
+    assertThat(parked()).isEmpty();
+  }
+
+  @Test
+  void whatNeedsADecisionIsNeverRedriven() {
+    runBadRelease();
+    fixture.process(sequenced("G0", 1, "{\"other\":true}"));
+    new GroupOperations(fixture.database().jdbi())
+        .pause(ProcessingFixture.key("G1"), new Operator("operator", "wait"));
+    execute("update held_message set why = 'partly applied' where message_group = 'G2'");
+    execute("update message_group set reason = 'unknown effect' where name = 'G3'");
+    fixture.handlerSucceeds();
+
+    repeat(3, newWorker());
+
+    assertThat(fixture.query("select name from message_group where state <> 'open' order by name"))
+        .containsExactly("G0", "G1", "G2", "G3");
+    assertThat(fixture.query("select message_group from effect_log"))
+        .doesNotContain("G0", "G1", "G2", "G3");
+  }
+
+  /** Parks groups both before and after the worker notices that it is failing. */
+  private void runBadRelease() {
+    for (int i = 0; i < GROUPS; i++) {
+      if (i == FailureRun.MIN_GROUPS) {
+        evaluate();
+      }
+      park("G" + i);
+    }
+  }
+
+  private void park(String group) {
+    fixture.handlerFails();
+    fixture.processWithRetries(sequenced(group, 1));
+    fixture.process(sequenced(group, 2));
+  }
+
+  private void evaluate() {
+    repeat(
+        2,
+        () ->
+            fixture
+                .processing()
+                .failureRun()
+                .evaluate(now.addAndGet(FailureRun.GRACE_PERIOD.toNanos()), false));
+  }
+
+  /** Returns the periodic task of a new worker, which also waits for its redrives. */
+  private Runnable newWorker() {
+    RequestWorker worker = new RequestWorker(fixture, 3);
+    workers.add(worker);
+    var recoveries =
+        new RecoveryRedrives(
+            CONSUMER_GROUP, worker.automaticRedrives(), worker.processing().failureRun(), now::get);
+    return () -> {
+      recoveries.run(
+          new GroupQueries(fixture.database().reading(), CONSUMER_GROUP).counts().recoverable());
+      worker.awaitIdle();
+    };
+  }
+
+  private static void repeat(int times, Runnable step) {
+    Collections.nCopies(times, step).forEach(Runnable::run);
+  }
+
+  private void backdateRedrives() {
+    execute("update held_message set redriven_at = timestamp '2020-01-01 00:00:00'");
+  }
+
+  private void execute(String sql) {
+    fixture.database().jdbi().useHandle(handle -> handle.execute(sql));
+  }
+
+  private List<String> parked() {
+    return fixture.query("select name from message_group where state = 'parked'");
+  }
+}

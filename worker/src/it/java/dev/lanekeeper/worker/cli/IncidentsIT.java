@@ -1,0 +1,199 @@
+package dev.lanekeeper.worker.cli;
+
+import static dev.lanekeeper.testing.Messages.sequenced;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.engine.internal.process.OnExhausted;
+import dev.lanekeeper.engine.internal.process.OnReordered;
+import dev.lanekeeper.engine.internal.process.Outcome;
+import dev.lanekeeper.engine.internal.store.group.FirstSequence;
+import dev.lanekeeper.engine.internal.store.group.GroupQueries;
+import dev.lanekeeper.testing.Incident;
+import dev.lanekeeper.testing.Messages;
+import dev.lanekeeper.testing.ProcessingFixture;
+import dev.lanekeeper.testing.TestEvents;
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Resolves incidents by running the exact commands of the runbooks. */
+class IncidentsIT {
+  private static final Map<String, String> VALUES = Map.of("GROUP", "A");
+
+  private final ProcessingFixture fixture =
+      new ProcessingFixture(DatabaseProduct.H2, OnExhausted.PARK, FirstSequence.ONE);
+
+  @AfterEach
+  void close() {
+    fixture.close();
+  }
+
+  @Incident("a-group-is-parked")
+  @Test
+  void runbookRedrivesAParkedGroup() throws IOException {
+    park("A");
+    fixture.process(sequenced("A", 2));
+    assertThat(groups("parked")).isPositive();
+    Runbook runbook = Runbook.of("a-group-is-parked");
+    assertThat(follow(runbook, "groups list")).contains("A", "attempts");
+    assertThat(follow(runbook, "groups explain")).contains("groups redrive");
+    assertThat(follow(runbook, "groups show")).contains("parked");
+    assertThat(follow(runbook, "history")).contains("attempt");
+
+    fixture.handlerSucceeds();
+    follow(runbook, "groups redrive GROUP");
+    assertThat(follow(runbook, "groups show"))
+        .containsPattern("state +open")
+        .containsPattern("held +0");
+    assertThat(fixture.effects("A")).containsExactly("1", "2");
+  }
+
+  @Incident("many-groups-are-parked-at-once")
+  @Test
+  void runbookRedrivesAllGroupsParkedForOneReason() throws IOException {
+    List<String> names = List.of("A", "B", "C", "D", "E");
+    names.forEach(this::park);
+    Runbook runbook = Runbook.of("many-groups-are-parked-at-once");
+    assertThat(follow(runbook, "groups list --by-error").lines()).hasSize(2);
+
+    fixture.handlerSucceeds();
+    Map<String, String> values = Map.of("TEXT", "the handler is broken");
+    List<String> redrives =
+        runbook.commands().stream().filter(it -> it.startsWith("groups redrive")).toList();
+    assertThat(redrives).hasSize(2);
+    for (String redrive : redrives) {
+      run(Runbook.words(redrive, values));
+    }
+    assertThat(groups("parked")).isZero();
+    assertThat(names).allSatisfy(name -> assertThat(fixture.effects(name)).containsExactly("1"));
+  }
+
+  @Incident("a-group-is-paused-for-long")
+  @Test
+  void runbookResumesAPausedGroup() throws IOException {
+    fixture.process(sequenced("A", 1));
+    run("groups", "pause", "A", "--reason", "wrong prices", "--author", "ada");
+    fixture.process(sequenced("A", 2));
+    assertThat(groups("paused")).isPositive();
+    Runbook runbook = Runbook.of("a-group-is-paused-for-long");
+    assertThat(follow(runbook, "groups show")).contains("ada", "wrong prices");
+    follow(runbook, "groups resume");
+    fixture.drain("A");
+    assertThat(fixture.effects("A")).containsExactly("1", "2");
+  }
+
+  @Incident("a-message-waits-for-its-predecessor")
+  @Test
+  void runbookSkipsAMissingMessage() throws IOException {
+    fixture.process(sequenced("A", 2));
+    fixture.backdateGroups();
+    fixture.processing().gapTimeout().parkOverdue();
+    Runbook runbook = Runbook.of("a-message-waits-for-its-predecessor");
+    assertThat(follow(runbook, "groups list")).contains("gap");
+    follow(runbook, "groups skip-head");
+    fixture.drain("A");
+    assertThat(fixture.effects("A")).containsExactly("2");
+  }
+
+  @Incident("a-group-is-full")
+  @Test
+  void runbookUnblocksAFullGroup() throws IOException {
+    park("A");
+    for (int sequence = 2; sequence <= ProcessingFixture.MAX_HELD; sequence++) {
+      fixture.process(sequenced("A", sequence));
+    }
+    int next = ProcessingFixture.MAX_HELD + 1;
+    assertThat(fixture.process(sequenced("A", next))).isInstanceOf(Outcome.TryAgain.class);
+    assertThat(Runbook.of("a-group-is-full").text()).contains("(#a-group-is-parked)");
+    fixture.handlerSucceeds();
+    follow(Runbook.of("a-group-is-parked"), "groups redrive GROUP");
+    assertThat(fixture.process(sequenced("A", next))).isInstanceOf(Outcome.Applied.class);
+  }
+
+  @Incident("new-dead-letters")
+  @Test
+  void runbookReplaysADeadLetter() throws IOException {
+    park("A");
+    run("groups", "skip-head", "A", "--reason", "test");
+    fixture.handlerSucceeds();
+    Runbook runbook = Runbook.of("new-dead-letters");
+    String letter = follow(runbook, "dead-letters list").lines().skip(1).findFirst().orElseThrow();
+    run("dead-letters", "replay", letter.split(" ")[0], "--reason", "test");
+    assertThat(fixture.effects("A")).containsExactly("1");
+    assertThat(follow(runbook, "dead-letters list").lines()).hasSize(1);
+  }
+
+  @Incident("a-conflict")
+  @Test
+  void runbookResolvesASequenceConflict() throws IOException {
+    park("A");
+    fixture.process(sequenced("A", 1, "{\"corrected\":true}"));
+    fixture.handlerSucceeds();
+    Runbook runbook = Runbook.of("a-conflict");
+    assertThat(follow(runbook, "groups show")).contains("conflict");
+    follow(runbook, "groups accept-head");
+    fixture.drain("A");
+    assertThat(fixture.effects("A")).containsExactly("1");
+    assertThat(groups("parked")).isZero();
+  }
+
+  @Incident("messages-were-reordered")
+  @Test
+  void runbookSkipsOrRedrivesReorderedMessages() throws IOException {
+    fixture.uses(OnReordered.PARK);
+    fixture.process(Messages.sentTo("b/0", 3, Messages.unsequenced("A", "3")));
+    fixture.process(Messages.sentTo("a/0", 1, Messages.unsequenced("A", "1")));
+    fixture.process(Messages.sentTo("a/0", 2, Messages.unsequenced("A", "2")));
+    Runbook runbook = Runbook.of("messages-were-reordered");
+    assertThat(follow(runbook, "history")).contains("reordered", "queue a/0");
+    assertThat(run("groups", "explain", "A")).contains("is out of order");
+
+    follow(runbook, "groups skip-head");
+    fixture.drain("A");
+    assertThat(fixture.effects("A")).containsExactly("3");
+    follow(runbook, "groups redrive");
+
+    assertThat(fixture.effects("A")).containsExactly("3", "2");
+  }
+
+  private void park(String group) {
+    fixture.handlerFails();
+    fixture.processWithRetries(sequenced(group, 1));
+  }
+
+  /** Returns the value of the gauge that the runbooks refer to. */
+  private double groups(String state) {
+    PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+    TestEvents.consumer(registry)
+        .counted(
+            new GroupQueries(fixture.database().reading(), ProcessingFixture.CONSUMER_GROUP)
+                .counts());
+    return registry.get("lanekeeper.groups").tag("state", state).gauge().value();
+  }
+
+  private String follow(Runbook runbook, String command) {
+    return run(runbook.command(command, VALUES));
+  }
+
+  private String run(String... words) {
+    CommandRun run =
+        CommandRun.of(
+            fixture,
+            (message, handle) -> {
+              handle.execute(
+                  "insert into effect_log (message_group, event_id) values (?, ?)",
+                  message.messageGroup(),
+                  message.dedupKey().id());
+              return Optional.empty();
+            },
+            words);
+    assertThat(run.exitCode()).as(run.out() + run.err()).isZero();
+    return run.out();
+  }
+}

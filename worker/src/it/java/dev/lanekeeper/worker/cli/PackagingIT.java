@@ -1,0 +1,359 @@
+package dev.lanekeeper.worker.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lanekeeper.program.Program;
+import dev.lanekeeper.testing.Checkout;
+import dev.lanekeeper.testing.Tool;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.dataformat.yaml.YAMLMapper;
+
+/**
+ * The deployment files in ops/ have valid settings, minimal privileges and enough time for a
+ * graceful shutdown.
+ */
+class PackagingIT {
+  private static final Path OPS = Path.of("..", "ops");
+  private static final int DRAIN_SECONDS = 30;
+
+  @TempDir private Path folder = Path.of("");
+
+  private final YAMLMapper yaml = new YAMLMapper();
+
+  @Test
+  void systemdSettingsAreValid() throws IOException {
+    Map<String, String> environment = new HashMap<>();
+    for (String line : Files.readAllLines(OPS.resolve("systemd/lanekeeper-worker.service"))) {
+      if (line.startsWith("Environment=")) {
+        String[] pair = line.substring("Environment=".length()).split("=", 2);
+        environment.put(pair[0], pair[1].replace("%L", folder.toString()));
+      }
+    }
+    assertValidSettings(environment, OPS.resolve("systemd/worker.properties"));
+  }
+
+  @Test
+  void composeSettingsAreValid() throws IOException {
+    JsonNode compose = yaml.readTree(OPS.resolve("compose.yaml").toFile());
+    Map<String, String> environment = new HashMap<>();
+    compose
+        .path("x-worker")
+        .path("environment")
+        .forEachEntry((name, value) -> environment.put(name, value.asString()));
+    assertValidSettings(environment, Files.createFile(folder.resolve("empty.properties")));
+  }
+
+  /** RocketMQ's image runs as uid 3000, and its brokers here create no consumer group. */
+  @Test
+  void brokerOfTheComposeFileOwnsItsVolumeAndHasTheProxysGroup() {
+    JsonNode services = yaml.readTree(OPS.resolve("compose.yaml").toFile()).path("services");
+    JsonNode owner = services.path("broker-store");
+    assertThat(owner.path("command"))
+        .extracting(JsonNode::asString)
+        .containsExactly("chown", "3000:3000", "/home/rocketmq/store");
+    assertThat(services.path("broker").path("volumes"))
+        .extracting(JsonNode::asString)
+        .contains(owner.path("volumes").path(0).asString());
+    assertThat(startsAfter(services, "broker", "broker-store")).isTrue();
+    assertThat(services.path("topics").path("command").path(2).asString())
+        .contains("updateSubGroup -g CID_DefaultHeartBeatSyncerTopic -d true");
+    assertThat(startsAfter(services, "proxy", "topics")).isTrue();
+  }
+
+  private static boolean startsAfter(JsonNode services, String service, String other) {
+    return services
+        .path(service)
+        .path("depends_on")
+        .path(other)
+        .path("condition")
+        .asString("")
+        .equals("service_completed_successfully");
+  }
+
+  @Test
+  void kubernetesSettingsAreValid() throws IOException {
+    Map<String, String> environment = new HashMap<>();
+    for (JsonNode variable : container().path("env")) {
+      environment.put(variable.path("name").asString(), variable.path("value").asString());
+    }
+    JsonNode settings = manifest("ConfigMap").path("data").path("worker.properties");
+    assertValidSettings(
+        environment, Files.writeString(folder.resolve("worker.properties"), settings.asString()));
+  }
+
+  private void assertValidSettings(Map<String, String> environment, Path file) throws IOException {
+    Map<String, String> localEnvironment = new HashMap<>(environment);
+    Path secret = Files.writeString(folder.resolve("secret"), "secret");
+    localEnvironment.replaceAll(
+        (name, value) -> name.endsWith("_FILE") ? secret.toString() : value);
+    StringWriter out = new StringWriter();
+    StringWriter err = new StringWriter();
+    int exitCode =
+        new Program(localEnvironment, new PrintWriter(out), new PrintWriter(err))
+            .run(
+                WorkerCommand.commandLine((message, handle) -> Optional.empty()),
+                "config",
+                "check",
+                "--config",
+                file.toString());
+    assertThat(exitCode).as(err.toString()).isZero();
+  }
+
+  @Test
+  void composeWorkersHaveMinimalPrivilegesAndAGracePeriod() {
+    JsonNode compose = yaml.readTree(OPS.resolve("compose.yaml").toFile());
+    JsonNode worker = compose.path("x-worker");
+    assertThat(worker.path("read_only").asBoolean()).isTrue();
+    assertThat(worker.path("cap_drop").path(0).asString()).isEqualTo("ALL");
+    assertThat(worker.path("stop_grace_period").asString()).isEqualTo("45s");
+    for (JsonNode service : compose.path("services")) {
+      for (JsonNode port : service.path("ports")) {
+        assertThat(port.asString()).startsWith("127.0.0.1:");
+      }
+    }
+  }
+
+  @Test
+  void composeConsoleUsesThePortThatRunbooksLinkTo() throws IOException {
+    JsonNode services = yaml.readTree(OPS.resolve("compose.yaml").toFile()).path("services");
+    List<String> addresses =
+        services
+            .valueStream()
+            .flatMap(service -> service.path("ports").valueStream())
+            .map(port -> port.asString().replaceFirst(":[0-9]+$", ""))
+            .toList();
+    String console = services.path("console").path("ports").path(0).asString();
+    assertThat(addresses).doesNotHaveDuplicates();
+    assertThat(console).isEqualTo("127.0.0.1:9465:9465");
+    assertThat(Files.readString(OPS.resolve("README.md"))).contains("http://127.0.0.1:9465/");
+  }
+
+  @Test
+  void podsHaveMinimalPrivilegesAGracePeriodAndProbes() {
+    JsonNode pod = manifest("Deployment").path("spec").path("template").path("spec");
+    assertThat(pod.path("terminationGracePeriodSeconds").asInt()).isGreaterThan(DRAIN_SECONDS + 5);
+    assertThat(pod.path("securityContext").path("runAsNonRoot").asBoolean()).isTrue();
+    assertThat(pod.path("automountServiceAccountToken").asBoolean(true)).isFalse();
+    JsonNode securityContext = container().path("securityContext");
+    assertThat(securityContext.path("readOnlyRootFilesystem").asBoolean()).isTrue();
+    assertThat(securityContext.path("allowPrivilegeEscalation").asBoolean(true)).isFalse();
+    assertThat(probe("startupProbe")).isEqualTo("/startupz");
+    assertThat(probe("readinessProbe")).isEqualTo("/readyz");
+    assertThat(manifest("Deployment").at("/spec/minReadySeconds").asInt(0))
+        .as("the time in which a bad release can fail three readiness probes")
+        .isGreaterThanOrEqualTo(60);
+    assertThat(manifest("Deployment").at("/spec/strategy/rollingUpdate/maxUnavailable").asInt(1))
+        .isZero();
+    assertThat(probe("livenessProbe")).isEqualTo("/livez");
+  }
+
+  @Test
+  void serviceBudgetAndPolicySelectThePodsOfTheDeployment() {
+    JsonNode labels =
+        manifest("Deployment").path("spec").path("template").path("metadata").path("labels");
+    assertThat(manifest("Service").path("spec").path("selector")).isEqualTo(labels);
+    assertThat(manifest("PodDisruptionBudget").path("spec").path("selector").path("matchLabels"))
+        .isEqualTo(labels);
+    JsonNode policy = manifest("NetworkPolicy").path("spec");
+    assertThat(policy.path("podSelector").path("matchLabels")).isEqualTo(labels);
+    assertThat(policy.path("policyTypes"))
+        .extracting(JsonNode::asString)
+        .containsExactly("Ingress", "Egress");
+  }
+
+  /** Kubernetes refuses to evict a pod that two disruption budgets select. */
+  @Test
+  void everySelectorOfTheWorkersNamesTheirConsumerGroup() {
+    List<JsonNode> selectors = new ArrayList<>(manifest("Deployment").findValues("matchLabels"));
+    selectors.add(manifest("PodDisruptionBudget").findValue("matchLabels"));
+
+    assertThat(selectors)
+        .hasSize(3)
+        .extracting(selector -> selector.path("app.kubernetes.io/instance").asString(""))
+        .containsOnly("ledger-worker");
+    assertThat(manifest("ConfigMap").toString()).contains("group = ledger-worker", "name-server =");
+    assertThat(manifest("NetworkPolicy").findValuesAsString("port")).contains("9876", "10911");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"console, Deployment, /livez", "migrate, Job, ''"})
+  void consoleAndMigrationUseTheWorkersImageAndSecurityContext(
+      String command, String kind, String probe) throws IOException {
+    JsonNode container = manifest(command, kind).findValue("containers").path(0);
+    Map<String, String> environment = new HashMap<>();
+    container
+        .path("env")
+        .forEach(
+            variable ->
+                environment.put(
+                    variable.path("name").asString(), variable.path("value").asString()));
+
+    assertValidSettings(environment, Files.createFile(folder.resolve("empty.properties")));
+    assertThat(container.at("/args/0").asString()).isEqualTo(command);
+    assertThat(container.at("/livenessProbe/httpGet/path").asString("")).isEqualTo(probe);
+    assertThat(container.path("image")).isEqualTo(container().path("image"));
+    assertThat(container.path("securityContext")).isEqualTo(container().path("securityContext"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"worker", "producer-tool"})
+  void imageRunsTheJvmAsProcessOneAndNotAsRoot(String program) throws IOException {
+    List<String> lines = instructions(program);
+    assertThat(lines).contains("USER 10001:10001", "STOPSIGNAL SIGTERM");
+    JsonNode command =
+        yaml.readTree(lineStartingWith(lines, "ENTRYPOINT ").substring("ENTRYPOINT ".length()));
+    assertThat(command.isArray()).isTrue();
+    assertThat(command.path(0).asString()).isEqualTo("java");
+    assertThat(command.path(command.size() - 1).asString())
+        .isEqualTo("/opt/lanekeeper/" + program + ".jar");
+  }
+
+  /** COPY gives its mode to the folders that it creates; see moby/moby#49851. */
+  @ParameterizedTest
+  @ValueSource(strings = {"worker", "producer-tool"})
+  void userOfTheImageCanEnterTheFolderOfTheJar(String program) throws IOException {
+    List<String> lines = instructions(program);
+
+    assertThat(lines)
+        .containsSubsequence(
+            "RUN mkdir -m 0755 /opt/lanekeeper", lineStartingWith(lines, "COPY --chmod"));
+  }
+
+  /** Without the -Xlog options, the JVM prints a warning if the CDS archive does not match. */
+  @ParameterizedTest
+  @ValueSource(strings = {"worker", "producer-tool"})
+  void imageStartsWithTheClassesThatItsBuildArchived(String program) throws IOException {
+    List<String> lines = instructions(program);
+    String archive = "/opt/lanekeeper/" + program + ".jsa";
+    assertThat(lineStartingWith(lines, "RUN --mount"))
+        .contains("-XX:ArchiveClassesAtExit=" + archive + " ");
+    assertThat(lineStartingWith(lines, "ENTRYPOINT "))
+        .contains("\"-XX:SharedArchiveFile=" + archive + "\"")
+        .contains("\"-Xlog:cds=off\"", "\"-Xlog:cds+dynamic=off\"");
+  }
+
+  @Test
+  void systemdUnitsAreValidAndHardened() throws Exception {
+    Tool systemd = Tool.onThePath("systemd-analyze", "systemd");
+    Path units = OPS.resolve("systemd");
+    for (String unit : List.of("lanekeeper-worker.service", "lanekeeper-migrate.service")) {
+      systemd.run(units, "verify", "--man=no", "./" + unit);
+      systemd.run(units, "security", "--offline=true", "--threshold=20", "./" + unit);
+    }
+    List<String> lines = Files.readAllLines(units.resolve("lanekeeper-worker.service"));
+    String stop = lineStartingWith(lines, "TimeoutStopSec=");
+    assertThat(Integer.parseInt(stop.substring("TimeoutStopSec=".length())))
+        .isGreaterThan(DRAIN_SECONDS + 5);
+  }
+
+  @Test
+  void manifestsAreReadByKubectl() throws Exception {
+    assertThat(Tool.onThePath("kubectl", "kubernetes-client").run(OPS, "kustomize", "kubernetes"))
+        .contains("kind: Deployment", "kind: NetworkPolicy");
+  }
+
+  @Test
+  void configurationOfPrometheusIsReadByPromtool() throws Exception {
+    Tool.onThePath("promtool", "prometheus")
+        .run(OPS.resolve("prometheus"), "check", "config", "prometheus.yml");
+  }
+
+  @Test
+  void demoPrintsItsHelpFromAnyFolder() throws Exception {
+    assertThat(Tool.onThePath("bash", "bash").run(OPS.resolve("grafana"), "../demo", "--help"))
+        .contains("usage: ops/demo");
+  }
+
+  @Test
+  void scriptsAreLinted() throws Exception {
+    Tool.onThePath("shellcheck", "shellcheck")
+        .run(
+            OPS,
+            "demo",
+            "reproducible",
+            "benchmark/run",
+            "cluster/run",
+            "cluster/resolve",
+            "cluster/bin/java");
+  }
+
+  private JsonNode container() {
+    return manifest("Deployment")
+        .path("spec")
+        .path("template")
+        .path("spec")
+        .path("containers")
+        .path(0);
+  }
+
+  private String probe(String name) {
+    return container().path(name).path("httpGet").path("path").asString();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"worker", "producer-tool"})
+  void imageLoadsZstdFromOutsideTheTemporaryFolder(String program) throws IOException {
+    String library = "/opt/lanekeeper/libzstd-jni.so";
+
+    assertThat(lineStartingWith(instructions(program), "COPY --from=zstd")).endsWith(library);
+    assertThat(lineStartingWith(instructions(program), "ENTRYPOINT"))
+        .contains("-DZstdNativePath=" + library);
+  }
+
+  private JsonNode manifest(String kind) {
+    return manifest("worker", kind);
+  }
+
+  private JsonNode manifest(String file, String kind) {
+    try (Stream<JsonNode> all =
+        yaml
+            .readerFor(JsonNode.class)
+            .<JsonNode>readValues(OPS.resolve("kubernetes/" + file + ".yaml").toFile())
+            .readAll()
+            .stream()) {
+      return all.filter(it -> it.path("kind").asString().equals(kind)).findFirst().orElseThrow();
+    }
+  }
+
+  private static List<String> instructions(String program) throws IOException {
+    return Files.readString(OPS.resolve("container/" + program + ".Dockerfile"))
+        .replace("\\\n", "")
+        .lines()
+        .toList();
+  }
+
+  private static String lineStartingWith(List<String> lines, String start) {
+    return lines.stream().filter(line -> line.startsWith(start)).findFirst().orElseThrow();
+  }
+
+  @Test
+  void workflowIsValidAndRunsTheTestsOnBothJdks() throws Exception {
+    Path workflow = Checkout.ROOT.resolve(".github/workflows/build.yml");
+
+    Tool.onThePath("actionlint", "actionlint").run(Checkout.ROOT, workflow.toString());
+
+    assertThat(workflow)
+        .content()
+        .contains(
+            "java: [17, 25]",
+            "run: mvn -B verify -Plint",
+            "worker.Dockerfile",
+            "producer-tool.Dockerfile");
+  }
+}

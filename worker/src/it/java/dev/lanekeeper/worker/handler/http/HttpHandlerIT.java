@@ -1,0 +1,450 @@
+package dev.lanekeeper.worker.handler.http;
+
+import static dev.lanekeeper.testing.Messages.redelivered;
+import static dev.lanekeeper.testing.Messages.sequenced;
+import static dev.lanekeeper.testing.Messages.with;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lanekeeper.api.EffectHandler;
+import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.engine.internal.message.RawMessage;
+import dev.lanekeeper.engine.internal.operate.CommandHints;
+import dev.lanekeeper.engine.internal.process.OnExhausted;
+import dev.lanekeeper.engine.internal.process.Outcome;
+import dev.lanekeeper.engine.internal.process.effect.OnUnknownEffect;
+import dev.lanekeeper.engine.internal.process.failure.FailureClassifier;
+import dev.lanekeeper.engine.internal.store.group.FirstSequence;
+import dev.lanekeeper.engine.internal.store.held.Reason;
+import dev.lanekeeper.engine.internal.store.inbox.Fate;
+import dev.lanekeeper.engine.internal.trace.MessageTraces;
+import dev.lanekeeper.testing.Endpoint;
+import dev.lanekeeper.testing.ProcessingFixture;
+import dev.lanekeeper.testing.RecordedSpans;
+import dev.lanekeeper.testing.TestDelivery;
+import dev.lanekeeper.worker.operate.Explanation;
+import dev.lanekeeper.worker.operate.GroupReport;
+import io.opentelemetry.sdk.trace.data.SpanData;
+import java.net.URI;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests the HTTP handler against a real server, through the whole processing pipeline. */
+class HttpHandlerIT {
+  private static final String SECRET = "a secret of more than 24 bytes";
+  private static final int RETRIED_STATUS = 403;
+  private static final Duration LONG_TIMEOUT = Duration.ofSeconds(20);
+
+  /** Long enough for a response on a busy machine. Tests of stalled endpoints wait this long. */
+  private static final Duration SHORT_TIMEOUT = Duration.ofSeconds(3);
+
+  private final ProcessingFixture fixture =
+      new ProcessingFixture(DatabaseProduct.H2, OnExhausted.PARK, FirstSequence.ONE);
+  private final Endpoint endpoint = new Endpoint();
+
+  @BeforeEach
+  void start() {
+    fixture.useEffectHandler(handler(endpoint.url(), LONG_TIMEOUT, 100), OnUnknownEffect.AUTO);
+  }
+
+  @AfterEach
+  void close() {
+    endpoint.close();
+    fixture.close();
+  }
+
+  @Test
+  void messageIsPostedAsACloudEvent() {
+    RawMessage message = sequenced("A", 1);
+    message = with(message, "traceparent", TRACE_PARENT);
+    message = with(message, "tracestate", "vendor=1");
+    message = with(message, "CE_subject", "an \"order\" 100%\r\nX-Evil: 1 é");
+    message = with(message, "CE_time", "2026-11-30T10:00:00.5+01:00");
+    assertThat(fixture.process(message)).isInstanceOf(Outcome.Applied.class);
+
+    Endpoint.Request request = endpoint.requests().get(0);
+    assertThat(request.uri()).hasToString("/hook?to=here");
+    assertThat(request.body()).isEqualTo(new String(message.body(), UTF_8));
+    assertThat(header(request, "Content-Type")).isEqualTo("application/json");
+    assertThat(header(request, "ce-specversion")).isEqualTo("1.0");
+    assertThat(header(request, "ce-id")).isEqualTo("1");
+    assertThat(header(request, "ce-source")).isEqualTo("/test/A");
+    assertThat(header(request, "ce-type")).isEqualTo("test.v1");
+    assertThat(header(request, "ce-subject"))
+        .isEqualTo("an%20%22order%22%20100%25%0D%0AX-Evil:%201%20%C3%A9");
+    assertThat(header(request, "ce-time")).isEqualTo("2026-11-30T10:00:00.5+01:00");
+    assertThat(header(request, "ce-sequence")).isEqualTo("1");
+    assertThat(header(request, "ce-partitionkey")).isEqualTo("A");
+    assertThat(header(request, "traceparent")).isEqualTo(TRACE_PARENT);
+    assertThat(header(request, "tracestate")).isEqualTo("vendor=1");
+    assertThat(request.headers()).doesNotContainKey("X-evil");
+    String key = fixture.query("select idempotency_key from effect").get(0);
+    assertThat(header(request, "Idempotency-Key")).isEqualTo('"' + key + '"');
+    assertThat(fixture.query("select result from inbox")).containsExactly("effect 1");
+  }
+
+  @Test
+  void everyAttributeIsPassedOn() {
+    RawMessage message = with(sequenced("A", 1), "CE_dataschema", "https://example.com/v1");
+    message = with(message, "CE_sequence", "001");
+    message = with(message, "CE_region", "eu");
+    message = with(message, "region", "a property of its own");
+    message = with(message, "tenant", "7");
+    fixture.process(message);
+
+    Endpoint.Request request = endpoint.requests().get(0);
+    assertThat(header(request, "ce-dataschema")).isEqualTo("https://example.com/v1");
+    assertThat(header(request, "ce-sequence")).isEqualTo("001");
+    assertThat(header(request, "ce-region")).isEqualTo("eu");
+    assertThat(header(request, "ce-tenant")).isEqualTo("7");
+    assertThat(request.headers()).doesNotContainKeys("Ce-contenttype", "Ce-datacontenttype");
+  }
+
+  @Test
+  void endpointGetsTheContextOfTheSpanThatCallsIt() {
+    try (RecordedSpans recorded = new RecordedSpans()) {
+      fixture.traced(new MessageTraces(recorded.spans(), ProcessingFixture.CONSUMER_GROUP));
+      fixture.process(with(sequenced("A", 1), "traceparent", TRACE_PARENT));
+      SpanData process = recorded.only("process test");
+      assertThat(process.getTraceId()).isEqualTo(TRACE_PARENT.substring(3, 35));
+      assertThat(header(endpoint.requests().get(0), "traceparent"))
+          .startsWith("00-" + process.getTraceId() + "-" + process.getSpanId() + "-0");
+    }
+  }
+
+  private static final String TRACE_PARENT =
+      "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01";
+
+  @Test
+  void requestIsSignedWithTheSecret() throws Exception {
+    fixture.process(sequenced("A", 1));
+    Endpoint.Request request = endpoint.requests().get(0);
+    Mac mac = Mac.getInstance("HmacSHA256");
+    mac.init(new SecretKeySpec(SECRET.getBytes(UTF_8), "HmacSHA256"));
+    String signed =
+        header(request, "webhook-id")
+            + "."
+            + header(request, "webhook-timestamp")
+            + "."
+            + request.body();
+    assertThat(header(request, "webhook-signature"))
+        .isEqualTo("v1," + Base64.getEncoder().encodeToString(mac.doFinal(signed.getBytes(UTF_8))));
+    assertThat(header(request, "Idempotency-Key"))
+        .isEqualTo('"' + header(request, "webhook-id") + '"');
+  }
+
+  @Test
+  void lostResponseIsRetriedWithTheSameKey() {
+    endpoint.answers(Endpoint.actAndDrop(), Endpoint.actAndDrop());
+    assertThat(fixture.processWithRetries(sequenced("A", 1))).isInstanceOf(Outcome.Applied.class);
+    assertThat(endpoint.requests()).hasSize(3);
+    assertOneEffectEach(1);
+    assertThat(fixture.failures())
+        .containsExactly(FailureClassifier.Kind.FAILED, FailureClassifier.Kind.FAILED);
+  }
+
+  @Test
+  void stalledRequestTimesOutAndIsRetriedWithTheSameKey() {
+    fixture.useEffectHandler(handler(endpoint.url(), SHORT_TIMEOUT, 100), OnUnknownEffect.AUTO);
+    endpoint.answers(Endpoint.actAndStall());
+    assertThat(fixture.processWithRetries(sequenced("A", 1))).isInstanceOf(Outcome.Applied.class);
+    assertThat(endpoint.requests()).hasSize(2);
+    assertOneEffectEach(1);
+  }
+
+  @Test
+  void endpointDeduplicatesByIdempotencyKey() {
+    endpoint.answers(Endpoint.actTwice());
+    fixture.process(sequenced("A", 1));
+    fixture.process(sequenced("A", 2));
+    assertOneEffectEach(2);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void successWithATruncatedBodyIsAccepted(boolean drop) {
+    fixture.useEffectHandler(handler(endpoint.url(), SHORT_TIMEOUT, 100), OnUnknownEffect.AUTO);
+    endpoint.answers(Endpoint.stopInTheBody(drop));
+    assertThat(fixture.process(sequenced("A", 1))).isInstanceOf(Outcome.Applied.class);
+    assertThat(endpoint.requests()).hasSize(1);
+    assertThat(fixture.query("select result from inbox")).containsExactly("half an");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {429, 503})
+  void busyEndpointIsRetriedAfterItsDelayWithoutCostingAnAttempt(int status) {
+    endpoint.answers(Endpoint.status(status, "Retry-After", "3"));
+    TestDelivery run = TestDelivery.first();
+    assertThat(fixture.process(sequenced("A", 1), run))
+        .isInstanceOfSatisfying(
+            Outcome.TryAgain.class,
+            again -> assertThat(again.delay()).isEqualTo(Duration.ofSeconds(3)));
+    assertThat(fixture.failures()).containsExactly(FailureClassifier.Kind.ENVIRONMENT);
+    assertThat(fixture.query("select state from effect")).containsExactly("failed");
+    assertThat(fixture.process(sequenced("A", 1), run)).isInstanceOf(Outcome.Applied.class);
+    assertOneEffectEach(1);
+  }
+
+  @Test
+  void requestStillInProgressIsRetriedWithoutCostingAttempts() {
+    endpoint.answers(Endpoint.actAndDrop());
+    for (int i = 0; i < 2 * ProcessingFixture.MAX_ATTEMPTS; i++) {
+      endpoint.answers(Endpoint.status(409, "Retry-After", "0"));
+    }
+    endpoint.answers(Endpoint.status(409));
+    TestDelivery run = TestDelivery.first();
+    Outcome last = fixture.process(sequenced("A", 1), run);
+    for (int i = 0; i <= 2 * ProcessingFixture.MAX_ATTEMPTS; i++) {
+      last = fixture.process(sequenced("A", 1), run);
+    }
+    assertThat(last)
+        .isInstanceOfSatisfying(
+            Outcome.TryAgain.class,
+            again -> assertThat(again.delay()).isEqualTo(Duration.ofSeconds(1)));
+    assertThat(fixture.query("select state from effect")).containsExactly("unknown");
+    assertThat(fixture.process(sequenced("A", 1), run)).isInstanceOf(Outcome.Applied.class);
+    assertThat(fixture.query("select attempts from inbox")).containsExactly("2");
+    assertOneEffectEach(1);
+  }
+
+  /** With Retry-After, these statuses mean that the endpoint did not handle the request. */
+  @ParameterizedTest
+  @ValueSource(ints = {429, 503})
+  void endpointOutageParksNothingEvenUnderPolicyPark(int status) {
+    fixture.useEffectHandler(handler(endpoint.url(), LONG_TIMEOUT, 100), OnUnknownEffect.PARK);
+    for (int i = 0; i < 2 * ProcessingFixture.MAX_ATTEMPTS; i++) {
+      endpoint.answers(Endpoint.status(status, "Retry-After", "0"));
+    }
+    assertThat(fixture.processWithRetries(sequenced("A", 1))).isInstanceOf(Outcome.Applied.class);
+    assertThat(fixture.failures())
+        .hasSize(2 * ProcessingFixture.MAX_ATTEMPTS)
+        .containsOnly(FailureClassifier.Kind.ENVIRONMENT);
+    assertThat(fixture.query("select attempts from inbox")).containsExactly("1");
+    assertOneEffectEach(1);
+  }
+
+  /** Envoy returns 503 if the endpoint resets the connection after the request was forwarded. */
+  @Test
+  void gateway503LeavesTheEffectUnknownAndCostsNoAttempt() {
+    fixture.useEffectHandler(handler(endpoint.url(), LONG_TIMEOUT, 100), OnUnknownEffect.PARK);
+    endpoint.answers(Endpoint.status(503));
+    assertThat(fixture.processWithRetries(sequenced("A", 1)))
+        .isEqualTo(new Outcome.Parked(Fate.HELD, Reason.UNKNOWN_EFFECT));
+    assertThat(fixture.failures()).first().isEqualTo(FailureClassifier.Kind.ENVIRONMENT);
+    assertThat(endpoint.requests()).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {500, 502, 504})
+  void serverErrorParksTheGroupUnderPolicyPark(int status) {
+    fixture.useEffectHandler(handler(endpoint.url(), LONG_TIMEOUT, 100), OnUnknownEffect.PARK);
+    endpoint.answers(Endpoint.status(status));
+    assertThat(fixture.processWithRetries(sequenced("A", 1)))
+        .isEqualTo(new Outcome.Parked(Fate.HELD, Reason.UNKNOWN_EFFECT));
+    assertThat(endpoint.requests()).hasSize(1);
+  }
+
+  /** The first call may have taken effect even if the endpoint is busy during the retry. */
+  @Test
+  void busyResponseToARetryLeavesTheEffectUnknown() {
+    endpoint.answers(Endpoint.actAndDrop(), Endpoint.status(503, "Retry-After", "0"));
+    TestDelivery run = TestDelivery.first();
+    fixture.process(sequenced("A", 1), run);
+    fixture.process(sequenced("A", 1), run);
+    assertThat(fixture.query("select state from effect")).containsExactly("unknown");
+    assertThat(fixture.process(sequenced("A", 1), run)).isInstanceOf(Outcome.Applied.class);
+    assertOneEffectEach(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "408, failed",
+    "425, failed",
+    "500, unknown",
+    "502, unknown",
+    "504, unknown",
+    "302, unknown",
+    "303, unknown"
+  })
+  void otherFailuresAreCountedAndRetryAfterIsHonoured(int status, String state) {
+    endpoint.answers(Endpoint.status(status, "Retry-After", "2"));
+    assertThat(fixture.process(sequenced("A", 1)))
+        .isInstanceOfSatisfying(
+            Outcome.TryAgain.class,
+            again -> assertThat(again.delay()).isEqualTo(Duration.ofSeconds(2)));
+    assertThat(fixture.failures()).containsExactly(FailureClassifier.Kind.FAILED);
+    assertThat(fixture.query("select state from effect")).containsExactly(state);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {400, 401, 404, 422})
+  void otherRefusalsRejectTheMessage(int status) {
+    endpoint.answers(Endpoint.status(status));
+    assertThat(fixture.process(sequenced("A", 1)))
+        .isEqualTo(new Outcome.Parked(Fate.REJECTED, Reason.REJECTED));
+    assertThat(fixture.query("select last_error from held_message").get(0))
+        .contains("/hook answered " + status + ": no")
+        .doesNotContain("to=here");
+  }
+
+  @Test
+  void chosenStatusUsesAllAttemptsAndQualifiesForAutomaticRedrives() {
+    for (int attempt = 0; attempt < ProcessingFixture.MAX_ATTEMPTS; attempt++) {
+      endpoint.answers(Endpoint.status(RETRIED_STATUS));
+    }
+
+    assertThat(fixture.processWithRetries(sequenced("A", 1)))
+        .isEqualTo(new Outcome.Parked(Fate.HELD, Reason.ATTEMPTS));
+    assertThat(endpoint.requests()).hasSize(ProcessingFixture.MAX_ATTEMPTS);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {401, 404})
+  void refusalOfAGatewayIsExplainedWithARedrive(int status) {
+    endpoint.answers(Endpoint.status(status));
+    fixture.process(sequenced("A", 1));
+
+    GroupReport.Detail group =
+        new GroupReport(fixture.database().jdbi()).show(ProcessingFixture.key("A")).orElseThrow();
+
+    assertThat(Explanation.of(group, CommandHints.PLAIN))
+        .contains("groups redrive", "--http-retry-statuses " + status)
+        .doesNotContain("never succeed");
+  }
+
+  @Test
+  void retryAfterMayBeADate() {
+    endpoint.answers(Endpoint.status(503, "Retry-After", "Wed, 21 Oct 2015 07:28:00 GMT"));
+    assertThat(fixture.process(sequenced("A", 1)))
+        .isInstanceOfSatisfying(
+            Outcome.TryAgain.class,
+            again -> assertThat(again.delay()).isEqualTo(Duration.ofMillis(10)));
+  }
+
+  @Test
+  void bodyIsKeptUpToTheLimit() {
+    fixture.useEffectHandler(handler(endpoint.url(), LONG_TIMEOUT, 4), OnUnknownEffect.AUTO);
+    fixture.process(sequenced("A", 1));
+    assertThat(fixture.query("select result from inbox")).containsExactly("effe");
+  }
+
+  @Test
+  void redirectIsFollowedOnlyOnTheSameHost() throws Exception {
+    endpoint.answers(Endpoint.status(307, "Location", "/moved"));
+    assertThat(fixture.process(sequenced("A", 1))).isInstanceOf(Outcome.Applied.class);
+    assertThat(endpoint.requests().get(1).uri()).hasToString("/moved");
+    assertOneEffectEach(1);
+    try (Endpoint other = new Endpoint()) {
+      endpoint.answers(Endpoint.status(308, "Location", other.url().toString()));
+      assertThat(fixture.process(sequenced("A", 2)))
+          .isInstanceOfSatisfying(
+              Outcome.TryAgain.class,
+              again -> assertThat(again.cause()).hasMessageContaining("only the host of"));
+      assertThat(other.requests()).isEmpty();
+    }
+  }
+
+  @Test
+  void redirectWithoutALocationIsNotFollowed() {
+    endpoint.answers(Endpoint.status(307));
+    assertThat(fixture.process(sequenced("A", 1)))
+        .isInstanceOfSatisfying(
+            Outcome.TryAgain.class,
+            again ->
+                assertThat(again.cause())
+                    .hasMessageContaining("a redirect without a" + " location"));
+    assertThat(endpoint.requests()).hasSize(1);
+  }
+
+  @Test
+  void numberOfRedirectsIsLimited() {
+    Endpoint.Behaviour moved = Endpoint.status(307, "Location", "/moved");
+    endpoint.answers(moved, moved, moved, moved);
+    assertThat(fixture.process(sequenced("A", 1)))
+        .isInstanceOfSatisfying(
+            Outcome.TryAgain.class,
+            again -> assertThat(again.cause()).hasMessageContaining("after 3 redirects"));
+    assertThat(endpoint.requests()).hasSize(4);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "https://127.0.0.1/",
+        "http://localhost/",
+        "http://127.0.0.1:1/",
+        "//127.0.0.2/",
+        "http://10.0.0.1/",
+        "http://169.254.169.254/latest/meta-data/"
+      })
+  void redirectToAnotherNameSchemeOrPortIsNotFollowed(String location) {
+    endpoint.answers(Endpoint.status(308, "Location", location));
+    assertThat(fixture.process(sequenced("A", 1)))
+        .isInstanceOfSatisfying(
+            Outcome.TryAgain.class,
+            again -> assertThat(again.cause()).hasMessageContaining("only the host of"));
+  }
+
+  @Test
+  void unreachableEndpointIsAnEnvironmentFailure() {
+    endpoint.close();
+    assertThat(fixture.process(sequenced("A", 1))).isInstanceOf(Outcome.TryAgain.class);
+    assertThat(fixture.failures()).containsExactly(FailureClassifier.Kind.ENVIRONMENT);
+    assertThat(fixture.query("select state from effect")).containsExactly("failed");
+  }
+
+  @Test
+  void policyParkDoesNotRetryALostResponse() {
+    fixture.useEffectHandler(handler(endpoint.url(), LONG_TIMEOUT, 100), OnUnknownEffect.PARK);
+    endpoint.answers(Endpoint.actAndDrop());
+    assertThat(fixture.processWithRetries(sequenced("A", 1)))
+        .isEqualTo(new Outcome.Parked(Fate.HELD, Reason.UNKNOWN_EFFECT));
+    assertThat(endpoint.requests()).hasSize(1);
+  }
+
+  @Test
+  void redeliveredMessageIsNotPostedAgain() {
+    fixture.process(sequenced("A", 1));
+    fixture.processWithRetries(redelivered(sequenced("A", 1), 2));
+    assertThat(endpoint.requests()).hasSize(1);
+  }
+
+  private void assertOneEffectEach(int messages) {
+    assertThat(endpoint.effects())
+        .hasSize(messages)
+        .containsExactlyInAnyOrderElementsOf(
+            fixture.query("select '\"' || idempotency_key || '\"' from effect"));
+    assertThat(fixture.query("select distinct state from effect")).isEqualTo(List.of("done"));
+  }
+
+  private static String header(Endpoint.Request request, String name) {
+    return String.valueOf(request.headers().getFirst(name));
+  }
+
+  private static EffectHandler handler(URI url, Duration timeout, int resultLimit) {
+    return (EffectHandler)
+        new HttpProvider(
+                Set.of(),
+                () ->
+                    new HttpSettings(
+                        url,
+                        timeout,
+                        timeout,
+                        resultLimit,
+                        Set.of(RETRIED_STATUS),
+                        Optional.of(Signature.of(SECRET)),
+                        true))
+            .create();
+  }
+}

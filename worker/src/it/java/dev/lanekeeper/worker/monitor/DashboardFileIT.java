@@ -1,0 +1,91 @@
+package dev.lanekeeper.worker.monitor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lanekeeper.testing.Tool;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Each panel of the dashboard in ops/ queries only metrics that the worker exports. */
+class DashboardFileIT {
+  private static final Pattern METRIC = Pattern.compile("\\b(lanekeeper_[a-z_]+)");
+
+  private final JsonNode dashboard =
+      JsonMapper.shared().readTree(Path.of("..", "ops", "grafana", "dashboard.json").toFile());
+
+  @Test
+  void everyPanelHasATitleADescriptionAndAQuery() {
+    assertThat(panels()).hasSizeGreaterThan(15);
+    assertThat(panels())
+        .allSatisfy(
+            panel -> {
+              assertThat(panel.path("title").asString()).isNotBlank();
+              assertThat(panel.path("description").asString()).isNotBlank();
+              assertThat(panel.path("targets")).isNotEmpty();
+            });
+    assertThat(panels()).extracting(panel -> panel.path("id").asInt()).doesNotHaveDuplicates();
+  }
+
+  @Test
+  void everyMetricIsDocumented() throws Exception {
+    String documented = Files.readString(Path.of("reference.md"));
+    for (JsonNode panel : panels()) {
+      for (JsonNode target : panel.path("targets")) {
+        Matcher metric = METRIC.matcher(target.path("expr").asString());
+        while (metric.find()) {
+          String name = metric.group(1).replaceFirst("_bucket$", "");
+          assertThat(documented).as(panel.path("title").asString()).contains("`" + name + "`");
+        }
+      }
+    }
+  }
+
+  /** All workers of a job report the same number, and each job is another consumer group. */
+  @ParameterizedTest
+  @ValueSource(strings = {"groups", "held", "dead_letters", "backlog", "queues_blocked"})
+  void totalsAddJobsButNotTheirWorkers(String name, @TempDir Path folder) throws Exception {
+    String metric = "lanekeeper_" + name;
+    String expression =
+        dashboard.findValuesAsString("expr").stream()
+            .filter(text -> text.contains(metric + "{"))
+            .findFirst()
+            .orElseThrow();
+    assertThat(expression).startsWith("sum").contains("max by (job");
+
+    Files.writeString(
+        folder.resolve("totals.yml"),
+        """
+        tests:
+          - interval: 1m
+            input_series:
+              - {series: 'METRIC{job="a", instance="1", state="parked"}', values: '42'}
+              - {series: 'METRIC{job="a", instance="2", state="parked"}', values: '42'}
+              - {series: 'METRIC{job="b", instance="3", state="parked"}', values: '10'}
+            promql_expr_test:
+              - {expr: 'max(PANEL)', eval_time: 0m, exp_samples: [{labels: '{}', value: 52}]}
+        """
+            .replace("METRIC", metric)
+            .replace("PANEL", expression.replaceAll("\\$\\w+", ".*")));
+    Tool.onThePath("promtool", "prometheus").run(folder, "test", "rules", "totals.yml");
+  }
+
+  private List<JsonNode> panels() {
+    List<JsonNode> panels = new ArrayList<>();
+    for (JsonNode panel : dashboard.path("panels")) {
+      if (!panel.path("type").asString().equals("row")) {
+        panels.add(panel);
+      }
+    }
+    return panels;
+  }
+}
