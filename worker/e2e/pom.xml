@@ -12,7 +12,7 @@
   <description>The tests that start brokers, workers, producers and services. Not published.</description>
   <properties>
     <lanekeeper.image.rocketmq>apache/rocketmq:${rocketmq.server.version}</lanekeeper.image.rocketmq>
-    <test.parallelism>6</test.parallelism>
+    <test.parallelism>5</test.parallelism>
     <jar.skipIfEmpty>true</jar.skipIfEmpty>
     <maven.install.skip>true</maven.install.skip>
   </properties>

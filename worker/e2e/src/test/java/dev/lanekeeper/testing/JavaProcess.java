@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** A real child JVM, with its output in files. Closing it kills it. */
 public final class JavaProcess implements RunningProgram {
@@ -60,7 +61,7 @@ public final class JavaProcess implements RunningProgram {
 
   private static String firstJar(List<String> arguments) {
     return arguments.stream()
-        .map(argument -> argument.split(File.pathSeparator, 2)[0])
+        .flatMap(argument -> Stream.of(argument.split(File.pathSeparator)).limit(2))
         .filter(path -> path.endsWith(".jar"))
         .map(path -> Path.of(path).getFileName().toString())
         .findFirst()

@@ -135,11 +135,17 @@ class RequestsIT {
 
   @Test
   void pauseWaitsForTheTransactionOfAnAutomaticRedrive() throws Exception {
-    sender.sendPlain("A", "a0", "first-attempt throw\nsleep 5000\nfinish");
+    Path latch = folder.resolve("latch");
+    sender.sendPlain("A", "a0", "first-attempt throw\nawait " + latch + "\nfinish");
     startWorker(stepsHandler() + " --redrive-after 1s");
     awaitRows("select attempts from held_message", "2");
 
-    run(0, "pause --reason backup");
+    FutureTask<String> pause = new FutureTask<>(() -> run(0, "pause --reason backup"));
+    new Thread(pause).start();
+    awaitRows("select state from worker where running > 0", "paused");
+    assertThat(pause).isNotDone();
+    Files.createFile(latch);
+    assertThat(pause).succeedsWithin(TIMEOUT);
 
     assertThat(database.query(applied("A"))).containsExactly("a0");
   }

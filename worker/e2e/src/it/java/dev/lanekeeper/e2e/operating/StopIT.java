@@ -11,6 +11,7 @@ import dev.lanekeeper.testing.JavaProcess;
 import dev.lanekeeper.testing.LedgerDatabase;
 import dev.lanekeeper.testing.ProgramResult;
 import dev.lanekeeper.testing.Programs;
+import dev.lanekeeper.testing.RunningProgram;
 import dev.lanekeeper.testing.TestBroker;
 import dev.lanekeeper.testing.TestLedger;
 import java.io.IOException;
@@ -19,6 +20,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.regex.Matcher;
@@ -59,7 +61,8 @@ class StopIT {
     Programs programs = programs(broker, "stop-" + mode, 2);
     LedgerDatabase database = new LedgerDatabase(DatabaseProduct.POSTGRESQL, folder);
     TestLedger ledger = new TestLedger();
-    // The first message is slow, so the others wait in the client's cache.
+    Path latch = folder.resolve("latch");
+    // The first message is held, so the others wait in the client's cache.
     TestLedger.interleaved(ORDERS, OPERATIONS, 6)
         .entries()
         .forEach(
@@ -70,7 +73,7 @@ class StopIT {
                     entry.transaction(),
                     entry.sequence(),
                     entry.cents(),
-                    ledger.size() == 0 ? "pause:5000" : "pause:100"));
+                    ledger.size() == 0 ? "wait:" + latch : "pause:100"));
     programs.replay(ledger);
 
     ProgramResult stopped;
@@ -91,6 +94,7 @@ class StopIT {
       worker.terminate();
       await().atMost(Duration.ofSeconds(3)).until(() -> status(readiness) == 503);
       assertThat(database.query(RUNNING_HANDLERS)).as("the handler is still running").isNotEmpty();
+      Files.createFile(latch);
       stopped = worker.await(Duration.ofSeconds(35));
       assertThat(status(readiness)).as("the port is closed").isZero();
     }
@@ -106,7 +110,9 @@ class StopIT {
     assertThat(database.commits().get(ledger.entries().get(0).order())).startsWith(1L);
     assertThat(database.applied()).isLessThan(ledger.size());
 
-    programs.drain(database, "8s", "--mode", mode, "--receive-batch", "32");
+    try (RunningProgram next = programs.worker(database, "--mode", mode, "--receive-batch", "32")) {
+      await().atMost(Duration.ofSeconds(30)).until(() -> database.applied() >= ledger.size());
+    }
     assertThat(database.balances()).isEqualTo(ledger.balances());
     assertThat(database.commits())
         .hasSize(ORDERS)
@@ -120,7 +126,7 @@ class StopIT {
   void longHandlerRollsBackAtTheDrainTimeoutOrASecondSigterm(TestBroker broker) throws Exception {
     Programs programs = programs(broker, "stop-long", 1);
     LedgerDatabase database = new LedgerDatabase(DatabaseProduct.POSTGRESQL, folder);
-    TestLedger ledger = new TestLedger().add("create", "A", "t1", 1, 100, "pause:15000");
+    TestLedger ledger = new TestLedger().add("create", "A", "t1", 1, 100, "wait:never");
     programs.replay(ledger);
 
     try (JavaProcess worker =
@@ -157,7 +163,7 @@ class StopIT {
   void secondSigtermRollsBackAndExitsImmediatelyInPushMode(TestBroker broker) throws Exception {
     Programs programs = programs(broker, "stop-push-twice", 1);
     LedgerDatabase database = new LedgerDatabase(DatabaseProduct.POSTGRESQL, folder);
-    programs.replay(new TestLedger().add("create", "A", "t1", 1, 100, "pause:15000"));
+    programs.replay(new TestLedger().add("create", "A", "t1", 1, 100, "wait:never"));
 
     try (JavaProcess worker = programs.faultyProcess(database, "--mode", "push")) {
       awaitRunningHandler(worker, database);
@@ -215,7 +221,7 @@ class StopIT {
   void abortedHandlerDoesNotDelayClosingH2(TestBroker broker) throws Exception {
     Programs programs = programs(broker, "stop-h2", 1);
     LedgerDatabase database = new LedgerDatabase(DatabaseProduct.H2, folder);
-    programs.replay(new TestLedger().add("create", "A", "t1", 1, 100, "pause:20000"));
+    programs.replay(new TestLedger().add("create", "A", "t1", 1, 100, "wait:never"));
 
     try (JavaProcess worker =
             programs.faultyProcess(database, "--invisible-time", "10s", "--drain-timeout", "7s");

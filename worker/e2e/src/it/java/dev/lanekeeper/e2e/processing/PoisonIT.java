@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.testing.BrokerExtension;
-import dev.lanekeeper.testing.Jars;
 import dev.lanekeeper.testing.LedgerDatabase;
 import dev.lanekeeper.testing.OnceAndInOrder;
 import dev.lanekeeper.testing.PlainStream;
@@ -46,7 +45,7 @@ class PoisonIT {
       IntStream.range(0, 100).forEach(i -> stream.send("order-" + i % 30, "finish"));
       // Only from the third start does the message run in isolation, so that its crashes count.
       for (int start = 0; start < 3; start++) {
-        ProgramResult crash = stream.workerProcess(Jars.worker(), options).await(TIMEOUT);
+        ProgramResult crash = stream.worker(options).await(TIMEOUT);
         assertThat(crash.exitCode()).as(crash.stderr()).isEqualTo(70);
       }
 

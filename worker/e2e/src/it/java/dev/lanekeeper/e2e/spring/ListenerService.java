@@ -22,6 +22,7 @@ import org.jdbi.v3.core.Jdbi;
 
 /** The packaged service with existing listeners, one profile and its own database. */
 final class ListenerService implements AutoCloseable {
+  private static final UnpackedService UNPACKED = UnpackedService.of(Jars.listenerService());
 
   final String url = TestDatabases.newUrl(DatabaseProduct.POSTGRESQL);
   final Handle database = Jdbi.open(url);
@@ -41,18 +42,17 @@ final class ListenerService implements AutoCloseable {
   }
 
   JavaProcess start(String... properties) {
+    return start(UNPACKED.launcher(), properties);
+  }
+
+  /** Starts an instance from the executable jar. */
+  JavaProcess startPackaged(String... properties) {
     return start(List.of("-jar", Jars.listenerService().toString()), properties);
   }
 
   /** Starts an instance with the jars of a folder before its own. */
   JavaProcess startWith(Path libraries, String... properties) {
-    return start(
-        List.of(
-            "-Dloader.path=" + libraries,
-            "-cp",
-            Jars.listenerService().toString(),
-            "org.springframework.boot.loader.PropertiesLauncher"),
-        properties);
+    return start(UNPACKED.launcherWith(libraries), properties);
   }
 
   private JavaProcess start(List<String> launcher, String... properties) {

@@ -23,6 +23,7 @@ import org.apache.rocketmq.client.consumer.listener.ConsumeConcurrentlyStatus;
 import org.apache.rocketmq.client.consumer.listener.MessageListenerConcurrently;
 import org.apache.rocketmq.common.message.MessageExt;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -133,7 +134,7 @@ class StepOneIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"--pool=plain", "--lanekeeper.datasource.url=${plain-url}"})
+  @ValueSource(strings = "--lanekeeper.datasource.url=${plain-url}")
   void shardsGetNoneOfOurTables(String separatePool) throws Exception {
     createTopicWith(10, i -> new Payment("c", i));
 
@@ -143,6 +144,13 @@ class StepOneIT {
     assertThat(service.rows(TABLES)).containsOnly("result", "visit");
   }
 
+  @Tag("long")
+  @Test
+  void shardsGetNoneOfOurTablesWithAPlainPoolBean() throws Exception {
+    shardsGetNoneOfOurTables("--pool=plain");
+  }
+
+  @Tag("long")
   @Test
   void shardsAloneStopTheStartAndNameTheProperty() throws Exception {
     ProgramResult result = startSharded("--pool=").await(SpringService.TIMEOUT);

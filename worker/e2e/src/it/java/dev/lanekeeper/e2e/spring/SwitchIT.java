@@ -65,7 +65,7 @@ class SwitchIT {
         ListenerService after = service("after")) {
       before.start("--lanekeeper.enabled=false", disabled("before"));
       JavaProcess switched =
-          after.start(
+          after.startPackaged(
               "--lanekeeper.relay-enabled=false",
               "--lanekeeper.messages-per-transaction=32",
               "--lanekeeper.consumers.after-two.messages-per-transaction=1",

@@ -32,6 +32,7 @@ import org.apache.rocketmq.remoting.RPCHook;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,6 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
  * rocketmq-spring, with a namespace and credentials.
  */
 @EnabledIfSystemProperty(named = "lanekeeper.broker", matches = "local")
+@Tag("long")
 class TakeoverIT {
 
   private static final int QUEUES = 4;

@@ -75,7 +75,7 @@ class BacklogIT {
     events.addAppender(lines);
 
     try (RunningProgram worker =
-            programs.faultyWorker(
+            programs.faultyProcess( // The client's log belongs to the JVM.
                 new LedgerDatabase(DatabaseProduct.H2, folder),
                 "--admin-endpoint",
                 broker.nameServer(),

@@ -34,10 +34,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class IdleConsumerIT {
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
-  /** Covers the interval of all tasks that run more than once in half a minute. */
-  private static final Duration WINDOW = Duration.ofSeconds(12);
+  /** Covers the interval of every task. There is only one, so no quiet moment can pass for it. */
+  private static final Duration WINDOW = Duration.ofMinutes(1);
 
-  private static final int WINDOWS = 3;
   private static final Duration START = Duration.ofSeconds(80);
   private static final List<String> PARKED = List.of("a", "b", "c", "d", "e");
 
@@ -83,11 +82,7 @@ class IdleConsumerIT {
 
       // The first audit and the first purge belong to the start.
       await().during(START).atMost(START.plus(TIMEOUT)).until(consumer.health()::isReady);
-      for (int window = 1; window <= WINDOWS; window++) {
-        assertThat(statementsPerSecond(consumer))
-            .as(() -> statements.toString())
-            .isBetween(1.0, 5.0);
-      }
+      assertThat(statementsPerSecond(consumer)).as(statements::toString).isBetween(1.0, 5.0);
 
       isFixed = true;
       // The median, because other tests share the processors.
@@ -106,7 +101,7 @@ class IdleConsumerIT {
   private double statementsPerSecond(EngineConsumer consumer) {
     long start = System.nanoTime();
     statements.clear();
-    await().during(WINDOW).atMost(TIMEOUT).until(consumer.health()::isReady);
+    await().during(WINDOW).atMost(WINDOW.plus(TIMEOUT)).until(consumer.health()::isReady);
     double perSecond = statements.size() * 1e9 / (System.nanoTime() - start);
     System.out.println("statements a second: " + perSecond);
     return perSecond;

@@ -7,6 +7,7 @@ import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.engine.internal.store.sql.Dialect;
 import dev.lanekeeper.program.database.Database;
+import dev.lanekeeper.testing.Checkout;
 import dev.lanekeeper.testing.EachDatabase;
 import dev.lanekeeper.testing.InProcessCommands;
 import dev.lanekeeper.testing.MariaDbProcess;
@@ -238,7 +239,7 @@ class DeploymentIT {
         .target(target)
         .locations(
             MigrationFiles.folders(product).stream()
-                .map(name -> "filesystem:../sql/" + name)
+                .map(name -> "filesystem:" + Checkout.ROOT.resolve("sql/" + name))
                 .toArray(String[]::new))
         .placeholders(Jdbi.create(url).withHandle(Dialect.of(product)::placeholders))
         .load();
