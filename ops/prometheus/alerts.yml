@@ -151,6 +151,14 @@ groups:
           summary: "{{ $labels.job }}: messages wait in the retry topic, which workers do not read"
           runbook: ops/README.md#messages-are-in-the-retry-topic
 
+      - alert: LanekeeperBrokerDeadLetters
+        expr: max by (job) (lanekeeper_broker_dead_letters) > 0
+        for: 1m
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $labels.job }}: RocketMQ has moved messages to its dead-letter topic"
+          runbook: ops/README.md#rocketmq-has-dead-lettered-messages
+
       - alert: LanekeeperBrokerMissing
         expr: max by (job) (lanekeeper_brokers_missing) > 0
         for: 2m

@@ -172,6 +172,21 @@ tests:
             exp_annotations:
               summary: "lanekeeper: messages wait in the retry topic, which workers do not read"
               runbook: ops/README.md#messages-are-in-the-retry-topic
+  - name: LanekeeperBrokerDeadLetters
+    interval: 1m
+    input_series:
+      - series: 'lanekeeper_broker_dead_letters{job="lanekeeper", instance="one"}'
+        values: '11x20'
+      - series: 'lanekeeper_broker_dead_letters{job="healthy", instance="two"}'
+        values: '0x20'
+    alert_rule_test:
+      - eval_time: 15m
+        alertname: LanekeeperBrokerDeadLetters
+        exp_alerts:
+          - exp_labels: {severity: page, job: lanekeeper}
+            exp_annotations:
+              summary: "lanekeeper: RocketMQ has moved messages to its dead-letter topic"
+              runbook: ops/README.md#rocketmq-has-dead-lettered-messages
   - name: LanekeeperBrokerMissing
     interval: 1m
     input_series:

@@ -8,6 +8,7 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import dev.lanekeeper.engine.internal.schedule.TimeSource;
 import dev.lanekeeper.testing.ProductClasses;
 import java.time.Clock;
 import java.util.Date;
@@ -67,6 +68,32 @@ class ClocksTest {
               DescribedPredicate.<JavaAccess<?>>describe(
                   "it reads the wall clock", ClocksTest::readsTheWallClock))
           .because("nothing stored or waited for may depend on it");
+
+  @ArchTest
+  static final ArchRule engineHasOneTimeSource =
+      noClasses()
+          .that()
+          .resideInAnyPackage("dev.lanekeeper.engine..", "dev.lanekeeper.pull..")
+          .and()
+          .doNotBelongToAnyOf(TimeSource.class)
+          .should()
+          .accessTargetWhere(
+              DescribedPredicate.<JavaAccess<?>>describe(
+                  "it is System.nanoTime",
+                  access ->
+                      access.getTargetOwner().isEquivalentTo(System.class)
+                          && access.getName().equals("nanoTime")))
+          .because("a simulation must be able to step the time");
+
+  /** The others serve a command or a start that waits, or a process without a consumer. */
+  @ArchTest
+  static final ArchRule consumersGetTheirTimeFromTheBuilder =
+      noClasses()
+          .that()
+          .haveNameNotMatching(
+              ".*\\.(TimeSource|EngineBuilder|RequestClient|GroupWait|ProcessEvents)(\\$.*)?")
+          .should()
+          .accessField(TimeSource.class, "SYSTEM");
 
   private static boolean readsTheWallClock(JavaAccess<?> access) {
     JavaClass owner = access.getTargetOwner();

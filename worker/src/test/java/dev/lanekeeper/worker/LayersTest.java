@@ -56,6 +56,7 @@ class LayersTest {
           ENGINE + "trace",
           ENGINE + "message",
           ENGINE + "admin",
+          ENGINE + "gate",
           ENGINE + "schedule",
           ENGINE + "fault");
 

@@ -195,7 +195,8 @@ public final class ProcessingFixture implements AutoCloseable {
         traces,
         FaultPoints.NONE,
         suspects,
-        UUID.randomUUID().toString());
+        UUID.randomUUID().toString(),
+        System::nanoTime);
   }
 
   private final class Handler implements MessageHandler {

@@ -59,7 +59,8 @@ public final class RequestWorker implements AutoCloseable {
             CONSUMER_GROUP,
             UUID.randomUUID().toString(),
             RequestHandlers.of(lanes, processing.failureRun(), isPaused),
-            fatal::add);
+            fatal::add,
+            System::nanoTime);
     this.actions =
         new RequestActions(
             fixture.database().jdbi(),

@@ -27,6 +27,7 @@ public final class TestEvents {
   }
 
   public static ConsumerEvents consumer(MeterRegistry registry) {
-    return new ConsumerEvents(registry, "test", OnLostCommits.PAUSE, Mode.SIMPLE);
+    return new ConsumerEvents(
+        registry, "test", "tests", OnLostCommits.PAUSE, Mode.SIMPLE, System::nanoTime);
   }
 }

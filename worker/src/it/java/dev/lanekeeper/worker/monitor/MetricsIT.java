@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.engine.internal.admin.BlockedQueues;
 import dev.lanekeeper.engine.internal.admin.QueueState;
+import dev.lanekeeper.engine.internal.gate.Gate;
 import dev.lanekeeper.engine.internal.process.OnExhausted;
 import dev.lanekeeper.engine.internal.process.Outcome;
 import dev.lanekeeper.engine.internal.process.failure.CircuitBreaker;
@@ -170,6 +171,7 @@ class MetricsIT {
   }
 
   private static CircuitBreaker outage(CircuitBreaker.Side side) {
-    return new CircuitBreaker(side, Duration.ofSeconds(10), System::nanoTime, new OutageLog());
+    return new CircuitBreaker(
+        side, new Gate(), Duration.ofSeconds(10), System::nanoTime, new OutageLog());
   }
 }

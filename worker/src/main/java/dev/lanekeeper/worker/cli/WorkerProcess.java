@@ -4,6 +4,7 @@ import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.StallDetector;
 import dev.lanekeeper.common.StopSignal;
+import dev.lanekeeper.common.jdbc.SessionMark;
 import dev.lanekeeper.common.jdbc.SqlDatabase;
 import dev.lanekeeper.common.output.DurationText;
 import dev.lanekeeper.engine.LanekeeperException;
@@ -171,7 +172,7 @@ final class WorkerProcess implements Host {
   }
 
   @Override
-  public SqlDatabase database(ConsumerSettings settings) {
+  public SqlDatabase database(ConsumerSettings settings, SessionMark mark) {
     return database.withOwnJdbi();
   }
 

@@ -67,7 +67,8 @@ class ErasureTest {
             ProcessingFixture.CONSUMER_GROUP,
             "this",
             new Retention(Duration.ZERO, Duration.ZERO, Optional.empty()),
-            TestParts.SERIAL);
+            TestParts.SERIAL,
+            System::nanoTime);
     await()
         .until(
             () -> {

@@ -8,6 +8,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.engine.internal.gate.Gate;
+import dev.lanekeeper.engine.internal.gate.Hindrance;
 import dev.lanekeeper.engine.internal.lane.LaneView;
 import dev.lanekeeper.engine.internal.process.Outcome;
 import dev.lanekeeper.engine.internal.process.failure.FailureClassifier;
@@ -42,7 +44,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -56,10 +57,9 @@ class HttpEndpointsTest {
   private final PrometheusMeterRegistry registry =
       Registry.create(database.dataSource(), "1.2.3", "simple");
   private final ProcessEvents metrics = TestEvents.process(registry);
-  private final AtomicBoolean paused = new AtomicBoolean();
-  private final AtomicBoolean settling = new AtomicBoolean();
+  private final Gate gate = new Gate();
   private final AtomicLong now = new AtomicLong();
-  private final Health health = new Health(paused::get, settling::get, () -> false, now::get);
+  private final Health health = new Health(gate, now::get);
   private final HttpEndpoints endpoints =
       HttpEndpoints.open(
           "127.0.0.1", 0, registry::scrape, List.of(health), HttpEndpointsTest::headOfLine);
@@ -74,10 +74,12 @@ class HttpEndpointsTest {
   void readinessFollowsTheStagesAndLivenessDoesNot() throws Exception {
     assertThat(get("/readyz").statusCode()).isEqualTo(503);
     assertThat(get("/livez").statusCode()).isEqualTo(200);
-    health.receiving();
+    health.beat();
+    gate.set(Hindrance.STARTING, false);
     assertThat(get("/readyz").statusCode()).isEqualTo(200);
-    health.stopping();
-    health.receiving();
+    gate.set(Hindrance.STOPPING, true);
+    health.beat();
+    gate.set(Hindrance.STARTING, false);
     assertThat(get("/readyz").statusCode()).isEqualTo(503);
     assertThat(detail("/readyz").path("status").asString()).isEqualTo("stopping");
     assertThat(get("/livez").statusCode()).isEqualTo(200);
@@ -86,19 +88,21 @@ class HttpEndpointsTest {
   @Test
   void startupProbeStaysUpOnceStarted() throws Exception {
     assertThat(get("/startupz").statusCode()).isEqualTo(503);
-    health.receiving();
+    health.beat();
+    gate.set(Hindrance.STARTING, false);
     assertThat(get("/startupz").statusCode()).isEqualTo(200);
-    settling.set(true);
+    gate.set(Hindrance.PROCESSING_OUTAGE, true);
     assertThat(get("/startupz").statusCode()).isEqualTo(200);
-    health.stopping();
+    gate.set(Hindrance.STOPPING, true);
     assertThat(get("/startupz").statusCode()).isEqualTo(200);
   }
 
   /** A database outage must not cause workers to be restarted. */
   @Test
   void outageFailsReadinessButNotLiveness() throws Exception {
-    health.receiving();
-    settling.set(true);
+    health.beat();
+    gate.set(Hindrance.STARTING, false);
+    gate.set(Hindrance.PROCESSING_OUTAGE, true);
     assertThat(get("/readyz").statusCode()).isEqualTo(503);
     assertThat(get("/livez").statusCode()).isEqualTo(200);
     JsonNode detail = detail("/readyz");
@@ -106,23 +110,25 @@ class HttpEndpointsTest {
     assertThat(detail.path("ready").asBoolean()).isFalse();
     assertThat(detail.path("outages").path("settling").asBoolean()).isTrue();
     assertThat(detail.path("outages").path("receiving").asBoolean()).isFalse();
-    settling.set(false);
+    gate.set(Hindrance.PROCESSING_OUTAGE, false);
     assertThat(get("/readyz").statusCode()).isEqualTo(200);
   }
 
   /** A rolling update must be able to proceed during a pause. */
   @Test
   void pausedWorkerIsReady() throws Exception {
-    health.receiving();
-    paused.set(true);
+    health.beat();
+    gate.set(Hindrance.STARTING, false);
+    gate.set(Hindrance.PAUSED, true);
     assertThat(get("/readyz").statusCode()).isEqualTo(200);
     assertThat(detail("/readyz").path("status").asString()).isEqualTo("paused");
-    assertThat(health.isTakingMessages()).isFalse();
+    assertThat(gate.state().receives()).isFalse();
   }
 
   @Test
   void processWhoseMainLoopIsStuckIsNotAlive() throws Exception {
-    health.receiving();
+    health.beat();
+    gate.set(Hindrance.STARTING, false);
     now.addAndGet(Duration.ofSeconds(59).toNanos());
     assertThat(get("/livez").statusCode()).isEqualTo(200);
     now.addAndGet(Duration.ofSeconds(2).toNanos());
@@ -133,7 +139,8 @@ class HttpEndpointsTest {
 
   @Test
   void probesAnswerWhileEveryConnectionOfThePoolIsTaken() throws Exception {
-    health.receiving();
+    health.beat();
+    gate.set(Hindrance.STARTING, false);
     int size = database.dataSource().getMaximumPoolSize();
     List<Connection> taken = new ArrayList<>();
     try {

@@ -12,6 +12,7 @@ import ch.qos.logback.core.read.ListAppender;
 import dev.lanekeeper.api.Message;
 import dev.lanekeeper.api.RejectedMessageException;
 import dev.lanekeeper.common.Listeners;
+import dev.lanekeeper.engine.internal.gate.Gate;
 import dev.lanekeeper.engine.internal.message.Decoder;
 import dev.lanekeeper.engine.internal.message.ErrorText;
 import dev.lanekeeper.engine.internal.message.KeyRules;
@@ -254,7 +255,11 @@ class LogEventTest {
     long[] now = {0};
     CircuitBreaker outage =
         new CircuitBreaker(
-            CircuitBreaker.Side.RECEIVING, Duration.ofSeconds(10), () -> now[0], outageLog);
+            CircuitBreaker.Side.RECEIVING,
+            new Gate(),
+            Duration.ofSeconds(10),
+            () -> now[0],
+            outageLog);
     for (int second = 0; second < 600; second++) {
       now[0] = Duration.ofSeconds(second).toNanos();
       outage.failed(new IllegalStateException("nobody listens\nat all"));

@@ -239,7 +239,8 @@ class HistoryReportTest {
             CONSUMER_GROUP,
             "this",
             new Retention(Duration.ofDays(7), Duration.ofDays(90), Optional.empty()),
-            TestParts.SERIAL);
+            TestParts.SERIAL,
+            System::nanoTime);
     fixture.process(sequenced("A", 1));
     fixture.process(sequenced("A", 1));
     fixture.process(sequenced("B", 2));

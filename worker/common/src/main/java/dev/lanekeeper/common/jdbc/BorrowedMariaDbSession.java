@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class BorrowedMariaDbSession implements InvocationHandler {
   private final Connection connection;
+  private final SessionMark mark;
   private final String changeSql;
   private final String restoreSql;
   private final int previousIsolation;
@@ -30,9 +31,11 @@ final class BorrowedMariaDbSession implements InvocationHandler {
   private boolean isChanged;
   private boolean isGivenBack;
 
-  private BorrowedMariaDbSession(Connection connection, String changeSql, String restoreSql)
+  private BorrowedMariaDbSession(
+      Connection connection, SessionMark mark, String changeSql, String restoreSql)
       throws SQLException {
     this.connection = connection;
+    this.mark = mark;
     this.changeSql = changeSql;
     this.restoreSql = restoreSql;
     this.previousIsolation = connection.getTransactionIsolation();
@@ -45,9 +48,14 @@ final class BorrowedMariaDbSession implements InvocationHandler {
    * @param restoreSql a {@code set} statement that undoes it
    */
   static Connection wrap(
-      Connection connection, String changeSql, String restoreSql, ConnectionChanges changes)
+      Connection connection,
+      SessionMark mark,
+      String changeSql,
+      String restoreSql,
+      ConnectionChanges changes)
       throws SQLException {
-    BorrowedMariaDbSession session = new BorrowedMariaDbSession(connection, changeSql, restoreSql);
+    BorrowedMariaDbSession session =
+        new BorrowedMariaDbSession(connection, mark, changeSql, restoreSql);
     changes.onClose(session::giveBack);
     return proxy(Connection.class, session);
   }
@@ -77,7 +85,7 @@ final class BorrowedMariaDbSession implements InvocationHandler {
   private void change(String moreAssignments) throws SQLException {
     if (!isChanged && !isGivenBack) {
       // If it fails, no variable changes.
-      unmark = MariaDbMarking.setAndMark(connection, changeSql + moreAssignments);
+      unmark = mark.setAndMarkMariaDb(connection, changeSql + moreAssignments);
       isChanged = true;
       reportIsolation(TRANSACTION_READ_COMMITTED);
     }

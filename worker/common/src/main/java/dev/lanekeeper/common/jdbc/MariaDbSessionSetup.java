@@ -22,7 +22,9 @@ record MariaDbSessionSetup(SessionSettings settings) implements SessionSetup {
   @Override
   public void initialize(Connection connection) throws SQLException {
     connection.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
-    MariaDbMarking.setAndMark(connection, set(variables(connection), MariaDbSessionSetup::assign));
+    settings
+        .mark()
+        .setAndMarkMariaDb(connection, set(variables(connection), MariaDbSessionSetup::assign));
   }
 
   /** Saves the previous values in user variables, which spares a round trip to read them. */
@@ -35,7 +37,8 @@ record MariaDbSessionSetup(SessionSettings settings) implements SessionSetup {
             variables,
             (name, value) -> saved(name) + " = " + own(name) + ", " + assign(name, value));
     String restore = set(variables, (name, value) -> own(name) + " = " + saved(name));
-    return BorrowedMariaDbSession.wrap(connection, saveAndAssign, restore, changes);
+    return BorrowedMariaDbSession.wrap(
+        connection, settings.mark(), saveAndAssign, restore, changes);
   }
 
   @Override

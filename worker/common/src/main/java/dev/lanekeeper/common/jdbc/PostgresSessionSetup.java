@@ -44,17 +44,18 @@ final class PostgresSessionSetup implements SessionSetup {
       "select pg_backend_pid()" + forEachVariable(", current_setting('NAME')");
 
   /** Resets each variable first, so that one that had the server's default still follows it. */
-  private static final String RESTORE_SESSION =
-      SessionMark.OWN.postgresUnlock()
-          + forEachVariable(
-              ", case when set_config('NAME', null, false) <> ? then set_config('NAME', ?, false) end");
+  private static final String RESTORE_VARIABLES =
+      forEachVariable(
+          ", case when set_config('NAME', null, false) <> ? then set_config('NAME', ?, false) end");
 
   private final List<String> sessionSql;
   private final List<String> transactionSql;
+  private final String restoreSql;
 
   PostgresSessionSetup(SessionSettings settings) {
     this.sessionSql = statements(settings, false);
     this.transactionSql = statements(settings, true);
+    this.restoreSql = settings.mark().postgresUnlock() + RESTORE_VARIABLES;
   }
 
   @Override
@@ -85,9 +86,9 @@ final class PostgresSessionSetup implements SessionSetup {
     return connection;
   }
 
-  private static void restore(Connection connection, List<String> previous) throws SQLException {
+  private void restore(Connection connection, List<String> previous) throws SQLException {
     connection.setAutoCommit(true); // A rollback would undo the statement.
-    try (PreparedStatement statement = connection.prepareStatement(RESTORE_SESSION)) {
+    try (PreparedStatement statement = connection.prepareStatement(restoreSql)) {
       for (int i = 0; i < previous.size(); i++) {
         statement.setString(2 * i + 1, previous.get(i));
         statement.setString(2 * i + 2, previous.get(i));
@@ -117,7 +118,7 @@ final class PostgresSessionSetup implements SessionSetup {
         .schema()
         .map(schema -> schema.expression(DatabaseProduct.POSTGRESQL))
         .ifPresent(name -> sql.add(String.format(Locale.ROOT, APPEND_TO_SEARCH_PATH, name, local)));
-    sql.add(SessionMark.OWN.postgresLock(local));
+    sql.add(settings.mark().postgresLock(local));
     return List.copyOf(sql);
   }
 

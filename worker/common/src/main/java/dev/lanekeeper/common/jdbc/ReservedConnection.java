@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongSupplier;
 import javax.sql.DataSource;
 import org.jdbi.v3.core.ConnectionFactory;
 import org.jdbi.v3.core.Jdbi;
@@ -35,12 +36,15 @@ public final class ReservedConnection implements AutoCloseable {
   private final Optional<SessionSetup> setup;
   private final boolean bypassesPool;
   private final Jdbi jdbi;
+  private final LongSupplier nanoTime;
   private @Nullable Connection current;
   private long openedAt;
+  private boolean isReplacing;
   private boolean hasFailed;
   private volatile boolean isKept = true;
 
-  ReservedConnection(SqlDatabase database, DataSource dataSource) {
+  ReservedConnection(SqlDatabase database, DataSource dataSource, LongSupplier nanoTime) {
+    this.nanoTime = nanoTime;
     this.dataSource = dataSource;
     // Behind PgBouncer, a session of PostgreSQL could only be set up for one statement.
     this.setup =
@@ -89,25 +93,59 @@ public final class ReservedConnection implements AutoCloseable {
   }
 
   private Connection connection() throws SQLException {
-    if (current != null && !(bypassesPool && System.nanoTime() - openedAt > MAX_AGE.toNanos())) {
-      return current;
-    }
-    openedAt = System.nanoTime();
-    try {
-      Connection opened =
-          BorrowedConnections.prepare(
-              bypassesPool ? PoolBypass.open(dataSource) : dataSource.getConnection(),
-              setup,
-              TIMEOUT);
-      discard();
-      current = opened;
-    } catch (SQLException refusal) {
-      if (current == null) {
+    if (current == null) {
+      try {
+        current = open();
+      } catch (SQLException refusal) {
         throw SqlFailures.noConnection(refusal);
       }
-      log.debug("cannot replace the reserved connection", refusal);
+      openedAt = nanoTime.getAsLong();
+    } else if (bypassesPool
+        && !isReplacing
+        && nanoTime.getAsLong() - openedAt > MAX_AGE.toNanos()) {
+      isReplacing = true;
+      Thread thread = new Thread(this::replace, "lanekeeper-reconnect");
+      thread.setDaemon(true);
+      thread.start();
     }
     return current;
+  }
+
+  private Connection open() throws SQLException {
+    return BorrowedConnections.prepare(
+        bypassesPool ? PoolBypass.open(dataSource) : dataSource.getConnection(), setup, TIMEOUT);
+  }
+
+  /**
+   * Replaces the connection once another has answered. That needs no turn, because a pooler without
+   * a free server connection accepts the login, and then lets the first statement wait.
+   */
+  private void replace() {
+    Optional<Connection> replacement = openAndTest();
+    turn.lock();
+    try {
+      isReplacing = false;
+      openedAt = nanoTime.getAsLong();
+      if (replacement.isPresent()) {
+        discard();
+        current = replacement.get();
+      }
+    } finally {
+      endTurn();
+    }
+  }
+
+  private Optional<Connection> openAndTest() {
+    try {
+      Connection opened = open();
+      if (opened.isValid((int) TIMEOUT.toSeconds())) {
+        return Optional.of(opened);
+      }
+      opened.close();
+    } catch (SQLException | RuntimeException refusal) {
+      log.debug("cannot replace the reserved connection", refusal);
+    }
+    return Optional.empty();
   }
 
   private void endTurn() {

@@ -9,16 +9,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Identifies the database sessions that Lanekeeper uses in one process, so that another process can
- * end them if this one freezes. The mark is an advisory lock that nobody waits for. An
- * application's session has it only while it is borrowed. Immutable.
+ * Identifies the database sessions of one engine, so that another can end them if this one freezes.
+ * The mark is an advisory lock that nobody waits for. An application's session has it only while it
+ * is borrowed. Thread-safe.
  */
-public record SessionMark(long value) {
-
-  /** The mark of this process. */
-  public static final SessionMark OWN = new SessionMark(new SecureRandom().nextLong() >>> 1);
+public final class SessionMark {
 
   /** The state of another role's session is hidden; trying to end it reports the missing right. */
   private static final String END_POSTGRESQL =
@@ -36,7 +34,21 @@ public record SessionMark(long value) {
 
   private static final int ER_NO_SUCH_THREAD = 1094;
 
-  /** Returns the mark of the process that has created an id with {@link #newId}. */
+  private final long value;
+
+  /** Some servers refuse named locks, as Galera clusters may. Sessions then stay unmarked. */
+  private volatile boolean isRefused;
+
+  private SessionMark(long value) {
+    this.value = value;
+  }
+
+  /** Creates a mark that no other engine has. */
+  public static SessionMark random() {
+    return new SessionMark(new SecureRandom().nextLong() >>> 1);
+  }
+
+  /** Returns the mark of the engine that has created an id with {@link #newId}. */
   public static SessionMark of(String id) {
     return new SessionMark(UUID.fromString(id).getLeastSignificantBits());
   }
@@ -55,13 +67,27 @@ public record SessionMark(long value) {
     return "select pg_advisory_unlock_shared(" + value + ")";
   }
 
-  /** Returns the assignment that marks a session of MariaDB or MySQL. */
-  String mariaDbLock() {
-    return "@lanekeeper_mark = get_lock(" + lockName("connection_id()") + ", 0)";
-  }
-
-  String mariaDbUnlock() {
-    return "@lanekeeper_mark = release_lock(" + lockName("connection_id()") + ")";
+  /**
+   * Runs a {@code set} statement.
+   *
+   * @return what must be appended to a later {@code set} statement to remove the mark
+   */
+  String setAndMarkMariaDb(Connection connection, String set) throws SQLException {
+    if (!isRefused) {
+      try {
+        PlainStatements.execute(
+            connection,
+            set + ", @lanekeeper_mark = get_lock(" + lockName("connection_id()") + ", 0)");
+        return ", @lanekeeper_mark = release_lock(" + lockName("connection_id()") + ")";
+      } catch (SQLException failure) {
+        if (SqlFailures.isConnectionFailure(failure)) {
+          throw failure;
+        }
+      }
+    }
+    PlainStatements.execute(connection, set);
+    isRefused = true;
+    return "";
   }
 
   /** MariaDB's named locks are exclusive, so each session needs its own. */
@@ -115,5 +141,15 @@ public record SessionMark(long value) {
         throw failure;
       }
     }
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof SessionMark mark && mark.value == value;
+  }
+
+  @Override
+  public int hashCode() {
+    return Long.hashCode(value);
   }
 }

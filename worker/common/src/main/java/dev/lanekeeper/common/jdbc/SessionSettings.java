@@ -18,7 +18,8 @@ public record SessionSettings(
     SessionTimeZone timeZone,
     Duration lockTimeout,
     Duration statementTimeout,
-    Duration idleInTransactionTimeout) {
+    Duration idleInTransactionTimeout,
+    SessionMark mark) {
   private static final Duration MIN_SOCKET_MARGIN = Duration.ofSeconds(1);
 
   /**
@@ -49,6 +50,12 @@ public record SessionSettings(
   }
 
   SessionSettings withoutTimeLimits() {
-    return new SessionSettings(schema, timeZone, lockTimeout, Duration.ZERO, Duration.ZERO);
+    return new SessionSettings(schema, timeZone, lockTimeout, Duration.ZERO, Duration.ZERO, mark);
+  }
+
+  /** Returns the same settings for the sessions of another engine. */
+  public SessionSettings markedWith(SessionMark other) {
+    return new SessionSettings(
+        schema, timeZone, lockTimeout, statementTimeout, idleInTransactionTimeout, other);
   }
 }

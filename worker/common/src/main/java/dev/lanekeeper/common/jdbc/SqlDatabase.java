@@ -5,6 +5,7 @@ import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import javax.sql.DataSource;
 import org.jdbi.v3.core.ConnectionFactory;
 import org.jdbi.v3.core.Jdbi;
@@ -217,8 +218,8 @@ public class SqlDatabase {
   }
 
   /** Opens a connection that never waits for the pool. The caller closes it. */
-  public final ReservedConnection reserve() {
-    return new ReservedConnection(this, dataSource);
+  public final ReservedConnection reserve(LongSupplier nanoTime) {
+    return new ReservedConnection(this, dataSource, nanoTime);
   }
 
   /** Returns the maximum number of connections. */

@@ -31,7 +31,9 @@ public final class EmbeddedRelay implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(Relay.class);
   private static final Duration DISCOVERY_INTERVAL = Duration.ofSeconds(5);
   private static final Duration RESTART_DELAY = Duration.ofSeconds(10);
-  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
+
+  /** The longest time that a stop takes. */
+  public static final Duration STOP_TIMEOUT = Duration.ofSeconds(20);
 
   private final SqlDatabase database;
   private final Jdbi polling;
@@ -164,6 +166,11 @@ public final class EmbeddedRelay implements AutoCloseable {
    */
   @Override
   public void close() {
+    stop(STOP_TIMEOUT);
+  }
+
+  /** Stops within a limit. Sends that take more than half of it are interrupted. */
+  public void stop(Duration limit) {
     synchronized (this) {
       running = false;
       stop.stop();
@@ -171,9 +178,9 @@ public final class EmbeddedRelay implements AutoCloseable {
     }
     threads.shutdown();
     try {
-      if (!threads.awaitTermination(STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
+      if (!threads.awaitTermination(limit.toMillis() / 2, TimeUnit.MILLISECONDS)) {
         threads.shutdownNow();
-        threads.awaitTermination(STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+        threads.awaitTermination(limit.toMillis() / 2, TimeUnit.MILLISECONDS);
       }
     } catch (InterruptedException interrupted) {
       threads.shutdownNow();

@@ -3,6 +3,7 @@ package dev.lanekeeper.common.settings;
 import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.jdbc.SchemaName;
+import dev.lanekeeper.common.jdbc.SessionMark;
 import dev.lanekeeper.common.jdbc.SessionSettings;
 import dev.lanekeeper.common.jdbc.SessionTimeZone;
 import java.time.DateTimeException;
@@ -43,7 +44,8 @@ public final class SessionSettingsParser {
         timeZone(timeZone),
         lockTimeout,
         statementTimeout,
-        idleInTransactionTimeout);
+        idleInTransactionTimeout,
+        SessionMark.random());
   }
 
   private static Optional<SchemaName> schema(@Nullable String schema) {

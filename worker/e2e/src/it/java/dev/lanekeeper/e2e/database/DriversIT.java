@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertAll;
 
 import dev.lanekeeper.common.jdbc.PlainStatements;
-import dev.lanekeeper.common.jdbc.SessionMark;
 import dev.lanekeeper.engine.internal.message.Decoder;
 import dev.lanekeeper.engine.internal.message.KeyRules;
 import dev.lanekeeper.engine.internal.restore.Bookmark;
@@ -130,7 +129,7 @@ class DriversIT {
           .atMost(TIMEOUT)
           .until(
               () -> {
-                SessionMark.OWN.endStalledSessions(other);
+                database.sessionSettings().mark().endStalledSessions(other);
                 return PlainStatements.query(other, sessions).equals("0");
               });
     }

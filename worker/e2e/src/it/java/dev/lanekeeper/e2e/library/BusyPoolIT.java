@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
 import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -92,6 +93,35 @@ class BusyPoolIT {
     }
   }
 
+  @Test
+  void pauseEndsTheClaimsOnCallsThatHaveNotStarted() {
+    IntStream.range(0, 64).forEach(i -> sender.sendPlain("group-" + i, "event-" + i, "{}"));
+    String claims = "select event_id from effect where state = 'in_progress'";
+    // Quick calls are claimed in advance. The first call that sees such claims waits.
+    try (ApplicationPool pool = ApplicationPool.open(ApplicationPool.Kind.HIKARI, url, 4)) {
+      NonTransactionalHandler listener =
+          message -> {
+            if (TestDatabases.query(Jdbi.create(pool.dataSource()), claims).size() > 2) {
+              calls.add(message.messageGroup());
+              latch.join();
+            }
+          };
+      try (Lanekeeper keeper = builder(pool, listener).set("concurrency", 1).build()) {
+        keeper.start();
+        await().atMost(TIMEOUT).until(() -> !calls.isEmpty());
+        query(
+            "insert into consumer_pause (consumer_group, author, reason, paused_at) values ('"
+                + name
+                + "', 'test', 'test', now()) returning author");
+        await()
+            .atMost(TIMEOUT)
+            .until(() -> query("select state from worker").equals(List.of("paused")));
+        latch.complete(true);
+        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(query(claims)).isEmpty());
+      }
+    }
+  }
+
   private ApplicationPool pool() {
     return ApplicationPool.open(ApplicationPool.Kind.HIKARI, url, 2);
   }
@@ -114,6 +144,10 @@ class BusyPoolIT {
             return Duration.ofSeconds(2);
           }
         };
+    return builder(pool, listener);
+  }
+
+  private Lanekeeper.Builder builder(ApplicationPool pool, NonTransactionalHandler listener) {
     return Lanekeeper.builder(pool.dataSource())
         .set("mode", "pull")
         .set("name-server", broker.nameServer())

@@ -9,6 +9,7 @@ import dev.lanekeeper.engine.NonTransactionalHandler;
 import dev.lanekeeper.testing.ApplicationPool;
 import dev.lanekeeper.testing.BrokerExtension;
 import dev.lanekeeper.testing.RestartableServer;
+import dev.lanekeeper.testing.Sender;
 import dev.lanekeeper.testing.TestBroker;
 import java.time.Duration;
 import java.util.List;
@@ -18,6 +19,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.FutureTask;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.rocketmq.client.consumer.DefaultMQPushConsumer;
 import org.apache.rocketmq.client.consumer.listener.ConsumeOrderlyStatus;
 import org.apache.rocketmq.client.consumer.listener.MessageListenerOrderly;
@@ -32,7 +34,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * What idle consumers cost an application with ten connections, as the JVM and the server count.
+ * What idle consumers with three parked groups cost an application with ten connections, as the JVM
+ * and the server count.
  */
 @ExtendWith(BrokerExtension.class)
 @Execution(ExecutionMode.CONCURRENT)
@@ -53,6 +56,9 @@ class ManyConsumersIT {
     List<String> groups = IntStream.range(0, consumers).mapToObj(i -> name + "-" + i).toList();
     groups.forEach(group -> broker.createGroup(group, true));
     broker.createGroup(name, true);
+    try (Sender sender = new Sender(broker.endpoints(), name)) {
+      Stream.of("a", "b", "c").forEach(group -> sender.sendPlain(group, group, "{}"));
+    }
     DefaultMQPushConsumer listener = listener(broker);
     try (RestartableServer server = RestartableServer.start(product)) {
       String url = server.newUrl();
@@ -75,7 +81,9 @@ class ManyConsumersIT {
         System.out.printf(
             "%s, %d idle consumers: %.1f statements/s, %d threads; a listener has %d%n",
             product, consumers, perSecond, ofEngine.activeCount(), ofListener.activeCount());
-        assertThat(keeper.consumers()).allMatch(consumer -> consumer.health().isReady());
+        assertThat(keeper.consumers())
+            .allMatch(consumer -> consumer.health().isReady())
+            .allMatch(consumer -> consumer.health().parkedGroups() == 3);
         assertThat(perSecond).isBetween(2.0, 15.0);
         // One consumer bears the scheduler and the relay alone.
         assertThat((double) ofEngine.activeCount())
@@ -99,11 +107,16 @@ class ManyConsumersIT {
   }
 
   private Lanekeeper engine(ApplicationPool pool, TestBroker broker, List<String> groups) {
-    NonTransactionalHandler handler = message -> {};
+    NonTransactionalHandler handler =
+        message -> {
+          throw new IllegalStateException("the message is broken");
+        };
     Lanekeeper.Builder builder =
         Lanekeeper.builder(pool.dataSource())
             .set("mode", "pull")
             .set("name-server", broker.nameServer())
+            .set("max-attempts", 1)
+            .set("redrive-after", "1h,2h,3h")
             .relay();
     groups.forEach(group -> builder.consumer(name, group, consumer -> consumer.handler(handler)));
     return builder.build();

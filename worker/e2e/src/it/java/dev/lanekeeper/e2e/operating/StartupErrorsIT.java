@@ -26,11 +26,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that startup errors are reported in one line, with a documented exit code. */
 @ExtendWith(BrokerExtension.class)
@@ -133,6 +136,28 @@ class StartupErrorsIT {
         78,
         "the schema lacks",
         "worker.jar migrate");
+  }
+
+  /** The systemd unit takes 78 as final. */
+  @ParameterizedTest
+  @CsvSource({"true, enforce", "true, off", "false, enforce"})
+  void readOnlyDatabaseIsUnavailableAndNoErrorOfTheSettings(
+      boolean isMigrated, String preflight, TestBroker broker) {
+    String name = "read-only-" + UUID.randomUUID();
+    broker.createTopic(name, 1);
+    broker.createGroup(name, true);
+    LedgerDatabase database =
+        isMigrated
+            ? new LedgerDatabase(DatabaseProduct.POSTGRESQL, folder)
+            : LedgerDatabase.empty(DatabaseProduct.POSTGRESQL, folder);
+    database.execute(
+        "alter database "
+            + database.query("select current_database()").get(0)
+            + " set default_transaction_read_only = on");
+    assertOneLineError(
+        new Programs(folder, broker, name, name).run(database, "--preflight=" + preflight),
+        69,
+        "read-only");
   }
 
   @Test

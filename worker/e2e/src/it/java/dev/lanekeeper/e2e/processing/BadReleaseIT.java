@@ -7,6 +7,7 @@ import com.example.steps.ModelHandler;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.engine.internal.telemetry.LogEvent;
 import dev.lanekeeper.testing.BrokerExtension;
+import dev.lanekeeper.testing.Endpoint;
 import dev.lanekeeper.testing.HealthWatch;
 import dev.lanekeeper.testing.Incident;
 import dev.lanekeeper.testing.LedgerDatabase;
@@ -18,6 +19,7 @@ import dev.lanekeeper.testing.TestBroker;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
@@ -90,6 +92,28 @@ class BadReleaseIT {
           .atMost(TIMEOUT)
           .until(() -> parked() == 0 && health.metric("lanekeeper_failing") == 0);
       assertThat(database.query("select id from done")).hasSize(2 * GROUPS).doesNotHaveDuplicates();
+    }
+  }
+
+  @Test
+  void groupsThatFailedOnHttp500ContinueWhenTheServiceIsRolledBack() {
+    try (Endpoint endpoint = new Endpoint()) {
+      endpoint.answers(
+          Collections.nCopies(GROUPS, Endpoint.status(500)).toArray(Endpoint.Behaviour[]::new));
+      sendToEachGroup();
+      try (RunningProgram worker =
+          programs.worker(
+              database,
+              "--handler=http",
+              "--http-allow-private",
+              "--http-url=" + endpoint.url(),
+              "--dedup-key=key",
+              "--max-attempts=1")) {
+        worker.awaitEvent(TIMEOUT, LogEvent.FAILING_BEGAN);
+        await()
+            .atMost(TIMEOUT)
+            .untilAsserted(() -> assertThat(endpoint.effects()).as(worker::stderr).hasSize(GROUPS));
+      }
     }
   }
 

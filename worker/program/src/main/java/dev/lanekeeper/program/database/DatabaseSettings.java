@@ -1,6 +1,7 @@
 package dev.lanekeeper.program.database;
 
 import dev.lanekeeper.common.jdbc.SchemaName;
+import dev.lanekeeper.common.jdbc.SessionMark;
 import dev.lanekeeper.common.jdbc.SessionSettings;
 import dev.lanekeeper.common.jdbc.SessionTimeZone;
 import dev.lanekeeper.common.settings.Passwords;
@@ -34,11 +35,13 @@ public record DatabaseSettings(
     Duration idleInTransactionTimeout,
     SessionTimeZone timeZone,
     SessionSharing sharing) {
+  /** A program runs at most one engine. */
+  private static final SessionMark PROCESS_MARK = SessionMark.random();
 
   /** Returns the session settings: schema, time zone and timeouts. */
   public SessionSettings session() {
     return new SessionSettings(
-        schema, timeZone, lockTimeout, statementTimeout, idleInTransactionTimeout);
+        schema, timeZone, lockTimeout, statementTimeout, idleInTransactionTimeout, PROCESS_MARK);
   }
 
   DatabaseSettings withUrl(String otherUrl) {

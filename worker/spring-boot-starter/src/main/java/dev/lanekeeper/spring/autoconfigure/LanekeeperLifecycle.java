@@ -18,7 +18,7 @@ final class LanekeeperLifecycle
   private final boolean startsEngine;
   private final boolean keepsAlive;
   private CompletableFuture<Boolean> stopped = CompletableFuture.completedFuture(true);
-  private boolean ready;
+  private volatile boolean ready;
   private volatile boolean running;
 
   /**
@@ -34,7 +34,7 @@ final class LanekeeperLifecycle
   }
 
   @Override
-  public synchronized void onApplicationEvent(ApplicationReadyEvent event) {
+  public void onApplicationEvent(ApplicationReadyEvent event) {
     if (event.getApplicationContext().equals(context)) {
       ready = true;
       startEngineIfDue();
@@ -52,30 +52,41 @@ final class LanekeeperLifecycle
   }
 
   @Override
-  public synchronized void start() {
+  public void start() {
     running = true;
     startEngineIfDue();
   }
 
+  /** Holds no lock during the start, so that a stop can cancel it. */
   private void startEngineIfDue() {
     if (startsEngine && ready && running) {
       engine.start();
-      if (keepsAlive && stopped.isDone()) {
-        stopped = new CompletableFuture<>();
-        Thread thread = new Thread(stopped::join, "lanekeeper-keep-alive");
-        thread.setDaemon(false);
-        thread.start();
+      if (!confirmStart()) {
+        engine.stop();
       }
     }
   }
 
+  /** Keeps the JVM alive if necessary. Returns false if a stop has come in the meantime. */
+  private synchronized boolean confirmStart() {
+    if (running && keepsAlive && stopped.isDone()) {
+      stopped = new CompletableFuture<>();
+      Thread thread = new Thread(stopped::join, "lanekeeper-keep-alive");
+      thread.setDaemon(false);
+      thread.start();
+    }
+    return running;
+  }
+
   @Override
-  public synchronized void stop() {
+  public void stop() {
     running = false;
     try {
       engine.stop();
     } finally {
-      stopped.complete(true);
+      synchronized (this) {
+        stopped.complete(true);
+      }
     }
   }
 

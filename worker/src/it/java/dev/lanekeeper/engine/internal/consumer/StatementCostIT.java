@@ -304,7 +304,8 @@ class StatementCostIT {
             "tests",
             "test",
             new Retention(Duration.ofDays(7), Duration.ofDays(90), Optional.empty()),
-            new Batches(BATCH, 0, Runnable::run));
+            new Batches(BATCH, 0, Runnable::run),
+            System::nanoTime);
     purge.measureLag();
     PurgeResult purged = purge.next();
     assertThat(List.of(purged.inboxRows(), purged.groups(), purged.effects())).doesNotContain(0);

@@ -6,6 +6,7 @@ import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.Listeners;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.engine.internal.fault.FaultPoints;
+import dev.lanekeeper.engine.internal.gate.Gate;
 import dev.lanekeeper.engine.internal.message.Decoder;
 import dev.lanekeeper.engine.internal.operate.WorkerSettings;
 import dev.lanekeeper.engine.internal.operate.request.RequestActions;
@@ -107,11 +108,16 @@ public final class LocalHandler implements AutoCloseable {
             settings.processing(consumerGroup, handler, consumerRules.sequences()),
             Listeners.of(ProcessEvents.withoutMetrics()),
             new CircuitBreaker(
-                CircuitBreaker.Side.SETTLING, OUTAGE_THRESHOLD, System::nanoTime, new OutageLog()),
+                CircuitBreaker.Side.SETTLING,
+                new Gate(),
+                OUTAGE_THRESHOLD,
+                System::nanoTime,
+                new OutageLog()),
             MessageTraces.OFF,
             FaultPoints.ofThisProcess(),
             new SuspectSlot(System::nanoTime),
-            UUID.randomUUID().toString());
+            UUID.randomUUID().toString(),
+            System::nanoTime);
     return new RequestActions(database.jdbi(), processing, decoder, handler);
   }
 

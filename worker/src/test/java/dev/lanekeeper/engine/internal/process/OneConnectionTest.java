@@ -91,7 +91,8 @@ class OneConnectionTest {
             CONSUMER_GROUP,
             "this",
             new Retention(Duration.ZERO, Duration.ZERO, Optional.empty()),
-            TestParts.SERIAL);
+            TestParts.SERIAL,
+            System::nanoTime);
     PurgeResult purged = purge.next();
     assertThat(purged.inboxRows()).isEqualTo(7);
     assertThat(purged.groups()).isEqualTo(1);

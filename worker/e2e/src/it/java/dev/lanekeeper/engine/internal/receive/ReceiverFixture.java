@@ -7,6 +7,7 @@ import dev.lanekeeper.common.broker.ClientStart;
 import dev.lanekeeper.common.broker.Endpoints;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.engine.internal.fault.FaultPoints;
+import dev.lanekeeper.engine.internal.gate.Gate;
 import dev.lanekeeper.engine.internal.lane.LaneScheduler;
 import dev.lanekeeper.engine.internal.message.BodyLimits;
 import dev.lanekeeper.engine.internal.process.OnExhausted;
@@ -57,7 +58,11 @@ final class ReceiverFixture implements AutoCloseable {
   private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1);
   private final CircuitBreaker outage =
       new CircuitBreaker(
-          CircuitBreaker.Side.RECEIVING, OUTAGE_THRESHOLD, this::nanoTime, new OutageLog());
+          CircuitBreaker.Side.RECEIVING,
+          new Gate(),
+          OUTAGE_THRESHOLD,
+          this::nanoTime,
+          new OutageLog());
   private final AtomicInteger openReceives = new AtomicInteger();
   private volatile Runnable beforeHandBack = () -> {};
   private final Listeners<ReceiveListener> listeners =

@@ -4,6 +4,7 @@ import static dev.lanekeeper.testing.Messages.sequenced;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.engine.internal.gate.Gate;
 import dev.lanekeeper.engine.internal.lane.DeliveredMessage;
 import dev.lanekeeper.engine.internal.lane.LaneScheduler;
 import dev.lanekeeper.engine.internal.process.CrashDetection;
@@ -13,6 +14,7 @@ import dev.lanekeeper.engine.internal.process.failure.CircuitBreaker;
 import dev.lanekeeper.engine.internal.process.failure.FailureClassifier;
 import dev.lanekeeper.engine.internal.schedule.Scheduler;
 import dev.lanekeeper.engine.internal.schedule.Threads;
+import dev.lanekeeper.engine.internal.schedule.TimeSource;
 import dev.lanekeeper.engine.internal.settings.PoolSizes;
 import dev.lanekeeper.engine.internal.store.group.FirstSequence;
 import dev.lanekeeper.engine.internal.telemetry.OutageLog;
@@ -62,10 +64,14 @@ class SmallPoolIT {
           fatal::add);
   private final CircuitBreaker outage =
       new CircuitBreaker(
-          CircuitBreaker.Side.SETTLING, Duration.ZERO, System::nanoTime, new OutageLog());
-  @AutoClose private final Scheduler scheduler = new Scheduler("");
+          CircuitBreaker.Side.SETTLING,
+          new Gate(),
+          Duration.ZERO,
+          System::nanoTime,
+          new OutageLog());
+  @AutoClose private final Scheduler scheduler = new Scheduler("", TimeSource.SYSTEM);
   private final Runnable maintenance =
-      new Housekeeping(scheduler, () -> false, outage, fatal::add)
+      new Housekeeping(scheduler, new Gate(), outage, fatal::add)
           .add(
               Task.background(
                   "held messages",

@@ -57,7 +57,8 @@ class StatementVarietyIT {
             CONSUMER_GROUP,
             "this",
             new Retention(Duration.ZERO, Duration.ZERO, Optional.empty()),
-            TestParts.SERIAL);
+            TestParts.SERIAL,
+            System::nanoTime);
 
     for (int size = 2; size < 130; size += 3) {
       List<RawMessage> batch =

@@ -3,6 +3,7 @@ package dev.lanekeeper.engine.internal.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.common.jdbc.Proxies;
 import dev.lanekeeper.engine.Lanekeeper;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.testing.TestDatabases;
@@ -10,9 +11,12 @@ import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(120)
 class EngineStopIT {
@@ -22,7 +26,7 @@ class EngineStopIT {
   private final CompletableFuture<Boolean> released = new CompletableFuture<>();
 
   @Test
-  void jobsThatWaitForAConnectionDoNotExtendTheDrainTimeout() throws Exception {
+  void jobsAndARelayThatWaitForAConnectionDoNotExtendTheDrainTimeout() throws Exception {
     try (Database database = TestDatabases.create(DatabaseProduct.POSTGRESQL);
         Lanekeeper engine = engine(exhaustedWhileHanging(database.dataSource()))) {
       engine.start();
@@ -41,6 +45,36 @@ class EngineStopIT {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void stopCancelsAStartThatWaitsForTheDatabase(boolean isInterruptible) throws Exception {
+    try (Database database = TestDatabases.create(DatabaseProduct.POSTGRESQL)) {
+      Lanekeeper engine =
+          engine(
+              Proxies.proxy(
+                  DataSource.class,
+                  (proxy, method, arguments) -> {
+                    if (method.getName().equals("getConnection")) {
+                      hanging.complete(true);
+                      var unused = isInterruptible ? released.get() : released.join();
+                    }
+                    return Proxies.call(database.dataSource(), method, arguments);
+                  }));
+      FutureTask<Boolean> start = new FutureTask<>(engine::start, true);
+      new Thread(start).start();
+      hanging.get();
+
+      assertThat(CompletableFuture.supplyAsync(engine::stop))
+          .succeedsWithin(Duration.ofSeconds(30));
+      if (!isInterruptible) {
+        released.complete(true);
+      }
+      start.get();
+      assertThat(engine.consumer("billing").health().isReady()).isFalse();
+      assertThat(TestDatabases.query(database.jdbi(), "select id from worker")).isEmpty();
+    }
+  }
+
   private Lanekeeper engine(DataSource dataSource) {
     return Lanekeeper.builder(dataSource)
         .localDelivery(true)
@@ -56,14 +90,15 @@ class EngineStopIT {
     return Optional.empty();
   }
 
-  /** Blocks only the periodic jobs. The relay has its own time to stop. */
+  /** Blocks the periodic jobs and the relay. */
   private DataSource exhaustedWhileHanging(DataSource pool) {
     return (DataSource)
         Proxy.newProxyInstance(
             getClass().getClassLoader(),
             new Class<?>[] {DataSource.class},
             (proxy, method, arguments) -> {
-              if (hanging.isDone() && Thread.currentThread().getName().contains("-job-")) {
+              if (hanging.isDone()
+                  && Thread.currentThread().getName().matches(".*(-job-|relay).*")) {
                 released.join();
               }
               return method.invoke(pool, arguments);

@@ -86,7 +86,9 @@ class PurgeUnderLoadIT {
 
   private Runnable purge(Database database) {
     Retention retention = new Retention(Duration.ofDays(7), Duration.ofDays(90), Optional.empty());
-    Purge purge = new Purge(database.jdbi(), CONSUMER_GROUP, "this", retention, TestParts.SERIAL);
+    Purge purge =
+        new Purge(
+            database.jdbi(), CONSUMER_GROUP, "this", retention, TestParts.SERIAL, System::nanoTime);
     ConsumerEvents events = TestEvents.consumer(registry);
     return () -> events.purged(purge.next());
   }

@@ -8,6 +8,7 @@ import dev.lanekeeper.common.jdbc.ApplicationSql;
 import dev.lanekeeper.common.jdbc.ConnectionChanges;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.common.jdbc.PlainStatements;
+import dev.lanekeeper.common.jdbc.SessionMark;
 import dev.lanekeeper.common.jdbc.SessionSettings;
 import dev.lanekeeper.common.jdbc.SessionTimeZone;
 import dev.lanekeeper.common.jdbc.SqlDatabase;
@@ -38,7 +39,8 @@ class ApplicationPoolIT {
           SessionTimeZone.KEEP,
           Duration.ofSeconds(3),
           Duration.ofSeconds(40),
-          Duration.ofSeconds(50));
+          Duration.ofSeconds(50),
+          SessionMark.random());
 
   @ParameterizedTest
   @CsvSource({

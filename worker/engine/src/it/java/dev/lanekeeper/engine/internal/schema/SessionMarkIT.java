@@ -41,11 +41,12 @@ class SessionMarkIT {
     Duration limit = Duration.ofMinutes(5);
     try (ApplicationPool pool = ApplicationPool.open(ApplicationPool.Kind.DRUID_WITH_WALL, url, 2);
         Connection otherWorker = DriverManager.getConnection(url)) {
+      SessionMark mark = SessionMark.random();
       Jdbi jdbi =
           SqlDatabase.borrowing(
                   pool.dataSource(),
                   new SessionSettings(
-                      Optional.empty(), SessionTimeZone.DEFAULT, limit, limit, limit))
+                      Optional.empty(), SessionTimeZone.DEFAULT, limit, limit, limit, mark))
               .jdbi();
       jdbi.useTransaction(handle -> handle.execute("select 1"));
       try (Connection application = pool.dataSource().getConnection()) {
@@ -58,7 +59,7 @@ class SessionMarkIT {
                         frozen -> {
                           frozen.execute("select 1");
                           await().pollDelay(Duration.ofSeconds(3)).until(() -> true);
-                          SessionMark.of(SessionMark.OWN.newId()).endStalledSessions(otherWorker);
+                          SessionMark.of(mark.newId()).endStalledSessions(otherWorker);
                           await()
                               .pollInSameThread()
                               .until(
@@ -89,7 +90,7 @@ class SessionMarkIT {
         await()
             .until(
                 () -> {
-                  SessionMark.OWN.endStalledSessions(otherWorker);
+                  database.sessionSettings().mark().endStalledSessions(otherWorker);
                   return !answeredByProxy.isEmpty()
                       || PlainStatements.query(otherWorker, isConnected).equals("0");
                 });

@@ -125,7 +125,8 @@ class WallFilterIT {
               "points",
               "test",
               new Retention(Duration.ZERO, Duration.ZERO, Optional.empty()),
-              TestParts.SERIAL);
+              TestParts.SERIAL,
+              System::nanoTime);
 
       assertThat(purge.next().inboxRows()).isEqualTo(2);
       assertThat(purge.next().isEmpty()).isTrue();

@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.common.jdbc.SqlDatabase;
+import dev.lanekeeper.engine.internal.gate.Gate;
 import dev.lanekeeper.engine.internal.schedule.Scheduler;
+import dev.lanekeeper.engine.internal.schedule.TimeSource;
 import dev.lanekeeper.engine.internal.store.consumer.PendingWork.Kind;
 import dev.lanekeeper.engine.internal.store.consumer.WorkerRow;
 import dev.lanekeeper.engine.internal.store.consumer.WorkerRows;
@@ -41,10 +43,12 @@ class SharedDatabaseIT {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private final List<Member> members =
-      List.of(new Member("a", "1", System::nanoTime), new Member("b", "2", System::nanoTime));
+      List.of(
+          new Member("a", "1", new Gate(), System::nanoTime),
+          new Member("b", "2", new Gate(), System::nanoTime));
   private final String url;
   @AutoClose private final Database database;
-  @AutoClose private final Scheduler scheduler = new Scheduler("");
+  @AutoClose private final Scheduler scheduler = new Scheduler("", TimeSource.SYSTEM);
   private @Nullable SharedDatabase shared;
 
   SharedDatabaseIT(DatabaseProduct product) {
@@ -143,7 +147,7 @@ class SharedDatabaseIT {
   }
 
   private void start(SqlDatabase used) {
-    shared = new SharedDatabase(used, false);
+    shared = new SharedDatabase(used, false, System::nanoTime);
     members.forEach(shared::join);
     shared.schedule(scheduler);
   }

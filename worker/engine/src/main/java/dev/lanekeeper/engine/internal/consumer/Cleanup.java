@@ -42,7 +42,12 @@ final class Cleanup {
         .map(
             retention ->
                 new Purge(
-                    database.jdbi(), context.name(), context.member().id(), retention, batches))
+                    database.jdbi(),
+                    context.name(),
+                    context.member().id(),
+                    retention,
+                    batches,
+                    context::nanoTime))
         .ifPresent(purge -> tasks.addAll(purging(purge, events, context::hasNewsOrTurn)));
     return tasks;
   }

@@ -3,6 +3,7 @@ package dev.lanekeeper.engine.internal.consumer;
 import dev.lanekeeper.common.broker.NameServers;
 import dev.lanekeeper.common.jdbc.SqlDatabase;
 import dev.lanekeeper.engine.internal.fault.FaultPoints;
+import dev.lanekeeper.engine.internal.gate.Gate;
 import dev.lanekeeper.engine.internal.receive.ReceiveSettings;
 import dev.lanekeeper.engine.internal.schedule.Scheduler;
 import dev.lanekeeper.engine.internal.schedule.Threads;
@@ -38,6 +39,14 @@ record ConsumerContext(
     return member.consumerGroup();
   }
 
+  long nanoTime() {
+    return engine.nanoTime();
+  }
+
+  Gate gate() {
+    return member.gate();
+  }
+
   String topic() {
     return definition.topic();
   }
@@ -69,8 +78,14 @@ record ConsumerContext(
 
   /** Like {@link #hasNews}, but also true in the turns of an idle consumer. */
   BooleanSupplier hasNewsOrTurn() {
+    return hasNewsOrTurn(1);
+  }
+
+  /** Like {@link #hasNewsOrTurn()}, with turns that are at least the given calls apart. */
+  BooleanSupplier hasNewsOrTurn(int minRounds) {
     BooleanSupplier hasNews = hasNews();
     AtomicLong round = new AtomicLong();
-    return () -> hasNews.getAsBoolean() || shared.isTurnOf(member, round.incrementAndGet());
+    return () ->
+        hasNews.getAsBoolean() || shared.isTurnOf(member, round.incrementAndGet(), minRounds);
   }
 }

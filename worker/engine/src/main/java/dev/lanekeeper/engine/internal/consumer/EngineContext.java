@@ -5,8 +5,10 @@ import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.broker.BrokerConnection;
 import dev.lanekeeper.common.broker.ProbeResult;
 import dev.lanekeeper.common.broker.TopicRoute;
+import dev.lanekeeper.common.jdbc.SqlDatabase;
 import dev.lanekeeper.common.tracing.MessageSpans;
 import dev.lanekeeper.engine.TransactionProvider;
+import dev.lanekeeper.engine.internal.settings.ConsumerSettings;
 import dev.lanekeeper.engine.internal.shared.Host;
 import dev.lanekeeper.engine.internal.shared.SharedPool;
 import dev.lanekeeper.engine.internal.shared.SharedRuntime;
@@ -50,5 +52,14 @@ public record EngineContext(
         () ->
             new ProgramException(
                 ExitCode.CONFIGURATION, "no broker is set; call broker(...) on the builder"));
+  }
+
+  public long nanoTime() {
+    return shared.time().nanoTime();
+  }
+
+  /** Returns the host's database with these settings. */
+  public SqlDatabase database(ConsumerSettings settings) {
+    return host.database(settings, shared.mark());
   }
 }

@@ -9,6 +9,7 @@ import dev.lanekeeper.common.broker.TopicRoute;
 import dev.lanekeeper.engine.internal.admin.BacklogReader;
 import dev.lanekeeper.engine.internal.admin.BacklogWatch;
 import dev.lanekeeper.engine.internal.admin.BlockedQueues;
+import dev.lanekeeper.engine.internal.admin.DeadLetterWatch;
 import dev.lanekeeper.engine.internal.lane.LaneScheduler;
 import dev.lanekeeper.engine.internal.process.HandlerWatchdog;
 import dev.lanekeeper.engine.internal.process.Processing;
@@ -23,6 +24,7 @@ import dev.lanekeeper.engine.internal.telemetry.Health;
 import dev.lanekeeper.engine.internal.telemetry.HealthReport;
 import dev.lanekeeper.engine.internal.telemetry.ProcessEvents;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
@@ -35,18 +37,15 @@ final class HealthChecks {
   private final ConsumerContext context;
   private final Processing processing;
   private final LaneScheduler lanes;
+  private final Optional<Runnable> deadLetters;
 
   HealthChecks(
-      ConsumerContext context,
-      Processing processing,
-      LaneScheduler lanes,
-      Membership membership,
-      LossDetection losses) {
+      ConsumerContext context, Pipeline pipeline, LaneScheduler lanes, LossDetection losses) {
     Monitoring monitoring = context.monitoring();
     this.context = context;
-    this.processing = processing;
+    this.processing = pipeline.processing();
     this.lanes = lanes;
-    this.health = monitoring.health(membership);
+    this.health = monitoring.health;
     var brokers =
         new BrokerWatch(
             context.database().jdbi(),
@@ -54,17 +53,24 @@ final class HealthChecks {
             context.topic(),
             () -> context.engine().route(context.definition()).flatMap(TopicRoute::brokersOf),
             monitoring.consumerEvents);
-    BooleanSupplier isHalted = () -> monitoring.isOutage() || membership.isPaused();
+    BooleanSupplier isHalted = () -> !context.gate().state().expectsMessages();
     this.report =
         new HealthReport(
             monitoring.outages,
             new FailureReport(
-                processing.failureRun(), health, ProcessInfo.host(), monitoring.registry),
-            membership.pause::isPaused,
+                processing.failureRun(), health, ProcessInfo.host(), pipeline.rules()),
+            context.gate(),
             brokers,
             context.nameServers().map(servers -> backlog(servers, brokers, losses, isHalted)),
             processing.watchdog(),
             monitoring.advice);
+    String group = context.definition().consumerGroup();
+    this.deadLetters =
+        context
+            .nameServers()
+            .filter(servers -> context.settings().mode().countsDeliveries())
+            .map(servers -> new DeadLetterWatch(servers, context.topic(), group))
+            .map(watch -> monitoring.brokerEvents.reportDeadLetters(watch, group));
     ProcessEvents.registerGauges(monitoring.registry, processing, lanes::lanes, lanes::busy);
   }
 
@@ -72,7 +78,7 @@ final class HealthChecks {
       NameServers servers, BrokerWatch brokers, LossDetection losses, BooleanSupplier isHalted) {
     ReceiveSettings settings = context.receiveSettings();
     BrokerEvents events = context.monitoring().brokerEvents;
-    var queues = new BlockedQueues(settings.invisibleTime(), System::nanoTime, events);
+    var queues = new BlockedQueues(settings.invisibleTime(), context::nanoTime, events);
     var watch =
         new BacklogWatch(
             new BacklogReader(
@@ -98,7 +104,7 @@ final class HealthChecks {
     var limits =
         HandlerWatchdog.Limits.of(context.settings().duration(EngineSetting.HANDLER_TIMEOUT));
     Runnable evaluateFailures =
-        () -> processing.failureRun().evaluate(System.nanoTime(), counts.get().recoverable() > 0);
+        () -> processing.failureRun().evaluate(context.nanoTime(), counts.get().recoverable() > 0);
     BrokerWatch brokers = report.brokers();
     BooleanSupplier hasNews = context.hasNews();
     return List.of(
@@ -120,7 +126,8 @@ final class HealthChecks {
         background(
                 "the backlog",
                 BacklogWatch.POLL_INTERVAL,
-                () -> report.backlog().ifPresent(Runnable::run))
+                () -> report.backlog().ifPresent(Runnable::run),
+                () -> deadLetters.ifPresent(Runnable::run))
             .always()
             .interruptible());
   }

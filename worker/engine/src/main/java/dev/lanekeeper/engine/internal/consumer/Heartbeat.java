@@ -1,5 +1,6 @@
 package dev.lanekeeper.engine.internal.consumer;
 
+import dev.lanekeeper.engine.internal.gate.Hindrance;
 import dev.lanekeeper.engine.internal.shared.Member;
 import dev.lanekeeper.engine.internal.store.consumer.Admission;
 import dev.lanekeeper.engine.internal.store.consumer.WorkerCrashes;
@@ -83,7 +84,7 @@ final class Heartbeat {
   }
 
   private void beat(Status current) {
-    boolean wasAdmitted = admission.isAdmitted();
+    boolean wasAdmitted = isAdmitted();
     boolean isPaused = current.isPaused() || !wasAdmitted || isStopping;
     WorkerHealth health = admission.describe(current.health());
     // A rewind must wait for a stopping worker, which still stores offsets.
@@ -98,14 +99,18 @@ final class Heartbeat {
       admission.update(reserved);
       checkedChanges = changes;
     }
-    member.setReceiving(isPeriodic && !isPaused && admission.mayReceive());
-    if (admission.isAdmitted() != wasAdmitted
+    member.setReceiving(isPeriodic && !isPaused && !member.gate().has(Hindrance.EARLIER_RULES));
+    if (isAdmitted() != wasAdmitted
         || !admission
             .describe(WorkerHealth.GOOD)
             .differentRules()
             .equals(health.differentRules())) {
       beat(current); // Other workers wait for this change.
     }
+  }
+
+  private boolean isAdmitted() {
+    return !member.gate().has(Hindrance.NOT_ADMITTED);
   }
 
   private void report(WorkerState state, int runningCount, WorkerHealth current) {

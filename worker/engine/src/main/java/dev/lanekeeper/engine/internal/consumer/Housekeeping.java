@@ -1,5 +1,6 @@
 package dev.lanekeeper.engine.internal.consumer;
 
+import dev.lanekeeper.engine.internal.gate.Gate;
 import dev.lanekeeper.engine.internal.message.ErrorText;
 import dev.lanekeeper.engine.internal.process.failure.CircuitBreaker;
 import dev.lanekeeper.engine.internal.process.failure.FailureClassifier;
@@ -18,7 +19,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,18 +34,15 @@ final class Housekeeping {
   private final Scheduler scheduler;
   private final Map<Task, Scheduler.Job> jobs = new ConcurrentHashMap<>();
   private final List<Future<?>> lastSteps = new ArrayList<>();
-  private final BooleanSupplier isPaused;
+  private final Gate gate;
   private final CircuitBreaker circuitBreaker;
   private final Consumer<Throwable> onFatal;
   private volatile boolean isStopping;
 
   Housekeeping(
-      Scheduler scheduler,
-      BooleanSupplier isPaused,
-      CircuitBreaker circuitBreaker,
-      Consumer<Throwable> onFatal) {
+      Scheduler scheduler, Gate gate, CircuitBreaker circuitBreaker, Consumer<Throwable> onFatal) {
     this.scheduler = scheduler;
-    this.isPaused = isPaused;
+    this.gate = gate;
     this.circuitBreaker = circuitBreaker;
     this.onFatal = onFatal;
   }
@@ -64,7 +61,7 @@ final class Housekeeping {
 
   /** Returns how many tasks are still running although the worker is paused. */
   int runningInPause() {
-    return isPaused.getAsBoolean() ? running.get() : 0;
+    return gate.state().isPaused() ? running.get() : 0;
   }
 
   /**
@@ -72,7 +69,7 @@ final class Housekeeping {
    * remaining time to later ones. Work that is unfinished after the limit is interrupted.
    */
   void stop(Duration limit) throws InterruptedException {
-    Deadline deadline = Deadline.after(limit, System::nanoTime);
+    Deadline deadline = Deadline.after(limit, scheduler.time()::nanoTime);
     isStopping = true;
     jobs.forEach((task, job) -> job.cancel(task.isInterruptible));
     List<Runner> finishing =
@@ -144,8 +141,7 @@ final class Housekeeping {
     }
 
     private boolean isSuspended() {
-      return isStopping
-          || (!task.runsAlways && (isPaused.getAsBoolean() || circuitBreaker.suspendsWork()));
+      return isStopping || (!task.runsAlways && !gate.state().maintains());
     }
 
     private void runSteps() {
@@ -157,7 +153,7 @@ final class Housekeeping {
           Throwable cause = UnusableTablesException.explain(failure);
           if (task.runsAlways) {
             boolean isExpected =
-                isPaused.getAsBoolean()
+                gate.state().isPaused()
                     || classifier.classify(cause) == FailureClassifier.Kind.ENVIRONMENT;
             log.atLevel(isExpected ? Level.DEBUG : Level.WARN)
                 .log("cannot check for {}; retrying: {}", task.name, ErrorText.brief(failure));

@@ -7,6 +7,8 @@ import dev.lanekeeper.common.broker.NameServers;
 import dev.lanekeeper.engine.internal.admin.OffsetReset;
 import dev.lanekeeper.engine.internal.admin.QueueState;
 import dev.lanekeeper.engine.internal.doctor.NewDatabaseWarning;
+import dev.lanekeeper.engine.internal.gate.Gate;
+import dev.lanekeeper.engine.internal.gate.Hindrance;
 import dev.lanekeeper.engine.internal.lane.LaneScheduler;
 import dev.lanekeeper.engine.internal.message.QueueOffset;
 import dev.lanekeeper.engine.internal.operate.AutomaticRewind;
@@ -33,6 +35,7 @@ final class LossDetection {
   final LossGuard guard;
   final LossWatch watch;
   private final Optional<AutomaticRewind> rewind;
+  private final Gate gate;
 
   LossDetection(ConsumerContext context, Pipeline pipeline, LaneScheduler lanes) {
     ConsumerSettings settings = context.settings();
@@ -46,10 +49,12 @@ final class LossDetection {
             settings.mode(),
             !settings.filterRule().isEmpty(),
             settings.retention().map(Retention::inbox));
+    this.gate = context.gate();
     this.guard =
         new LossGuard(
             rules,
-            System::nanoTime,
+            context.gate(),
+            context::nanoTime,
             NewDatabaseWarning.of(context.database(), context.name(), context.topic()));
     this.watch =
         new LossWatch(
@@ -63,7 +68,7 @@ final class LossDetection {
                     .map(servers -> firstOffsets(servers, context.definition()))
                     .orElse(Map.of()),
             events,
-            System::nanoTime);
+            context::nanoTime);
     this.rewind =
         context
             .nameServers()
@@ -85,7 +90,7 @@ final class LossDetection {
             .atStop(watch::finish, SECOND),
         background("a rewind", SECOND, () -> rewind.ifPresent(Runnable::run))
             .always()
-            .onlyIf(guard::isBlocked));
+            .onlyIf(() -> gate.has(Hindrance.LOST_COMMITS)));
   }
 
   /**

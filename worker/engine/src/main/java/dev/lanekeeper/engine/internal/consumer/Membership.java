@@ -4,6 +4,8 @@ import static dev.lanekeeper.engine.internal.consumer.Task.SECOND;
 import static dev.lanekeeper.engine.internal.consumer.Task.urgent;
 
 import dev.lanekeeper.api.EnvironmentException;
+import dev.lanekeeper.engine.internal.gate.Gate;
+import dev.lanekeeper.engine.internal.gate.Hindrance;
 import dev.lanekeeper.engine.internal.operate.WorkerSettings;
 import dev.lanekeeper.engine.internal.process.effect.ClaimRenewals;
 import dev.lanekeeper.engine.internal.receive.PauseWatch;
@@ -26,14 +28,15 @@ import org.jdbi.v3.core.Jdbi;
  * database, and which other workers are gone. Thread-safe.
  */
 final class Membership {
-  final PauseWatch pause;
-  final Admission admission;
+
   final Heartbeat heartbeat;
   final PeerWatch peers;
   final Standby standby;
   private final ConsumerContext context;
   private final Pipeline pipeline;
   private final Member member;
+  private final Gate gate;
+  private final PauseWatch pause;
 
   Membership(ConsumerContext context, Pipeline pipeline) {
     String name = context.name();
@@ -58,11 +61,15 @@ final class Membership {
     this.context = context;
     this.pipeline = pipeline;
     this.member = context.member();
+    this.gate = context.gate();
     this.pause =
         new PauseWatch(
-            () -> polling.withHandle(handle -> new ConsumerPauses().current(handle, name)), events);
-    this.admission =
-        new Admission(identity, pipeline.keyRules(), consumer.spelling(), preparation, events);
+            () -> polling.withHandle(handle -> new ConsumerPauses().current(handle, name)),
+            events,
+            gate);
+    var admission =
+        new Admission(
+            identity, pipeline.keyRules(), consumer.spelling(), preparation, events, gate);
     this.heartbeat = new Heartbeat(jdbi, context.shared().reserved(), member, identity, admission);
     this.peers =
         new PeerWatch(
@@ -70,43 +77,45 @@ final class Membership {
             member,
             heartbeat,
             context.settings().duration(EngineSetting.CAUTIOUS_START),
-            System::nanoTime);
+            context::nanoTime);
     this.standby =
         new Standby(
             pipeline.processing().failureRun(),
             () -> polling.withHandle(handle -> new WorkerRows().others(handle, name, member.id())),
-            System::nanoTime);
+            gate,
+            context::nanoTime);
   }
 
   /** Registers the worker, and throws if that fails. */
   void join() {
     new WorkerSettings(context.database().jdbi(), context.name())
         .record(context.definition().handlerNames(), pipeline.rules().onUnknownEffect());
-    readPause();
-    heartbeat.start(new Heartbeat.Status(pause.isPaused(), 0, WorkerHealth.GOOD));
+    pause.run();
+    heartbeat.start(new Heartbeat.Status(gate.has(Hindrance.PAUSED), 0, WorkerHealth.GOOD));
     context.shared().join(member);
     peers.check(worker -> false);
   }
 
   List<Task> tasks(Receiving receiving, Supplier<Heartbeat.Status> status) {
     return List.of(
-        new Task("a pause", true, () -> SECOND.dividedBy(pause.isPaused() ? 1 : 5), this::readPause)
+        new Task("a pause", true, () -> SECOND.dividedBy(gate.has(Hindrance.PAUSED) ? 1 : 5), pause)
             .always()
-            .onlyIf(() -> pause.isPaused() || member.has(Kind.PAUSE)),
+            .onlyIf(() -> gate.has(Hindrance.PAUSED) || member.has(Kind.PAUSE)),
         urgent(
                 "claims of calls",
                 ClaimRenewals.INTERVAL,
                 () -> pipeline.processing().renewals().renew(context.shared().reserved()))
             .always(),
-        urgent("heartbeats", SECOND.dividedBy(2), this::requireHeartbeats)
-            .onlyIf(
-                () -> !context.engine().host().isDedicated() && !context.database().isEmbedded()),
+        urgent("heartbeats", SECOND.dividedBy(2), this::requireHeartbeats),
         urgent(
                 "crashed workers",
                 PeerWatch.POLL_INTERVAL,
                 () -> peers.check(receiving.receiver::isDisconnected))
             .always()
-            .onlyIf(() -> peers.isDue() || (member.has(Kind.SILENT_WORKER) && !pause.isPaused())),
+            .onlyIf(
+                () ->
+                    peers.isDue()
+                        || (member.has(Kind.SILENT_WORKER) && !gate.has(Hindrance.PAUSED))),
         urgent("other workers", SECOND, () -> heartbeat.run(status.get()))
             .always()
             .atStop(
@@ -117,20 +126,14 @@ final class Membership {
                 }));
   }
 
-  /** Returns whether the consumer group is paused, or this worker waits for others to stop. */
-  boolean isPaused() {
-    return pause.isPaused() || !admission.isAdmitted();
-  }
-
-  private void readPause() {
-    pause.run();
-    member.setPaused(pause.isPaused());
-  }
-
-  /** During an outage, an application's pool may let all other tasks wait forever. */
-  private void requireHeartbeats() {
-    if (!member.isSteadyFor(Duration.ZERO)) {
-      throw new EnvironmentException("the database is unavailable; it accepts no heartbeat");
+  /**
+   * Throws unless the database accepts writes. Other statements cannot show that: reads pass on a
+   * replica, and waits for a lock or a pool are no outage.
+   */
+  void requireHeartbeats() {
+    if (!context.database().isEmbedded() && !member.isSteadyFor(Duration.ZERO)) {
+      throw new EnvironmentException(
+          "the database accepts no heartbeat: it is unavailable, read-only or locked");
     }
   }
 }

@@ -191,7 +191,7 @@ final class PeerWatch {
   /** The open transactions of a frozen worker keep their groups locked. */
   private void endTransactions(Handle handle, Peer peer) {
     SessionMark mark = SessionMark.of(peer.id());
-    if (mark.equals(SessionMark.OWN)) {
+    if (mark.equals(SessionMark.of(id))) {
       return;
     }
     try {

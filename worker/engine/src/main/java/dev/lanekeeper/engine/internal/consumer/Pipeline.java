@@ -77,7 +77,8 @@ public record Pipeline(
             traces,
             faults,
             context.shared().suspects(),
-            workerId);
+            workerId,
+            context::nanoTime);
     return new Pipeline(
         keyRules,
         decoder,

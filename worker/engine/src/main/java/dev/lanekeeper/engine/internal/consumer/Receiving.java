@@ -12,6 +12,7 @@ import dev.lanekeeper.engine.internal.lane.LaneScheduler;
 import dev.lanekeeper.engine.internal.message.BodyLimits;
 import dev.lanekeeper.engine.internal.message.Decoder;
 import dev.lanekeeper.engine.internal.process.Processing;
+import dev.lanekeeper.engine.internal.receive.GateKeeper;
 import dev.lanekeeper.engine.internal.receive.IdleTimer;
 import dev.lanekeeper.engine.internal.receive.OrderFilter;
 import dev.lanekeeper.engine.internal.receive.PositionReporter;
@@ -48,6 +49,7 @@ final class Receiving {
   private final Membership membership;
   private final UnorderedReplay replay;
   private final Recovery recovery;
+  private final GateKeeper keeper;
 
   Receiving(
       ConsumerContext context,
@@ -69,12 +71,12 @@ final class Receiving {
             new OffsetExemption(pipeline.decoder(), pipeline.rules().sequences()),
             lanes,
             monitoring.brokerEvents,
-            System::nanoTime);
+            context::nanoTime);
     // A receiver that owns its queues knows whether they are locked.
     this.idleTimer =
         new IdleTimer(
             ownsQueues ? Duration.ZERO : context.receiveSettings().invisibleTime(),
-            System::nanoTime);
+            context::nanoTime);
     Receiver.Parts parts = parts(lanes, guard, pipeline.traces());
     this.receiver =
         context
@@ -83,19 +85,20 @@ final class Receiving {
             .receiver(context, parts, () -> pullParts(parts, guard, pipeline.decoder()));
     this.recovery =
         new Recovery(
+            context.gate(),
             monitoring.processingBreaker,
-            receiver,
-            lanes,
-            () -> membership.isPaused() || guard.isBlocked() || membership.standby.isActive(),
-            membership.admission::mayReceive,
+            receiver::keepsMessages,
+            () -> lanes.busy() > 0,
             () -> probe(database, pipeline.processing()),
             time ->
                 database
                     .reading()
                     .withHandle(
                         handle -> new Inbox().hasAppliedWithin(handle, context.name(), time)),
-            System::nanoTime,
-            context.onFatal());
+            context::nanoTime);
+    this.keeper =
+        new GateKeeper(
+            context.gate(), receiver, lanes, monitoring.receiveBreaker::failed, context::nanoTime);
     this.handover =
         ownsQueues
             ? Optional.of(
@@ -124,7 +127,7 @@ final class Receiving {
             lanes::isHalted,
             settings.invisibleTime(),
             context.scheduler().timer(),
-            System::nanoTime,
+            context::nanoTime,
             events);
     return new Receiver.Parts(
         broker.clientConfiguration(),
@@ -133,7 +136,7 @@ final class Receiving {
         BodyLimits.received(context.engine().consumerCount()),
         new PositionReporter(filter, guard),
         lanes,
-        System::nanoTime,
+        context::nanoTime,
         events,
         traces,
         context.onFatal());
@@ -152,19 +155,21 @@ final class Receiving {
         context.scheduler());
   }
 
-  /** Throws unless the database is available and its schema is complete. */
-  private static void probe(SqlDatabase database, Processing processing) {
+  /** Throws unless the database accepts writes and its schema is complete. */
+  private void probe(SqlDatabase database, Processing processing) {
+    membership.requireHeartbeats();
     database.jdbi().useHandle(handle -> handle.execute("select 1"));
     new Schema(database).requireComplete();
     processing.pendingWrites().flush();
   }
 
   void start() {
-    recovery.start();
+    keeper.start();
   }
 
   List<Task> tasks() {
     return List.of(
+        urgent("the gate", SECOND.dividedBy(10), keeper).always().interruptible(),
         urgent("recovery", SECOND.dividedBy(10), recovery).always().interruptible(),
         background("unordered messages", UnorderedReplay.INTERVAL, replay)
             .onlyIf(this::hasUnorderedWork)
@@ -173,8 +178,7 @@ final class Receiving {
   }
 
   private boolean hasUnorderedWork() {
-    return membership.admission.mayReceive()
-        && !membership.standby.isActive()
+    return context.gate().state().receives()
         && (context.member().has(Kind.UNORDERED) || order.storedCount() > 0);
   }
 }

@@ -1,6 +1,8 @@
 package dev.lanekeeper.engine.internal.consumer;
 
 import dev.lanekeeper.common.output.DurationText;
+import dev.lanekeeper.engine.internal.gate.Gate;
+import dev.lanekeeper.engine.internal.gate.Hindrance;
 import dev.lanekeeper.engine.internal.process.FailureRun;
 import dev.lanekeeper.engine.internal.store.consumer.Condition;
 import dev.lanekeeper.engine.internal.store.consumer.WorkerHealth;
@@ -19,8 +21,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Decides when a failing worker leaves the messages to others. It does so only while another worker
  * receives without failing. Otherwise it keeps parking, because a run of broken messages must not
- * block the healthy ones behind it. After growing delays, it receives until its next failure. One
- * thread runs this task; any thread may read its decision.
+ * block the healthy ones behind it. After growing delays, it receives until a received message
+ * fails. One thread runs this task.
  */
 final class Standby implements Runnable {
   private static final Logger log = LoggerFactory.getLogger(Standby.class);
@@ -38,12 +40,14 @@ final class Standby implements Runnable {
   private final FailureRun run;
   private final Supplier<List<WorkerRow>> otherWorkers;
   private final LongSupplier nanoTime;
-  private volatile boolean isActive;
+  private final Gate gate;
   private int periods;
   private long endsAt;
   private long failuresBeforeTrial;
 
-  Standby(FailureRun run, Supplier<List<WorkerRow>> otherWorkers, LongSupplier nanoTime) {
+  Standby(
+      FailureRun run, Supplier<List<WorkerRow>> otherWorkers, Gate gate, LongSupplier nanoTime) {
+    this.gate = gate;
     this.run = run;
     this.otherWorkers = otherWorkers;
     this.nanoTime = nanoTime;
@@ -52,16 +56,16 @@ final class Standby implements Runnable {
   @Override
   public void run() {
     if (!run.isFailing()) {
-      isActive = false;
+      gate.set(Hindrance.STANDBY, false);
       periods = 0;
       failuresBeforeTrial = 0;
-    } else if (isActive) {
-      failuresBeforeTrial = run.failures();
-      isActive = nanoTime.getAsLong() - endsAt < 0 && hasHealthyPeer();
-    } else if (run.failures() > failuresBeforeTrial && hasHealthyPeer()) {
+    } else if (gate.has(Hindrance.STANDBY)) {
+      failuresBeforeTrial = run.receivedFailures();
+      gate.set(Hindrance.STANDBY, nanoTime.getAsLong() - endsAt < 0 && hasHealthyPeer());
+    } else if (run.receivedFailures() > failuresBeforeTrial && hasHealthyPeer()) {
       Duration delay = Duration.ofMillis(BACKOFF.apply(++periods));
       endsAt = nanoTime.getAsLong() + delay.toNanos();
-      isActive = true;
+      gate.set(Hindrance.STANDBY, true);
       log.info("leaving the messages to other workers; trying again in {}", DurationText.of(delay));
     }
   }
@@ -72,10 +76,5 @@ final class Standby implements Runnable {
         .map(worker -> worker.health().orElse(WorkerHealth.GOOD).conditions())
         .anyMatch(
             conditions -> conditions.stream().map(Condition::kind).noneMatch(UNABLE::contains));
-  }
-
-  /** Returns whether the worker must neither receive nor process messages. */
-  boolean isActive() {
-    return isActive && run.isFailing();
   }
 }

@@ -4,6 +4,7 @@ import static dev.lanekeeper.engine.internal.consumer.Task.SECOND;
 import static dev.lanekeeper.engine.internal.consumer.Task.background;
 import static dev.lanekeeper.engine.internal.consumer.Task.urgent;
 
+import dev.lanekeeper.engine.internal.gate.Hindrance;
 import dev.lanekeeper.engine.internal.lane.LaneScheduler;
 import dev.lanekeeper.engine.internal.operate.request.AutomaticRedrives;
 import dev.lanekeeper.engine.internal.operate.request.RecoveryRedrives;
@@ -11,6 +12,7 @@ import dev.lanekeeper.engine.internal.operate.request.RequestActions;
 import dev.lanekeeper.engine.internal.operate.request.RequestHandlers;
 import dev.lanekeeper.engine.internal.operate.request.RequestRunner;
 import dev.lanekeeper.engine.internal.process.Processing;
+import dev.lanekeeper.engine.internal.schedule.Deadline;
 import dev.lanekeeper.engine.internal.shared.Member;
 import dev.lanekeeper.engine.internal.store.consumer.PendingWork.Kind;
 import dev.lanekeeper.engine.internal.store.group.GroupCounts;
@@ -20,6 +22,8 @@ import dev.lanekeeper.engine.internal.store.group.LongestBlockedGroup;
 import dev.lanekeeper.engine.internal.telemetry.HeadOfLine;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -32,30 +36,35 @@ final class StoredWork {
 
   private static final int MAX_COUNT_SECONDS = 15;
 
+  /** An idle consumer counts at most once in so many intervals. */
+  private static final int IDLE_COUNT_ROUNDS = 4;
+
   final RequestRunner requests;
   private final ConsumerContext context;
   private final Processing processing;
   private final RequestActions actions;
   private final LaneScheduler lanes;
-  private final Standby standby;
+
   private final AutomaticRedrives redrives;
   private volatile GroupCounts counts = GroupCounts.EMPTY;
   private volatile List<LongestBlockedGroup> slowestHeld = List.of();
+  private volatile Optional<Deadline> nextRedrive = Optional.empty();
 
-  StoredWork(
-      ConsumerContext context, Pipeline pipeline, LaneScheduler lanes, Membership membership) {
+  StoredWork(ConsumerContext context, Pipeline pipeline, LaneScheduler lanes) {
     this.context = context;
     this.processing = pipeline.processing();
     this.actions = pipeline.actions();
     this.lanes = lanes;
-    this.standby = membership.standby;
+
     this.requests =
         new RequestRunner(
             context.database(),
             context.name(),
             context.member().id(),
-            RequestHandlers.of(lanes, processing.failureRun(), membership::isPaused),
-            context.onFatal());
+            RequestHandlers.of(
+                lanes, processing.failureRun(), () -> !context.gate().state().processes()),
+            context.onFatal(),
+            context::nanoTime);
     this.redrives =
         new AutomaticRedrives(
             context.database().jdbi(),
@@ -67,9 +76,10 @@ final class StoredWork {
 
   List<Task> tasks() {
     Member member = context.member();
-    BooleanSupplier hasNewsOrTurn = context.hasNewsOrTurn();
+    BooleanSupplier hasNewsOrTurn = context.hasNewsOrTurn(IDLE_COUNT_ROUNDS);
+    BooleanSupplier hasParkedNews = hasParkedNewsOrTurn();
     var recoveries =
-        new RecoveryRedrives(context.name(), redrives, processing.failureRun(), System::nanoTime);
+        new RecoveryRedrives(context.name(), redrives, processing.failureRun(), context::nanoTime);
     return List.of(
         urgent("requests", SECOND.dividedBy(5), () -> requests.poll(actions))
             .onlyIf(() -> member.has(Kind.REQUEST) && requests.mayRun()),
@@ -82,19 +92,15 @@ final class StoredWork {
                 processing.gapTimeout()::resumeClosedGaps,
                 () -> processing.waiting().groupsToDrain().forEach(lanes::drain))
             .onlyIf(() -> member.has(Kind.NEXT_HELD)),
-        background("pending writes", SECOND.multipliedBy(2), processing.pendingWrites()::flush),
+        // During a pause too, because they end the claims on calls that have not started.
+        background("pending writes", SECOND.multipliedBy(2), processing.pendingWrites()::flush)
+            .always(),
         new Task("blocked groups", false, this::countInterval, this::parkOverdueGaps, this::count)
-            .onlyIf(
-                () ->
-                    hasNewsOrTurn.getAsBoolean()
-                        || member.has(Kind.BLOCKED)
-                        || !counts.groups().isEmpty()
-                        || counts.dead() > 0),
-        background(
-            "parked groups",
-            SECOND.multipliedBy(5),
-            this::redriveKnownTypes,
-            this::redriveDueGroups),
+            .onlyIf(() -> hasNewsOrTurn.getAsBoolean() || areCountsChanging()),
+        background("rejected types", SECOND.multipliedBy(5), this::redriveKnownTypes)
+            .onlyIf(hasParkedNewsOrTurn()),
+        background("parked groups", SECOND.multipliedBy(5), this::redriveDueGroups)
+            .onlyIf(() -> hasParkedNews.getAsBoolean() || isRedriveDue()),
         background("recoveries", SECOND.dividedBy(2), () -> recoveries.run(counts.recoverable())));
   }
 
@@ -111,6 +117,28 @@ final class StoredWork {
         processing.deferrals().backlog().groups());
   }
 
+  /** Parked groups alone change rarely, so idle consumers take turns to count them. */
+  private boolean areCountsChanging() {
+    boolean hasBlocked = !counts.groups().isEmpty() || counts.dead() > 0;
+    return context.member().has(Kind.BLOCKED) != hasBlocked
+        || counts.groups().containsKey(GroupState.WAITING)
+        || context.member().has(Kind.REQUEST);
+  }
+
+  /** Like {@link ConsumerContext#hasNewsOrTurn}, but also true after the count has changed. */
+  private BooleanSupplier hasParkedNewsOrTurn() {
+    BooleanSupplier hasNewsOrTurn = context.hasNewsOrTurn();
+    AtomicLong seen = new AtomicLong();
+    return () -> {
+      long parked = counts.groups().getOrDefault(GroupState.PARKED, 0L);
+      return seen.getAndSet(parked) != parked || hasNewsOrTurn.getAsBoolean();
+    };
+  }
+
+  private boolean isRedriveDue() {
+    return nextRedrive.filter(due -> due.remaining().isZero()).isPresent();
+  }
+
   private boolean hasDeferredWork() {
     return context.member().has(Kind.DEFERRED)
         || !processing.deferrals().isEmpty()
@@ -119,7 +147,7 @@ final class StoredWork {
 
   private void continueDeferred() {
     lanes.continueDeferred();
-    if (standby.isActive() && lanes.lanes() == 0) {
+    if (context.gate().has(Hindrance.STANDBY) && lanes.lanes() == 0) {
       releaseClaims();
     }
   }
@@ -132,7 +160,8 @@ final class StoredWork {
 
   /** Parks groups that have waited too long for a missing message. */
   private void parkOverdueGaps() {
-    if (counts.groups().containsKey(GroupState.WAITING) && !context.monitoring().isOutage()) {
+    if (counts.groups().containsKey(GroupState.WAITING)
+        && context.gate().state().expectsMessages()) {
       processing.gapTimeout().confirmReceiving();
       processing.gapTimeout().parkOverdue();
     }
@@ -160,7 +189,7 @@ final class StoredWork {
   private void redriveDueGroups() {
     long exhausted = 0;
     if (mayRedrive() && !context.settings().redriveAfter().isEmpty()) {
-      redrives.run();
+      nextRedrive = redrives.run().map(wait -> Deadline.after(wait, context::nanoTime));
       exhausted = redrives.exhausted();
     }
     context.monitoring().consumerEvents.setExhaustedRedrives(exhausted);

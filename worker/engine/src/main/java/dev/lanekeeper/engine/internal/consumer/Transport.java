@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** How messages travel between this process and RocketMQ. Implementations are immutable. */
-public sealed interface Transport {
+public interface Transport {
   static Transport of(ConsumerSettings settings) {
     return switch (settings.mode()) {
       case SIMPLE, PUSH -> new Proxy(settings.mode());

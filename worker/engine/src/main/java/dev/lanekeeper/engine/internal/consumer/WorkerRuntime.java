@@ -3,13 +3,15 @@ package dev.lanekeeper.engine.internal.consumer;
 import dev.lanekeeper.api.EffectHandler;
 import dev.lanekeeper.common.Listeners;
 import dev.lanekeeper.common.StallDetector;
-import dev.lanekeeper.common.jdbc.SessionMark;
 import dev.lanekeeper.common.jdbc.SqlDatabase;
 import dev.lanekeeper.common.output.CountText;
 import dev.lanekeeper.common.output.DurationText;
 import dev.lanekeeper.engine.ConsumerHealth;
 import dev.lanekeeper.engine.ConsumerHealth.State;
 import dev.lanekeeper.engine.internal.fault.FaultPoints;
+import dev.lanekeeper.engine.internal.gate.Gate;
+import dev.lanekeeper.engine.internal.gate.GateState;
+import dev.lanekeeper.engine.internal.gate.Hindrance;
 import dev.lanekeeper.engine.internal.lane.LaneScheduler;
 import dev.lanekeeper.engine.internal.process.CrashDetection;
 import dev.lanekeeper.engine.internal.process.Processing;
@@ -54,6 +56,7 @@ public final class WorkerRuntime {
   final Membership membership;
   final LossDetection losses;
   final Housekeeping housekeeping;
+  private final Gate gate;
   private final LaneScheduler lanes;
   private final Receiving receiving;
   private final StoredWork stored;
@@ -79,6 +82,7 @@ public final class WorkerRuntime {
       SqlDatabase database) {
     boolean isAlone = engine.host().isDedicated() && engine.consumerCount() == 1;
     CompletableFuture<Throwable> fatalError = new CompletableFuture<>();
+    Gate gate = new Gate();
     var context =
         new ConsumerContext(
             engine,
@@ -86,12 +90,14 @@ public final class WorkerRuntime {
             settings,
             database,
             engine.shared().database(engine.host(), database),
-            new Member(name, SessionMark.OWN.newId(), System::nanoTime),
+            new Member(name, database.sessionSettings().mark().newId(), gate, engine::nanoTime),
             engine.shared().scheduler(),
             new Threads(isAlone ? "" : "lanekeeper-" + consumer.label() + "-"),
             new Monitoring(
                 consumer,
-                isAlone ? engine.registry() : tagged(engine.registry(), consumer.meterTags())),
+                isAlone ? engine.registry() : tagged(engine.registry(), consumer.meterTags()),
+                gate,
+                engine::nanoTime),
             FaultPoints.ofThisProcess(),
             fatalError::complete);
     try {
@@ -99,7 +105,7 @@ public final class WorkerRuntime {
       var unused = fatalError.thenAccept(worker::fail);
       return worker;
     } catch (RuntimeException failure) {
-      release(context, Deadline.after(Duration.ZERO, System::nanoTime));
+      release(context, Deadline.after(Duration.ZERO, context::nanoTime));
       throw failure;
     }
   }
@@ -121,6 +127,7 @@ public final class WorkerRuntime {
             context.faults(),
             context.member().id());
     this.context = context;
+    this.gate = context.gate();
     this.fatalError = fatalError;
     this.drainTime =
         context.settings().drainTime(context.engine().requireBroker().requestTimeout());
@@ -129,14 +136,11 @@ public final class WorkerRuntime {
     this.lanes = lanes(context, processing, membership.peers);
     this.losses = new LossDetection(context, pipeline, lanes);
     this.receiving = new Receiving(context, pipeline, lanes, membership, losses.guard);
-    this.stored = new StoredWork(context, pipeline, lanes, membership);
-    this.checks = new HealthChecks(context, processing, lanes, membership, losses);
+    this.stored = new StoredWork(context, pipeline, lanes);
+    this.checks = new HealthChecks(context, pipeline, lanes, losses);
     this.housekeeping =
         new Housekeeping(
-            context.scheduler(),
-            membership::isPaused,
-            monitoring.processingBreaker,
-            context.onFatal());
+            context.scheduler(), gate, monitoring.processingBreaker, context.onFatal());
   }
 
   private static LaneScheduler lanes(
@@ -152,10 +156,10 @@ public final class WorkerRuntime {
                 context.definition().kind().replacesHangingCalls(),
                 keepsConnections(context)),
         processing,
-        new CrashDetection(System::nanoTime, peers::crashed, batch),
+        new CrashDetection(context::nanoTime, peers::crashed, batch),
         context.threads().handlers(settings.concurrency()),
         context.scheduler().timer(),
-        System::nanoTime,
+        context::nanoTime,
         context.onFatal());
   }
 
@@ -180,11 +184,12 @@ public final class WorkerRuntime {
   }
 
   private Heartbeat.Status status() {
-    boolean isPaused = membership.pause.isPaused(); // First, because a pause stops what is counted.
+    GateState state = gate.state(); // First, because a pause stops what is counted.
     // A rewind waits until paused workers are not busy.
-    int disconnecting = membership.isPaused() && receiving.receiver.hasUnstoredOffsets() ? 1 : 0;
+    int disconnecting = state.isPaused() && receiving.receiver.hasUnstoredOffsets() ? 1 : 0;
     int busy = lanes.busy() + Math.max(stored.requests.running(), housekeeping.runningInPause());
-    return new Heartbeat.Status(isPaused, busy + disconnecting, checks.report.get());
+    return new Heartbeat.Status(
+        state.has(Hindrance.PAUSED), busy + disconnecting, checks.report.get());
   }
 
   private static MeterRegistry tagged(MeterRegistry target, Tags tags) {
@@ -202,7 +207,8 @@ public final class WorkerRuntime {
     membership.join();
     processing.deferrals().refresh();
     receiving.start();
-    checks.health.receiving();
+    checks.health.beat();
+    gate.set(Hindrance.STARTING, false);
     context.monitoring().activity.receivingStarted();
     housekeeping.start(tasks());
     if (!context.engine().host().isDedicated()) {
@@ -229,8 +235,8 @@ public final class WorkerRuntime {
    */
   public synchronized Deadline beginStop() {
     if (stopDeadline == null) {
-      stopDeadline = Deadline.after(drainTime.total(), System::nanoTime);
-      checks.health.stopping();
+      stopDeadline = Deadline.after(drainTime.total(), context::nanoTime);
+      gate.set(Hindrance.STOPPING, true);
       stored.requests.shutdown();
       receiving
           .handover
@@ -245,7 +251,7 @@ public final class WorkerRuntime {
    */
   private void haltAfter(Handover handover) {
     Deadline deadline =
-        Deadline.after(drainTime.work().multipliedBy(3).dividedBy(4), System::nanoTime);
+        Deadline.after(drainTime.work().multipliedBy(3).dividedBy(4), context::nanoTime);
     receiving.receiver.holdQueues();
     halted =
         CompletableFuture.runAsync(
@@ -336,7 +342,7 @@ public final class WorkerRuntime {
   }
 
   public boolean isStopping() {
-    return stopDeadline != null;
+    return gate.has(Hindrance.STOPPING);
   }
 
   public ConsumerHealth snapshot() {
@@ -357,10 +363,14 @@ public final class WorkerRuntime {
     if (isStopping()) {
       return stopped ? State.STOPPED : State.STOPPING;
     }
-    if (!checks.health.isAvailable()) {
-      return checks.health.isStarted() ? State.OUTAGE : State.STARTING;
+    GateState state = gate.state();
+    if (state.has(Hindrance.STARTING)) {
+      return State.STARTING;
     }
-    return membership.isPaused() ? State.PAUSED : State.RECEIVING;
+    if (state.reportsOutage()) {
+      return State.OUTAGE;
+    }
+    return state.isPaused() ? State.PAUSED : State.RECEIVING;
   }
 
   /**
@@ -375,7 +385,7 @@ public final class WorkerRuntime {
         && !receiving.order.hasUnstoredMessages()
         && receiving.order.storedCount() == 0
         && processing.deferrals().isEmpty()
-        && checks.health.isTakingMessages()
+        && gate.state().expectsMessages()
         && context.monitoring().activity.sinceDelivery() > time.toNanos();
   }
 

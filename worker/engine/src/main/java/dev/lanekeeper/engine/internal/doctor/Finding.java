@@ -41,7 +41,12 @@ public record Finding(String check, Severity severity, String what, String why, 
   }
 
   static Finding error(String check, Dialect.Problem problem) {
-    return error(check, problem.what(), problem.reason(), problem.remedy());
+    return new Finding(
+        check,
+        problem.canPass() ? Severity.UNREACHABLE : Severity.ERROR,
+        problem.what(),
+        problem.reason(),
+        problem.remedy());
   }
 
   /** Returns the finding of a check that was skipped because of another check's problem. */

@@ -5,6 +5,7 @@ import dev.lanekeeper.common.broker.Mqadmin;
 import dev.lanekeeper.common.broker.ProbeResult.Failed;
 import dev.lanekeeper.common.broker.ProbeResult.Success;
 import dev.lanekeeper.common.broker.TopicRoute;
+import dev.lanekeeper.engine.internal.schedule.TimeSource;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -27,7 +28,7 @@ final class GroupWait {
   private GroupWait() {}
 
   static BrokerResponses await(Supplier<BrokerResponses> probe, CheckContext context) {
-    long deadline = System.nanoTime() + TIMEOUT.toNanos();
+    long deadline = TimeSource.SYSTEM.nanoTime() + TIMEOUT.toNanos();
     BrokerResponses responses = probe.get();
     if (lacksOnlyTheGroup(responses)) {
       log.warn(
@@ -37,7 +38,7 @@ final class GroupWait {
           TIMEOUT.toSeconds(),
           Mqadmin.newGroup(context.consumerGroup(), context.topic()));
     }
-    while (lacksOnlyTheGroup(responses) && System.nanoTime() < deadline && pause()) {
+    while (lacksOnlyTheGroup(responses) && TimeSource.SYSTEM.nanoTime() < deadline && pause()) {
       responses = probe.get();
     }
     return responses;

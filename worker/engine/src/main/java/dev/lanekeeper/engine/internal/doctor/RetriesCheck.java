@@ -60,7 +60,7 @@ record RetriesCheck(BrokerResponses responses, CheckContext context) implements 
     if (retries < SUFFICIENT_RETRIES) {
       return warning(
           what,
-          "each crash, and each return during an outage, uses one. After the last one, the proxy"
+          "each crash uses one, and a pause or an outage a few. After the last one, the proxy"
               + " moves the message to the dead-letter queue, without notice and out of order",
           remedy);
     }

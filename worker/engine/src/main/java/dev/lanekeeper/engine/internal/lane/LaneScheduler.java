@@ -84,7 +84,15 @@ public final class LaneScheduler {
     this.sideTasks = new SideTasks(workerPool, throttle, capacity.handlers());
     this.runner =
         new TurnRunner(
-            lanes, workerPool, processing, crashDetection, throttle, batches, capacity, timer);
+            lanes,
+            workerPool,
+            processing,
+            crashDetection,
+            throttle,
+            batches,
+            capacity,
+            timer,
+            nanoTime);
   }
 
   private void scheduleTurn() {

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /**
@@ -41,6 +42,7 @@ final class ListenerTurns {
   private final WorkerPool pool;
   private final Capacity capacity;
   private final BiConsumer<Lanes.Turn.Messages, Outcome> onEnd;
+  private final LongSupplier nanoTime;
 
   private final Map<GroupKey, Envelope> waiting = new HashMap<>();
   private final Map<GroupKey, Answer> answers = new HashMap<>();
@@ -57,7 +59,9 @@ final class ListenerTurns {
       Lanes lanes,
       WorkerPool pool,
       Capacity capacity,
-      BiConsumer<Lanes.Turn.Messages, Outcome> onEnd) {
+      BiConsumer<Lanes.Turn.Messages, Outcome> onEnd,
+      LongSupplier nanoTime) {
+    this.nanoTime = nanoTime;
     this.calls = calls;
     this.lanes = lanes;
     this.pool = pool;
@@ -78,11 +82,11 @@ final class ListenerTurns {
       slot.acquireConnection();
       return false;
     }
-    long start = System.nanoTime();
+    long start = nanoTime.getAsLong();
     Optional<Outcome> outcome = calls.call(call, turn.tasks().get(0).trace(), slot);
     if (outcome.isPresent()) {
       onEnd.accept(turn, outcome.get());
-    } else if (add(new Returned(turn, call), System.nanoTime() - start)) {
+    } else if (add(new Returned(turn, call), nanoTime.getAsLong() - start)) {
       exchange(slot);
     }
     return true;
@@ -182,7 +186,7 @@ final class ListenerTurns {
 
   /** Lets quick calls that were claimed together be recorded together, unless a claim is needed. */
   private synchronized void awaitQuickCalls() {
-    Deadline deadline = Deadline.after(MAX_LINGER, System::nanoTime);
+    Deadline deadline = Deadline.after(MAX_LINGER, nanoTime);
     try {
       while (expected > 0
           && waiting.keySet().stream().allMatch(answers::containsKey)

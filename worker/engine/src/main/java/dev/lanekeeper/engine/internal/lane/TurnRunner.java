@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -60,7 +61,8 @@ final class TurnRunner {
       Throttle throttle,
       BatchPolicy batches,
       Capacity capacity,
-      ScheduledExecutorService timer) {
+      ScheduledExecutorService timer,
+      LongSupplier nanoTime) {
     this.lanes = lanes;
     this.pool = pool;
     this.processing = processing;
@@ -79,7 +81,8 @@ final class TurnRunner {
                         lanes,
                         pool,
                         capacity,
-                        (turn, outcome) -> end(turn, HandlerClock.Usage.NONE, outcome)));
+                        (turn, outcome) -> end(turn, HandlerClock.Usage.NONE, outcome),
+                        nanoTime));
   }
 
   void runNext(WorkerPool.Slot slot) {

@@ -31,6 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.LongSupplier;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 
@@ -54,7 +55,8 @@ record EffectCalls(
     ClaimRenewals renewals,
     PendingWrites pendingWrites,
     Listeners<ProcessListener> listeners,
-    FaultPoints faults) {
+    FaultPoints faults,
+    LongSupplier nanoTime) {
 
   /** The extra time that a claim allows for starting the call and recording its result. */
   static final Duration MARGIN = Duration.ofSeconds(5);
@@ -117,7 +119,7 @@ record EffectCalls(
             attempt,
             turn -> {
               attempt.requireLease();
-              long at = System.nanoTime();
+              long at = nanoTime.getAsLong();
               claimed.add(new Claim(EFFECTS.tryClaim(turn.handle(), message, owner, duration), at));
               return Optional.empty();
             });
@@ -205,7 +207,7 @@ record EffectCalls(
   private EffectResult callAgain(Attempt attempt, long epoch, boolean mayHaveHappened)
       throws Exception {
     Message message = attempt.forHandler();
-    long at = System.nanoTime();
+    long at = nanoTime.getAsLong();
     Duration duration = claimDuration(message);
     long next =
         MessageTransaction.call(
@@ -235,14 +237,14 @@ record EffectCalls(
   EffectResult call(Message message, long epoch, long claimedAt, boolean mayHaveHappened)
       throws Exception {
     faults.passed(Step.EFFECT_CLAIMED);
-    Duration since = Duration.ofNanos(System.nanoTime() - claimedAt);
+    Duration since = Duration.ofNanos(nanoTime.getAsLong() - claimedAt);
     if (since.compareTo(MARGIN) > 0) {
       throw recordFailure(message, epoch, ClaimedEffectException.late(since), !mayHaveHappened);
     }
     Exception failure;
     boolean didNotHappen = false;
     try {
-      Optional<String> result = HandlerCode.timed(listeners, () -> callHandler(message, epoch));
+      Optional<String> result = watchdog.timed(() -> callHandler(message, epoch));
       faults.passed(Step.EFFECT_CALLED);
       report(message, EffectOutcome.HAPPENED);
       return new EffectResult(

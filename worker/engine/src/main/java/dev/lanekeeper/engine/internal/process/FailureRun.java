@@ -36,6 +36,7 @@ public final class FailureRun {
   private final Jdbi jdbi;
   private OptionalLong manyGroupsSince = OptionalLong.empty();
   private volatile long failures;
+  private volatile long receivedFailures;
   private volatile boolean isFailing;
   private volatile boolean hasApplied;
 
@@ -46,6 +47,9 @@ public final class FailureRun {
   /** Counts a failure that has used an attempt. */
   synchronized void failed(Envelope message, Throwable failure) {
     failures++;
+    if (!message.source().getsOneAttempt()) {
+      receivedFailures++;
+    }
     // Retries and redrives are no evidence: once the healthy messages are done, only broken ones
     // are left.
     boolean isFirst = message.failures().counted() == 0 && !message.source().getsOneAttempt();
@@ -67,6 +71,7 @@ public final class FailureRun {
     unmarked.clear();
     manyGroupsSince = OptionalLong.empty();
     failures = 0;
+    receivedFailures = 0;
     isFailing = false;
   }
 
@@ -115,9 +120,12 @@ public final class FailureRun {
     return hasApplied;
   }
 
-  /** Returns the number of failed attempts in this run. */
-  public long failures() {
-    return failures;
+  /**
+   * Returns the failed attempts of this run without redrives. A parked message that fails again
+   * says nothing about the worker.
+   */
+  public long receivedFailures() {
+    return receivedFailures;
   }
 
   /** Returns the errors of the first groups of this run. */

@@ -106,8 +106,7 @@ record HandlerCall(
                 attempt.requireLease();
                 MisroutedMessageException.requireOwnGroup(handler, attempt.forHandler());
               });
-          return HandlerCode.timed(
-              listeners,
+          return watchdog.timed(
               () -> {
                 batches.handleBatch(messages, handle);
                 return true;
@@ -151,7 +150,7 @@ record HandlerCall(
 
   private Optional<String> handle(Handle handle, Message message) throws Exception {
     MisroutedMessageException.requireOwnGroup(handler, message);
-    return HandlerCode.timed(listeners, () -> handler.handle(message, handle));
+    return watchdog.timed(() -> handler.handle(message, handle));
   }
 
   /** Returns whether the handler gets the messages of a transaction in one call. */

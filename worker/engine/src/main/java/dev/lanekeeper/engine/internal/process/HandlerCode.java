@@ -1,8 +1,6 @@
 package dev.lanekeeper.engine.internal.process;
 
-import dev.lanekeeper.common.Listeners;
 import dev.lanekeeper.engine.internal.process.failure.AbandonedAttemptError;
-import java.time.Duration;
 import java.util.concurrent.Callable;
 
 /** Utility methods for running a handler's code. */
@@ -33,18 +31,5 @@ public final class HandlerCode {
       throw error;
     }
     return new IllegalStateException("the handler failed: " + error, error);
-  }
-
-  /** Runs the code, and reports its start and duration to each listener. */
-  public static <T> T timed(Listeners<ProcessListener> listeners, Callable<T> code)
-      throws Exception {
-    listeners.notifyListeners(ProcessListener::handlerStarted);
-    long startedAt = System.nanoTime();
-    try {
-      return code.call();
-    } finally {
-      Duration duration = Duration.ofNanos(System.nanoTime() - startedAt);
-      listeners.notifyListeners(listener -> listener.handlerEnded(duration));
-    }
   }
 }

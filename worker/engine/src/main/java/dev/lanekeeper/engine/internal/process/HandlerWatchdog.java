@@ -174,4 +174,16 @@ public final class HandlerWatchdog {
   public boolean hasLostTooManyThreads() {
     return running.stream().filter(RunningHandler::hasTimedOut).count() >= MAX_STUCK_THREADS;
   }
+
+  /** Runs the code, and reports its start and duration to each listener. */
+  <T> T timed(Callable<T> code) throws Exception {
+    listeners.notifyListeners(ProcessListener::handlerStarted);
+    long startedAt = nanoTime.getAsLong();
+    try {
+      return code.call();
+    } finally {
+      Duration duration = Duration.ofNanos(nanoTime.getAsLong() - startedAt);
+      listeners.notifyListeners(listener -> listener.handlerEnded(duration));
+    }
+  }
 }

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
@@ -39,11 +40,12 @@ public final class ListenerCalls {
   private final Jdbi jdbi;
   private final Processor processor;
   private final CallClaims claims;
+  private final LongSupplier nanoTime;
 
   /** A call that this process has claimed. One thread at a time uses it. */
-  public static final class Call {
+  public final class Call {
     private final Attempt attempt;
-    private final long claimedAt = System.nanoTime();
+    private final long claimedAt = nanoTime.getAsLong();
 
     private Call(Attempt attempt) {
       this.attempt = attempt;
@@ -58,7 +60,7 @@ public final class ListenerCalls {
      * started.
      */
     public boolean isStale() {
-      return System.nanoTime() - claimedAt > MAX_CLAIM_AGE.toNanos();
+      return nanoTime.getAsLong() - claimedAt > MAX_CLAIM_AGE.toNanos();
     }
   }
 
@@ -69,7 +71,8 @@ public final class ListenerCalls {
    */
   public record Exchange(Outcome recorded, List<Call> claimed) {}
 
-  ListenerCalls(Jdbi jdbi, Processor processor, CallClaims claims) {
+  ListenerCalls(Jdbi jdbi, Processor processor, CallClaims claims, LongSupplier nanoTime) {
+    this.nanoTime = nanoTime;
     this.jdbi = jdbi;
     this.processor = processor;
     this.claims = claims;
@@ -127,7 +130,7 @@ public final class ListenerCalls {
                 CommitGuard.of(handle)
                     .ifPresent(guard -> guard.expectApplied(handle, first.message())));
     List<Attempt> unclaimed = withoutEarlierClaims(handle, next.get());
-    List<Call> calls = unclaimed.stream().map(Call::new).toList();
+    List<Call> calls = unclaimed.stream().map(attempt -> new Call(attempt)).toList();
     if (!claims.claim(handle, messages(unclaimed), processor.effects()::claimDuration)) {
       lookupsLeft.set(LOOKUPS);
       transaction.setRollbackOnly();

@@ -18,6 +18,7 @@ import dev.lanekeeper.engine.internal.trace.MessageTraces;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import org.jdbi.v3.core.Jdbi;
 
 /**
@@ -82,7 +83,8 @@ public record Processing(
       MessageTraces traces,
       FaultPoints faults,
       SuspectSlot suspects,
-      String self) {
+      String self,
+      LongSupplier nanoTime) {
     PendingWrites pendingWrites = new PendingWrites();
     GroupRules groupRules =
         new GroupRules(
@@ -90,7 +92,7 @@ public record Processing(
     GroupStore store = new GroupStore(dialect, groupRules, rules.inboxBody(), listeners, faults);
     FailureRun failureRun = new FailureRun(jdbi);
     Turns turns = new Turns(jdbi, groupRules, store, failureRun, faults);
-    HandlerWatchdog watchdog = new HandlerWatchdog(jdbi, listeners, System::nanoTime);
+    HandlerWatchdog watchdog = new HandlerWatchdog(jdbi, listeners, nanoTime);
     AttemptRecorder attempts =
         new AttemptRecorder(jdbi, rules.retryPolicy(), faults, suspects, self);
     boolean isListener = handler instanceof NonTransactionalHandler;
@@ -108,7 +110,8 @@ public record Processing(
             renewals,
             pendingWrites,
             listeners,
-            faults);
+            faults,
+            nanoTime);
     PartialCommits partialCommits = new PartialCommits(jdbi, groupRules, store, pendingWrites);
     Processor processor =
         new Processor(
@@ -148,7 +151,8 @@ public record Processing(
     return new Processing(
         processor,
         isListener
-            ? Optional.of(new ListenerCalls(jdbi, processor, new CallClaims(dialect, name)))
+            ? Optional.of(
+                new ListenerCalls(jdbi, processor, new CallClaims(dialect, name), nanoTime))
             : Optional.empty(),
         rules.messagesPerTransaction(),
         waiting,

@@ -107,7 +107,7 @@ final class Turns {
       Reason reason = hasOpenEffect ? Reason.UNKNOWN_EFFECT : cause;
       Decision givenUp = rules.giveUp(rules.start(group, message), message, reason, error, false);
       Outcome outcome = settle(handle, attempt, group, givenUp.after(attempts));
-      if (outcome instanceof Outcome.Parked && reason == Reason.ATTEMPTS && group.isActive()) {
+      if (outcome instanceof Outcome.Parked && cause == Reason.ATTEMPTS && group.isActive()) {
         failureRun.parked(handle, attempt.key());
       }
       return outcome;

@@ -124,19 +124,20 @@ final class Acknowledger {
   }
 
   /**
-   * Returns messages to the broker for immediate redelivery. No handler starts on them afterwards.
+   * Returns messages to the broker for redelivery after the delay. No handler starts on them
+   * afterwards.
    */
-  void handBack(List<Delivery> deliveries) throws InterruptedException {
-    awaitAll(deliveries.stream().map(this::handBack).toList());
+  void handBack(List<Delivery> deliveries, Duration delay) throws InterruptedException {
+    awaitAll(deliveries.stream().map(delivery -> handBack(delivery, delay)).toList());
   }
 
   /** Returns messages to the broker that were never submitted to a lane. */
-  void handBackUnsubmitted(List<MessageView> messages) throws InterruptedException {
+  void handBackUnsubmitted(List<MessageView> messages, Duration delay) throws InterruptedException {
     messages.forEach(message -> events.handedBack());
-    awaitAll(messages.stream().map(this::sendHandBack).toList());
+    awaitAll(messages.stream().map(message -> sendHandBack(message, delay)).toList());
   }
 
-  private CompletableFuture<?> handBack(Delivery delivery) {
+  private CompletableFuture<?> handBack(Delivery delivery, Duration delay) {
     Span span = delivery.trace().startSettleSpan();
     boolean hadLease = delivery.hasLease();
     delivery.lease().ifPresent(Lease::end);
@@ -151,7 +152,7 @@ final class Acknowledger {
         .release()
         .thenApply(released -> true)
         .completeOnTimeout(false, limit / 2, TimeUnit.MILLISECONDS)
-        .thenCompose(released -> sendHandBack(delivery.view()))
+        .thenCompose(released -> sendHandBack(delivery.view(), delay))
         .orTimeout(limit, TimeUnit.MILLISECONDS)
         .whenComplete(
             (done, failure) ->
@@ -159,9 +160,10 @@ final class Acknowledger {
                     span, failure == null ? HANDED_BACK : Acknowledgement.REFUSED.label()));
   }
 
-  private CompletableFuture<Void> sendHandBack(MessageView message) {
+  private CompletableFuture<Void> sendHandBack(MessageView message, Duration delay) {
+    events.idleTimer().queueMayBeLocked(delay);
     return calls
-        .handBack(message)
+        .handBack(message, delay)
         .copy()
         .orTimeout(calls.limit().toMillis(), TimeUnit.MILLISECONDS)
         .whenComplete((done, failure) -> events.idleTimer().handBackEnded(failure == null));

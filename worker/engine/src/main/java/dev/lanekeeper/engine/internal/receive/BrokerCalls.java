@@ -18,7 +18,6 @@ import org.apache.rocketmq.client.java.impl.ClientImpl;
  */
 final class BrokerCalls {
 
-  private static final Duration REDELIVERY_DELAY = Duration.ofMillis(10);
   private static final Duration MARGIN = Duration.ofSeconds(2);
 
   private final DeliveryCalls client;
@@ -79,9 +78,9 @@ final class BrokerCalls {
     }
   }
 
-  /** Lets the broker deliver the message again immediately. */
-  CompletableFuture<Void> handBack(MessageView message) {
-    return start(() -> client.handBack(message, REDELIVERY_DELAY));
+  /** Lets the broker deliver the message again after the delay. */
+  CompletableFuture<Void> handBack(MessageView message, Duration delay) {
+    return start(() -> client.handBack(message, delay));
   }
 
   CompletableFuture<Void> changeInvisibleTime(MessageView message, Duration invisibleTime) {

@@ -53,6 +53,8 @@ final class Dispatcher {
             return thread;
           });
   private final AtomicInteger running = new AtomicInteger();
+  private final DeliveryBudget deliveryBudget;
+  private final Duration longPoll;
   private final BrokerCalls calls;
   private final ReceiveBudget budget;
   private final Acknowledger acknowledger;
@@ -70,7 +72,11 @@ final class Dispatcher {
       BrokerCalls calls,
       ReceiveBudget budget,
       Function<MessageView, Optional<Lease>> leases,
+      DeliveryBudget deliveryBudget,
+      Duration longPoll,
       Receiver.Parts parts) {
+    this.deliveryBudget = deliveryBudget;
+    this.longPoll = longPoll;
     this.calls = calls;
     this.budget = budget;
     this.leases = leases;
@@ -95,11 +101,13 @@ final class Dispatcher {
    * @return whether all messages are acknowledged or returned
    */
   boolean dispatch(List<MessageView> received, Instant requestedAt) throws InterruptedException {
-    CompletableFuture<Void> completed;
+    CompletableFuture<Void> completed = CompletableFuture.completedFuture(null);
+    Runnable onCompleted = deliveryBudget.received(received);
     running.incrementAndGet(); // Finding the groups of large messages can take seconds.
     try {
       completed = submitByQueue(received, requestedAt);
     } finally {
+      var unused = completed.thenRun(onCompleted);
       finished();
     }
     while (true) {
@@ -138,7 +146,7 @@ final class Dispatcher {
   private List<MessageView> admit(List<MessageView> received) throws InterruptedException {
     Map<Boolean, List<MessageView>> byRefusal =
         received.stream().collect(Collectors.partitioningBy(budget::isRefused));
-    acknowledger.handBackUnsubmitted(requireNonNull(byRefusal.get(true)));
+    acknowledger.handBackUnsubmitted(requireNonNull(byRefusal.get(true)), DeliveryBudget.MIN_DELAY);
     List<MessageView> admitted = calls.admit(requireNonNull(byRefusal.get(false)));
     if (admitted.size() < received.size()) {
       budget.release(received.stream().filter(view -> !admitted.contains(view)).toList());
@@ -161,7 +169,7 @@ final class Dispatcher {
     start(
         () -> {
           List<MessageView> admitted = admit(received);
-          acknowledger.handBackUnsubmitted(admitted);
+          acknowledger.handBackUnsubmitted(admitted, redeliveryDelay(admitted));
           budget.release(admitted);
         });
   }
@@ -192,7 +200,15 @@ final class Dispatcher {
         interruptedBatch = true;
       }
     }
-    acknowledger.handBack(deliveries.subList(acknowledged, deliveries.size()));
+    acknowledger.handBack(
+        deliveries.subList(acknowledged, deliveries.size()),
+        redeliveryDelay(views.subList(acknowledged, views.size())));
+  }
+
+  private Duration redeliveryDelay(List<MessageView> batch) {
+    return parts.lanes().isHalted()
+        ? deliveryBudget.returnWhenHalted(batch, longPoll)
+        : DeliveryBudget.MIN_DELAY;
   }
 
   private interface Task {

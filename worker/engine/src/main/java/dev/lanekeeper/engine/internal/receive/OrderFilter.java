@@ -16,6 +16,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.rocketmq.client.apis.ClientException;
 import org.apache.rocketmq.client.apis.message.MessageView;
@@ -33,6 +34,7 @@ public final class OrderFilter implements DeliveryFilter {
   private static final int MAX_POSTPONE_SECONDS = 30;
   private static final int MAX_ACKNOWLEDGE_ATTEMPTS = 3;
   private static final Duration CALL_TIMEOUT = Duration.ofSeconds(5);
+  private static final Duration TURN_INTERVAL = Duration.ofSeconds(1);
 
   private final QueueOrder order;
   private final BooleanSupplier isHalted;
@@ -88,6 +90,9 @@ public final class OrderFilter implements DeliveryFilter {
     }
     hadOrderedDelivery = true;
     Set<QueueKey> postponed = order.admit(handles);
+    if (!postponed.isEmpty() && !DeliveryBudget.mayPostpone(batch)) {
+      postponed = awaitTurn(batch, handles, calls);
+    }
     List<MessageView> admitted = new ArrayList<>();
     List<CompletableFuture<Void>> returned = new ArrayList<>();
     for (int i = 0; i < batch.size(); i++) {
@@ -101,6 +106,31 @@ public final class OrderFilter implements DeliveryFilter {
       events.idleTimer().queueMayBeLocked(invisibleTime);
     }
     return admitted;
+  }
+
+  /** Keeps a batch until it is in turn. Returns the queues that are not if the lanes halt first. */
+  private Set<QueueKey> awaitTurn(
+      List<MessageView> batch, List<ReceiptHandle> handles, DeliveryCalls calls)
+      throws InterruptedException {
+    List<Lease> leases =
+        calls.hasRenewedLeases()
+            ? List.of()
+            : batch.stream().map(message -> lease(message, calls)).toList();
+    try {
+      Set<QueueKey> postponed;
+      do {
+        Sleeper.on(timer).sleep(TURN_INTERVAL);
+        postponed = order.admit(handles);
+      } while (!postponed.isEmpty()
+          && !isHalted.getAsBoolean()
+          && leases.stream().allMatch(Lease::isValid));
+      // Another worker may have a batch whose lease has expired.
+      return leases.stream().allMatch(Lease::isValid)
+          ? postponed
+          : handles.stream().map(QueueKey::of).collect(Collectors.toSet());
+    } finally {
+      awaitAll(leases.stream().map(Lease::release).toList());
+    }
   }
 
   @Override

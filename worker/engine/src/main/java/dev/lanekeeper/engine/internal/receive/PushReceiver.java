@@ -27,6 +27,7 @@ public final class PushReceiver implements Receiver {
   private final Parts parts;
   private final Optional<Duration> longPoll;
 
+  private final DeliveryBudget deliveries;
   private final ClientWatchdog watchdog;
   private final BackgroundCloser closer = new BackgroundCloser();
   private boolean stopping;
@@ -57,7 +58,14 @@ public final class PushReceiver implements Receiver {
               Optional.of(new BatchAcknowledger(consumer, settings.consumerGroup())),
               parts.filter(),
               parts.client().getRequestTimeout());
-      dispatcher = new Dispatcher(calls, budget, view -> Optional.empty(), parts);
+      dispatcher =
+          new Dispatcher(
+              calls,
+              budget,
+              view -> Optional.empty(),
+              deliveries,
+              longPoll.orElse(LONG_POLL),
+              parts);
     }
 
     @Override
@@ -101,6 +109,7 @@ public final class PushReceiver implements Receiver {
   public PushReceiver(Parts parts, boolean shortPolls) {
     this.parts = parts;
     this.longPoll = shortPolls ? Optional.of(SimpleReceiver.LONG_POLL) : Optional.empty();
+    this.deliveries = new DeliveryBudget(parts.nanoTime());
     this.watchdog = new ClientWatchdog(parts.nanoTime());
   }
 
@@ -134,6 +143,11 @@ public final class PushReceiver implements Receiver {
   public synchronized boolean isReceiving() {
     return (current == null || current.dispatcher.isIdle())
         && watchdog.silentFor().compareTo(parts.settings().watchdog()) < 0;
+  }
+
+  @Override
+  public boolean keepsMessages() {
+    return deliveries.keepsMessages();
   }
 
   @Override

@@ -1,13 +1,15 @@
 package dev.lanekeeper.engine.internal.receive;
 
 import java.time.Duration;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Pauses, resumes and stops the receive loops. Thread-safe. */
 final class ReceiveSwitch {
   private final ClientWatchdog watchdog;
-  private final CountDownLatch stopped = new CountDownLatch(1);
+  private final ScheduledExecutorService timer;
+  private volatile boolean stopped;
   private boolean paused;
 
   /**
@@ -16,7 +18,8 @@ final class ReceiveSwitch {
    * @param watchdog the watchdog of receive calls, which must not count a pause as time without a
    *     response
    */
-  ReceiveSwitch(ClientWatchdog watchdog) {
+  ReceiveSwitch(ClientWatchdog watchdog, ScheduledExecutorService timer) {
+    this.timer = timer;
     this.watchdog = watchdog;
   }
 
@@ -40,16 +43,28 @@ final class ReceiveSwitch {
   }
 
   synchronized void stop() {
-    stopped.countDown();
+    stopped = true;
     notifyAll();
   }
 
   boolean isStopped() {
-    return stopped.getCount() == 0;
+    return stopped;
   }
 
   /** Waits before the next receive, unless receiving is stopped. */
-  void sleep(Duration limit) throws InterruptedException {
-    stopped.await(limit.toNanos(), TimeUnit.NANOSECONDS);
+  synchronized void sleep(Duration limit) throws InterruptedException {
+    if (isStopped()) {
+      return;
+    }
+    AtomicBoolean isOver = new AtomicBoolean();
+    var unused = timer.schedule(() -> wake(isOver), limit.toNanos(), TimeUnit.NANOSECONDS);
+    while (!isOver.get() && !isStopped()) {
+      wait();
+    }
+  }
+
+  private synchronized void wake(AtomicBoolean isOver) {
+    isOver.set(true);
+    notifyAll();
   }
 }

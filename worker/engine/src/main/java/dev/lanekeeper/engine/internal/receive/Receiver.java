@@ -57,6 +57,11 @@ public interface Receiver {
     return false;
   }
 
+  /** Returns whether the receiver has messages that an outage must not return to the broker. */
+  default boolean keepsMessages() {
+    return false;
+  }
+
   /** Stops receiving until {@link #resume} is called. Does not block. */
   void pause();
 

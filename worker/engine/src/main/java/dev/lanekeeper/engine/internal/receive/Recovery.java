@@ -1,30 +1,30 @@
 package dev.lanekeeper.engine.internal.receive;
 
-import dev.lanekeeper.common.ProgramException;
-import dev.lanekeeper.engine.internal.lane.LaneScheduler;
+import dev.lanekeeper.engine.internal.gate.Gate;
+import dev.lanekeeper.engine.internal.gate.GateState;
+import dev.lanekeeper.engine.internal.gate.Hindrance;
 import dev.lanekeeper.engine.internal.process.failure.CircuitBreaker;
 import io.github.resilience4j.core.IntervalFunction;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Pauses a worker while an outage of the database or of a called service prevents processing, and
- * resumes it afterwards. Resuming after an operator's pause follows the same steps. One thread runs
- * this task at short intervals.
+ * Decides when a worker tries again during an outage of the database or of a called service. One
+ * thread runs this task at short intervals.
  *
- * <p>During the outage, messages return to the broker, and the database is probed with growing
- * delays. When the probe succeeds, the worker receives again and continues its deferred messages,
- * for a trial period. The outage ends when a message's result is committed. A failure during the
- * trial pauses the worker again, within the same outage.
+ * <p>After a failure, the worker {@linkplain Hindrance#AWAITING_TRIAL awaits a trial}: its messages
+ * return to the broker, where a healthy worker can take them, and the database is probed with
+ * growing delays. When the probe succeeds, the trial begins. A committed result ends the outage,
+ * and a failure ends the trial. A worker with messages that have {@linkplain DeliveryBudget few
+ * deliveries to spare} keeps them instead, and its lanes retry them until the outage ends.
  *
  * <p>A trial can be quiet: no attempt runs for a few seconds, or the maximum trial time passes
- * without a failure. An outage of the database then ends, because the probe has succeeded. An
- * outage of a service ends only if another worker has applied a message since the last failure.
+ * without a failure. An outage of the database then ends if the probe succeeds. An outage of a
+ * service ends only if another worker has applied a message since the last failure.
  */
 public final class Recovery implements Runnable {
   private static final Logger log = LoggerFactory.getLogger(Recovery.class);
@@ -40,131 +40,67 @@ public final class Recovery implements Runnable {
       IntervalFunction.ofExponentialRandomBackoff(
           Duration.ofMillis(500), 2, 0.5, Duration.ofSeconds(10));
 
-  private enum Stage {
-    CLOSED,
-    OPEN,
-    HALF_OPEN,
-    /** An operator has paused the consumer group. */
-    PAUSED
-  }
-
+  private final Gate gate;
   private final CircuitBreaker settling;
-  private final Receiver receiver;
-  private final LaneScheduler lanes;
-  private final BooleanSupplier isPaused;
-  private final BooleanSupplier mayReceive;
+  private final BooleanSupplier keepsMessages;
+  private final BooleanSupplier isBusy;
   private final Runnable probe;
   private final Predicate<Duration> hasAppliedWithin;
   private final LongSupplier nanoTime;
-  private final Consumer<Throwable> onFatal;
-  private Stage stage = Stage.CLOSED;
-  private boolean receives = true;
-  private boolean startedPaused;
-  private int pauses;
+  private int probes;
   private long nextProbe;
   private long trialBegan;
   private long quietSince;
-  private long failuresBefore;
+  private long seenFailures;
 
   /**
-   * @param isPaused whether an operator has paused the consumer group
-   * @param mayReceive false while the worker must only process stored messages
+   * Creates the task.
+   *
+   * @param keepsMessages whether the worker has messages that must not return to the broker
+   * @param isBusy whether an attempt is running
    * @param probe throws while the database is unavailable
    * @param hasAppliedWithin whether any worker has applied a message within the given time
-   * @param nanoTime a monotonic clock, in nanoseconds
    */
   public Recovery(
+      Gate gate,
       CircuitBreaker settling,
-      Receiver receiver,
-      LaneScheduler lanes,
-      BooleanSupplier isPaused,
-      BooleanSupplier mayReceive,
+      BooleanSupplier keepsMessages,
+      BooleanSupplier isBusy,
       Runnable probe,
       Predicate<Duration> hasAppliedWithin,
-      LongSupplier nanoTime,
-      Consumer<Throwable> onFatal) {
+      LongSupplier nanoTime) {
+    this.gate = gate;
     this.settling = settling;
-    this.receiver = receiver;
-    this.lanes = lanes;
-    this.isPaused = isPaused;
-    this.mayReceive = mayReceive;
+    this.keepsMessages = keepsMessages;
+    this.isBusy = isBusy;
     this.probe = probe;
     this.hasAppliedWithin = hasAppliedWithin;
     this.nanoTime = nanoTime;
-    this.onFatal = onFatal;
-  }
-
-  /** Starts the receiver if it may receive. Call this once, before the task runs. */
-  public void start() {
-    if (!mayReceive.getAsBoolean()) {
-      run(); // Even one receive call with another filter makes the broker skip messages.
-      return;
-    }
-    startedPaused = isPaused.getAsBoolean();
-    if (startedPaused) {
-      lanes.pause();
-    }
-    receiver.start();
   }
 
   @Override
   public void run() {
-    try {
-      receiver.checkConnection();
-      advance();
-    } catch (Throwable failure) {
-      onFatal.accept(failure);
-      throw failure;
+    GateState state = gate.state();
+    long now = nanoTime.getAsLong();
+    if (!state.has(Hindrance.PROCESSING_OUTAGE)) {
+      probes = 0;
+    } else if (state.has(Hindrance.AWAITING_TRIAL)) {
+      probeIfDue(state, now);
+    } else if (settling.failures() == seenFailures) {
+      watchTrial(state, now);
+    } else if (keepsMessages.getAsBoolean()) {
+      beginTrial();
+    } else if (settling.hold()) {
+      gate.set(Hindrance.AWAITING_TRIAL, true);
+      waitForNextProbe();
     }
   }
 
-  private void advance() {
-    boolean hasReceived = receives;
-    receives = mayReceive.getAsBoolean();
-    // After a change, the end of this pause starts the lanes with or without the receiver.
-    // A pause at the start may be over by now, but the lanes still wait for its end.
-    if (isPaused.getAsBoolean() || receives != hasReceived || startedPaused) {
-      startedPaused = false;
-      if (stage != Stage.PAUSED) {
-        lanes.pause();
-        receiver.pause();
-        stage = Stage.PAUSED;
-        nextProbe = nanoTime.getAsLong();
-      }
+  private void probeIfDue(GateState state, long now) {
+    // During a pause, the database may be stopped on purpose.
+    if (state.isPaused() || !(settling.takePendingSuccess() || now - nextProbe >= 0)) {
       return;
     }
-    switch (stage) {
-      case CLOSED -> {
-        if (settling.isOpen()) {
-          pause();
-        }
-      }
-      case OPEN, PAUSED -> {
-        if (settling.takePendingSuccess() || nanoTime.getAsLong() - nextProbe >= 0) {
-          probe();
-        }
-      }
-      case HALF_OPEN -> evaluateTrial();
-    }
-  }
-
-  private void pause() {
-    if (!settling.hold()) {
-      close(); // The outage has just ended.
-      return;
-    }
-    lanes.pause();
-    receiver.pause();
-    stage = Stage.OPEN;
-    waitForNextProbe();
-  }
-
-  private void waitForNextProbe() {
-    pauses++;
-    nextProbe = nanoTime.getAsLong() + Duration.ofMillis(PROBE_BACKOFF.apply(pauses)).toNanos();
-  }
-
-  private void probe() {
     try {
       probe.run();
     } catch (RuntimeException unavailable) {
@@ -172,53 +108,41 @@ public final class Recovery implements Runnable {
       waitForNextProbe();
       return;
     }
-    failuresBefore = settling.failures();
+    beginTrial();
+    gate.set(Hindrance.AWAITING_TRIAL, false);
+    settling.release();
+  }
+
+  private void waitForNextProbe() {
+    nextProbe = nanoTime.getAsLong() + Duration.ofMillis(PROBE_BACKOFF.apply(++probes)).toNanos();
+  }
+
+  private void beginTrial() {
+    seenFailures = settling.failures();
     trialBegan = nanoTime.getAsLong();
     quietSince = trialBegan;
-    lanes.resume();
-    try {
-      if (receives) {
-        receiver.resume();
-      }
-      settling.release();
-      stage = Stage.HALF_OPEN;
-    } catch (ProgramException unreachable) {
-      log.debug("receiving cannot be resumed yet", unreachable);
-      lanes.pause();
-      waitForNextProbe();
-    }
   }
 
-  private void evaluateTrial() {
-    long now = nanoTime.getAsLong();
-    if (lanes.busy() > 0) {
+  private void watchTrial(GateState state, long now) {
+    if (isBusy.getAsBoolean() || keepsMessages.getAsBoolean()) {
       quietSince = now;
     }
-    if (!settling.isOpen()) {
-      close();
-    } else if (settling.failures() != failuresBefore) {
-      pause();
-    } else if (now - quietSince > QUIET_TRIAL_TIME.toNanos()
-        || now - trialBegan > MAX_TRIAL_TIME.toNanos()) {
-      endQuietTrial(now);
+    if (!state.isPaused()
+        && (now - quietSince > QUIET_TRIAL_TIME.toNanos()
+            || now - trialBegan > MAX_TRIAL_TIME.toNanos())) {
+      endQuietTrial();
     }
   }
 
-  private void endQuietTrial(long now) {
-    trialBegan = now;
-    quietSince = now;
+  private void endQuietTrial() {
+    beginTrial();
     try {
+      probe.run();
       if (settling.sinceServiceFailure().map(hasAppliedWithin::test).orElse(true)) {
         settling.succeeded();
-        close();
       }
     } catch (RuntimeException unavailable) {
-      log.debug("cannot read whether other workers apply messages", unavailable);
+      log.debug("cannot tell whether the outage is over", unavailable);
     }
-  }
-
-  private void close() {
-    stage = Stage.CLOSED;
-    pauses = 0;
   }
 }

@@ -10,6 +10,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.function.IntSupplier;
 import org.apache.rocketmq.client.apis.consumer.SimpleConsumer;
 import org.apache.rocketmq.client.apis.message.MessageView;
@@ -33,20 +34,33 @@ public final class SimpleReceiver implements Receiver {
   private final Parts parts;
   private final ScheduledExecutorService timer;
 
+  private final Function<ReceiveBudget, Connection> connector;
   private final ExecutorService threads;
   private final ReceiveBudget budget;
+  private final DeliveryBudget deliveries;
   private final ClientWatchdog watchdog;
   private final ReceiveSwitch receiving;
   private volatile @Nullable Dispatcher dispatcher;
   private volatile @Nullable SimpleConsumer consumer;
 
+  /** A connected client, and the size of its topic. */
+  public record Connection(SimpleConsumer consumer, int brokers, IntSupplier queues) {}
+
   public SimpleReceiver(Parts parts, ScheduledExecutorService timer) {
+    this(parts, timer, budget -> connectToProxy(parts, budget));
+  }
+
+  /** Creates a receiver whose client comes from the given function. */
+  public SimpleReceiver(
+      Parts parts, ScheduledExecutorService timer, Function<ReceiveBudget, Connection> connector) {
+    this.connector = connector;
     this.parts = parts;
     this.timer = timer;
 
     this.budget = new ReceiveBudget(parts.maxBytes());
+    this.deliveries = new DeliveryBudget(parts.nanoTime());
     this.watchdog = new ClientWatchdog(parts.nanoTime());
-    this.receiving = new ReceiveSwitch(watchdog);
+    this.receiving = new ReceiveSwitch(watchdog, timer);
     AtomicInteger number = new AtomicInteger();
     this.threads =
         Executors.newCachedThreadPool(
@@ -55,15 +69,15 @@ public final class SimpleReceiver implements Receiver {
 
   @Override
   public void start() {
-    OrderedSimpleConsumer built = build();
+    Connection built = connector.apply(budget);
     if (receiving.isStopped()) {
-      BoundedClose.close(built, CLOSE_TIMEOUT);
+      BoundedClose.close(built.consumer(), CLOSE_TIMEOUT);
       return;
     }
     start(
-        built,
-        Math.max(parts.settings().loops(), built.brokerCount()),
-        built::queueCount,
+        built.consumer(),
+        Math.max(parts.settings().loops(), built.brokers()),
+        built.queues(),
         LONG_POLL);
   }
 
@@ -77,7 +91,9 @@ public final class SimpleReceiver implements Receiver {
     BrokerCalls calls =
         BrokerCalls.of(connected, parts.filter(), parts.client().getRequestTimeout());
     consumer = connected;
-    dispatcher = new Dispatcher(calls, budget, view -> Optional.of(lease(calls, view)), parts);
+    dispatcher =
+        new Dispatcher(
+            calls, budget, view -> Optional.of(lease(calls, view)), deliveries, longPoll, parts);
     for (int i = 0; i < loops; i++) {
       threads.execute(
           new ReceiveLoop(
@@ -103,24 +119,31 @@ public final class SimpleReceiver implements Receiver {
         parts.events()::extended);
   }
 
-  private OrderedSimpleConsumer build() {
-    return parts
-        .start()
-        .start(
-            () ->
-                OrderedSimpleConsumer.start(
-                    parts.client(),
-                    parts.settings().consumerGroup(),
-                    parts.settings().topic(),
-                    parts.settings().filter(),
-                    LONG_POLL,
-                    budget));
+  private static Connection connectToProxy(Parts parts, ReceiveBudget budget) {
+    OrderedSimpleConsumer client =
+        parts
+            .start()
+            .start(
+                () ->
+                    OrderedSimpleConsumer.start(
+                        parts.client(),
+                        parts.settings().consumerGroup(),
+                        parts.settings().topic(),
+                        parts.settings().filter(),
+                        LONG_POLL,
+                        budget));
+    return new Connection(client, client.brokerCount(), client::queueCount);
   }
 
   @Override
   public boolean isReceiving() {
     return (dispatcher == null || dispatcher.isIdle())
         && watchdog.silentFor().compareTo(LONG_POLL.multipliedBy(3)) < 0;
+  }
+
+  @Override
+  public boolean keepsMessages() {
+    return deliveries.keepsMessages();
   }
 
   @Override

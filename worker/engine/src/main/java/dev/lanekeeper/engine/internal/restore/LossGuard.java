@@ -2,6 +2,8 @@ package dev.lanekeeper.engine.internal.restore;
 
 import dev.lanekeeper.api.EnvironmentException;
 import dev.lanekeeper.common.jdbc.Wrappers;
+import dev.lanekeeper.engine.internal.gate.Gate;
+import dev.lanekeeper.engine.internal.gate.Hindrance;
 import dev.lanekeeper.engine.internal.message.QueueOffset;
 import dev.lanekeeper.engine.internal.store.IncomingMessage;
 import dev.lanekeeper.engine.internal.store.consumer.CommitLoss;
@@ -47,6 +49,7 @@ public final class LossGuard implements CommitGuard {
   private static final Duration AUDIT_WAIT = Duration.ofMillis(500);
 
   private final LossSettings settings;
+  private final Gate gate;
   private final ExpectedCommits expectations;
   private final Consumer<QueueOffset> observer;
   private final Set<Connection> auditedConnections =
@@ -62,7 +65,6 @@ public final class LossGuard implements CommitGuard {
   private final AtomicLong requestedAudits = new AtomicLong();
   private final AtomicLong passedAudits = new AtomicLong();
   private volatile Optional<CommitLoss> loss = Optional.empty();
-  private volatile boolean blocked;
 
   /**
    * Creates a guard, which {@link LossWatch#start} installs.
@@ -70,11 +72,13 @@ public final class LossGuard implements CommitGuard {
    * @param nanoTime a monotonic clock, in nanoseconds
    */
   public LossGuard(LossSettings settings, LongSupplier nanoTime) {
-    this(settings, nanoTime, next -> {});
+    this(settings, new Gate(), nanoTime, next -> {});
   }
 
   /** Creates a guard that passes each offset of the consumer group on to an observer. */
-  public LossGuard(LossSettings settings, LongSupplier nanoTime, Consumer<QueueOffset> observer) {
+  public LossGuard(
+      LossSettings settings, Gate gate, LongSupplier nanoTime, Consumer<QueueOffset> observer) {
+    this.gate = gate;
     this.observer = observer;
     this.settings = settings;
     this.expectations = new ExpectedCommits(settings.inboxRetention(), nanoTime);
@@ -114,21 +118,21 @@ public final class LossGuard implements CommitGuard {
    * Returns whether a loss blocks the worker, which must then pause and drop the received messages
    * from its memory.
    */
-  public boolean isBlocked() {
-    return blocked;
+  boolean isBlocked() {
+    return gate.has(Hindrance.LOST_COMMITS);
   }
 
   @Override
   public void requireNoLoss(Handle handle) {
     Connection connection = physicalConnection(handle);
-    if (!blocked && !auditedConnections.contains(connection)) {
+    if (!isBlocked() && !auditedConnections.contains(connection)) {
       reconnected();
       audit(handle);
       auditedConnections.add(connection);
     } else if (isAuditDue()) {
       auditOnce(handle);
     }
-    if (blocked) {
+    if (isBlocked()) {
       throw new EnvironmentException("the database has lost commits", RETRY_DELAY, null);
     }
   }
@@ -147,7 +151,7 @@ public final class LossGuard implements CommitGuard {
   }
 
   private boolean isAuditDue() {
-    return passedAudits.get() < requestedAudits.get() && !blocked;
+    return passedAudits.get() < requestedAudits.get() && !isBlocked();
   }
 
   /** Runs a pending audit, unless a concurrent transaction completes it first. */
@@ -178,7 +182,7 @@ public final class LossGuard implements CommitGuard {
     Optional<CommitLoss> found = audit.findLoss();
     if (found.isPresent() || audit.isOutdated()) {
       loss = found;
-      blocked = true;
+      gate.set(Hindrance.LOST_COMMITS, true);
     } else {
       passedAudits.accumulateAndGet(requested, Math::max);
     }
@@ -227,7 +231,7 @@ public final class LossGuard implements CommitGuard {
     expectations.clear(resolvedAt);
     deliveredQueues.clear();
     loss = Optional.empty();
-    blocked = false;
+    gate.set(Hindrance.LOST_COMMITS, false);
   }
 
   ExpectedCommits expectations() {

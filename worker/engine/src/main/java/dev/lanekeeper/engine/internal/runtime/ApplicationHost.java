@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.common.jdbc.SessionMark;
 import dev.lanekeeper.common.jdbc.SqlDatabase;
 import dev.lanekeeper.common.jdbc.SqlFailures;
 import dev.lanekeeper.engine.internal.settings.ConsumerSettings;
@@ -21,9 +22,9 @@ public record ApplicationHost(DataSource dataSource) implements Host {
   }
 
   @Override
-  public SqlDatabase database(ConsumerSettings settings) {
+  public SqlDatabase database(ConsumerSettings settings, SessionMark mark) {
     try {
-      return SqlDatabase.borrowing(dataSource, settings.session());
+      return SqlDatabase.borrowing(dataSource, settings.session().markedWith(mark));
     } catch (IllegalArgumentException unsupported) {
       throw new ProgramException(
           ExitCode.CONFIGURATION, String.valueOf(unsupported.getMessage()), unsupported);

@@ -16,6 +16,7 @@ import dev.lanekeeper.engine.internal.consumer.EngineContext;
 import dev.lanekeeper.engine.internal.consumer.HandlerKind;
 import dev.lanekeeper.engine.internal.consumer.Transport;
 import dev.lanekeeper.engine.internal.operate.request.KnownTypes;
+import dev.lanekeeper.engine.internal.schedule.TimeSource;
 import dev.lanekeeper.engine.internal.settings.ConsumerSettings;
 import dev.lanekeeper.engine.internal.settings.EngineSetting;
 import dev.lanekeeper.engine.internal.settings.OutboxSettings;
@@ -38,6 +39,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -57,6 +59,8 @@ public final class EngineBuilder extends ConfigurationScope<Lanekeeper.Builder>
   private static final String NO_BROKER = "local-delivery.invalid:8081";
 
   private final Host host;
+  private TimeSource time = TimeSource.SYSTEM;
+  private Function<ConsumerSettings, Transport> transports = Transport::of;
   private final List<ConsumerScope> consumers = new ArrayList<>();
   private Optional<ClientConfiguration> client = Optional.empty();
   private Optional<ClientConfiguration> relayClient = Optional.empty();
@@ -152,6 +156,13 @@ public final class EngineBuilder extends ConfigurationScope<Lanekeeper.Builder>
     return this;
   }
 
+  /** Replaces the time and the broker, for a simulation. */
+  public EngineBuilder simulating(TimeSource simulatedTime, Transport transport) {
+    time = simulatedTime;
+    transports = settings -> transport;
+    return this;
+  }
+
   @Override
   public EngineRuntime build() {
     UnaryOperator<String> spelling = spelling(entries);
@@ -161,7 +172,7 @@ public final class EngineBuilder extends ConfigurationScope<Lanekeeper.Builder>
     Optional<BrokerConnection> relayBroker =
         ApiFailures.call(spelling, () -> relayClient.map(BrokerConnection::of)).or(() -> broker);
     Map<Host, SharedPool> pools = new HashMap<>();
-    SharedRuntime shared = new SharedRuntime();
+    SharedRuntime shared = new SharedRuntime(time);
     BiFunction<Host, Optional<TransactionProvider>, EngineContext> context =
         (place, provider) ->
             new EngineContext(
@@ -333,7 +344,7 @@ public final class EngineBuilder extends ConfigurationScope<Lanekeeper.Builder>
         consumer.knownTypes.map(
             known -> known.and(settings(given).keyRules().keys().ignoredTypes())),
         settingsOf(consumer),
-        deliversLocally ? new Transport.Local() : Transport.of(settingsOf(consumer)),
+        deliversLocally ? new Transport.Local() : transports.apply(settingsOf(consumer)),
         spelling(given));
   }
 

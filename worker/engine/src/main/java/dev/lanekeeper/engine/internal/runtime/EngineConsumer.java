@@ -374,7 +374,7 @@ public final class EngineConsumer implements LaneConsumer {
 
   /** Returns the database that contains this consumer's tables. */
   public SqlDatabase database() {
-    return context.host().database(definition.settings());
+    return context.database(definition.settings());
   }
 
   /**

@@ -1,6 +1,7 @@
 package dev.lanekeeper.engine.internal.runtime;
 
 import dev.lanekeeper.api.Outbox;
+import dev.lanekeeper.common.relay.EmbeddedRelay;
 import dev.lanekeeper.engine.ConsumerHealth;
 import dev.lanekeeper.engine.LaneConsumer;
 import dev.lanekeeper.engine.Lanekeeper;
@@ -23,6 +24,10 @@ public final class EngineRuntime implements Lanekeeper {
   private static final Duration MIN_JOB_WAIT = Duration.ofMillis(100);
   private static final Duration MAX_JOB_WAIT = Duration.ofSeconds(1);
 
+  /** How long a stop waits for a start that it has cancelled. Drivers can ignore an interrupt. */
+  private static final Duration CANCEL_TIMEOUT = Duration.ofSeconds(2);
+
+  private final StartStopLock lifecycle = new StartStopLock();
   private final Host host;
   private final SharedRuntime shared;
   private final ConsumerSettings sharedSettings;
@@ -55,30 +60,40 @@ public final class EngineRuntime implements Lanekeeper {
     return consumers.stream().anyMatch(consumer -> consumer.runsOn(host))
         ? applied
         : applied
-            + ApiFailures.call(spelling, () -> new Schema(host.database(sharedSettings)).migrate());
+            + ApiFailures.call(
+                spelling, () -> new Schema(host.database(sharedSettings, shared.mark())).migrate());
   }
 
   @Override
-  public synchronized void start() {
+  public void start() {
+    lifecycle.beginStart();
     try {
-      // Run the startup checks of all consumers first, so that none receives if a check fails.
-      List<BackgroundStart> postponed = new ArrayList<>();
-      List<EngineConsumer> checked = new ArrayList<>();
-      for (EngineConsumer consumer : consumers) {
-        if (!consumer.isConnecting()) {
-          attempt(consumer, consumer::check)
-              .ifPresentOrElse(postponed::add, () -> checked.add(consumer));
-        }
-      }
-      checked.forEach(EngineConsumer::prepare);
-      ApiFailures.run(spelling, () -> outboxRuntime.startRelay(consumers));
-      checked.forEach(consumer -> attempt(consumer, consumer::start).ifPresent(postponed::add));
-      postponed.forEach(BackgroundStart::begin);
-      outboxRuntime.startWatch(this::mayUseDatabase);
+      startConsumers();
     } catch (RuntimeException | Error failure) {
-      stop();
-      throw failure;
+      if (!lifecycle.isCancelled()) {
+        stopAll();
+        throw failure;
+      }
+    } finally {
+      lifecycle.endStart(this::stopAll);
     }
+  }
+
+  private void startConsumers() {
+    // Run the startup checks of all consumers first, so that none receives if a check fails.
+    List<BackgroundStart> postponed = new ArrayList<>();
+    List<EngineConsumer> checked = new ArrayList<>();
+    for (EngineConsumer consumer : consumers) {
+      if (!consumer.isConnecting()) {
+        attempt(consumer, consumer::check)
+            .ifPresentOrElse(postponed::add, () -> checked.add(consumer));
+      }
+    }
+    checked.forEach(EngineConsumer::prepare);
+    ApiFailures.run(spelling, () -> outboxRuntime.startRelay(consumers));
+    checked.forEach(consumer -> attempt(consumer, consumer::start).ifPresent(postponed::add));
+    postponed.forEach(BackgroundStart::begin);
+    outboxRuntime.startWatch(this::mayUseDatabase);
   }
 
   /** Returns false while worker.jar is paused, because it then closes its connections. */
@@ -90,6 +105,7 @@ public final class EngineRuntime implements Lanekeeper {
 
   /** Runs a step of a consumer's start, and returns a retry if it may wait for the broker. */
   private Optional<BackgroundStart> attempt(EngineConsumer consumer, Runnable step) {
+    lifecycle.requireNotCancelled();
     try {
       step.run();
       return Optional.empty();
@@ -102,34 +118,49 @@ public final class EngineRuntime implements Lanekeeper {
   }
 
   @Override
-  public synchronized boolean stop() {
-    consumers.forEach(EngineConsumer::stopConnecting);
-    List<WorkerRuntime> workers =
-        consumers.stream().flatMap(consumer -> consumer.worker().stream()).toList();
-    // Signal all workers before waiting for any, so that they stop in parallel.
-    List<Deadline> deadlines = workers.stream().map(WorkerRuntime::beginStop).toList();
+  public boolean stop() {
+    // A start that does not end in time stops the rest when it does.
+    return lifecycle
+        .stop(CANCEL_TIMEOUT, this::stopAll)
+        .orElseGet(
+            () ->
+                stopWorkers(
+                    workers().stream().filter(worker -> worker.health().isStarted()).toList()));
+  }
+
+  private List<WorkerRuntime> workers() {
+    return consumers.stream().flatMap(consumer -> consumer.worker().stream()).toList();
+  }
+
+  private static boolean stopWorkers(List<WorkerRuntime> workers) {
+    workers.forEach(WorkerRuntime::beginStop); // First, so that they stop in parallel.
     boolean drained = true;
     for (WorkerRuntime worker : workers) {
       drained &= worker.stop();
     }
-    Deadline jobs = deadlineOfJobs(deadlines);
-    outboxRuntime.stop(jobs);
+    return drained;
+  }
+
+  private boolean stopAll() {
+    consumers.forEach(EngineConsumer::stopConnecting);
+    List<WorkerRuntime> workers = workers();
+    List<Deadline> deadlines = workers.stream().map(WorkerRuntime::beginStop).toList();
+    boolean drained = stopWorkers(workers);
+    outboxRuntime.stopRelay(restOf(deadlines, EmbeddedRelay.STOP_TIMEOUT));
+    Deadline jobs = Deadline.after(restOf(deadlines, MAX_JOB_WAIT), shared.time()::nanoTime);
+    outboxRuntime.stopWatch(jobs);
     shared.stop(jobs);
     return drained;
   }
 
-  /**
-   * Returns how long to wait for the periodic jobs that are still running. They get what is left of
-   * the drain timeout, but at least the time for a statement.
-   */
-  private static Deadline deadlineOfJobs(List<Deadline> workers) {
+  /** Returns what the workers have left of their drain timeout, up to a limit. */
+  private static Duration restOf(List<Deadline> workers, Duration limit) {
     long left =
         workers.stream()
             .mapToLong(deadline -> deadline.remaining().toNanos())
             .max()
             .orElse(Long.MAX_VALUE);
-    long wait = Math.max(MIN_JOB_WAIT.toNanos(), Math.min(left, MAX_JOB_WAIT.toNanos()));
-    return Deadline.after(Duration.ofNanos(wait), System::nanoTime);
+    return Duration.ofNanos(Math.max(MIN_JOB_WAIT.toNanos(), Math.min(left, limit.toNanos())));
   }
 
   @Override

@@ -17,6 +17,7 @@ import dev.lanekeeper.engine.internal.schema.Schema;
 import dev.lanekeeper.engine.internal.settings.ConsumerSettings;
 import dev.lanekeeper.engine.internal.settings.OutboxSettings;
 import dev.lanekeeper.engine.internal.telemetry.LogEvent;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -67,7 +68,7 @@ final class OutboxRuntime {
   private SqlDatabase database() {
     SqlDatabase current = database;
     if (current == null) {
-      current = context.host().database(settings);
+      current = context.database(settings);
       database = current;
     }
     return current;
@@ -143,15 +144,17 @@ final class OutboxRuntime {
                         ClientStart.ofProducer(broker, topic),
                         new OutboxSettings(settings).sendPolicy(),
                         new OutboxSettings(settings).relay(topic)),
-                System::nanoTime));
+                context::nanoTime));
     relay.ifPresent(EmbeddedRelay::start);
   }
 
-  /** Stops the watch by the deadline, and then the relay, which has its own timeout. */
-  synchronized void stop(Deadline deadline) {
+  synchronized void stopRelay(Duration limit) {
+    relay.ifPresent(running -> running.stop(limit));
+    relay = Optional.empty();
+  }
+
+  synchronized void stopWatch(Deadline deadline) {
     watch.ifPresent(running -> running.stop(deadline));
     watch = Optional.empty();
-    relay.ifPresent(EmbeddedRelay::close);
-    relay = Optional.empty();
   }
 }

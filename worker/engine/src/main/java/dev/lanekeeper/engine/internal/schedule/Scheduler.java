@@ -7,7 +7,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
@@ -25,16 +24,21 @@ public final class Scheduler implements AutoCloseable {
 
   private final Set<Job> jobs = ConcurrentHashMap.newKeySet();
   private final Deque<Runnable> due = new ConcurrentLinkedDeque<>();
-  private final ScheduledThreadPoolExecutor timer;
+  private final TimeSource time;
+  private final ScheduledExecutorService timer;
   private final ExecutorService threads;
 
   /** Starts a scheduler whose threads' names have the given prefix. */
-  public Scheduler(String prefix) {
+  public Scheduler(String prefix, TimeSource time) {
+    this.time = time;
     Threads factory = new Threads(prefix);
     this.threads = factory.onDemand("job");
-    this.timer = new ScheduledThreadPoolExecutor(1, factory.named("timer"));
-    timer.setRemoveOnCancelPolicy(true);
+    this.timer = time.newTimer(factory.named("timer"));
     var unused = timer.scheduleWithFixedDelay(this::tick, 0, TICK.toNanos(), TimeUnit.NANOSECONDS);
+  }
+
+  public TimeSource time() {
+    return time;
   }
 
   /** Returns the timer for retries and leases. Its tasks must never wait. */
@@ -90,7 +94,7 @@ public final class Scheduler implements AutoCloseable {
     private final boolean isUrgent;
     private final Supplier<Duration> interval;
     private final Runnable work;
-    private long dueAt = System.nanoTime();
+    private long dueAt = time.nanoTime();
     private boolean isRequested;
     private boolean isEnqueued;
     private @Nullable Thread runner;
@@ -102,7 +106,7 @@ public final class Scheduler implements AutoCloseable {
     }
 
     private synchronized void enqueueIfDue() {
-      if (!isEnqueued && (isRequested || System.nanoTime() - dueAt >= 0)) {
+      if (!isEnqueued && (isRequested || time.nanoTime() - dueAt >= 0)) {
         isEnqueued = true;
         if (isUrgent) {
           due.addFirst(this::run);
@@ -139,7 +143,7 @@ public final class Scheduler implements AutoCloseable {
       Thread.interrupted(); // The thread's next job was not meant.
       runner = null;
       isEnqueued = false;
-      dueAt = System.nanoTime() + delay.minus(TICK.dividedBy(2)).toNanos();
+      dueAt = time.nanoTime() + delay.minus(TICK.dividedBy(2)).toNanos();
       notifyAll();
     }
 

@@ -49,7 +49,10 @@ final class SchemaFailure {
       reason +=
           "; run the command again when long transactions have ended, or raise --lock-timeout";
     }
-    boolean unavailable = sql.getSQLState() == null || SqlFailures.isUnavailable(sql);
+    boolean unavailable =
+        sql.getSQLState() == null
+            || SqlFailures.isUnavailable(sql)
+            || dialect.environmentFailure(sql).isPresent();
     return new ProgramException(
         unavailable ? ExitCode.UNAVAILABLE : ExitCode.CONFIGURATION, reason, failure);
   }

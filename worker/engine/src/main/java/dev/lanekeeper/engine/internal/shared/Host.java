@@ -1,5 +1,6 @@
 package dev.lanekeeper.engine.internal.shared;
 
+import dev.lanekeeper.common.jdbc.SessionMark;
 import dev.lanekeeper.common.jdbc.SqlDatabase;
 import dev.lanekeeper.engine.internal.settings.ConsumerSettings;
 
@@ -12,7 +13,7 @@ public interface Host {
    * Returns a database object for one consumer. Consumers must not share one, because each installs
    * its own check in it for commits that were lost in a restore or failover.
    */
-  SqlDatabase database(ConsumerSettings settings);
+  SqlDatabase database(ConsumerSettings settings, SessionMark mark);
 
   /**
    * Returns the command-line flags that select this database, for commands that error messages

@@ -1,5 +1,7 @@
 package dev.lanekeeper.engine.internal.shared;
 
+import dev.lanekeeper.engine.internal.gate.Gate;
+import dev.lanekeeper.engine.internal.gate.Hindrance;
 import dev.lanekeeper.engine.internal.store.consumer.PendingWork.Kind;
 import java.time.Duration;
 import java.util.List;
@@ -19,9 +21,10 @@ public final class Member {
   private final AtomicLong changes = new AtomicLong();
   private final String consumerGroup;
   private final String id;
+  private final Gate gate;
   private final LongSupplier nanoTime;
   private volatile Optional<Set<Kind>> work = Optional.empty();
-  private volatile boolean isPaused;
+
   private volatile boolean isReceiving;
   private volatile boolean isCovered;
   private long lastBeat;
@@ -33,7 +36,8 @@ public final class Member {
    * @param id the id of its row in the table {@code worker}
    * @param nanoTime a monotonic clock, in nanoseconds
    */
-  public Member(String consumerGroup, String id, LongSupplier nanoTime) {
+  public Member(String consumerGroup, String id, Gate gate, LongSupplier nanoTime) {
+    this.gate = gate;
     this.consumerGroup = consumerGroup;
     this.id = id;
     this.nanoTime = nanoTime;
@@ -75,12 +79,12 @@ public final class Member {
     changes.incrementAndGet();
   }
 
-  public void setPaused(boolean paused) {
-    isPaused = paused;
+  public Gate gate() {
+    return gate;
   }
 
   boolean isPaused() {
-    return isPaused;
+    return gate.has(Hindrance.PAUSED);
   }
 
   /** Sets whether the consumer's row needs nothing but a new time each second. */

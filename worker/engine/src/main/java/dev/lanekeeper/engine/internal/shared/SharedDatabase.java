@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.LongSupplier;
 import org.jdbi.v3.core.Jdbi;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,11 +34,11 @@ public final class SharedDatabase {
   private final SharedHeartbeat heartbeat;
   private boolean wereAllPaused;
 
-  SharedDatabase(SqlDatabase database, boolean ownsPool) {
+  SharedDatabase(SqlDatabase database, boolean ownsPool, LongSupplier nanoTime) {
     this.database = database;
     this.ownsPool = ownsPool;
     this.polling = database.polling();
-    this.reserved = database.reserve();
+    this.reserved = database.reserve(nanoTime);
     this.heartbeat = new SharedHeartbeat(reserved.jdbi());
   }
 
@@ -65,10 +66,14 @@ public final class SharedDatabase {
     return polling;
   }
 
-  /** Returns whether an idle consumer does its routine work in this round. They take turns. */
-  public boolean isTurnOf(Member member, long round) {
-    return (round + members.indexOf(member)) % Math.max(1, Math.min(members.size(), MAX_TURNS))
-        == 0;
+  /**
+   * Returns whether an idle consumer does its routine work in this round. They take turns.
+   *
+   * @param minRounds the rounds from one turn to the next, however few consumers there are
+   */
+  public boolean isTurnOf(Member member, long round, int minRounds) {
+    int rounds = Math.max(minRounds, Math.min(members.size(), MAX_TURNS));
+    return (round + members.indexOf(member)) % rounds == 0;
   }
 
   private void beat() {

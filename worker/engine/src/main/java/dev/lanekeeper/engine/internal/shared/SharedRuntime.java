@@ -1,11 +1,13 @@
 package dev.lanekeeper.engine.internal.shared;
 
 import dev.lanekeeper.common.jdbc.SchemaName;
+import dev.lanekeeper.common.jdbc.SessionMark;
 import dev.lanekeeper.common.jdbc.SessionSettings;
 import dev.lanekeeper.common.jdbc.SqlDatabase;
 import dev.lanekeeper.engine.internal.process.SuspectSlot;
 import dev.lanekeeper.engine.internal.schedule.Deadline;
 import dev.lanekeeper.engine.internal.schedule.Scheduler;
+import dev.lanekeeper.engine.internal.schedule.TimeSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -24,11 +26,27 @@ public final class SharedRuntime {
 
   private record Sessions(Host host, SessionSettings settings) {}
 
-  private final SuspectSlot suspects = new SuspectSlot(System::nanoTime);
+  private final TimeSource time;
+  private final SuspectSlot suspects;
+  private final SessionMark mark = SessionMark.random();
   private final Map<Location, SharedDatabase> databases = new HashMap<>();
   private final Set<Sessions> checked = ConcurrentHashMap.newKeySet();
   private final List<Scheduler.Job> jobs = new ArrayList<>();
   private @Nullable Scheduler scheduler;
+
+  public SharedRuntime(TimeSource time) {
+    this.time = time;
+    this.suspects = new SuspectSlot(time::nanoTime);
+  }
+
+  public TimeSource time() {
+    return time;
+  }
+
+  /** Returns the mark of the sessions that this engine borrows from an application. */
+  public SessionMark mark() {
+    return mark;
+  }
 
   public SuspectSlot suspects() {
     return suspects;
@@ -36,7 +54,7 @@ public final class SharedRuntime {
 
   public synchronized Scheduler scheduler() {
     if (scheduler == null) {
-      scheduler = new Scheduler("lanekeeper-");
+      scheduler = new Scheduler("lanekeeper-", time);
     }
     return scheduler;
   }
@@ -46,7 +64,7 @@ public final class SharedRuntime {
     return databases.computeIfAbsent(
         new Location(host, own.schema()),
         location -> {
-          SharedDatabase shared = new SharedDatabase(own, host.isDedicated());
+          SharedDatabase shared = new SharedDatabase(own, host.isDedicated(), time::nanoTime);
           jobs.addAll(shared.schedule(scheduler()));
           return shared;
         });

@@ -69,4 +69,8 @@ public final class Activity {
     Long to = lastSettlement.get();
     return from == null || to == null ? Duration.ZERO : Duration.ofNanos(Math.max(0, to - from));
   }
+
+  LongSupplier clock() {
+    return nanoTime;
+  }
 }

@@ -5,6 +5,7 @@ import dev.lanekeeper.common.jdbc.SqlFailures;
 import dev.lanekeeper.common.output.CountText;
 import dev.lanekeeper.common.output.DurationText;
 import dev.lanekeeper.engine.internal.admin.BlockedQueues;
+import dev.lanekeeper.engine.internal.admin.DeadLetterWatch;
 import dev.lanekeeper.engine.internal.admin.QueueState;
 import dev.lanekeeper.engine.internal.message.ErrorText;
 import dev.lanekeeper.engine.internal.receive.Acknowledgement;
@@ -13,6 +14,7 @@ import dev.lanekeeper.engine.internal.receive.order.OrderListener;
 import dev.lanekeeper.engine.internal.store.queue.QueueKey;
 import dev.lanekeeper.engine.internal.store.queue.UnorderedMessages.Entry;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -20,6 +22,7 @@ import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.slf4j.LoggerFactory;
 
 /** Logs and counts calls to the broker, unordered deliveries and blocked queues. Thread-safe. */
 public final class BrokerEvents implements ReceiveListener, OrderListener, BlockedQueues.Listener {
@@ -219,5 +222,30 @@ public final class BrokerEvents implements ReceiveListener, OrderListener, Block
         .addKeyValue("queue", queue.name())
         .log(
             "queue {} of topic {} continues after {}", queue.name(), topic, DurationText.of(after));
+  }
+
+  /** Registers the gauge of the broker's dead letters, and returns the task that reports them. */
+  public Runnable reportDeadLetters(DeadLetterWatch watch, String consumerGroup) {
+    Metric.BROKER_DEAD_LETTERS.gauge(
+        registry,
+        ifKnown(() -> watch.count().isPresent(), () -> watch.count().orElse(0)),
+        consumerGroup,
+        topic);
+    return () -> {
+      try {
+        watch
+            .update()
+            .ifPresent(
+                found ->
+                    LogEvent.BROKER_DEAD_LETTERS
+                        .line()
+                        .log(
+                            "{}. They have used up their deliveries, and may not be applied: see ops/README.md#rocketmq-has-dead-lettered-messages",
+                            found));
+      } catch (IOException | RuntimeException unavailable) {
+        LoggerFactory.getLogger(BrokerEvents.class)
+            .debug("cannot read the dead-letter topic", unavailable);
+      }
+    };
   }
 }

@@ -16,6 +16,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,6 +27,8 @@ import org.slf4j.LoggerFactory;
 public final class ConsumerEvents implements ConsumerListener {
   private static final Logger log = LoggerFactory.getLogger(ConsumerEvents.class);
 
+  private final LongSupplier nanoTime;
+  private final String consumerGroup;
   private final String topic;
   private final OnLostCommits policy;
   private final Mode mode;
@@ -33,7 +36,7 @@ public final class ConsumerEvents implements ConsumerListener {
   private final AtomicInteger missingBrokers = new AtomicInteger();
   private volatile boolean hasLoss;
   private volatile GroupCounts counts = GroupCounts.EMPTY;
-  private volatile long countedAt = System.nanoTime();
+  private volatile long countedAt;
   private volatile long exhaustedRedrives;
   private volatile long inboxBytes;
   private volatile Duration purgeLag = Duration.ZERO;
@@ -42,7 +45,15 @@ public final class ConsumerEvents implements ConsumerListener {
   private PurgeResult purged = PurgeResult.EMPTY;
 
   /** Registers the metrics. */
-  public ConsumerEvents(MeterRegistry registry, String topic, OnLostCommits policy, Mode mode) {
+  public ConsumerEvents(
+      MeterRegistry registry,
+      String topic,
+      String consumerGroup,
+      OnLostCommits policy,
+      Mode mode,
+      LongSupplier nanoTime) {
+    this.nanoTime = nanoTime;
+    this.consumerGroup = consumerGroup;
     this.topic = topic;
     this.policy = policy;
     this.mode = mode;
@@ -70,7 +81,7 @@ public final class ConsumerEvents implements ConsumerListener {
 
   /** Updates the gauges with new counts. */
   public void counted(GroupCounts latest) {
-    countedAt = System.nanoTime();
+    countedAt = nanoTime.getAsLong();
     counts = latest;
   }
 
@@ -90,7 +101,7 @@ public final class ConsumerEvents implements ConsumerListener {
   /** Returns an age in seconds, which keeps growing while the database is unreachable. */
   private double oldestHeld() {
     double ageWhenCounted = counts.oldestHeld().toMillis() / 1e3;
-    return ageWhenCounted == 0 ? 0 : ageWhenCounted + (System.nanoTime() - countedAt) / 1e9;
+    return ageWhenCounted == 0 ? 0 : ageWhenCounted + (nanoTime.getAsLong() - countedAt) / 1e9;
   }
 
   /** Counts the rows that one batch has deleted, and logs the start and the end of a purge. */
@@ -192,7 +203,7 @@ public final class ConsumerEvents implements ConsumerListener {
         .log(
             "{}. {}. The consumer group is paused; {}",
             loss.description(),
-            loss.cause().explanation(),
+            loss.cause().explanation() + deadLetterHint(loss),
             policy.rewinds(loss.cause(), mode) && loss.cause() != LossCause.EXPIRED
                 ? "the workers will rewind it and continue"
                 : loss.remedy());
@@ -253,5 +264,12 @@ public final class ConsumerEvents implements ConsumerListener {
     LogEvent.REWIND_FAILED
         .line()
         .log("cannot rewind, so the consumer group stays paused; retrying: {}", cause.getMessage());
+  }
+
+  /** Messages that the proxy has dead-lettered leave the same gap as moved offsets. */
+  private String deadLetterHint(CommitLoss loss) {
+    return mode.countsDeliveries() && !loss.cause().isCertain()
+        ? ". They may also have used up their deliveries; look for them in %DLQ%" + consumerGroup
+        : "";
   }
 }

@@ -4,9 +4,11 @@ import dev.lanekeeper.common.settings.Passwords;
 import dev.lanekeeper.engine.internal.message.ErrorText;
 import dev.lanekeeper.engine.internal.operate.ErrorPattern;
 import dev.lanekeeper.engine.internal.process.FailureRun;
+import dev.lanekeeper.engine.internal.process.OnExhausted;
+import dev.lanekeeper.engine.internal.process.Processing;
+import dev.lanekeeper.engine.internal.process.effect.OnUnknownEffect;
 import dev.lanekeeper.engine.internal.store.GroupKey;
 import dev.lanekeeper.engine.internal.store.consumer.Condition;
-import io.micrometer.core.instrument.MeterRegistry;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -21,13 +23,14 @@ public final class FailureReport {
   private final FailureRun run;
   private final Health health;
   private final String host;
+  private final String remedy;
   private volatile Optional<String> error = Optional.empty();
 
-  public FailureReport(FailureRun run, Health health, String host, MeterRegistry registry) {
+  public FailureReport(FailureRun run, Health health, String host, Processing.Rules rules) {
     this.run = run;
     this.health = health;
     this.host = host;
-    Metric.FAILING.gauge(registry, () -> error.isPresent() ? 1 : 0);
+    this.remedy = remedy(rules.onExhausted(), rules.onUnknownEffect());
   }
 
   /** Reports that the worker has begun or ceased to fail. */
@@ -39,8 +42,8 @@ public final class FailureReport {
               LogEvent.FAILING_BEGAN
                   .line()
                   .log(
-                      "every message fails in this worker. If its release is new, roll it back; the groups then"
-                          + " continue by themselves. Most common error: {}",
+                      "every message fails in this worker. If its release is new, roll it back; {}. Most common error: {}",
+                      remedy,
                       text));
     } else if (!run.isFailing() && error.isPresent()) {
       error = Optional.empty();
@@ -50,6 +53,17 @@ public final class FailureReport {
   }
 
   /** Returns an example rather than the pattern, which would hide the name of a missing column. */
+  /** Says how the failed messages continue after a rollback. */
+  static String remedy(OnExhausted onExhausted, OnUnknownEffect onUnknownEffect) {
+    if (onExhausted != OnExhausted.PARK) {
+      return "then apply the dead letters with 'dead-letters replay'";
+    }
+    return "the groups then continue by themselves"
+        + (onUnknownEffect == OnUnknownEffect.AGAIN
+            ? ""
+            : ", unless a call may not be repeated: those need 'effects resolve' and 'groups redrive'");
+  }
+
   private static Optional<String> mostCommon(Map<GroupKey, String> errors) {
     return errors.entrySet().stream()
         .collect(Collectors.groupingBy(it -> ErrorPattern.of(it.getValue(), it.getKey().name())))

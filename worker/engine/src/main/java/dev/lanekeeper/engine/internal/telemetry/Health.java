@@ -1,11 +1,12 @@
 package dev.lanekeeper.engine.internal.telemetry;
 
 import dev.lanekeeper.api.internal.JsonTrees;
+import dev.lanekeeper.engine.internal.gate.Gate;
+import dev.lanekeeper.engine.internal.gate.GateState;
+import dev.lanekeeper.engine.internal.gate.Hindrance;
 import java.time.Duration;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -17,59 +18,17 @@ import tools.jackson.databind.node.ObjectNode;
 public final class Health {
   private static final Duration LIVENESS_TIMEOUT = Duration.ofMinutes(1);
 
-  /** The stages of a worker's life, in order. */
-  public enum Stage {
-    STARTING,
-    RECEIVING,
-    STOPPING
-  }
-
-  private final BooleanSupplier paused;
-  private final BooleanSupplier processingOutage;
-  private final BooleanSupplier receiveOutage;
+  private final Gate gate;
   private final LongSupplier nanoTime;
   private final AtomicLong lastBeat;
-  private volatile boolean started;
+
   private volatile boolean needsRestart;
   private volatile Optional<String> failure = Optional.empty();
-  private volatile boolean hasOnlyFailed;
-  private volatile Stage stage = Stage.STARTING;
 
-  /**
-   * Creates the health state of a starting worker.
-   *
-   * @param paused whether an operator has paused the consumer group
-   * @param processingOutage whether the database or a handler's dependency is down; false during a
-   *     pause
-   * @param receiveOutage whether the broker is down; false during a pause
-   * @param nanoTime a monotonic clock, in nanoseconds
-   */
-  public Health(
-      BooleanSupplier paused,
-      BooleanSupplier processingOutage,
-      BooleanSupplier receiveOutage,
-      LongSupplier nanoTime) {
-    this.paused = paused;
-    this.processingOutage = processingOutage;
-    this.receiveOutage = receiveOutage;
+  public Health(Gate gate, LongSupplier nanoTime) {
+    this.gate = gate;
     this.nanoTime = nanoTime;
     this.lastBeat = new AtomicLong(nanoTime.getAsLong());
-  }
-
-  /**
-   * Records that receiving has started. Does not change the stage of a worker that is already
-   * stopping.
-   */
-  public synchronized void receiving() {
-    started = true;
-    beat();
-    if (stage == Stage.STARTING) {
-      stage = Stage.RECEIVING;
-    }
-  }
-
-  public synchronized void stopping() {
-    stage = Stage.STOPPING;
   }
 
   /**
@@ -80,22 +39,8 @@ public final class Health {
     lastBeat.set(nanoTime.getAsLong());
   }
 
-  /** Returns whether the worker accepts new messages. */
-  public boolean isTakingMessages() {
-    return stage == Stage.RECEIVING && !isOutage() && !paused.getAsBoolean();
-  }
-
-  /**
-   * Returns whether the worker is ready. A paused worker counts as ready, so that rolling updates
-   * can proceed. A failing worker that has never applied a message does not, so that they stop.
-   */
   public boolean isReady() {
-    return isAvailable() && !hasOnlyFailed;
-  }
-
-  /** Returns whether the worker runs without an outage, whatever its handler does. */
-  public boolean isAvailable() {
-    return stage == Stage.RECEIVING && !isOutage();
+    return gate.state().isReady();
   }
 
   /**
@@ -105,12 +50,19 @@ public final class Health {
    */
   void setFailure(Optional<String> error, boolean hasEverApplied) {
     failure = error;
-    hasOnlyFailed = error.isPresent() && !hasEverApplied;
+    gate.set(Hindrance.FAILING, error.isPresent());
+    gate.set(Hindrance.FAILING_SINCE_START, error.isPresent() && !hasEverApplied);
   }
 
   /** Returns whether receiving has ever started. */
   public boolean isStarted() {
-    return started;
+    return !gate.has(Hindrance.STARTING);
+  }
+
+  /** Returns whether the worker accepts new messages. */
+  public boolean isTakingMessages() {
+    GateState state = gate.state();
+    return state.isRunning() && !state.reportsOutage() && !state.isPaused();
   }
 
   /** Records whether the number of stuck handler threads requires a restart of the worker. */
@@ -123,35 +75,34 @@ public final class Health {
    * startup and shutdown, which have their own timeouts.
    */
   public boolean isAlive() {
-    return stage != Stage.RECEIVING
+    return !gate.state().isRunning()
         || (!needsRestart && nanoTime.getAsLong() - lastBeat.get() < LIVENESS_TIMEOUT.toNanos());
   }
 
-  private String status() {
-    if (stage != Stage.RECEIVING) {
-      return stage.name().toLowerCase(Locale.ROOT);
+  private static String status(GateState state) {
+    if (!state.isRunning()) {
+      return state.has(Hindrance.STOPPING) ? "stopping" : "starting";
     }
-    if (paused.getAsBoolean()) {
+    if (state.isPaused()) {
       return "paused";
     }
-    return isOutage() ? "outage" : failure.isPresent() ? "failing" : "receiving";
-  }
-
-  private boolean isOutage() {
-    return processingOutage.getAsBoolean() || receiveOutage.getAsBoolean();
+    return state.reportsOutage()
+        ? "outage"
+        : state.has(Hindrance.FAILING) ? "failing" : "receiving";
   }
 
   /** Returns the details of the state as JSON. */
   public String json() {
+    GateState state = gate.state();
     ObjectNode detail = JsonNodeFactory.instance.objectNode();
-    detail.put("status", status());
+    detail.put("status", status(state));
     detail.put("alive", isAlive());
     detail.put("started", isStarted());
-    detail.put("ready", isReady());
+    detail.put("ready", state.isReady());
     failure.ifPresent(error -> detail.put("error", error));
     ObjectNode outages = detail.putObject("outages");
-    outages.put("settling", processingOutage.getAsBoolean());
-    outages.put("receiving", receiveOutage.getAsBoolean());
+    outages.put("settling", state.reports(Hindrance.PROCESSING_OUTAGE));
+    outages.put("receiving", state.reports(Hindrance.BROKER_OUTAGE));
     detail.put(
         "seconds_since_beat",
         Duration.ofNanos(nanoTime.getAsLong() - lastBeat.get()).toMillis() / 1000.0);

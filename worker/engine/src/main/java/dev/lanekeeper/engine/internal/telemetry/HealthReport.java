@@ -1,6 +1,8 @@
 package dev.lanekeeper.engine.internal.telemetry;
 
 import dev.lanekeeper.engine.internal.admin.BacklogWatch;
+import dev.lanekeeper.engine.internal.gate.Gate;
+import dev.lanekeeper.engine.internal.gate.Hindrance;
 import dev.lanekeeper.engine.internal.message.RawMessage;
 import dev.lanekeeper.engine.internal.process.HandlerWatchdog;
 import dev.lanekeeper.engine.internal.process.failure.CircuitBreaker;
@@ -11,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -21,7 +22,7 @@ import java.util.function.Supplier;
 public record HealthReport(
     OutageLog outages,
     FailureReport failures,
-    BooleanSupplier isPaused,
+    Gate gate,
     BrokerWatch brokers,
     Optional<BacklogWatch> backlog,
     HandlerWatchdog handlers,
@@ -34,7 +35,7 @@ public record HealthReport(
     List<String> missing = brokers.missing();
     // Report no outages while the consumer group is paused, because the broker or a service may be
     // down on purpose.
-    if (!isPaused.getAsBoolean()) {
+    if (!gate.has(Hindrance.PAUSED)) {
       for (CircuitBreaker.Side side : CircuitBreaker.Side.values()) {
         outages.cause(side).map(cause -> outage(side, cause)).ifPresent(conditions::add);
       }

@@ -108,6 +108,8 @@ public enum LogEvent {
       Level.ERROR, "an unordered delivery cannot be stored yet; at most once a minute"),
   ORDER_LOST(
       Level.ERROR, "the order of `queue` cannot be restored, so the consumer group is paused"),
+  BROKER_DEAD_LETTERS(
+      Level.ERROR, "RocketMQ has moved messages to `%DLQ%GROUP`, where no worker reads them"),
   BROKER_MISSING(Level.ERROR, "`broker` has served the topic before, and has left its route"),
   BROKER_RETURNED(Level.INFO, "the missing `broker` serves the topic again"),
   BROKER_RETIRED(Level.INFO, "an operator has retired the missing `broker`"),

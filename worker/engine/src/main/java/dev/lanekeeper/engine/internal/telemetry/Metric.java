@@ -107,6 +107,12 @@ public enum Metric {
       "with `--name-server`: the part of the backlog that is in the retry topic",
       "consumer_group",
       "topic"),
+  BROKER_DEAD_LETTERS(
+      Type.GAUGE,
+      "broker.dead.letters",
+      "with `--name-server`: messages that RocketMQ has moved to `%DLQ%GROUP`",
+      "consumer_group",
+      "topic"),
   BACKLOG_OLDEST(
       Type.SECONDS,
       "backlog.oldest",

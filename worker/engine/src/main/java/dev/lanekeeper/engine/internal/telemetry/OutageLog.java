@@ -42,8 +42,7 @@ public final class OutageLog implements CircuitBreaker.Listener {
       case SETTLING ->
           String.format(
               Locale.ROOT,
-              "no message could be settled for %s; receiving pauses, messages return to the"
-                  + " broker, and no attempt is counted",
+              "no message could be settled for %s; the messages wait, and no attempt is counted",
               DurationText.of(failing));
       case RECEIVING ->
           String.format(

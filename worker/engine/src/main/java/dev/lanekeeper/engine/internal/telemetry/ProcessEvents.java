@@ -11,6 +11,7 @@ import dev.lanekeeper.engine.internal.process.ProcessListener;
 import dev.lanekeeper.engine.internal.process.Processing;
 import dev.lanekeeper.engine.internal.process.effect.EffectOutcome;
 import dev.lanekeeper.engine.internal.process.failure.FailureClassifier;
+import dev.lanekeeper.engine.internal.schedule.TimeSource;
 import dev.lanekeeper.engine.internal.store.GroupKey;
 import dev.lanekeeper.engine.internal.store.consumer.ConsumerNames;
 import dev.lanekeeper.engine.internal.store.group.GroupState;
@@ -68,13 +69,13 @@ public final class ProcessEvents implements ProcessListener {
   private final AtomicBoolean loggedUngrouped = new AtomicBoolean();
   private final AtomicBoolean loggedGroupedByQueue = new AtomicBoolean();
   private final AtomicBoolean loggedMixedGroups = new AtomicBoolean();
-  private final LogThrottle staleLimiter = new LogThrottle(System::nanoTime);
-  private final LogThrottle reorderedLimiter = new LogThrottle(System::nanoTime);
-  private final LogThrottle resentLimiter = new LogThrottle(System::nanoTime);
-  private final LogThrottle differingLimiter = new LogThrottle(System::nanoTime);
-  private final LogThrottle connectionLostLimiter = new LogThrottle(System::nanoTime);
-  private final LogThrottle lockWaitLimiter = new LogThrottle(System::nanoTime);
-  private final LogThrottle refusalLimiter = new LogThrottle(System::nanoTime);
+  private final LogThrottle staleLimiter;
+  private final LogThrottle reorderedLimiter;
+  private final LogThrottle resentLimiter;
+  private final LogThrottle differingLimiter;
+  private final LogThrottle connectionLostLimiter;
+  private final LogThrottle lockWaitLimiter;
+  private final LogThrottle refusalLimiter;
   private final Set<GroupKey> loggedFullGroups = ConcurrentHashMap.newKeySet();
   private volatile boolean hasAppliedByQueue;
   private volatile boolean hasAppliedByGroup;
@@ -89,6 +90,13 @@ public final class ProcessEvents implements ProcessListener {
       MeterRegistry registry, UnaryOperator<String> settingNames, Activity activity) {
     this.settingNames = settingNames;
     this.activity = activity;
+    this.staleLimiter = new LogThrottle(activity.clock());
+    this.reorderedLimiter = new LogThrottle(activity.clock());
+    this.resentLimiter = new LogThrottle(activity.clock());
+    this.differingLimiter = new LogThrottle(activity.clock());
+    this.connectionLostLimiter = new LogThrottle(activity.clock());
+    this.lockWaitLimiter = new LogThrottle(activity.clock());
+    this.refusalLimiter = new LogThrottle(activity.clock());
     this.counters =
         Counters.of(
             registry,
@@ -118,7 +126,9 @@ public final class ProcessEvents implements ProcessListener {
   /** Returns an instance that only logs, for a command that runs a handler. */
   public static ProcessEvents withoutMetrics() {
     return new ProcessEvents(
-        new CompositeMeterRegistry(), UnaryOperator.identity(), new Activity(System::nanoTime));
+        new CompositeMeterRegistry(),
+        UnaryOperator.identity(),
+        new Activity(TimeSource.SYSTEM::nanoTime));
   }
 
   /** Registers the gauges of lanes, deferred messages and hanging handlers. */

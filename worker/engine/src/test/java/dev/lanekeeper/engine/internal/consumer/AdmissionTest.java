@@ -122,7 +122,7 @@ class AdmissionTest {
   private boolean receivesAtOnce(String topic, Rule changed) {
     TestHeartbeat worker = start(topic, changed, "key");
     worker.heartbeat.end();
-    return worker.admission.mayReceive();
+    return worker.gate.state().receives();
   }
 
   private TestHeartbeat start(String topic, Rule rule, String value) {
@@ -140,7 +140,7 @@ class AdmissionTest {
   }
 
   private static Stream<Boolean> admitted(TestHeartbeat... workers) {
-    return Stream.of(workers).map(worker -> worker.admission.isAdmitted());
+    return Stream.of(workers).map(worker -> worker.gate.state().processes());
   }
 
   private Condition headline() {

@@ -142,17 +142,17 @@ class HeartbeatTest {
         new TestHeartbeat(database.jdbi(), "orders", ConsumerRules.DEFAULT.with(Rule.TAGS, "paid"));
 
     changed.beatSteadily(5);
-    assertThat(changed.admission.isAdmitted()).isFalse();
+    assertThat(changed.gate.state().processes()).isFalse();
     changed.beatSteadily(5);
     changed.beatSteadily(1);
 
     assertThat(changed.peers.gone()).containsExactly(silent.id);
-    assertThat(changed.admission.isAdmitted()).isTrue();
+    assertThat(changed.gate.state().processes()).isTrue();
     assertThat(TestDatabases.query(database.jdbi(), "select owner from deferred_claim")).isEmpty();
     silent.beat();
     changed.peers.check(changed.disconnected::contains);
     assertThat(changed.peers.gone()).isEmpty();
-    assertThat(silent.admission.isAdmitted()).isFalse();
+    assertThat(silent.gate.state().processes()).isFalse();
   }
 
   /** The second check reports the return. No change of a row triggers it after a short freeze. */

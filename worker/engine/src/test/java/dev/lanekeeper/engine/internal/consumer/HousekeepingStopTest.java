@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.engine.internal.gate.Gate;
 import dev.lanekeeper.engine.internal.process.OnExhausted;
 import dev.lanekeeper.engine.internal.process.Outcome;
 import dev.lanekeeper.engine.internal.process.failure.CircuitBreaker;
 import dev.lanekeeper.engine.internal.schedule.Scheduler;
+import dev.lanekeeper.engine.internal.schedule.TimeSource;
 import dev.lanekeeper.engine.internal.store.group.FirstSequence;
 import dev.lanekeeper.engine.internal.telemetry.OutageLog;
 import dev.lanekeeper.testing.ProcessingFixture;
@@ -31,12 +33,13 @@ class HousekeepingStopTest {
   private final AtomicBoolean stopping = new AtomicBoolean();
   private final ProcessingFixture fixture =
       new ProcessingFixture(DatabaseProduct.H2, OnExhausted.PARK, FirstSequence.ONE);
-  @AutoClose private final Scheduler scheduler = new Scheduler("");
+  @AutoClose private final Scheduler scheduler = new Scheduler("", TimeSource.SYSTEM);
   private final Housekeeping last =
       new Housekeeping(
           scheduler,
-          () -> false,
-          new CircuitBreaker(CircuitBreaker.Side.SETTLING, LONG, System::nanoTime, new OutageLog()),
+          new Gate(),
+          new CircuitBreaker(
+              CircuitBreaker.Side.SETTLING, new Gate(), LONG, System::nanoTime, new OutageLog()),
           error -> {});
   private final CountDownLatch running = new CountDownLatch(1);
   private final CountDownLatch goOn = new CountDownLatch(1);

@@ -2,8 +2,11 @@ package dev.lanekeeper.engine.internal.consumer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lanekeeper.engine.internal.gate.Gate;
+import dev.lanekeeper.engine.internal.gate.Hindrance;
 import dev.lanekeeper.engine.internal.process.failure.CircuitBreaker;
 import dev.lanekeeper.engine.internal.schedule.Scheduler;
+import dev.lanekeeper.engine.internal.schedule.TimeSource;
 import dev.lanekeeper.engine.internal.telemetry.OutageLog;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -23,16 +26,15 @@ class HousekeepingTest {
   private long now;
   private boolean databaseAway;
   private int rounds;
+  private final Gate gate = new Gate();
   private final CircuitBreaker outage =
       new CircuitBreaker(
-          CircuitBreaker.Side.SETTLING, Duration.ofSeconds(10), () -> now, new OutageLog());
-  @AutoClose private final Scheduler scheduler = new Scheduler("");
-  private final Housekeeping housekeeping =
-      new Housekeeping(scheduler, () -> this.isPaused, outage, fatal::add);
+          CircuitBreaker.Side.SETTLING, gate, Duration.ofSeconds(10), () -> now, new OutageLog());
+  @AutoClose private final Scheduler scheduler = new Scheduler("", TimeSource.SYSTEM);
+  private final Housekeeping housekeeping = new Housekeeping(scheduler, gate, outage, fatal::add);
   private final Runnable maintenance =
       housekeeping.add(Task.background("things", Duration.ZERO, this::work));
   private final CountDownLatch never = new CountDownLatch(1);
-  private volatile boolean isPaused;
 
   private String state = "08006";
 
@@ -61,6 +63,7 @@ class HousekeepingTest {
     databaseAway = true;
     runFor(14);
     assertThat(outage.isOpen()).isTrue();
+    gate.set(Hindrance.AWAITING_TRIAL, true);
     int before = rounds;
     runFor(60);
     assertThat(rounds).isEqualTo(before);
@@ -94,7 +97,7 @@ class HousekeepingTest {
   @Test
   void pauseSuspendsOnlyOrdinaryTasks() {
     List<String> runs = new ArrayList<>();
-    isPaused = true;
+    gate.set(Hindrance.PAUSED, true);
 
     Stream.of(
             Task.urgent("a", Duration.ZERO, () -> runs.add("ordinary")),
@@ -112,7 +115,7 @@ class HousekeepingTest {
         List.of(Task.background("slow", Duration.ZERO, started::countDown, this::block)));
     assertThat(started.await(30, TimeUnit.SECONDS)).isTrue();
 
-    isPaused = true;
+    gate.set(Hindrance.PAUSED, true);
 
     assertThat(housekeeping.runningInPause()).isEqualTo(1);
     housekeeping.stop(Duration.ZERO);

@@ -6,9 +6,12 @@ import static dev.lanekeeper.testing.ProcessingFixture.CONSUMER_GROUP;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.engine.internal.gate.Gate;
+import dev.lanekeeper.engine.internal.gate.Hindrance;
 import dev.lanekeeper.engine.internal.process.OnExhausted;
 import dev.lanekeeper.engine.internal.process.failure.CircuitBreaker;
 import dev.lanekeeper.engine.internal.schedule.Scheduler;
+import dev.lanekeeper.engine.internal.schedule.TimeSource;
 import dev.lanekeeper.engine.internal.store.group.FirstSequence;
 import dev.lanekeeper.engine.internal.store.retention.Purge;
 import dev.lanekeeper.engine.internal.store.retention.Retention;
@@ -34,19 +37,22 @@ class PurgeTaskTest {
   private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
   private final List<Throwable> fatal = new ArrayList<>();
   private long now;
+  private final Gate gate = new Gate();
   private final CircuitBreaker outage =
-      new CircuitBreaker(CircuitBreaker.Side.SETTLING, Duration.ZERO, () -> now, new OutageLog());
+      new CircuitBreaker(
+          CircuitBreaker.Side.SETTLING, new Gate(), Duration.ZERO, () -> now, new OutageLog());
   private final Purge purge =
       new Purge(
           fixture.database().jdbi(),
           CONSUMER_GROUP,
           "this",
           new Retention(DAY, DAY, Optional.empty()),
-          TestParts.SERIAL);
-  @AutoClose private final Scheduler scheduler = new Scheduler("");
+          TestParts.SERIAL,
+          System::nanoTime);
+  @AutoClose private final Scheduler scheduler = new Scheduler("", TimeSource.SYSTEM);
   private final List<Runnable> tasks =
       Cleanup.purging(purge, TestEvents.consumer(registry), () -> () -> true).stream()
-          .map(new Housekeeping(scheduler, () -> false, outage, fatal::add)::add)
+          .map(new Housekeeping(scheduler, gate, outage, fatal::add)::add)
           .toList();
 
   @AfterEach
@@ -74,11 +80,11 @@ class PurgeTaskTest {
   void purgeIsPostponedUntilAnOutageEnds() {
     fixture.process(sequenced("A", 1));
     execute("update inbox set settled_at = timestamp '2020-01-01 00:00:00'");
-    outage.failed(new IllegalStateException("away"));
+    gate.set(Hindrance.AWAITING_TRIAL, true);
     runOften();
     assertThat(count("lanekeeper.inbox.purged")).isZero();
 
-    outage.succeeded();
+    gate.set(Hindrance.AWAITING_TRIAL, false);
     now += Duration.ofMinutes(1).toNanos();
     runOften();
     assertThat(count("lanekeeper.inbox.purged")).isEqualTo(1);

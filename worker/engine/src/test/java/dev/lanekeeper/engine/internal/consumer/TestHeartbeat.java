@@ -1,5 +1,6 @@
 package dev.lanekeeper.engine.internal.consumer;
 
+import dev.lanekeeper.engine.internal.gate.Gate;
 import dev.lanekeeper.engine.internal.shared.Member;
 import dev.lanekeeper.engine.internal.store.consumer.Admission;
 import dev.lanekeeper.engine.internal.store.consumer.Condition;
@@ -21,6 +22,7 @@ final class TestHeartbeat implements ConsumerListener {
 
   final String id = UUID.randomUUID().toString();
   final Set<String> disconnected = new HashSet<>();
+  final Gate gate = new Gate();
   final Member member;
   final Heartbeat heartbeat;
   final PeerWatch peers;
@@ -36,8 +38,8 @@ final class TestHeartbeat implements ConsumerListener {
         new WorkerRow.Identity("shop", topic, "host", 17, "1.0", "simple", List.of());
     admission =
         new Admission(
-            identity, rules, UnaryOperator.identity(), () -> events.add("admitted"), this);
-    member = new Member("shop", id, () -> now);
+            identity, rules, UnaryOperator.identity(), () -> events.add("admitted"), this, gate);
+    member = new Member("shop", id, gate, () -> now);
     heartbeat = new Heartbeat(jdbi, jdbi, member, identity, admission);
     peers = new PeerWatch(jdbi, member, heartbeat, Duration.ofMinutes(5), () -> now);
   }

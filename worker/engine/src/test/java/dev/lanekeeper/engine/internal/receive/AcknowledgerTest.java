@@ -107,7 +107,7 @@ class AcknowledgerTest {
 
   @Test
   void handedBackMessageBecomesVisibleImmediately() throws InterruptedException {
-    acknowledger.handBack(List.of(delivery));
+    acknowledger.handBack(List.of(delivery), DeliveryBudget.MIN_DELAY);
     timer.advance(LEASE_DURATION);
 
     assertThat(consumer.calls()).containsExactly("change handle-0 PT0.01S");
@@ -117,7 +117,7 @@ class AcknowledgerTest {
   @Test
   void messageWhoseLeaseIsLostIsNotHandedBack() throws InterruptedException {
     timer.advanceWithoutRunningTasks(LEASE_DURATION);
-    acknowledger.handBack(List.of(delivery));
+    acknowledger.handBack(List.of(delivery), DeliveryBudget.MIN_DELAY);
 
     assertThat(consumer.calls()).isEmpty();
     assertThat(registry.get("lanekeeper.handed.back").counter().count()).isZero();

@@ -2,6 +2,7 @@ package dev.lanekeeper.engine.internal.receive;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lanekeeper.engine.internal.gate.Gate;
 import dev.lanekeeper.engine.internal.process.failure.CircuitBreaker;
 import dev.lanekeeper.testing.ProcessingFixture;
 import java.time.Duration;
@@ -17,6 +18,7 @@ class CircuitBreakerTest {
   private final CircuitBreaker breaker =
       new CircuitBreaker(
           CircuitBreaker.Side.SETTLING,
+          new Gate(),
           THRESHOLD,
           () -> now,
           new CircuitBreaker.Listener() {

@@ -25,7 +25,7 @@ class ClientWatchdogTest {
 
   @Test
   void pauseDoesNotCountAsSilence() {
-    ReceiveSwitch receiving = new ReceiveSwitch(watchdog);
+    ReceiveSwitch receiving = new ReceiveSwitch(watchdog, new ManualTimer());
     watchdog.receiveStarted();
     receiving.pause();
     assertThat(watchdog.silentFor()).isZero();

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.engine.internal.gate.Gate;
+import dev.lanekeeper.engine.internal.gate.Hindrance;
 import dev.lanekeeper.engine.internal.lane.DeliveredMessage;
 import dev.lanekeeper.engine.internal.lane.LaneScheduler;
 import dev.lanekeeper.engine.internal.process.OnExhausted;
@@ -25,9 +27,9 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class RecoveryTest {
@@ -49,24 +51,24 @@ class RecoveryTest {
           fatal::add);
   private final FakeReceiver receiver = new FakeReceiver();
   private long now;
-  private final AtomicBoolean paused = new AtomicBoolean();
+  private final Gate gate = new Gate();
+  private boolean keepsMessages;
   private boolean databaseDown;
   private int probes;
   private boolean anotherWorkerApplies;
   private final CircuitBreaker settling =
       new CircuitBreaker(
-          CircuitBreaker.Side.SETTLING, Duration.ofSeconds(10), () -> now, new OutageLog());
+          CircuitBreaker.Side.SETTLING, gate, Duration.ofSeconds(10), () -> now, new OutageLog());
   private final Recovery recovery =
       new Recovery(
+          gate,
           settling,
-          receiver,
-          lanes,
-          paused::get,
-          () -> true,
+          () -> keepsMessages,
+          () -> lanes.busy() > 0,
           this::probe,
           time -> anotherWorkerApplies,
-          () -> now,
-          fatal::add);
+          () -> now);
+  private final GateKeeper keeper = new GateKeeper(gate, receiver, lanes, fatal::add, () -> now);
 
   /** A receiver without a broker that records whether it is paused. */
   private static final class FakeReceiver implements Receiver {
@@ -97,6 +99,11 @@ class RecoveryTest {
     public boolean close(Duration work, Duration disconnectTimeout) {
       return true;
     }
+  }
+
+  @BeforeEach
+  void start() {
+    keeper.start();
   }
 
   @AfterEach
@@ -130,8 +137,8 @@ class RecoveryTest {
 
   @Test
   void operatorPauseStopsReceivingUntilResumed() throws Exception {
-    paused.set(true);
-    recovery.run();
+    gate.set(Hindrance.PAUSED, true);
+    step();
     assertThat(receiver.open).isFalse();
     databaseDown = true;
     runFor(Duration.ofMinutes(5));
@@ -139,7 +146,7 @@ class RecoveryTest {
     assertThat(process()).isInstanceOf(Outcome.Unprocessed.class);
 
     databaseDown = false;
-    paused.set(false);
+    gate.set(Hindrance.PAUSED, false);
     runFor(Duration.ofMillis(200));
     assertThat(receiver.open).isTrue();
     assertThat(process()).isInstanceOf(Outcome.Applied.class);
@@ -147,11 +154,11 @@ class RecoveryTest {
 
   @Test
   void pauseThatEndsDuringTheStartEndsForTheLanesToo() throws Exception {
-    paused.set(true);
-    recovery.start();
+    gate.set(Hindrance.PAUSED, true);
+    keeper.start();
     assertThat(process()).isInstanceOf(Outcome.Unprocessed.class);
 
-    paused.set(false);
+    gate.set(Hindrance.PAUSED, false);
     runFor(Duration.ofMillis(200));
 
     assertThat(receiver.open).isTrue();
@@ -177,9 +184,21 @@ class RecoveryTest {
       runFor(Duration.ofSeconds(15), () -> receiver.open);
       assertThat(receiver.open).isTrue();
       settling.failed(new IllegalStateException("the service downstream is away"));
-      recovery.run();
+      step();
       assertThat(receiver.open).isFalse();
       assertThat(settling.isOpen()).isTrue();
+    }
+  }
+
+  @Test
+  void messagesWithoutSpareDeliveriesAreKeptUntilOneSucceeds() {
+    keepsMessages = true;
+    openBreaker();
+    for (int retry = 0; retry < 20; retry++) {
+      runFor(Duration.ofSeconds(30), lanes::isHalted);
+      assertThat(lanes.isHalted()).isFalse();
+      assertThat(settling.isOpen()).isTrue();
+      settling.failed(new IllegalStateException("away"));
     }
   }
 
@@ -197,7 +216,7 @@ class RecoveryTest {
     databaseDown = true;
     openBreaker();
     settling.succeeded();
-    recovery.run();
+    step();
     assertThat(probes).isEqualTo(1);
     runFor(Duration.ofMillis(400)); // The second pause is 500 ms at least.
     assertThat(probes).isEqualTo(1);
@@ -275,12 +294,12 @@ class RecoveryTest {
   @Test
   void periodicTasksTakePartInTheTrial() {
     openBreaker();
-    assertThat(settling.suspendsWork()).isTrue();
+    assertThat(gate.state().maintains()).isFalse();
 
     runFor(Duration.ofSeconds(15), () -> receiver.open);
 
     assertThat(settling.isOpen()).isTrue();
-    assertThat(settling.suspendsWork()).isFalse();
+    assertThat(gate.state().maintains()).isTrue();
   }
 
   /** Returns the number of seconds for which two groups have failed. */
@@ -293,7 +312,7 @@ class RecoveryTest {
               group ->
                   settling.serviceFailed(
                       ProcessingFixture.key(group), new IllegalStateException("down")));
-      recovery.run();
+      step();
     }
     assertThat(receiver.open).isFalse();
     return seconds;
@@ -302,6 +321,11 @@ class RecoveryTest {
   private Outcome process() throws Exception {
     return TestParts.submit(lanes, new DeliveredMessage(sequenced("A", 1), () -> true))
         .get(30, TimeUnit.SECONDS);
+  }
+
+  private void step() {
+    recovery.run();
+    keeper.run();
   }
 
   private void probe() {
@@ -316,7 +340,7 @@ class RecoveryTest {
       settling.failed(new IllegalStateException("away"));
       now += Duration.ofSeconds(10).toNanos();
     }
-    recovery.run();
+    step();
     assertThat(settling.isOpen()).isTrue();
   }
 
@@ -328,7 +352,7 @@ class RecoveryTest {
     long end = now + duration.toNanos();
     while (now < end && !stopCondition.getAsBoolean()) {
       now += Duration.ofMillis(100).toNanos();
-      recovery.run();
+      step();
     }
   }
 }

@@ -4,6 +4,7 @@ import dev.lanekeeper.common.Listeners;
 import dev.lanekeeper.common.broker.ClientStart;
 import dev.lanekeeper.common.broker.Endpoints;
 import dev.lanekeeper.engine.internal.fault.FaultPoints;
+import dev.lanekeeper.engine.internal.gate.Gate;
 import dev.lanekeeper.engine.internal.lane.LaneScheduler;
 import dev.lanekeeper.engine.internal.process.failure.CircuitBreaker;
 import dev.lanekeeper.engine.internal.telemetry.OutageLog;
@@ -26,7 +27,8 @@ final class ScriptedReceiver {
 
   static ReceiveEvents events(Listeners<ReceiveListener> listeners) {
     return new ReceiveEvents(
-        new CircuitBreaker(CircuitBreaker.Side.RECEIVING, LEASE, System::nanoTime, new OutageLog()),
+        new CircuitBreaker(
+            CircuitBreaker.Side.RECEIVING, new Gate(), LEASE, System::nanoTime, new OutageLog()),
         new IdleTimer(LEASE, System::nanoTime),
         FaultPoints.NONE,
         listeners);

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class SchedulerTest {
   private static final Duration INTERVAL = Duration.ofMillis(100);
 
-  @AutoClose private final Scheduler scheduler = new Scheduler("test");
+  @AutoClose private final Scheduler scheduler = new Scheduler("test", TimeSource.SYSTEM);
   private final AtomicInteger runs = new AtomicInteger();
 
   @Test

@@ -2,13 +2,16 @@ package dev.lanekeeper.engine.internal.telemetry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lanekeeper.engine.internal.gate.Gate;
+import dev.lanekeeper.engine.internal.gate.Hindrance;
 import org.junit.jupiter.api.Test;
 
 class HealthTest {
   @Test
   void workerThatHasLostItsThreadsIsNotAlive() {
-    Health health = new Health(() -> false, () -> false, () -> false, () -> 0);
-    health.receiving();
+    Gate gate = new Gate();
+    Health health = new Health(gate, () -> 0);
+    gate.set(Hindrance.STARTING, false);
     assertThat(health.isAlive()).isTrue();
 
     health.setNeedsRestart(true);

@@ -4,6 +4,7 @@ import dev.lanekeeper.engine.internal.operate.Operator;
 import dev.lanekeeper.engine.internal.store.blocked.BlockedGroup;
 import dev.lanekeeper.engine.internal.store.blocked.RedriveSchedule;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,16 +48,28 @@ public final class AutomaticRedrives {
     this.delays = List.copyOf(delays);
   }
 
-  /** Starts to redrive the groups whose delay has passed. */
-  public void run() {
-    for (int i = 0; i < delays.size(); i++) {
-      int redrives = i;
-      submit(
-          new Operator(
-              "worker", "--redrive-after, number " + (redrives + 1) + " of " + delays.size()),
-          /* isShared= */ true,
-          handle -> schedule.due(handle, consumerGroup, redrives, delays.get(redrives)));
-    }
+  /**
+   * Starts to redrive the groups whose delay has passed.
+   *
+   * @return the time until the next call can find work among the groups that are parked now
+   */
+  public Optional<Duration> run() {
+    Map<Integer, Duration> waited =
+        jdbi.withHandle(handle -> schedule.longestWaits(handle, consumerGroup, delays.size()));
+    List<Duration> remaining = new ArrayList<>();
+    waited.forEach(
+        (redrives, time) -> {
+          Duration left = delays.get(redrives).minus(time);
+          remaining.add(left);
+          if (left.isNegative()) {
+            submit(
+                new Operator(
+                    "worker", "--redrive-after, number " + (redrives + 1) + " of " + delays.size()),
+                /* isShared= */ true,
+                handle -> schedule.due(handle, consumerGroup, redrives, delays.get(redrives)));
+          }
+        });
+    return remaining.stream().min(Duration::compareTo);
   }
 
   /** Starts to redrive the groups that were parked for a type that this worker knows. */

@@ -6,6 +6,7 @@ import dev.lanekeeper.common.jdbc.SqlDatabase;
 import dev.lanekeeper.engine.internal.operate.ConsumerOperations;
 import dev.lanekeeper.engine.internal.operate.ConsumerStatus;
 import dev.lanekeeper.engine.internal.operate.WorkerSettings;
+import dev.lanekeeper.engine.internal.schedule.TimeSource;
 import dev.lanekeeper.engine.internal.store.consumer.WorkerRow;
 import java.time.Duration;
 import java.util.List;
@@ -90,7 +91,8 @@ public final class RequestClient implements AutoCloseable {
             consumerGroup,
             UUID.randomUUID().toString(),
             RequestHandlers.oneAtATime(worker.orElse(handlers)),
-            thrownByAwait -> {});
+            thrownByAwait -> {},
+            TimeSource.SYSTEM::nanoTime);
   }
 
   /**
@@ -167,7 +169,7 @@ public final class RequestClient implements AutoCloseable {
      */
     public RequestProgress await(Consumer<ItemResult> listener) throws InterruptedException {
       int reported = 0;
-      long lastOwnedAt = System.nanoTime();
+      long lastOwnedAt = TimeSource.SYSTEM.nanoTime();
       while (true) {
         localExecution.filter(CompletableFuture::isDone).ifPresent(Submission::rethrow);
         RequestProgress progress =
@@ -185,9 +187,10 @@ public final class RequestClient implements AutoCloseable {
           return progress;
         }
         if (progress.owner().isPresent() || localExecution.isPresent()) {
-          lastOwnedAt = System.nanoTime();
+          lastOwnedAt = TimeSource.SYSTEM.nanoTime();
         } else {
-          handleMissingOwner(progress, Duration.ofNanos(System.nanoTime() - lastOwnedAt));
+          handleMissingOwner(
+              progress, Duration.ofNanos(TimeSource.SYSTEM.nanoTime() - lastOwnedAt));
         }
         TimeUnit.NANOSECONDS.sleep(POLL_INTERVAL.toNanos());
       }

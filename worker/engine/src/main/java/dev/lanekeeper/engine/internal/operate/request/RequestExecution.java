@@ -17,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +34,7 @@ final class RequestExecution implements Runnable {
   /** How much time a limited rate may catch up, such as that of an exchange. */
   private static final Duration MAX_CATCH_UP = Duration.ofMillis(50);
 
+  private final LongSupplier nanoTime;
   private final SqlDatabase database;
   private final RequestClaims claims;
   private final ItemAction action;
@@ -43,7 +45,7 @@ final class RequestExecution implements Runnable {
   private final BlockingQueue<Step> returned = new LinkedBlockingQueue<>();
   private final CompletableFuture<@Nullable Void> end = new CompletableFuture<>();
   private int running;
-  private long nextStart = System.nanoTime();
+  private long nextStart;
   private volatile boolean isStopped;
   private volatile boolean isFullyClaimed;
   private volatile boolean hasProcessed;
@@ -58,13 +60,16 @@ final class RequestExecution implements Runnable {
       ItemAction action,
       RequestHandlers handlers,
       int concurrency,
-      BooleanSupplier mayRun) {
+      BooleanSupplier mayRun,
+      LongSupplier nanoTime) {
+    this.nanoTime = nanoTime;
     this.database = database;
     this.claims = claims;
     this.action = action;
     this.handlers = handlers;
     this.concurrency = concurrency;
     this.mayRun = mayRun;
+    this.nextStart = nanoTime.getAsLong();
   }
 
   /** Works on the request until it has no item for this process. */
@@ -124,16 +129,16 @@ final class RequestExecution implements Runnable {
    */
   private List<Step> runSteps() throws InterruptedException {
     List<Step> ended = new ArrayList<>();
-    long deadline = System.nanoTime() + EXCHANGE_INTERVAL.toNanos();
+    long deadline = nanoTime.getAsLong() + EXCHANGE_INTERVAL.toNanos();
     do {
-      long timeout = Math.min(startDueSteps(), deadline - System.nanoTime());
+      long timeout = Math.min(startDueSteps(), deadline - nanoTime.getAsLong());
       for (Step step = returned.poll(timeout, TimeUnit.NANOSECONDS);
           step != null;
           step = returned.poll()) {
         running--;
         ended.add(step);
       }
-    } while ((ended.isEmpty() || running >= concurrency) && deadline - System.nanoTime() > 0);
+    } while ((ended.isEmpty() || running >= concurrency) && deadline - nanoTime.getAsLong() > 0);
     ended.forEach(Step::rethrow);
     return ended;
   }
@@ -141,7 +146,7 @@ final class RequestExecution implements Runnable {
   /** Returns the nanoseconds until the next waiting step is due. */
   private long startDueSteps() {
     while (!waiting.isEmpty() && mayStep()) {
-      long now = System.nanoTime();
+      long now = nanoTime.getAsLong();
       long delay = Math.max(waiting.element().dueAt - now, nextStart - now);
       if (delay > 0) {
         return delay;
@@ -200,7 +205,7 @@ final class RequestExecution implements Runnable {
   /** The next step of an item. */
   private final class Step implements SideTask {
     final ClaimedItem item;
-    long dueAt = System.nanoTime();
+    long dueAt = nanoTime.getAsLong();
     private @Nullable RuntimeException failure;
 
     Step(ClaimedItem item) {
@@ -249,7 +254,7 @@ final class RequestExecution implements Runnable {
         if (result instanceof ItemAction.Finished finished) {
           finish(item, finished.outcome());
         } else if (result instanceof ItemAction.Continue next) {
-          dueAt = System.nanoTime() + next.delay().toNanos();
+          dueAt = nanoTime.getAsLong() + next.delay().toNanos();
         }
         if (item.processed() > 0) {
           hasProcessed = true;

@@ -10,6 +10,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.jdbi.v3.core.Handle;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,6 +25,7 @@ import org.slf4j.LoggerFactory;
 public final class RequestRunner {
   private static final Logger log = LoggerFactory.getLogger(RequestRunner.class);
 
+  private final LongSupplier nanoTime;
   private final SqlDatabase database;
   private final String consumerGroup;
   private final RequestHandlers handlers;
@@ -44,7 +46,9 @@ public final class RequestRunner {
       String consumerGroup,
       String workerId,
       RequestHandlers handlers,
-      Consumer<Throwable> onFatal) {
+      Consumer<Throwable> onFatal,
+      LongSupplier nanoTime) {
+    this.nanoTime = nanoTime;
     // Operators see the owner, so it starts with the process and the host.
     this.owner = ManagementFactory.getRuntimeMXBean().getName() + "/" + workerId.substring(0, 8);
     this.database = database;
@@ -112,7 +116,8 @@ public final class RequestRunner {
             actions.of(request.kind()),
             handlers,
             request.kind().isParallel() ? handlers.concurrency() : 1,
-            this::mayRun);
+            this::mayRun,
+            nanoTime);
     if (isShutDown) {
       execution.end().complete(null); // Another worker continues after the lease has expired.
       return execution;

@@ -1,5 +1,7 @@
 package dev.lanekeeper.engine.internal.process.failure;
 
+import dev.lanekeeper.engine.internal.gate.Gate;
+import dev.lanekeeper.engine.internal.gate.Hindrance;
 import dev.lanekeeper.engine.internal.store.GroupKey;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -17,12 +19,22 @@ public final class CircuitBreaker {
   /** The two sides of a worker, which fail independently. */
   public enum Side {
     /** Receiving from the broker. */
-    RECEIVING,
+    RECEIVING(Hindrance.BROKER_OUTAGE),
     /**
      * Processing messages and committing their results, which needs the database and the services
      * that handlers call.
      */
-    SETTLING
+    SETTLING(Hindrance.PROCESSING_OUTAGE);
+
+    private final Hindrance outage;
+
+    Side(Hindrance outage) {
+      this.outage = outage;
+    }
+
+    public Hindrance outage() {
+      return outage;
+    }
   }
 
   /** Observes the start and the end of each outage. */
@@ -35,17 +47,17 @@ public final class CircuitBreaker {
   }
 
   private final Side side;
+  private final Gate gate;
   private final Duration threshold;
   private final LongSupplier nanoTime;
   private final Listener listener;
   private volatile boolean failing;
-  private volatile boolean open;
+
   private volatile long failures;
   private final FailureStreak streak;
   private final FailureStreak serviceStreak;
   private @Nullable GroupKey lastFailedGroup;
   private OptionalLong lastServiceFailure = OptionalLong.empty();
-  private volatile boolean onTrial;
   private boolean held;
   private boolean hasPendingSuccess;
   private long since;
@@ -54,7 +66,9 @@ public final class CircuitBreaker {
    * @param threshold how long failures must continue before the breaker opens
    * @param nanoTime a monotonic clock, in nanoseconds
    */
-  public CircuitBreaker(Side side, Duration threshold, LongSupplier nanoTime, Listener listener) {
+  public CircuitBreaker(
+      Side side, Gate gate, Duration threshold, LongSupplier nanoTime, Listener listener) {
+    this.gate = gate;
     this.side = side;
     this.threshold = threshold;
     this.nanoTime = nanoTime;
@@ -65,7 +79,8 @@ public final class CircuitBreaker {
 
   /** Returns a breaker for commands and tests, which have no receiver to pause. */
   public static CircuitBreaker neverOpen() {
-    return new CircuitBreaker(Side.SETTLING, Duration.ofDays(1), () -> 0, Listener.NONE);
+    return new CircuitBreaker(
+        Side.SETTLING, new Gate(), Duration.ofDays(1), () -> 0, Listener.NONE);
   }
 
   /**
@@ -100,12 +115,7 @@ public final class CircuitBreaker {
   }
 
   public boolean isOpen() {
-    return open;
-  }
-
-  /** Returns whether an outage is open, and the worker is not testing whether it has ended. */
-  public boolean suspendsWork() {
-    return open && !onTrial;
+    return gate.has(side.outage());
   }
 
   public long failures() {
@@ -115,7 +125,7 @@ public final class CircuitBreaker {
   /** Records a failure that may indicate an outage. */
   public synchronized void failed(Throwable cause) {
     failing = true;
-    report(streak.failed(open), cause);
+    report(streak.failed(isOpen()), cause);
   }
 
   /**
@@ -147,13 +157,13 @@ public final class CircuitBreaker {
    */
   private synchronized boolean report(Duration length, Throwable cause) {
     failures++;
-    if (!open && length.compareTo(threshold) >= 0) {
-      open = true;
+    if (!isOpen() && length.compareTo(threshold) >= 0) {
+      gate.set(side.outage(), true);
       failing = true;
       since = nanoTime.getAsLong() - length.toNanos();
       listener.began(side, length.truncatedTo(ChronoUnit.MILLIS), cause);
     }
-    return open;
+    return isOpen();
   }
 
   /** Records a success. */
@@ -171,10 +181,9 @@ public final class CircuitBreaker {
    * @return false if the breaker has already closed
    */
   public synchronized boolean hold() {
-    held = open;
-    onTrial = false;
+    held = isOpen();
     hasPendingSuccess = false;
-    return open;
+    return isOpen();
   }
 
   /** Returns whether a success occurred while the breaker was held open, and clears that flag. */
@@ -190,7 +199,6 @@ public final class CircuitBreaker {
    */
   public synchronized void release() {
     held = false;
-    onTrial = open;
     serviceStreak.end();
     if (takePendingSuccess()) {
       end();
@@ -202,14 +210,13 @@ public final class CircuitBreaker {
       hasPendingSuccess = true;
       return;
     }
-    if (open) {
+    if (isOpen()) {
       Duration length = Duration.ofNanos(nanoTime.getAsLong() - since);
       listener.ended(side, length.truncatedTo(ChronoUnit.MILLIS));
     }
-    open = false;
+    gate.set(side.outage(), false);
     failing = false;
     streak.end();
-    onTrial = false;
     serviceStreak.end();
     lastFailedGroup = null;
     lastServiceFailure = OptionalLong.empty();

@@ -8,7 +8,9 @@ import dev.lanekeeper.engine.internal.store.consumer.PendingWork;
 import dev.lanekeeper.engine.internal.store.group.MessageGroups;
 import dev.lanekeeper.engine.internal.store.held.HeldMessages;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.Query;
 
@@ -92,9 +94,9 @@ public final class RedriveSchedule {
 
   private static final String RECOVERABLE =
       SELECT
-          + PARKED_HEADS
+          + ELIGIBLE
           + """
-         and known.reason in ('attempts', 'unfinished redrive') and held.recoveries < :redrives
+         and held.recoveries < :redrives
          and (held.redriven_at is null or held.redriven_at < current_timestamp - interval '5' second)
          and not exists (select 1
                            from held_message other
@@ -132,11 +134,14 @@ public final class RedriveSchedule {
 
   private static final String MARK =
       """
-      update held_message
+      update held_message held
          set recoveries = coalesce(recoveries, 0)
        where consumer_group = :consumer_group and topic = :topic
-         and message_group = :message_group and status = 'held' and why = 'attempts'
-      """;
+         and message_group = :message_group and status = 'held'
+         and (why = 'attempts' or (why = 'unknown effect' and
+      """
+          + MessageQueries.MAY_CALL_AGAIN
+          + "))";
 
   private static final String COUNT_REDRIVE =
       """
@@ -151,6 +156,16 @@ public final class RedriveSchedule {
          set recoveries = coalesce(recoveries, 0) + :failures, redriven_at = current_timestamp
       """
           + HeldMessages.AT_POSITION;
+
+  private static final String WAITS =
+      """
+      select coalesce(held.redrives, 0) as redrives, current_timestamp as now,
+             min(greatest(known.changed_at, coalesce(held.redriven_at, known.changed_at))) as since
+      """
+          + ELIGIBLE
+          + " and coalesce(held.redrives, 0) < :redrives group by coalesce(held.redrives, 0)";
+
+  private record Wait(int redrives, Instant now, Instant since) {}
 
   private final MessageGroups groups = new MessageGroups();
   private final GroupHeads heads = new GroupHeads();
@@ -229,6 +244,12 @@ public final class RedriveSchedule {
                     .bind("position", head.position())
                     .bind("failures", counts ? 1 : 0)
                     .execute());
+  }
+
+  /** Returns how long parked groups have waited at most, by their number of redrives so far. */
+  public Map<Integer, Duration> longestWaits(Handle handle, String consumerGroup, int maxRedrives) {
+    return Rows.of(query(handle, WAITS, consumerGroup, maxRedrives), Wait.class)
+        .collectToMap(Wait::redrives, wait -> Duration.between(wait.since(), wait.now()));
   }
 
   private static Query query(Handle handle, String sql, String consumerGroup, int redrives) {

@@ -1,5 +1,7 @@
 package dev.lanekeeper.engine.internal.store.consumer;
 
+import dev.lanekeeper.engine.internal.gate.Gate;
+import dev.lanekeeper.engine.internal.gate.Hindrance;
 import dev.lanekeeper.engine.internal.store.deferred.DeferredGroup;
 import dev.lanekeeper.engine.internal.store.deferred.DeferredMessages;
 import java.util.ArrayList;
@@ -28,9 +30,9 @@ public final class Admission {
   private final UnaryOperator<String> spelling;
   private final Runnable preparation;
   private final ConsumerListener listener;
+  private final Gate gate;
   private volatile Optional<Condition> disagreement = Optional.empty();
-  private volatile boolean admitted;
-  private volatile boolean prepared;
+
   private boolean hasWaited;
   private boolean isFinishing;
 
@@ -61,23 +63,21 @@ public final class Admission {
       ConsumerRules rules,
       UnaryOperator<String> spelling,
       Runnable preparation,
-      ConsumerListener listener) {
+      ConsumerListener listener,
+      Gate gate) {
     this.preparation = preparation;
     this.consumerGroup = worker.consumerGroup();
     this.own = new Subscription(worker, rules);
     this.ownName = name(worker);
     this.spelling = spelling;
     this.listener = listener;
+    this.gate = gate;
+    withdraw();
   }
 
-  /** Returns whether the worker may process messages. */
-  public boolean isAdmitted() {
-    return admitted;
-  }
-
-  /** Returns whether the worker is admitted, and new messages cannot overtake deferred ones. */
-  public boolean mayReceive() {
-    return admitted && prepared;
+  private void withdraw() {
+    gate.set(Hindrance.NOT_ADMITTED, true);
+    gate.set(Hindrance.EARLIER_RULES, true);
   }
 
   /** Adds the worker's rules, and the reason why it waits, to the health that it reports. */
@@ -96,18 +96,16 @@ public final class Admission {
     Optional<Condition> reported = disagreement;
     disagreement = jdbi.withHandle(this::findDisagreement);
     if (disagreement.isPresent()) {
-      admitted = false;
-      prepared = false;
+      withdraw();
       hasWaited = true;
       if (!disagreement.equals(reported)) {
         listener.rulesDiffer(disagreement.get());
       }
-    } else if (reported.isEmpty() && !prepared) {
+    } else if (reported.isEmpty() && gate.has(Hindrance.EARLIER_RULES)) {
       prepare(jdbi);
-      if (hasWaited && !admitted) {
+      if (gate.set(Hindrance.NOT_ADMITTED, false) && hasWaited) {
         listener.rulesAgree();
       }
-      admitted = true;
     }
   }
 
@@ -115,7 +113,7 @@ public final class Admission {
     long deferred = jdbi.withHandle(this::countDeferredInOldGroups);
     if (deferred == 0) {
       preparation.run();
-      prepared = true;
+      gate.set(Hindrance.EARLIER_RULES, false);
     } else if (!isFinishing) {
       listener.finishingDeferred(deferred);
     }
@@ -153,7 +151,7 @@ public final class Admission {
                   .orElseGet(() -> new RecordedRules().read(handle, consumerGroup)));
       // A worker that receives does not yield to one that is starting, whose state is still paused.
       boolean takesPrecedence =
-          admitted
+          !gate.has(Hindrance.NOT_ADMITTED)
               ? worker.state() == WorkerState.RECEIVING
               : !isWaiting(worker) || (allWait && other.hasPriorityOver(own));
       List<String> differences = differences(other);

@@ -44,13 +44,7 @@ public final class Purge {
   private volatile Duration lag = Duration.ZERO;
   private @Nullable Pass unfinished;
 
-  /** Creates a purge for the process that {@code holder} uniquely identifies. */
   public Purge(
-      Jdbi jdbi, String consumerGroup, String holder, Retention retention, Batches batches) {
-    this(jdbi, consumerGroup, holder, retention, batches, System::nanoTime);
-  }
-
-  Purge(
       Jdbi jdbi,
       String consumerGroup,
       String holder,

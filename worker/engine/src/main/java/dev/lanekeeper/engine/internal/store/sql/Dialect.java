@@ -211,7 +211,12 @@ public interface Dialect {
    * @param reason why it matters
    * @param remedy the command or option that fixes it
    */
-  record Problem(String what, String reason, String remedy) {
+  record Problem(String what, String reason, String remedy, boolean canPass) {
+    /** Creates a problem that lasts until a setting is changed. */
+    public Problem(String what, String reason, String remedy) {
+      this(what, reason, remedy, false);
+    }
+
     static List<Problem> ofConnections(long free, int poolSize, String remedy) {
       return free >= poolSize
           ? List.of()

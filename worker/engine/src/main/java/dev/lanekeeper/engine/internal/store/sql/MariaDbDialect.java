@@ -261,7 +261,8 @@ final class MariaDbDialect implements Dialect {
           new Problem(
               "the server is read-only",
               "it is a replica, and refuses what the worker writes",
-              "name the primary with --db URL"));
+              "wait for the end of a failover, or name the primary with --db URL",
+              /* canPass= */ true));
     }
     if (text(handle, "@@log_bin").equals("1")
         && !handle.createQuery(STATEMENT_LOG).mapToMap().list().isEmpty()) {

@@ -263,7 +263,8 @@ final class PostgresDialect implements Dialect {
           new Problem(
               "the database is read-only",
               "nothing can be recorded",
-              "name the primary: --db 'jdbc:postgresql://HOST/DATABASE?targetServerType=primary'"));
+              "wait for the end of a failover, or name the primary: --db 'jdbc:postgresql://HOST/DATABASE?targetServerType=primary'",
+              /* canPass= */ true));
     }
     for (String timeout : settings(handle, "0", TIMEOUTS)) {
       problems.add(

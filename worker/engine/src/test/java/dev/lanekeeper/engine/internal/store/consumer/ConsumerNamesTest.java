@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.engine.internal.gate.Gate;
 import dev.lanekeeper.engine.internal.process.OnExhausted;
 import dev.lanekeeper.engine.internal.restore.OnLostCommits;
 import dev.lanekeeper.engine.internal.store.group.FirstSequence;
@@ -129,6 +130,7 @@ class ConsumerNamesTest {
       Jdbi jdbi = database.jdbi();
       WorkerRows rows = new WorkerRows();
       jdbi.useHandle(handle -> rows.insert(handle, "old", worker("shop"), WorkerState.RECEIVING));
+      Gate gate = new Gate();
       Admission admission =
           new Admission(
               worker("shop@bills"),
@@ -136,15 +138,21 @@ class ConsumerNamesTest {
               text -> text,
               () -> {},
               new ConsumerEvents(
-                  new SimpleMeterRegistry(), "bills", OnLostCommits.PAUSE, Mode.SIMPLE));
+                  new SimpleMeterRegistry(),
+                  "bills",
+                  "tests",
+                  OnLostCommits.PAUSE,
+                  Mode.SIMPLE,
+                  System::nanoTime),
+              gate);
 
       admission.update(jdbi);
-      assertThat(admission.isAdmitted()).isFalse();
+      assertThat(gate.state().processes()).isFalse();
 
       jdbi.useHandle(handle -> rows.stop(handle, "shop", "old"));
       admission.update(jdbi);
       admission.update(jdbi);
-      assertThat(admission.isAdmitted()).isTrue();
+      assertThat(gate.state().processes()).isTrue();
     }
   }
 

@@ -56,7 +56,8 @@ class OldEffectsTest {
             CONSUMER_GROUP,
             "this",
             new Retention(week, week, Optional.empty()),
-            TestParts.SERIAL);
+            TestParts.SERIAL,
+            System::nanoTime);
     assertThat(purge.next()).isEqualTo(new PurgeResult(0, 0, 1, true));
     assertThat(purge.next()).isEqualTo(PurgeResult.EMPTY);
     assertThat(fixture.query("select message_group from effect order by message_group"))

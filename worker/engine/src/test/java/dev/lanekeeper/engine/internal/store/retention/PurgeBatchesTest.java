@@ -83,7 +83,8 @@ class PurgeBatchesTest {
             CONSUMER_GROUP,
             "this",
             new Retention(Duration.ZERO, Duration.ZERO, Optional.empty()),
-            TestParts.SERIAL);
+            TestParts.SERIAL,
+            System::nanoTime);
     fixture.process(sequenced("A", 1));
     assertThat(impatient.next().inboxRows()).isEqualTo(1);
 
@@ -230,7 +231,12 @@ class PurgeBatchesTest {
 
   private Purge purgeAs(String holder) {
     return new Purge(
-        fixture.database().jdbi(), CONSUMER_GROUP, holder, RETENTION, TestParts.SERIAL);
+        fixture.database().jdbi(),
+        CONSUMER_GROUP,
+        holder,
+        RETENTION,
+        TestParts.SERIAL,
+        System::nanoTime);
   }
 
   private void daysPass(int days) {

@@ -50,7 +50,13 @@ class RetentionTest {
   RetentionTest(DatabaseProduct product) {
     fixture = new ProcessingFixture(product, OnExhausted.PARK, FirstSequence.ONE);
     purge =
-        new Purge(fixture.database().jdbi(), CONSUMER_GROUP, "this", RETENTION, TestParts.SERIAL);
+        new Purge(
+            fixture.database().jdbi(),
+            CONSUMER_GROUP,
+            "this",
+            RETENTION,
+            TestParts.SERIAL,
+            System::nanoTime);
   }
 
   @AfterEach
@@ -106,7 +112,8 @@ class RetentionTest {
                 (sql, context) ->
                     usual.render(
                         sql.replace("current_timestamp", "current_timestamp " + shift), context));
-    return new Purge(shifted, CONSUMER_GROUP, "this", RETENTION, TestParts.SERIAL);
+    return new Purge(
+        shifted, CONSUMER_GROUP, "this", RETENTION, TestParts.SERIAL, System::nanoTime);
   }
 
   @Test
@@ -325,7 +332,13 @@ class RetentionTest {
     Retention optedIn =
         new Retention(RETENTION.inbox(), RETENTION.groups(), Optional.of(Duration.ofDays(200)));
     Purge forgetting =
-        new Purge(fixture.database().jdbi(), CONSUMER_GROUP, "this", optedIn, TestParts.SERIAL);
+        new Purge(
+            fixture.database().jdbi(),
+            CONSUMER_GROUP,
+            "this",
+            optedIn,
+            TestParts.SERIAL,
+            System::nanoTime);
     fixture.process(sequenced("A", 1));
     fixture.process(sequenced("B", 1));
     forgetting.next();

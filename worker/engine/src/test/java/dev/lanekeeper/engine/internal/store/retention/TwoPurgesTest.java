@@ -134,7 +134,8 @@ class TwoPurgesTest {
   }
 
   private static Purge purge(Database database, String holder) {
-    return new Purge(database.jdbi(), CONSUMER_GROUP, holder, RETENTION, TestParts.SERIAL);
+    return new Purge(
+        database.jdbi(), CONSUMER_GROUP, holder, RETENTION, TestParts.SERIAL, System::nanoTime);
   }
 
   private static int purgeAll(Purge purge) {

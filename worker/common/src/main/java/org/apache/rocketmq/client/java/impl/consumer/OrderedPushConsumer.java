@@ -219,6 +219,11 @@ public final class OrderedPushConsumer extends PushConsumerImpl implements Deliv
                     : CompletableFuture.failedFuture(failure));
   }
 
+  @Override
+  public boolean hasRenewedLeases() {
+    return true;
+  }
+
   private static <R> CompletableFuture<Void> checked(
       ListenableFuture<R> call, Function<R, Status> status) {
     return FutureConverter.toCompletableFuture(call)

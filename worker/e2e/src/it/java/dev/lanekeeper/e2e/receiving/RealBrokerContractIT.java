@@ -1,0 +1,95 @@
+package dev.lanekeeper.e2e.receiving;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.lanekeeper.common.broker.NameServers;
+import dev.lanekeeper.common.broker.ReceiveBudget;
+import dev.lanekeeper.engine.internal.admin.Brokers;
+import dev.lanekeeper.engine.internal.admin.DeadLetterWatch;
+import dev.lanekeeper.engine.internal.admin.Offsets;
+import dev.lanekeeper.engine.internal.receive.SimpleReceiver;
+import dev.lanekeeper.engine.internal.simulation.BrokerContract;
+import dev.lanekeeper.testing.BrokerExtension;
+import dev.lanekeeper.testing.Sender;
+import dev.lanekeeper.testing.TestBroker;
+import dev.lanekeeper.testing.WireSender;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import org.apache.rocketmq.client.apis.ClientException;
+import org.apache.rocketmq.client.apis.consumer.FilterExpression;
+import org.apache.rocketmq.client.apis.consumer.SimpleConsumer;
+import org.apache.rocketmq.client.apis.message.MessageView;
+import org.apache.rocketmq.client.java.impl.consumer.OrderedSimpleConsumer;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/** RocketMQ behaves as the simulation's broker does. */
+@ExtendWith(BrokerExtension.class)
+@Execution(ExecutionMode.CONCURRENT)
+class RealBrokerContractIT extends BrokerContract {
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
+
+  private final String name = "contract-" + UUID.randomUUID();
+  private final NameServers nameServers;
+  @AutoClose private final Sender sender;
+  @AutoClose private final SimpleConsumer consumer;
+  private int sent;
+
+  RealBrokerContractIT(TestBroker broker) throws ClientException {
+    nameServers = NameServers.parse(broker.nameServer());
+    broker.createTopic(name, 1);
+    broker.createGroup(name, RETRIES);
+    sender = new Sender(broker.endpoints(), name);
+    consumer =
+        OrderedSimpleConsumer.start(
+            WireSender.configuration(broker),
+            name,
+            name,
+            new FilterExpression("wanted"),
+            SimpleReceiver.LONG_POLL,
+            ReceiveBudget.unlimited());
+  }
+
+  @Override
+  protected void send(String key, String tag) {
+    sender.sendPlain(key, key, tag, "{}");
+    sent++;
+    await()
+        .atMost(TIMEOUT)
+        .until(
+            () ->
+                new Brokers(nameServers, name)
+                        .request(
+                            (broker, queues, connection) ->
+                                List.of(new Offsets(name, name).end(connection, 0)))
+                        .get(0)
+                    == sent);
+  }
+
+  @Override
+  protected SimpleConsumer consumer() {
+    return consumer;
+  }
+
+  @Override
+  protected List<MessageView> resultOf(CompletableFuture<List<MessageView>> call) {
+    return call.join();
+  }
+
+  @Override
+  protected void assertDeadLetters(int count) {
+    DeadLetterWatch watch = new DeadLetterWatch(nameServers, name, name);
+    await()
+        .atMost(TIMEOUT)
+        .untilAsserted(
+            () -> {
+              watch.update();
+              assertThat(watch.count()).hasValue(count);
+            });
+  }
+}

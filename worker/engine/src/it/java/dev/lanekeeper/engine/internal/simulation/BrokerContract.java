@@ -1,0 +1,120 @@
+package dev.lanekeeper.engine.internal.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.lanekeeper.common.broker.ReceiptHandle;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.apache.rocketmq.client.apis.ClientException;
+import org.apache.rocketmq.client.apis.consumer.SimpleConsumer;
+import org.apache.rocketmq.client.apis.message.MessageView;
+import org.junit.jupiter.api.Test;
+
+/**
+ * What the simulation assumes of RocketMQ. It runs on the real broker and on the one in memory,
+ * each time with a new topic of one queue.
+ */
+public abstract class BrokerContract {
+  /** The {@code retryMaxTimes} of the consumer group. */
+  protected static final int RETRIES = 2;
+
+  protected static final Duration LEASE = Duration.ofSeconds(10);
+
+  private static final Duration AT_ONCE = Duration.ofMillis(10);
+  private static final Duration LONG = Duration.ofMinutes(5);
+
+  /**
+   * Sends a message, and waits until it can be received. Consumers leave out the tag "unwanted".
+   */
+  protected abstract void send(String key, String tag);
+
+  protected abstract SimpleConsumer consumer();
+
+  /** Waits for the end of a receive call, in the broker's time. */
+  protected abstract List<MessageView> resultOf(CompletableFuture<List<MessageView>> call);
+
+  protected abstract void assertDeadLetters(int count);
+
+  @Test
+  void queueIsLockedUntilItsWholeBatchIsAcknowledged() {
+    sendAll("a", "b", "c");
+    List<MessageView> batch = next(2, LONG);
+    consumer().ackAsync(batch.get(0)).join();
+    assertThat(resultOf(consumer().receiveAsync(1, LONG))).isEmpty();
+    consumer().ackAsync(batch.get(1)).join();
+    assertThat(next(2, LONG)).map(BrokerContract::describe).containsExactly("c at 2, delivery 1");
+  }
+
+  @Test
+  void returnedMessageComesAgainWithItsAcknowledgedSuccessors() {
+    sendAll("a", "b", "c", "d");
+    List<MessageView> batch = next(3, LONG);
+    consumer().ackAsync(batch.get(0)).join();
+    consumer().ackAsync(batch.get(2)).join();
+    consumer().changeInvisibleDurationAsync(batch.get(1), AT_ONCE).join();
+    assertThat(next(4, LONG))
+        .map(BrokerContract::describe)
+        .containsExactly("b at 1, delivery 2", "c at 2, delivery 2", "d at 3, delivery 1");
+  }
+
+  @Test
+  void expiredLeaseUsesADeliveryAndRefusesItsAcknowledgement() {
+    sendAll("a");
+    MessageView first = next(1, LEASE).get(0);
+    assertThat(next(1, LONG)).map(BrokerContract::describe).containsExactly("a at 0, delivery 2");
+    assertThatThrownBy(consumer().ackAsync(first)::join).hasCauseInstanceOf(ClientException.class);
+  }
+
+  @Test
+  void extendedLeaseKeepsTheLockAndUsesNoDelivery() {
+    sendAll("a");
+    MessageView first = next(1, LEASE).get(0);
+    consumer().changeInvisibleDurationAsync(first, LONG).join();
+    for (int poll = 0; poll < 3; poll++) {
+      assertThat(resultOf(consumer().receiveAsync(1, LONG))).isEmpty();
+    }
+    consumer().changeInvisibleDurationAsync(first, AT_ONCE).join();
+    assertThat(next(1, LONG)).map(BrokerContract::describe).containsExactly("a at 0, delivery 2");
+  }
+
+  @Test
+  void messageIsDeadLetteredAfterItsRetriesAndItsSuccessorFollows() {
+    sendAll("a", "b");
+    for (int delivery = 1; delivery <= RETRIES + 1; delivery++) {
+      MessageView message = next(1, LONG).get(0);
+      assertThat(describe(message)).isEqualTo("a at 0, delivery " + delivery);
+      consumer().changeInvisibleDurationAsync(message, AT_ONCE).join();
+    }
+    assertThat(next(1, LONG)).map(BrokerContract::describe).containsExactly("b at 1, delivery 1");
+    assertDeadLetters(1);
+  }
+
+  @Test
+  void filterLeavesAGapInTheOffsets() {
+    send("a", MemoryBroker.UNWANTED);
+    sendAll("b");
+    assertThat(next(2, LONG)).map(BrokerContract::describe).containsExactly("b at 1, delivery 1");
+  }
+
+  private void sendAll(String... keys) {
+    Stream.of(keys).forEach(key -> send(key, "wanted"));
+  }
+
+  private List<MessageView> next(int max, Duration lease) {
+    return Stream.generate(() -> resultOf(consumer().receiveAsync(max, lease)))
+        .limit(10)
+        .filter(batch -> !batch.isEmpty())
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private static String describe(MessageView message) {
+    ReceiptHandle handle = ReceiptHandle.of(message).filter(ReceiptHandle::ordered).orElseThrow();
+    return "%s at %d, delivery %d"
+        .formatted(
+            String.join("", message.getKeys()), handle.queueOffset(), message.getDeliveryAttempt());
+  }
+}

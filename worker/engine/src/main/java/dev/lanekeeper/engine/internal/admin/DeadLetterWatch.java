@@ -1,0 +1,67 @@
+package dev.lanekeeper.engine.internal.admin;
+
+import dev.lanekeeper.common.broker.NameServers;
+import dev.lanekeeper.common.output.CountText;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * Reports the messages that a proxy has moved to the consumer group's dead-letter topic. They have
+ * no row in the database, and with a filter their gap in the offsets looks ordinary. They count
+ * until an operator moves the group's offset in that topic. One thread runs this task; any thread
+ * may read its result.
+ */
+public final class DeadLetterWatch {
+  /** The proxy uses one queue on each broker. */
+  private static final int QUEUE = 0;
+
+  private final Brokers brokers;
+  private final Offsets offsets;
+  private volatile OptionalLong count = OptionalLong.empty();
+
+  /** The dead letters of one broker, and the time at which the first of them was sent. */
+  private record Letters(long count, Optional<Instant> sentAt) {}
+
+  public DeadLetterWatch(NameServers nameServers, String topic, String consumerGroup) {
+    String group = nameServers.qualify(consumerGroup);
+    this.brokers = new Brokers(nameServers, topic);
+    this.offsets = new Offsets("%DLQ%" + group, group);
+  }
+
+  /** Reads the brokers, and describes the dead letters if there are more than before. */
+  public Optional<String> update() throws IOException {
+    List<Letters> found = brokers.request((broker, queues, connection) -> read(connection));
+    long before = count.orElse(0);
+    long now = found.stream().mapToLong(Letters::count).sum();
+    count = OptionalLong.of(now);
+    String since =
+        found.stream()
+            .flatMap(letters -> letters.sentAt().stream())
+            .min(Instant::compareTo)
+            .map(time -> ", the first of them sent at " + time)
+            .orElse("");
+    return now > before
+        ? Optional.of(offsets.topic() + " has " + CountText.of(now, "message") + since)
+        : Optional.empty();
+  }
+
+  private List<Letters> read(RemotingConnection connection) throws IOException {
+    long end = offsets.end(connection, QUEUE);
+    if (end <= 0) {
+      return List.of();
+    }
+    long first =
+        Math.max(offsets.stored(connection, QUEUE).orElse(0), offsets.begin(connection, QUEUE));
+    return first < end
+        ? List.of(new Letters(end - first, offsets.bornAt(connection, QUEUE, first)))
+        : List.of();
+  }
+
+  /** Returns the number of dead letters; empty before the first reading. */
+  public OptionalLong count() {
+    return count;
+  }
+}

@@ -1,0 +1,76 @@
+package dev.lanekeeper.engine.internal.gate;
+
+import static dev.lanekeeper.engine.internal.gate.Hindrance.AWAITING_TRIAL;
+import static dev.lanekeeper.engine.internal.gate.Hindrance.BROKER_OUTAGE;
+import static dev.lanekeeper.engine.internal.gate.Hindrance.EARLIER_RULES;
+import static dev.lanekeeper.engine.internal.gate.Hindrance.FAILING_SINCE_START;
+import static dev.lanekeeper.engine.internal.gate.Hindrance.LOST_COMMITS;
+import static dev.lanekeeper.engine.internal.gate.Hindrance.NOT_ADMITTED;
+import static dev.lanekeeper.engine.internal.gate.Hindrance.PAUSED;
+import static dev.lanekeeper.engine.internal.gate.Hindrance.PROCESSING_OUTAGE;
+import static dev.lanekeeper.engine.internal.gate.Hindrance.STANDBY;
+import static dev.lanekeeper.engine.internal.gate.Hindrance.STARTING;
+import static dev.lanekeeper.engine.internal.gate.Hindrance.STOPPING;
+
+import java.util.Set;
+
+/**
+ * The hindrances of a consumer at one moment, and all that follows from them (worker/design.md,
+ * "The gate"). Immutable.
+ */
+public record GateState(Set<Hindrance> hindrances) {
+  public GateState {
+    hindrances = Set.copyOf(hindrances);
+  }
+
+  public boolean has(Hindrance hindrance) {
+    return hindrances.contains(hindrance);
+  }
+
+  /** Returns whether the consumer asks the broker for messages. */
+  public boolean receives() {
+    return processes() && !has(EARLIER_RULES);
+  }
+
+  /** Returns whether handlers may start. */
+  public boolean processes() {
+    return maintains() && !has(LOST_COMMITS) && !has(STANDBY);
+  }
+
+  /** Returns whether the periodic tasks use the database. */
+  public boolean maintains() {
+    return !isPaused() && !has(AWAITING_TRIAL);
+  }
+
+  /** Returns whether the consumer waits for an operator, or for other workers to stop. */
+  public boolean isPaused() {
+    return has(PAUSED) || has(NOT_ADMITTED);
+  }
+
+  /** Returns whether an outage is reported. During a pause, a server may be down on purpose. */
+  public boolean reports(Hindrance outage) {
+    return has(outage) && !has(PAUSED);
+  }
+
+  public boolean reportsOutage() {
+    return reports(BROKER_OUTAGE) || reports(PROCESSING_OUTAGE);
+  }
+
+  /** Returns whether the consumer is between its start and its stop. */
+  public boolean isRunning() {
+    return !has(STARTING) && !has(STOPPING);
+  }
+
+  /** Returns whether a quiet or blocked queue is not explained by a pause or an outage. */
+  public boolean expectsMessages() {
+    return !isPaused() && !reportsOutage();
+  }
+
+  /**
+   * Returns whether the consumer is ready. A paused one is, so that rolling updates can proceed.
+   * One that has only failed is not, so that they stop.
+   */
+  public boolean isReady() {
+    return isRunning() && !reportsOutage() && !has(FAILING_SINCE_START);
+  }
+}

@@ -1,0 +1,20 @@
+package dev.lanekeeper.engine.internal.telemetry;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lanekeeper.engine.internal.process.OnExhausted;
+import dev.lanekeeper.engine.internal.process.effect.OnUnknownEffect;
+import org.junit.jupiter.api.Test;
+
+class FailureReportTest {
+  @Test
+  void lineNamesTheCommandWhereNothingContinuesByItself() {
+    assertThat(FailureReport.remedy(OnExhausted.SKIP, OnUnknownEffect.AGAIN))
+        .contains("dead-letters replay")
+        .doesNotContain("by themselves");
+    assertThat(FailureReport.remedy(OnExhausted.PARK, OnUnknownEffect.PARK))
+        .contains("effects resolve");
+    assertThat(FailureReport.remedy(OnExhausted.PARK, OnUnknownEffect.AGAIN))
+        .endsWith("by themselves");
+  }
+}
