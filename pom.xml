@@ -1051,6 +1051,20 @@
                 </oldVersion>
               </configuration>
             </execution>
+            <execution>
+              <id>compatible-with-0.6.0</id>
+              <phase>verify</phase>
+              <goals>
+                <goal>cmp</goal>
+              </goals>
+              <configuration>
+                <oldVersion>
+                  <file>
+                    <path>${project.basedir}/released/${project.artifactId}-a6df6088.jar</path>
+                  </file>
+                </oldVersion>
+              </configuration>
+            </execution>
           </executions>
           <configuration>
             <oldVersion>

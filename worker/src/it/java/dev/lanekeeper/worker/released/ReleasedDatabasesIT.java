@@ -135,7 +135,8 @@ class ReleasedDatabasesIT {
             ReleasedDatabase.SCHEMA_14,
             ReleasedDatabase.SCHEMA_23,
             ReleasedDatabase.SCHEMA_25,
-            ReleasedDatabase.SCHEMA_28)
+            ReleasedDatabase.SCHEMA_28,
+            ReleasedDatabase.SCHEMA_30)
         .flatMap(
             version ->
                 Stream.of(DatabaseProduct.values()).map(product -> Arguments.of(version, product)));

@@ -31,6 +31,7 @@ record ReleasedDatabase(String commit) {
   static final ReleasedDatabase SCHEMA_23 = new ReleasedDatabase("6cab21a5");
   static final ReleasedDatabase SCHEMA_25 = new ReleasedDatabase("b59f7783");
   static final ReleasedDatabase SCHEMA_28 = new ReleasedDatabase("05ed42e0");
+  static final ReleasedDatabase SCHEMA_30 = new ReleasedDatabase("a6df6088");
 
   /** Returns the URL of a new copy, which no later version has opened yet. */
   String copy(DatabaseProduct product, Path folder) throws IOException, SQLException {

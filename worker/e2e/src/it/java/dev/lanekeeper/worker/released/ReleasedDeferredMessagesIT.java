@@ -37,7 +37,9 @@ class ReleasedDeferredMessagesIT {
     "b59f7783, POSTGRESQL",
     "b59f7783, MARIADB",
     "05ed42e0, POSTGRESQL",
-    "05ed42e0, MARIADB"
+    "05ed42e0, MARIADB",
+    "a6df6088, POSTGRESQL",
+    "a6df6088, MARIADB"
   })
   void newWorkerAppliesThemOnceAndInOrder(
       String commit, DatabaseProduct product, TestBroker broker, @TempDir Path folder)
