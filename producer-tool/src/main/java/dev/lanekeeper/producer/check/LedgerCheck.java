@@ -228,12 +228,23 @@ public final class LedgerCheck {
 
   private void skipRepeat(ParsedRecord.Valid repeat, Overlap.Match match) {
     repeats++;
-    String message = "seq " + match.sequence() + " of '" + repeat.record().messageGroup() + "'";
-    if (match.isCertain() || rules.earlier().possibleRepeats().isPresent()) {
+    String message =
+        "seq " + match.sent().sequence() + " of '" + repeat.record().messageGroup() + "'";
+    Optional<String> otherEndpoints = match.sent().otherEndpoints();
+    if (otherEndpoints.isPresent() && !rules.earlier().skipsPossibleRepeats()) {
+      reportUnattributed(
+          repeat.position()
+              + ": an earlier run has sent this record to another address, "
+              + otherEndpoints.get()
+              + "; add --possible-repeats skip if that is the same cluster, or leave its receipts out of --continue-from");
+    } else if (match.isCertain() || rules.earlier().possibleRepeats().isPresent()) {
       notes.addWarning(
           repeat.position(),
           "repeat",
-          () -> "skipped, because an earlier run has sent it as " + message);
+          () ->
+              "skipped, because an earlier run has sent it as "
+                  + message
+                  + otherEndpoints.map(" to "::concat).orElse(""));
       notes.addChangedReading("repeated rows");
     } else {
       reportUnattributed(
@@ -249,6 +260,8 @@ public final class LedgerCheck {
     long confirmed = record.sequence().isPresent() ? 0 : rules.earlier().lastSequence(group);
     if (record.sequence().isEmpty() && confirmed == 0) {
       warnIfNumberingRestarts(position, record);
+    } else if (confirmed > 0) {
+      rules.earlier().otherEndpoints(group).ifPresent(other -> warnOfOtherAddress(position, other));
     }
     return new OrderCheck(group, orders.size(), record.sequence().isPresent(), confirmed);
   }
@@ -273,6 +286,16 @@ public final class LedgerCheck {
                       + " add --continue-from RECEIPTS",
                   record.messageGroup()));
     }
+  }
+
+  private void warnOfOtherAddress(Position position, String endpoints) {
+    notes.addWarning(
+        position,
+        "address",
+        () ->
+            "continues the numbers that were sent to another address, "
+                + endpoints
+                + "; if that is another cluster, leave its receipts out of --continue-from");
   }
 
   private void report(CrossRecordCheck.Problem problem) {

@@ -27,8 +27,8 @@ final class Overlap {
    */
   private static final int MAX_NEW_RECORDS = 16;
 
-  /** A record's equality with the message that had this sequence number. Immutable. */
-  record Match(long sequence, boolean isCertain) {}
+  /** A record's equality with a sent message. Immutable. */
+  record Match(Sent sent, boolean isCertain) {}
 
   private final List<Sent> sent;
 
@@ -66,7 +66,7 @@ final class Overlap {
       if (digests.applyAsLong(candidate.sequence()) == candidate.digest()) {
         boolean isCertain = isUnique || (isTimed ? index >= next : followsRepeat && distance == 0);
         next = Math.max(next, index + 1);
-        return Optional.of(new Match(candidate.sequence(), isCertain));
+        return Optional.of(new Match(candidate, isCertain));
       }
     }
     return Optional.empty();

@@ -5,6 +5,7 @@ import dev.lanekeeper.common.output.OutputFormat;
 import dev.lanekeeper.producer.balance.Balances;
 import dev.lanekeeper.producer.balance.OrderBalance;
 import dev.lanekeeper.producer.check.CheckResult;
+import dev.lanekeeper.producer.journal.Destination;
 import dev.lanekeeper.program.ProgramCommand;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.output.Table;
@@ -34,7 +35,7 @@ final class BalancesCommand extends ProgramCommand {
 
   @Override
   public Integer call() {
-    CheckResult check = ledger.check(err());
+    CheckResult check = ledger.check(Destination.NONE, err());
     LedgerArguments.printNotes(check, err());
     print(Balances.of(check.files()), out(), output.format());
     return ExitCode.OK.code();

@@ -7,6 +7,7 @@ import dev.lanekeeper.common.broker.Names;
 import dev.lanekeeper.common.send.MessageSender;
 import dev.lanekeeper.common.settings.Problems;
 import dev.lanekeeper.producer.check.CheckResult;
+import dev.lanekeeper.producer.journal.Destination;
 import dev.lanekeeper.producer.send.BatchSender;
 import dev.lanekeeper.producer.send.OutageLoggingSender;
 import dev.lanekeeper.producer.send.SendFailures;
@@ -72,7 +73,9 @@ final class BatchCommand extends ProgramCommand {
   @Override
   public Integer call() {
     validateOptions();
-    CheckResult check = files.check(err());
+    // The topic of the records is unknown, because split chooses it.
+    CheckResult check =
+        files.check(new Destination(broker.destination(), "", /* isDryRun= */ false), err());
     ClientStart start = ClientStart.ofProducer(broker, topic);
     SendResult result;
     try (MessageSender sender = TracedSender.start(broker, start)) {

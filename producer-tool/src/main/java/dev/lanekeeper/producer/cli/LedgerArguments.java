@@ -7,6 +7,7 @@ import dev.lanekeeper.ledger.FieldMapping;
 import dev.lanekeeper.producer.check.CheckResult;
 import dev.lanekeeper.producer.check.LedgerCheck;
 import dev.lanekeeper.producer.check.SkippedOrders;
+import dev.lanekeeper.producer.journal.Destination;
 import dev.lanekeeper.producer.read.LedgerFile;
 import dev.lanekeeper.producer.read.LedgerFiles;
 import java.io.PrintWriter;
@@ -43,18 +44,14 @@ final class LedgerArguments {
     return reading;
   }
 
-  /** Returns the ledger files. May consume standard input, so call it only once. */
-  List<LedgerFile> files() {
-    return files(Optional.empty());
-  }
-
   /**
    * Returns the input files. May consume standard input, so call it only once.
    *
    * @param genericData the mapping of fields to message attributes; empty for ledgers
+   * @param destination the destination for which earlier receipts must be
    */
-  List<LedgerFile> files(Optional<FieldMapping> genericData) {
-    return LedgerFiles.of(files, reading.rules(genericData), System.in);
+  List<LedgerFile> files(Optional<FieldMapping> genericData, Destination destination) {
+    return LedgerFiles.of(files, reading.rules(genericData, destination), System.in);
   }
 
   /**
@@ -63,8 +60,8 @@ final class LedgerArguments {
    * @param err the writer to which problems are printed
    * @throws ProgramException if there is a problem
    */
-  CheckResult check(PrintWriter err) {
-    CheckResult result = LedgerCheck.of(files());
+  CheckResult check(Destination destination, PrintWriter err) {
+    CheckResult result = LedgerCheck.of(files(Optional.empty(), destination));
     return result.isClean() ? result : skipOrRefuse(result, Optional.empty(), err);
   }
 
@@ -78,7 +75,7 @@ final class LedgerArguments {
    * Checks all files. If {@code onError} allows it, an invalid record only excludes records of its
    * own message group from sending.
    *
-   * @param inputFiles the result of {@link #files(Optional)}
+   * @param inputFiles the result of {@link #files(Optional, Destination)}
    * @param err the writer to which problems are printed
    * @param listener receives the result, even if this method throws
    * @throws ProgramException if a problem remains

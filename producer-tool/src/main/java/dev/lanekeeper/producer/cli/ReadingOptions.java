@@ -9,6 +9,7 @@ import dev.lanekeeper.ledger.NumberFormat;
 import dev.lanekeeper.ledger.RepeatedHour;
 import dev.lanekeeper.ledger.TimeRules;
 import dev.lanekeeper.ledger.ValueRules;
+import dev.lanekeeper.producer.journal.Destination;
 import dev.lanekeeper.producer.journal.EarlierReceipts;
 import dev.lanekeeper.producer.read.EarlierRuns;
 import dev.lanekeeper.producer.read.InputFormat;
@@ -121,7 +122,7 @@ final class ReadingOptions {
       names = "--possible-repeats",
       paramLabel = "DECISION",
       description =
-          "What to do with a modify that equals an earlier one, but may be a new change: skip or send. Without this option, it is refused.")
+          "What to do with a modify that equals an earlier one, but may be a new change: skip or send. Without this option, it is refused. With skip, records that were sent to another address of the proxy are skipped too.")
   private EarlierRuns.@Nullable Decision possibleRepeats;
 
   @Option(
@@ -144,7 +145,7 @@ final class ReadingOptions {
    *
    * @param genericData the mapping of fields to message attributes; empty for ledgers
    */
-  ReadingRules rules(Optional<FieldMapping> genericData) {
+  ReadingRules rules(Optional<FieldMapping> genericData, Destination destination) {
     if (repeatedHour == RepeatedHour.FILE_ORDER && isNewestFirst()) {
       throw new ProgramException(
           ExitCode.USAGE,
@@ -166,8 +167,7 @@ final class ReadingOptions {
         genericData,
         Optional.ofNullable(newestFirst),
         strict,
-        new EarlierRuns(
-            EarlierReceipts.read(earlierReceipts), Optional.ofNullable(possibleRepeats)));
+        EarlierReceipts.read(earlierReceipts, destination, Optional.ofNullable(possibleRepeats)));
   }
 
   /** Converts the value of {@code --date-format}. */

@@ -10,6 +10,7 @@ import dev.lanekeeper.common.send.SendPolicy;
 import dev.lanekeeper.common.settings.Problems;
 import dev.lanekeeper.producer.check.CheckResult;
 import dev.lanekeeper.producer.check.CheckedRecords;
+import dev.lanekeeper.producer.journal.Destination;
 import dev.lanekeeper.producer.journal.SendJournal;
 import dev.lanekeeper.producer.journal.SendSettings;
 import dev.lanekeeper.producer.message.RecordMessages;
@@ -18,11 +19,13 @@ import dev.lanekeeper.producer.send.Progress;
 import dev.lanekeeper.program.ProgramCommand;
 import dev.lanekeeper.program.broker.BrokerOptions;
 import dev.lanekeeper.program.output.OutputOptions;
+import dev.lanekeeper.program.settings.Settings;
 import dev.lanekeeper.program.settings.ValidatingCommand;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -106,7 +109,8 @@ final class ReplayCommand extends ProgramCommand implements ValidatingCommand {
     }
     CheckResult check =
         ledger.check(
-            sendOptions.inOrderOfCheckpoint(ledger.files(checkOptions.genericData())),
+            sendOptions.inOrderOfCheckpoint(
+                ledger.files(checkOptions.genericData(), destination())),
             checkOptions,
             err(),
             onError,
@@ -134,6 +138,15 @@ final class ReplayCommand extends ProgramCommand implements ValidatingCommand {
       }
     }
     return ExitCode.OK.code();
+  }
+
+  /** Returns the destination. A dry run needs none, so the defaults say nothing about it. */
+  private Destination destination() {
+    Predicate<String> isKnown = option -> !dryRun || Settings.isGiven(spec.findOption(option));
+    return new Destination(
+        isKnown.test("--endpoints") ? broker.destination() : "",
+        isKnown.test("--topic") ? sendOptions.topic() : "",
+        dryRun);
   }
 
   private void print(ReplaySummary summary) {

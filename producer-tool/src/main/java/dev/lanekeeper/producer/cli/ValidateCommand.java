@@ -4,6 +4,7 @@ import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.output.CountText;
 import dev.lanekeeper.producer.check.CheckResult;
 import dev.lanekeeper.producer.check.LedgerCheck;
+import dev.lanekeeper.producer.journal.Destination;
 import dev.lanekeeper.program.ProgramCommand;
 import java.io.PrintWriter;
 import java.util.Locale;
@@ -33,7 +34,9 @@ final class ValidateCommand extends ProgramCommand {
     PrintWriter out = out();
     CheckResult result =
         LedgerCheck.of(
-            ledger.files(checkOptions.genericData()), checkOptions.areWholeOrders(), out::println);
+            ledger.files(checkOptions.genericData(), Destination.NONE),
+            checkOptions.areWholeOrders(),
+            out::println);
     out.flush();
     if (!result.isClean()) {
       throw LedgerArguments.problems(result);

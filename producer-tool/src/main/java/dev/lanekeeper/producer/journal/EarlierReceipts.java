@@ -1,11 +1,11 @@
 package dev.lanekeeper.producer.journal;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.lanekeeper.api.Receipt;
 import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.ledger.Position;
 import dev.lanekeeper.producer.read.EarlierRuns;
+import dev.lanekeeper.producer.read.EarlierRuns.Sent;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,55 +17,87 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
- * Reads the receipts files of earlier runs, which have one line for each sent message. Stateless.
+ * Reads the receipts files of earlier runs, which have one line for each sent message. Single-use
+ * and not thread-safe.
  */
 public final class EarlierReceipts {
-  private EarlierReceipts() {}
+  private final Destination destination;
+  private final Map<String, List<Sent>> groups = new HashMap<>();
+
+  private EarlierReceipts(Destination destination) {
+    this.destination = destination;
+  }
 
   /**
-   * Returns the numbered messages of each message group, by sequence number.
+   * Returns what the earlier runs have sent.
    *
-   * @throws ProgramException if a file cannot be read, or has a line that is not a receipt
+   * @param destination the destination of the current run
+   * @throws ProgramException if a file cannot be read, or has a line that is not a receipt for that
+   *     destination
    */
-  public static Map<String, List<EarlierRuns.Sent>> read(List<Path> files) {
-    Map<String, List<EarlierRuns.Sent>> groups = new HashMap<>();
-    for (Path file : files) {
-      long number = 0;
-      try (BufferedReader lines = Files.newBufferedReader(file)) {
-        for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-          number++;
-          Receipt receipt = Receipt.read(line.getBytes(UTF_8));
-          List<EarlierRuns.Sent> sent =
-              groups.computeIfAbsent(receipt.messageGroup(), group -> new ArrayList<>(1));
-          if (receipt.sequence() > 0) {
-            sent.add(
-                new EarlierRuns.Sent(
-                    receipt.sequence(),
-                    EarlierRuns.Sent.digestOf(receipt.dedupKey().source(), receipt.fingerprint())));
-          }
-        }
-      } catch (IOException failure) {
-        throw new ProgramException(ExitCode.IO, file + ": cannot be read: " + failure, failure);
-      } catch (IllegalArgumentException | IndexOutOfBoundsException invalid) {
-        throw new ProgramException(
-            ExitCode.DATA,
-            String.format(
-                Locale.ROOT,
-                "%s: line %d: not a receipt (%s); name a file that --receipts has written",
-                file,
-                number,
-                invalid.getMessage()),
-            invalid);
+  public static EarlierRuns read(
+      List<Path> files, Destination destination, Optional<EarlierRuns.Decision> possibleRepeats) {
+    EarlierReceipts receipts = new EarlierReceipts(destination);
+    files.forEach(receipts::addFile);
+    receipts.groups.replaceAll((group, sent) -> distinctInOrder(sent));
+    return new EarlierRuns(Collections.unmodifiableMap(receipts.groups), possibleRepeats);
+  }
+
+  private void addFile(Path file) {
+    long number = 0;
+    try (BufferedReader lines = Files.newBufferedReader(file)) {
+      for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+        number++;
+        add(Position.ofLine(file, number), ReceiptLine.read(line));
       }
+    } catch (IOException failure) {
+      throw new ProgramException(ExitCode.IO, file + ": cannot be read: " + failure, failure);
+    } catch (IllegalArgumentException | IndexOutOfBoundsException invalid) {
+      throw new ProgramException(
+          ExitCode.DATA,
+          String.format(
+              Locale.ROOT,
+              "%s: line %d: not a receipt (%s); name a file that --receipts has written",
+              file,
+              number,
+              invalid.getMessage()),
+          invalid);
     }
-    groups.replaceAll(
-        (group, sent) ->
-            sent.stream()
-                .distinct()
-                .sorted(Comparator.comparingLong(EarlierRuns.Sent::sequence))
-                .toList());
-    return Collections.unmodifiableMap(groups);
+  }
+
+  private void add(Position position, ReceiptLine line) {
+    Optional<String> conflict = destination.conflictWith(line.destination());
+    if (conflict.isPresent()) {
+      throw new ProgramException(
+          ExitCode.DATA,
+          position + ": " + conflict.get() + "; leave this file out of --continue-from");
+    }
+    Receipt receipt = line.receipt();
+    List<Sent> sent = groups.computeIfAbsent(receipt.messageGroup(), group -> new ArrayList<>(1));
+    if (receipt.sequence() > 0) {
+      Optional<String> otherEndpoints =
+          Optional.of(line.destination())
+              .filter(destination::hasOtherAddressesThan)
+              .map(other -> other.endpoints().intern());
+      sent.add(
+          new Sent(
+              receipt.sequence(),
+              Sent.digestOf(receipt.dedupKey().source(), receipt.fingerprint()),
+              otherEndpoints));
+    }
+  }
+
+  /** Keeps one receipt of each message, preferably one with the current address. */
+  private static List<Sent> distinctInOrder(List<Sent> sent) {
+    sent.sort(Comparator.comparing(message -> message.otherEndpoints().isPresent()));
+    Set<Sent> distinct =
+        new TreeSet<>(Comparator.comparingLong(Sent::sequence).thenComparingLong(Sent::digest));
+    distinct.addAll(sent);
+    return List.copyOf(distinct);
   }
 }

@@ -25,13 +25,18 @@ public final class SendJournal implements Confirmations, AutoCloseable {
 
   private final Optional<Checkpoint> checkpoint;
   private final Optional<AppendOnlyFile> receipts;
+  private final Destination destination;
   private final ConfirmedNumbers confirmed;
   private final LongSupplier nanoTime;
   private long syncedNanos;
   private boolean complete;
 
   private SendJournal(
-      Optional<Checkpoint> checkpoint, Optional<AppendOnlyFile> receipts, LongSupplier nanoTime) {
+      Optional<Checkpoint> checkpoint,
+      Optional<AppendOnlyFile> receipts,
+      Destination destination,
+      LongSupplier nanoTime) {
+    this.destination = destination;
     this.checkpoint = checkpoint;
     this.receipts = receipts;
     this.nanoTime = nanoTime;
@@ -66,6 +71,7 @@ public final class SendJournal implements Confirmations, AutoCloseable {
     return new SendJournal(
         opened,
         receipts.map(continues ? AppendOnlyFile::resume : AppendOnlyFile::create),
+        new Destination(endpoints, topic, /* isDryRun= */ false),
         nanoTime);
   }
 
@@ -94,7 +100,7 @@ public final class SendJournal implements Confirmations, AutoCloseable {
   /** Creates a journal for a dry run, whose receipts have no queue or offset. */
   public static SendJournal ofDryRun(Path receipts, LongSupplier nanoTime) {
     return new SendJournal(
-        Optional.empty(), Optional.of(AppendOnlyFile.create(receipts)), nanoTime);
+        Optional.empty(), Optional.of(AppendOnlyFile.create(receipts)), Destination.NONE, nanoTime);
   }
 
   /** Returns the checkpoint file and its temporary file. */
@@ -134,7 +140,8 @@ public final class SendJournal implements Confirmations, AutoCloseable {
   }
 
   private void write(EventMessage message, Optional<Receipt.Stored> stored) {
-    receipts.ifPresent(file -> file.append(message.receipt(stored).json()));
+    receipts.ifPresent(
+        file -> file.append(new ReceiptLine(message.receipt(stored), destination).json()));
   }
 
   private void sync() {

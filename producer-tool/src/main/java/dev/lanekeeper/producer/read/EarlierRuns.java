@@ -31,8 +31,9 @@ public record EarlierRuns(Map<String, List<Sent>> groups, Optional<Decision> pos
    * A sent message, reduced to what recognizes it. Immutable.
    *
    * @param digest the result of {@link #digestOf}
+   * @param otherEndpoints the proxy that confirmed the message, unless the current run uses it too
    */
-  public record Sent(long sequence, long digest) {
+  public record Sent(long sequence, long digest, Optional<String> otherEndpoints) {
     /** Returns 64 bits that identify a body and its source among the messages of one group. */
     public static long digestOf(String source, String fingerprint) {
       return HexFormat.fromHexDigitsToLong(fingerprint, 0, 16) ^ source.hashCode();
@@ -47,6 +48,16 @@ public record EarlierRuns(Map<String, List<Sent>> groups, Optional<Decision> pos
   public long lastSequence(String group) {
     List<Sent> sent = of(group);
     return sent.isEmpty() ? 0 : sent.get(sent.size() - 1).sequence();
+  }
+
+  /** Returns the proxy that confirmed the group's last message, unless this run uses it too. */
+  public Optional<String> otherEndpoints(String group) {
+    List<Sent> sent = of(group);
+    return sent.isEmpty() ? Optional.empty() : sent.get(sent.size() - 1).otherEndpoints();
+  }
+
+  public boolean skipsPossibleRepeats() {
+    return possibleRepeats.equals(Optional.of(Decision.SKIP));
   }
 
   public boolean sendsPossibleRepeats() {

@@ -7,6 +7,7 @@ import dev.lanekeeper.common.send.EventMessage;
 import dev.lanekeeper.producer.check.CheckResult;
 import dev.lanekeeper.producer.check.CheckedRecords;
 import dev.lanekeeper.producer.check.LedgerCheck;
+import dev.lanekeeper.producer.journal.Destination;
 import dev.lanekeeper.producer.message.RecordMessages;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -26,7 +27,7 @@ final class FileReading {
         .parseArgs(
             Stream.concat(split(options).stream(), Stream.of(file.toString()))
                 .toArray(String[]::new));
-    return LedgerCheck.of(reading.files.files(reading.fields.genericData()));
+    return LedgerCheck.of(reading.files.files(reading.fields.genericData(), Destination.NONE));
   }
 
   static List<EventMessage> messages(Path file, String options) {

@@ -99,8 +99,8 @@ class SendJournalTest {
 
     assertThat(Files.readString(receipts))
         .matches(
-            "\\{\"fingerprint\":\"[0-9a-f]{64}\",\"group\":\"A\",\"id\":\"2\",\"message_id\":\"m2\","
-                + "\"offset\":102,\"queue\":7,\"sequence\":2,\"source\":\"/ledger/orders/A\"}\n");
+            "\\{\"endpoints\":\"e:1\",\"fingerprint\":\"[0-9a-f]{64}\",\"group\":\"A\",\"id\":\"2\",\"message_id\":\"m2\","
+                + "\"offset\":102,\"queue\":7,\"sequence\":2,\"source\":\"/ledger/orders/A\",\"topic\":\"topic\"}\n");
   }
 
   @Test
