@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.program.ResultFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -20,23 +21,17 @@ final class AppendOnlyFile implements AutoCloseable {
   private static final int BUFFER_SIZE = 1 << 16;
 
   private final Path path;
-  private final FileChannel channel;
+  private final ResultFile file;
 
-  private AppendOnlyFile(Path path, FileChannel channel) {
+  private AppendOnlyFile(Path path, ResultFile file) {
     this.path = path;
-    this.channel = channel;
+    this.file = file;
   }
 
-  /** Creates or truncates a file. */
+  /** Creates a file. An existing one keeps its content until the first line replaces it. */
   static AppendOnlyFile create(Path path) {
     try {
-      return new AppendOnlyFile(
-          path,
-          FileChannel.open(
-              path,
-              StandardOpenOption.CREATE,
-              StandardOpenOption.TRUNCATE_EXISTING,
-              StandardOpenOption.WRITE));
+      return new AppendOnlyFile(path, ResultFile.replacing(path));
     } catch (IOException failure) {
       throw unwritable(path, failure);
     }
@@ -44,13 +39,11 @@ final class AppendOnlyFile implements AutoCloseable {
 
   /** Opens a file for appending, and removes an incomplete last line left by a crash. */
   static AppendOnlyFile resume(Path path) {
-    try {
-      FileChannel channel =
-          FileChannel.open(
-              path, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
+    try (FileChannel channel =
+        FileChannel.open(
+            path, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
       channel.truncate(endOfLastLine(channel));
-      channel.position(channel.size());
-      return new AppendOnlyFile(path, channel);
+      return new AppendOnlyFile(path, ResultFile.continuing(path));
     } catch (IOException failure) {
       throw unwritable(path, failure);
     }
@@ -91,11 +84,16 @@ final class AppendOnlyFile implements AutoCloseable {
   }
 
   void append(byte[] line) {
-    ByteBuffer bytes = ByteBuffer.allocate(line.length + 1).put(line).put((byte) '\n').flip();
     try {
-      while (bytes.hasRemaining()) {
-        channel.write(bytes);
-      }
+      file.append(line);
+    } catch (IOException failure) {
+      throw unwritable(path, failure);
+    }
+  }
+
+  void discardEarlierContent() {
+    try {
+      file.discardEarlierContent();
     } catch (IOException failure) {
       throw unwritable(path, failure);
     }
@@ -103,7 +101,7 @@ final class AppendOnlyFile implements AutoCloseable {
 
   void sync() {
     try {
-      channel.force(false);
+      file.sync();
     } catch (IOException failure) {
       throw unwritable(path, failure);
     }
@@ -112,7 +110,7 @@ final class AppendOnlyFile implements AutoCloseable {
   @Override
   public void close() {
     try {
-      channel.close();
+      file.close();
     } catch (IOException failure) {
       throw unwritable(path, failure);
     }

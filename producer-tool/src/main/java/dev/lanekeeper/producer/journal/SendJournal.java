@@ -8,6 +8,9 @@ import dev.lanekeeper.producer.check.CheckedFile;
 import dev.lanekeeper.producer.journal.ConfirmedNumbers.Range;
 import dev.lanekeeper.producer.send.Confirmations;
 import dev.lanekeeper.producer.send.PendingMessage;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -97,10 +100,31 @@ public final class SendJournal implements Confirmations, AutoCloseable {
     }
   }
 
-  /** Creates a journal for a dry run, whose receipts have no queue or offset. */
+  /**
+   * Creates a journal for a dry run, whose receipts have no queue or offset.
+   *
+   * @throws ProgramException if the file has the receipts of sent messages
+   */
   public static SendJournal ofDryRun(Path receipts, LongSupplier nanoTime) {
-    return new SendJournal(
-        Optional.empty(), Optional.of(AppendOnlyFile.create(receipts)), Destination.NONE, nanoTime);
+    if (Files.isRegularFile(receipts) && beginsWithConfirmedReceipt(receipts)) {
+      throw new ProgramException(
+          ExitCode.USAGE,
+          "--receipts "
+              + receipts
+              + " has the receipts of sent messages, which a dry run would overwrite; name another file");
+    }
+    AppendOnlyFile file = AppendOnlyFile.create(receipts);
+    file.discardEarlierContent(); // The check has ended, and its result may be empty.
+    return new SendJournal(Optional.empty(), Optional.of(file), Destination.NONE, nanoTime);
+  }
+
+  private static boolean beginsWithConfirmedReceipt(Path file) {
+    try (BufferedReader lines = Files.newBufferedReader(file)) {
+      String first = lines.readLine();
+      return first != null && !ReceiptLine.read(first).destination().isDryRun();
+    } catch (IOException | IllegalArgumentException otherContent) {
+      return false;
+    }
   }
 
   /** Returns the checkpoint file and its temporary file. */

@@ -103,6 +103,7 @@ final class VerifyCommand extends ConsumerGroupCommand {
         VerifyReport report = VerifyReport.open(details)) {
       VerificationTotals totals =
           groupOptions.read(spec, database -> compare(database, file, report));
+      report.complete();
       report.print(totals, skipped, out(), output.format());
       return (totals.isSuccessful() ? ExitCode.OK : ExitCode.DATA).code();
     }

@@ -1,15 +1,16 @@
 package dev.lanekeeper.worker.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.output.OutputFormat;
+import dev.lanekeeper.program.ResultFile;
 import dev.lanekeeper.worker.verify.Finding;
 import dev.lanekeeper.worker.verify.Finding.Kind;
 import dev.lanekeeper.worker.verify.VerificationTotals;
-import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,11 +30,11 @@ final class VerifyReport implements AutoCloseable {
   private static final int MAX_PRINTED_FINDINGS = 20;
 
   private final @Nullable Path path;
-  private final Optional<BufferedWriter> details;
+  private final Optional<ResultFile> details;
   private final List<Finding> firstFindings = new ArrayList<>();
   private long findingCount;
 
-  private VerifyReport(@Nullable Path path, Optional<BufferedWriter> details) {
+  private VerifyReport(@Nullable Path path, Optional<ResultFile> details) {
     this.path = path;
     this.details = details;
   }
@@ -46,8 +47,7 @@ final class VerifyReport implements AutoCloseable {
   static VerifyReport open(@Nullable Path details) {
     try {
       return new VerifyReport(
-          details,
-          details == null ? Optional.empty() : Optional.of(Files.newBufferedWriter(details)));
+          details, details == null ? Optional.empty() : Optional.of(ResultFile.replacing(details)));
     } catch (IOException failure) {
       throw unwritable(details, failure);
     }
@@ -60,7 +60,18 @@ final class VerifyReport implements AutoCloseable {
     }
     if (details.isPresent()) {
       try {
-        details.get().append(finding.json().toString()).append('\n');
+        details.get().append(finding.json().toString().getBytes(UTF_8));
+      } catch (IOException failure) {
+        throw unwritable(path, failure);
+      }
+    }
+  }
+
+  /** Ends a complete comparison. Without discrepancies, this empties the file. */
+  void complete() {
+    if (details.isPresent()) {
+      try {
+        details.get().discardEarlierContent();
       } catch (IOException failure) {
         throw unwritable(path, failure);
       }

@@ -67,6 +67,24 @@ class VerifyCommandTest {
     assertThat(folder.resolve("details")).doesNotExist();
   }
 
+  @Test
+  void earlierDetailsAreKeptIfTheDatabaseCannotBeOpened() throws IOException {
+    Path receipts = Files.writeString(folder.resolve("sent.jsonl"), "a receipt\n");
+    Path details = Files.writeString(folder.resolve("details"), "a finding\n");
+
+    Result run =
+        run(
+            "--receipts",
+            receipts,
+            "--details",
+            details,
+            "--db",
+            "jdbc:h2:file:" + folder.resolve("missing"));
+
+    assertThat(run.exitCode()).isEqualTo(78);
+    assertThat(details).hasContent("a finding\n");
+  }
+
   private static Result run(Object... options) {
     String[] line = new String[options.length + 1];
     line[0] = "verify";
