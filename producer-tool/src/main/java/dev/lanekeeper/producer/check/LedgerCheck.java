@@ -32,6 +32,7 @@ public final class LedgerCheck {
 
   private final ReadingRules rules;
   private final Sequencer sequencer;
+  private final FileOrderCheck fileOrder;
   private final Notes notes = new Notes();
   private final List<UnreadFile> unreadFiles = new ArrayList<>();
   private final Map<String, OrderCheck> orders = new HashMap<>();
@@ -46,9 +47,11 @@ public final class LedgerCheck {
   private long repeats;
   private @Nullable LargestBody largest;
 
-  private LedgerCheck(ReadingRules rules, boolean wholeOrders, Consumer<String> listener) {
+  private LedgerCheck(
+      int fileCount, ReadingRules rules, boolean wholeOrders, Consumer<String> listener) {
     this.rules = rules;
     this.sequencer = new Sequencer(rules.earlier());
+    this.fileOrder = new FileOrderCheck(fileCount, rules, notes);
     this.wholeOrders = wholeOrders;
     this.listener = listener;
   }
@@ -75,7 +78,7 @@ public final class LedgerCheck {
       List<LedgerFile> inputFiles, boolean wholeOrders, Consumer<String> listener) {
     ReadingRules rules =
         inputFiles.stream().findFirst().map(LedgerFile::rules).orElse(ReadingRules.DEFAULT);
-    LedgerCheck check = new LedgerCheck(rules, wholeOrders, listener);
+    LedgerCheck check = new LedgerCheck(inputFiles.size(), rules, wholeOrders, listener);
     List<LedgerFile> files = check.selectFiles(inputFiles);
     List<CheckedFile> checked = new ArrayList<>();
     try (CrossRecordCheck crossCheck = new CrossRecordCheck(files, wholeOrders)) {
@@ -92,6 +95,7 @@ public final class LedgerCheck {
       // Skip them if a general problem, such as a reversed file, already prevents sending: they
       // would only add follow-up errors. Always run them with --whole-orders.
       boolean lifecycles = wholeOrders || !check.hasUnattributedProblem;
+      check.fileOrder.finish().forEach(check::reportUnattributed);
       crossCheck.forEachProblem(check.orders.values(), lifecycles, check::report);
       crossCheck.forEachOverlap(
           check.orders.values(),
@@ -195,6 +199,7 @@ public final class LedgerCheck {
 
   private void check(int file, Position position, FileRecord record, CrossRecordCheck crossCheck) {
     records++;
+    fileOrder.add(position, record);
     String group = record.messageGroup();
     long sequence = sequencer.sequenceOf(record);
     LargestBody body = new LargestBody(position, RecordMessages.body(record, sequence).length);

@@ -1,14 +1,10 @@
 package dev.lanekeeper.producer.check;
 
-import dev.lanekeeper.api.internal.CanonicalJson;
 import dev.lanekeeper.api.ledger.LedgerOperation;
-import dev.lanekeeper.ledger.Field;
 import dev.lanekeeper.ledger.FileRecord;
-import dev.lanekeeper.ledger.GenericRecord;
 import dev.lanekeeper.ledger.LedgerRecord;
 import dev.lanekeeper.ledger.Notes;
 import dev.lanekeeper.ledger.Position;
-import dev.lanekeeper.ledger.TimeGuess;
 import dev.lanekeeper.ledger.TimeRules;
 import dev.lanekeeper.producer.read.ReadingRules;
 import java.nio.file.Path;
@@ -17,8 +13,6 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
-import tools.jackson.databind.JsonNode;
 
 /**
  * Detects a file that begins with its newest record and has no sequence numbers, so that its
@@ -31,12 +25,10 @@ final class TimeOrderCheck {
    * The maximum number of fields that are tracked. The limit bounds memory use, because JSON with
    * ids as keys can have any number of field names.
    */
-  private static final int MAX_FIELDS = 64;
+  static final int MAX_FIELDS = 64;
 
   /** The number of records after which a file without any timestamp is no longer examined. */
   private static final int MAX_RECORDS_WITHOUT_TIME = 10_000;
-
-  private static final Pattern TIME_OF_DAY = Pattern.compile("\\d\\d?:\\d\\d.{0,16}");
 
   private final Position start;
   private final TimeRules timeRules;
@@ -60,10 +52,15 @@ final class TimeOrderCheck {
     if (accepted || record.sequence().isPresent()) {
       return;
     }
-    if (record instanceof GenericRecord generic) {
-      addFields(record.messageGroup(), "", CanonicalJson.read(generic.body()));
-    } else {
-      addLedgerRecord(LedgerRecord.of(record));
+    if (record instanceof LedgerRecord ledger) {
+      addLedgerRecord(ledger);
+    }
+    for (FieldTime time : FieldTime.allOf(record, timeRules)) {
+      if (trends.size() < MAX_FIELDS || trends.containsKey(time.field())) {
+        trends
+            .computeIfAbsent(time.field(), name -> new TimeTrend(name, timeRules))
+            .add(record.messageGroup(), time.text(), time.guess());
+      }
     }
     records++;
     accepted |= trends.isEmpty() ? records >= MAX_RECORDS_WITHOUT_TIME : haveAllRisen();
@@ -78,62 +75,10 @@ final class TimeOrderCheck {
 
   private void addLedgerRecord(LedgerRecord record) {
     // A record that follows its order's create operation proves that the oldest record is first.
-    accepted = createdOrders.contains(record.orderId());
+    accepted |= createdOrders.contains(record.orderId());
     if (record.operation() == LedgerOperation.CREATE) {
       createdOrders.add(record.orderId());
     }
-    record
-        .occurredAt()
-        .ifPresent(
-            time ->
-                addValue(record.orderId(), Field.OCCURRED_AT.label(), time.toInstant().toString()));
-  }
-
-  private void addFields(String group, String prefix, JsonNode object) {
-    String timeOfDay = separateTimeOfDay(object);
-    for (Map.Entry<String, JsonNode> field : object.properties()) {
-      String name = prefix + field.getKey();
-      if (field.getValue().isObject()) {
-        addFields(group, name + "/", field.getValue());
-      } else {
-        String value = field.getValue().asString("");
-        boolean added =
-            !timeOfDay.isEmpty()
-                && !value.contains(":")
-                && addValue(group, name, value + " " + timeOfDay);
-        if (!added) {
-          addValue(group, name, value);
-        }
-      }
-    }
-  }
-
-  /**
-   * Returns the record's time of day if it is in a field separate from the date, or else an empty
-   * string.
-   */
-  private static String separateTimeOfDay(JsonNode object) {
-    for (Map.Entry<String, JsonNode> field : object.properties()) {
-      String value = field.getValue().asString("");
-      if (TIME_OF_DAY.matcher(value).matches() && TimeTrend.isTimeName(field.getKey())) {
-        return value;
-      }
-    }
-    return "";
-  }
-
-  /**
-   * Records whether a value is earlier or later than the previous one of its field, and returns
-   * whether the value can be read as a timestamp.
-   */
-  private boolean addValue(String group, String field, String value) {
-    Optional<TimeGuess> time = TimeGuess.of(value, timeRules);
-    if (time.isPresent() && (trends.size() < MAX_FIELDS || trends.containsKey(field))) {
-      trends
-          .computeIfAbsent(field, name -> new TimeTrend(name, timeRules))
-          .add(group, value, time.get());
-    }
-    return time.isPresent();
   }
 
   /**

@@ -66,7 +66,8 @@ final class TimeTrend {
     monthFirst.ruledOut |= time.monthFirst() == null;
     String previousValue = lastValueByGroup.put(group, value);
     if (previousValue != null) {
-      TimeGuess previous = TimeGuess.of(previousValue, rules).orElseThrow();
+      // A ledger's time can lie outside the years that are guessed.
+      TimeGuess previous = TimeGuess.of(previousValue, rules).orElse(time);
       Supplier<String> description =
           () -> "'" + field + "' goes from " + previousValue.strip() + " back to " + value.strip();
       dayFirst.compare(previous.dayFirst(), time.dayFirst(), description);

@@ -111,6 +111,13 @@ final class ReadingOptions {
   private @Nullable Boolean newestFirst;
 
   @Option(
+      names = "--keep-file-order",
+      fallbackValue = "true",
+      description =
+          "Accept a file whose records are older than those of the files or receipts before it. Without this option, such a file is refused if its records are numbered by position.")
+  private boolean keepFileOrder;
+
+  @Option(
       names = "--continue-from",
       paramLabel = "RECEIPTS",
       split = ",",
@@ -166,6 +173,7 @@ final class ReadingOptions {
             Optional.ofNullable(nulls)),
         genericData,
         Optional.ofNullable(newestFirst),
+        keepFileOrder,
         strict,
         EarlierReceipts.read(earlierReceipts, destination, Optional.ofNullable(possibleRepeats)));
   }

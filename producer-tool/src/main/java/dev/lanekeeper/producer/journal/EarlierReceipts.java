@@ -5,6 +5,7 @@ import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.ledger.Position;
 import dev.lanekeeper.producer.read.EarlierRuns;
+import dev.lanekeeper.producer.read.EarlierRuns.LatestTime;
 import dev.lanekeeper.producer.read.EarlierRuns.Sent;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BinaryOperator;
 
 /**
  * Reads the receipts files of earlier runs, which have one line for each sent message. Single-use
@@ -28,6 +30,7 @@ import java.util.TreeSet;
 public final class EarlierReceipts {
   private final Destination destination;
   private final Map<String, List<Sent>> groups = new HashMap<>();
+  private final Map<String, LatestTime> latestTimes = new HashMap<>();
 
   private EarlierReceipts(Destination destination) {
     this.destination = destination;
@@ -45,7 +48,10 @@ public final class EarlierReceipts {
     EarlierReceipts receipts = new EarlierReceipts(destination);
     files.forEach(receipts::addFile);
     receipts.groups.replaceAll((group, sent) -> distinctInOrder(sent));
-    return new EarlierRuns(Collections.unmodifiableMap(receipts.groups), possibleRepeats);
+    return new EarlierRuns(
+        Collections.unmodifiableMap(receipts.groups),
+        Collections.unmodifiableMap(receipts.latestTimes),
+        possibleRepeats);
   }
 
   private void addFile(Path file) {
@@ -78,6 +84,12 @@ public final class EarlierReceipts {
           position + ": " + conflict.get() + "; leave this file out of --continue-from");
     }
     Receipt receipt = line.receipt();
+    if (line.time().isPresent()) {
+      latestTimes.merge(
+          receipt.messageGroup(),
+          new LatestTime(line.time().get(), position.file()),
+          BinaryOperator.maxBy(Comparator.comparing(LatestTime::time)));
+    }
     List<Sent> sent = groups.computeIfAbsent(receipt.messageGroup(), group -> new ArrayList<>(1));
     if (receipt.sequence() > 0) {
       Optional<String> otherEndpoints =

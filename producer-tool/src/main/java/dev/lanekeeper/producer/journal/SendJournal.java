@@ -164,8 +164,7 @@ public final class SendJournal implements Confirmations, AutoCloseable {
   }
 
   private void write(EventMessage message, Optional<Receipt.Stored> stored) {
-    receipts.ifPresent(
-        file -> file.append(new ReceiptLine(message.receipt(stored), destination).json()));
+    receipts.ifPresent(file -> file.append(ReceiptLine.of(message, stored, destination).json()));
   }
 
   private void sync() {

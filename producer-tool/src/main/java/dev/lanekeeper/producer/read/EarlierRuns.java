@@ -1,5 +1,7 @@
 package dev.lanekeeper.producer.read;
 
+import java.nio.file.Path;
+import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
@@ -10,10 +12,14 @@ import java.util.Optional;
  * What earlier runs have sent, according to their receipts. Immutable.
  *
  * @param groups the numbered messages of each message group, by sequence number
+ * @param latestTimes the latest {@code occurred_at} of each order, if its receipts have times
  * @param possibleRepeats what to do with a record that may have been sent; empty to refuse it
  */
-public record EarlierRuns(Map<String, List<Sent>> groups, Optional<Decision> possibleRepeats) {
-  public static final EarlierRuns NONE = new EarlierRuns(Map.of(), Optional.empty());
+public record EarlierRuns(
+    Map<String, List<Sent>> groups,
+    Map<String, LatestTime> latestTimes,
+    Optional<Decision> possibleRepeats) {
+  public static final EarlierRuns NONE = new EarlierRuns(Map.of(), Map.of(), Optional.empty());
 
   /** The user's decision about records that may be repeats. */
   public enum Decision {
@@ -39,6 +45,9 @@ public record EarlierRuns(Map<String, List<Sent>> groups, Optional<Decision> pos
       return HexFormat.fromHexDigitsToLong(fingerprint, 0, 16) ^ source.hashCode();
     }
   }
+
+  /** The latest time of a message group, and the file that has it. Immutable. */
+  public record LatestTime(Instant time, Path file) {}
 
   public List<Sent> of(String group) {
     return groups.getOrDefault(group, List.of());

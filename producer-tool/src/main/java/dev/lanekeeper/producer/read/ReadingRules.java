@@ -18,6 +18,7 @@ import java.util.Optional;
  * @param genericData the field mapping for generic (non-ledger) data; empty for ledgers
  * @param newestFirst whether to read files backwards; empty to refuse files that begin with the
  *     newest record
+ * @param keepsFileOrder whether a file may be older than the files before it
  * @param strict whether input in a nonstandard notation is refused
  * @param earlier what earlier runs have sent
  */
@@ -28,6 +29,7 @@ public record ReadingRules(
     ValueRules values,
     Optional<FieldMapping> genericData,
     Optional<Boolean> newestFirst,
+    boolean keepsFileOrder,
     boolean strict,
     EarlierRuns earlier) {
   public static final ReadingRules DEFAULT =
@@ -52,12 +54,21 @@ public record ReadingRules(
         genericData,
         Optional.empty(),
         false,
+        false,
         EarlierRuns.NONE);
   }
 
   /** Returns a copy with another number format. */
   ReadingRules with(NumberFormat numbers) {
     return new ReadingRules(
-        encoding, format, quoting, values.with(numbers), genericData, newestFirst, strict, earlier);
+        encoding,
+        format,
+        quoting,
+        values.with(numbers),
+        genericData,
+        newestFirst,
+        keepsFileOrder,
+        strict,
+        earlier);
   }
 }

@@ -41,6 +41,7 @@ final class LedgerDryRun implements AutoCloseable {
           "QUOTING",
           "NULLS",
           "NEWEST_FIRST",
+          "KEEP_FILE_ORDER",
           "CONTINUE_FROM",
           "POSSIBLE_REPEATS",
           "STRICT",
