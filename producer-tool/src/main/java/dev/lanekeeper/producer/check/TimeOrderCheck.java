@@ -17,8 +17,8 @@ import java.util.Set;
 /**
  * Detects a file that begins with its newest record and has no sequence numbers, so that its
  * records would be sent backwards. That is the case if the values of one time field only decrease
- * within each message group, and no other time field only increases. Checks one file. Not
- * thread-safe.
+ * within each message group, and no other time field only increases. A file whose times mostly
+ * decrease gets a warning. Checks one file. Not thread-safe.
  */
 final class TimeOrderCheck {
   /**
@@ -27,13 +27,17 @@ final class TimeOrderCheck {
    */
   static final int MAX_FIELDS = 64;
 
-  /** The number of records after which a file without any timestamp is no longer examined. */
-  private static final int MAX_RECORDS_WITHOUT_TIME = 10_000;
+  /**
+   * The number of records after which a file is no longer examined, if it has no timestamps or is
+   * accepted.
+   */
+  private static final int SAMPLE_SIZE = 10_000;
 
   private final Position start;
   private final TimeRules timeRules;
   private final Notes notes;
   private final boolean reversed;
+  private final boolean isDisabled;
   private final Map<String, TimeTrend> trends = new LinkedHashMap<>();
   private final Set<String> createdOrders = new HashSet<>();
   private long records;
@@ -44,12 +48,12 @@ final class TimeOrderCheck {
     this.timeRules = rules.values().times();
     this.notes = notes;
     this.reversed = rules.newestFirst().orElse(false);
-    this.accepted = rules.newestFirst().isPresent() && !reversed;
+    this.isDisabled = rules.newestFirst().isPresent() && !reversed;
   }
 
   /** Examines the next record, in the order of sending. */
   void add(FileRecord record) {
-    if (accepted || record.sequence().isPresent()) {
+    if (isDisabled || (accepted && records >= SAMPLE_SIZE) || record.sequence().isPresent()) {
       return;
     }
     if (record instanceof LedgerRecord ledger) {
@@ -63,7 +67,7 @@ final class TimeOrderCheck {
       }
     }
     records++;
-    accepted |= trends.isEmpty() ? records >= MAX_RECORDS_WITHOUT_TIME : haveAllRisen();
+    accepted |= trends.isEmpty() ? records >= SAMPLE_SIZE : haveAllRisen();
   }
 
   private boolean haveAllRisen() {
@@ -86,19 +90,29 @@ final class TimeOrderCheck {
    * numeric field that may or may not contain timestamps, adds a warning instead.
    */
   Optional<String> finish() {
-    if (accepted || trends.values().stream().anyMatch(this::provesRightOrder)) {
+    if (trends.values().stream().anyMatch(this::provesRightOrder)) {
       return Optional.empty();
     }
     for (TimeTrend trend : trends.values()) {
-      if (trend.firstDecrease().isPresent()) {
+      if (!accepted && trend.firstDecrease().isPresent()) {
         if (trend.isTimestampField()) {
           return Optional.of(start + ": " + describe(trend));
         }
         notes.addWarning(
             start, "time order " + start, () -> "if these numbers are times, " + describe(trend));
+      } else if (trend.isTimestampField()) {
+        trend.frequentDecreases().ifPresent(this::warnOfDecreases);
       }
     }
     return Optional.empty();
+  }
+
+  private void warnOfDecreases(String decreases) {
+    String advice =
+        reversed
+            ? "if the oldest record is first, leave out --newest-first"
+            : "if the newest record is first, add --newest-first, otherwise --no-newest-first";
+    notes.addWarning(start, "time order " + start, () -> decreases + "; " + advice);
   }
 
   private boolean provesRightOrder(TimeTrend trend) {

@@ -4,6 +4,7 @@ import dev.lanekeeper.ledger.TimeGuess;
 import dev.lanekeeper.ledger.TimeRules;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -32,21 +33,23 @@ final class TimeTrend {
   /** The trend under one interpretation of the dates. */
   private static final class Interpretation {
     private boolean ruledOut;
-    private boolean hasRisen;
+    private long rises;
+    private long falls;
     private @Nullable String firstFall;
 
     void compare(
         @Nullable Instant previous, @Nullable Instant current, Supplier<String> description) {
       if (previous != null && current != null) {
-        hasRisen |= current.isAfter(previous);
-        if (firstFall == null && current.isBefore(previous)) {
+        if (current.isAfter(previous)) {
+          rises++;
+        } else if (current.isBefore(previous) && falls++ == 0) {
           firstFall = description.get();
         }
       }
     }
 
     boolean onlyRises() {
-      return hasRisen && firstFall == null;
+      return rises > 0 && falls == 0;
     }
   }
 
@@ -87,7 +90,7 @@ final class TimeTrend {
    * interpretation.
    */
   boolean hasRisen() {
-    return interpretations().allMatch(interpretation -> interpretation.hasRisen);
+    return interpretations().allMatch(interpretation -> interpretation.rises > 0);
   }
 
   /**
@@ -103,9 +106,27 @@ final class TimeTrend {
    */
   Optional<String> firstDecrease() {
     return interpretations()
-        .filter(interpretation -> !interpretation.hasRisen)
+        .filter(interpretation -> interpretation.rises == 0)
         .flatMap(interpretation -> Stream.ofNullable(interpretation.firstFall))
         .findFirst();
+  }
+
+  /**
+   * Describes the decreases if they are at least half of the changes, under some remaining
+   * interpretation.
+   */
+  Optional<String> frequentDecreases() {
+    return interpretations()
+        .filter(each -> each.falls > 0 && each.falls >= each.rises)
+        .findFirst()
+        .map(
+            each ->
+                String.format(
+                    Locale.ROOT,
+                    "the time runs backward in %d of %d steps: %s",
+                    each.falls,
+                    each.falls + each.rises,
+                    each.firstFall));
   }
 
   private Stream<Interpretation> interpretations() {

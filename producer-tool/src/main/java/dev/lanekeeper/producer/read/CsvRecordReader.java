@@ -29,6 +29,7 @@ final class CsvRecordReader implements RecordReader {
   private final PreviewReader text;
   private final CsvRowParser parser;
   private final Queue<ParsedRecord> headerProblems = new ArrayDeque<>();
+  private final CutDetector cutDetector = new CutDetector();
   private @Nullable Table table;
   private boolean ended;
   private long records;
@@ -75,10 +76,16 @@ final class CsvRecordReader implements RecordReader {
         return Optional.ofNullable(headerProblems.poll());
       }
       Optional<CsvRow> row = table.rows().next();
-      if (records == 0 && row.isPresent()) {
+      if (row.isEmpty()) {
+        cutDetector.finish(text.lastCharacter(), notes);
+        return Optional.empty();
+      }
+      if (records == 0) {
         table = table.fittedTo(row.get());
       }
-      return row.isEmpty() ? Optional.empty() : Optional.of(classify(table, row.get()));
+      ParsedRecord parsed = classify(table, row.get());
+      cutDetector.add(row.get(), parsed);
+      return Optional.of(parsed);
     } catch (MalformedTextException malformed) {
       ended = true;
       return Optional.of(malformed.toRecord(file));

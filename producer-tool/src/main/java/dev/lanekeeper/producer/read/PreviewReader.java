@@ -18,6 +18,7 @@ final class PreviewReader extends Reader {
   private int limit;
   private long lineLength;
   private long longestLineLength;
+  private char lastCharacter;
   private @Nullable MalformedTextException decodingFailure;
 
   PreviewReader(Reader in) {
@@ -49,6 +50,11 @@ final class PreviewReader extends Reader {
   /** Returns the length of the longest line so far, not counting previewed text. */
   long longestLineLength() {
     return longestLineLength;
+  }
+
+  /** Returns the character that was read last. */
+  char lastCharacter() {
+    return lastCharacter;
   }
 
   /** Skips previewed lines. */
@@ -90,6 +96,14 @@ final class PreviewReader extends Reader {
 
   @Override
   public int read(char[] buffer, int start, int length) throws IOException {
+    int count = readPreviewOrRest(buffer, start, length);
+    if (count > 0) {
+      lastCharacter = buffer[start + count - 1];
+    }
+    return count;
+  }
+
+  private int readPreviewOrRest(char[] buffer, int start, int length) throws IOException {
     if (position == limit) {
       int count = in.read(buffer, start, length);
       for (int i = start; i < start + count; i++) {

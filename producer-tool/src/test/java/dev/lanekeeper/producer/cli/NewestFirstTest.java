@@ -115,6 +115,28 @@ class NewestFirstTest {
     assertThat(refused(file, FIELDS)).contains("'meta/ts' goes from");
   }
 
+  @Test
+  void oneRowOutOfPlaceCausesANote() throws IOException {
+    Path file = times("x", "2026-03-04", "2026-03-05", "2026-03-03", "2026-03-02", "2026-03-01");
+
+    assertThat(accepted(file, FIELDS)).contains("3 of 4", "--newest-first");
+    assertThat(accepted(file, FIELDS + " --newest-first")).doesNotContain("newest");
+    assertThat(accepted(file, FIELDS + " --no-newest-first")).doesNotContain("newest");
+  }
+
+  @Test
+  void createAboveAReversedLedgerCausesANote() throws IOException {
+    Path file =
+        new DailyLedgers(folder)
+            .write(
+                "a.csv",
+                "create,A,t,1,EUR,2026-03-01T10:00:00Z",
+                "modify,A,t,3,EUR,2026-03-03T10:00:00Z",
+                "modify,A,t,2,EUR,2026-03-02T10:00:00Z");
+
+    assertThat(accepted(file, "")).contains("--newest-first");
+  }
+
   private Path times(String column, String... values) throws IOException {
     return write(
         "times.csv",
