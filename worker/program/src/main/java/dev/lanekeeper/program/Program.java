@@ -73,6 +73,8 @@ public final class Program {
     if (!settings.problems().isEmpty()) {
       throw new ParameterException(last.commandSpec().commandLine(), settings.problems().get(0));
     }
+    PrintWriter err = last.commandSpec().commandLine().getErr();
+    settings.warnings().forEach(warning -> err.println("warning: " + warning));
     return new CommandLine.RunLast().execute(parsed);
   }
 

@@ -62,6 +62,15 @@ class SettingsTest {
   }
 
   @Test
+  void emptyValueDoesNotHideTheFile() throws IOException {
+    String file = file("max-attempts=5");
+
+    assertThat(show(Map.of("LANEKEEPER_MAX_ATTEMPTS", ""), "--config", file)).startsWith("5 ");
+    assertThat(show(Map.of("LANEKEEPER_MAX_ATTEMPTS", " "), "--config", file)).startsWith("5 ");
+    assertThat(show(Map.of("LANEKEEPER_CONFIG", file), "--config", "")).startsWith("5 ");
+  }
+
+  @Test
   void everyUnknownKeyInTheFileIsReported() throws IOException {
     String file = file("max-atempts=5\nzebra=1\nwait=2s\n");
 

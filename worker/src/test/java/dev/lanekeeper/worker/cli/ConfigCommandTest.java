@@ -12,6 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -176,16 +178,47 @@ class ConfigCommandTest {
         .contains("at least 40s");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "DB_URL, DB",
+    "DATABASE_URL, DB",
+    "JDBC_URL, DB",
+    "DB_PORT, DB",
+    "TOPIC_NAME, TOPIC",
+    "ROCKETMQ_ENDPOINTS, ENDPOINTS"
+  })
+  void variableThatNearlyNamesASettingCausesAWarning(String name, String setting) {
+    String warning =
+        "warning: variable 'LANEKEEPER_%s' is ignored; did you mean 'LANEKEEPER_%s'?\n"
+            .formatted(name, setting);
+
+    assertThat(run(Map.of("LANEKEEPER_" + name, "secret"), "check"))
+        .isEqualTo(new Result(0, "the settings are valid\n", warning));
+  }
+
   @Test
   void variablesOfOtherProgramsAreIgnored() {
     Result run =
         run(
             Map.of(
-                "LANEKEEPER_IN_FLIGHT", "64", // used by producer-tool
-                "LANEKEEPER_SERVICE_HOST", "10.0.0.1", // set by Kubernetes
-                "LANEKEEPER_PORT_9464_TCP", "tcp://10.0.0.1:9464",
-                "LANEKEEPER_HTTP_PORT", "tcp://10.0.0.1:9464", // set for a Service lanekeeper-http
-                "LANEKEEPER_UNLIKE_ANYTHING", "1"),
+                "LANEKEEPER_IN_FLIGHT",
+                "64", // used by producer-tool
+                "LANEKEEPER_SERVICE_HOST",
+                "10.0.0.1", // set by Kubernetes
+                "LANEKEEPER_PORT_9464_TCP",
+                "tcp://10.0.0.1:9464",
+                "LANEKEEPER_HTTP_PORT",
+                "tcp://10.0.0.1:9464", // set for a Service lanekeeper-http
+                "LANEKEEPER_DB_SERVICE_PORT_SQL",
+                "5432", // set for a Service lanekeeper-db
+                "LANEKEEPER_DB_PORT",
+                "tcp://10.0.0.2:5432",
+                "LANEKEEPER_DB_PORT_5432_TCP_ADDR",
+                "10.0.0.2",
+                "LANEKEEPER_DB_URL",
+                "", // passed on by Compose
+                "LANEKEEPER_UNLIKE_ANYTHING",
+                "1"),
             "check");
     assertThat(run).isEqualTo(new Result(0, "the settings are valid\n", ""));
   }

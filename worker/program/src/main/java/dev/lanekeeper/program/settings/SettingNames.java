@@ -6,7 +6,6 @@ import dev.lanekeeper.common.settings.Suggestion;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -15,23 +14,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Converts between the names of settings and of environment variables, and detects misspellings.
- * Stateless.
- *
- * <p>The environment is shared: a worker may see the producer tool's variables, and Kubernetes adds
- * {@code LANEKEEPER_*} variables for a service called lanekeeper. A variable is therefore reported
- * only if it resembles a setting of this program and matches no setting of either program.
+ * Converts between the names of settings and of environment variables, and checks the keys of a
+ * settings file. Stateless.
  */
 public final class SettingNames {
-  private static final String PREFIX = "LANEKEEPER_";
-  private static final String CONFIG = "config";
-  private static final String FILE_SUFFIX = "-file";
+  static final String PREFIX = "LANEKEEPER_";
 
   /** Matches the host, port and address variables that Kubernetes sets for each service. */
   private static final String KUBERNETES_VARIABLE = "(.*-)?(service-host|service-port|port)(-.*)?";
@@ -124,50 +116,5 @@ public final class SettingNames {
                     && ofVariable(variable.getKey()).matches(KUBERNETES_VARIABLE)
                     && variable.getValue().matches(KUBERNETES_ADDRESS));
     return others;
-  }
-
-  /**
-   * Returns an error with a suggestion for each misspelled variable.
-   *
-   * @param known supplies this program's settings; called only if there is an unknown variable
-   */
-  static List<String> problemsOfVariables(
-      Map<String, String> environment, Supplier<Set<String>> known) {
-    Set<String> shared = new TreeSet<>(Set.of(CONFIG));
-    for (Secret secret : Secret.values()) {
-      shared.add(secret.settingName());
-      shared.add(secret.settingName() + FILE_SUFFIX);
-    }
-    Set<String> valid = new TreeSet<>(ofAllPrograms());
-    valid.addAll(shared);
-    List<String> unknown =
-        environment.keySet().stream()
-            .filter(variable -> variable.startsWith(PREFIX))
-            .filter(variable -> !valid.contains(ofVariable(variable)))
-            .filter(variable -> !ofVariable(variable).matches(KUBERNETES_VARIABLE))
-            .sorted()
-            .toList();
-    if (unknown.isEmpty()) {
-      return List.of();
-    }
-    Set<String> candidates = new TreeSet<>(known.get());
-    candidates.addAll(shared);
-    List<String> problems = new ArrayList<>();
-    for (String variable : unknown) {
-      String name = ofVariable(variable);
-      if (!candidates.contains(name)) {
-        Suggestion.nearest(name, candidates)
-            .map(SettingNames::variable)
-            .map(
-                suggestion ->
-                    String.format(
-                        Locale.ROOT,
-                        "unknown variable '%s'; did you mean '%s'?",
-                        variable,
-                        suggestion))
-            .ifPresent(problems::add);
-      }
-    }
-    return problems;
   }
 }

@@ -45,18 +45,21 @@ public final class Settings implements IDefaultValueProvider {
   private final Map<String, String> content;
   private final Map<String, String> environment;
   private final List<String> problems;
+  private final List<String> warnings;
 
   private Settings(
       SmallRyeConfig config,
       Optional<Path> file,
       Map<String, String> content,
       Map<String, String> environment,
-      List<String> problems) {
+      List<String> problems,
+      List<String> warnings) {
     this.config = config;
     this.file = file;
     this.content = new TreeMap<>(content);
     this.environment = Map.copyOf(environment);
     this.problems = List.copyOf(problems);
+    this.warnings = List.copyOf(warnings);
   }
 
   /**
@@ -70,10 +73,13 @@ public final class Settings implements IDefaultValueProvider {
       Supplier<CommandSpec> root, Map<String, String> variables, String... arguments) {
     Map<String, String> environment = SettingNames.withoutServices(variables);
     Supplier<Set<String>> known = () -> SettableOptions.of(root.get()).names();
+    // Compose passes an unset variable as an empty one, which must not hide the file's value.
+    Map<String, String> filled = new HashMap<>(environment);
+    filled.values().removeIf(String::isBlank);
     SmallRyeConfigBuilder builder =
-        new SmallRyeConfigBuilder()
-            .withSources(new EnvConfigSource(environment, ENVIRONMENT_ORDINAL));
-    List<String> problems = new ArrayList<>(SettingNames.problemsOfVariables(environment, known));
+        new SmallRyeConfigBuilder().withSources(new EnvConfigSource(filled, ENVIRONMENT_ORDINAL));
+    UnknownVariables unknown = UnknownVariables.in(filled.keySet(), known);
+    List<String> problems = new ArrayList<>(unknown.problems());
     Optional<Path> file = Optional.empty();
     Map<String, String> content = Map.of();
     try {
@@ -86,7 +92,7 @@ public final class Settings implements IDefaultValueProvider {
     } catch (ProgramException unreadable) {
       problems.add(unreadable.getMessage());
     }
-    return new Settings(builder.build(), file, content, environment, problems);
+    return new Settings(builder.build(), file, content, environment, problems, unknown.warnings());
   }
 
   private static List<String> problemsOf(
@@ -106,6 +112,11 @@ public final class Settings implements IDefaultValueProvider {
   /** Returns the problems found while loading: unknown names, or an unreadable file. */
   public List<String> problems() {
     return problems;
+  }
+
+  /** Returns a warning for each ignored variable that may be meant as a setting. */
+  public List<String> warnings() {
+    return warnings;
   }
 
   /** Returns the secrets that are set, masked. */

@@ -26,7 +26,7 @@ final class SettingsFile {
   /** Returns the file named on the command line, or else in the environment. */
   static Optional<Path> named(Map<String, String> environment, String... arguments) {
     String flag = flag(List.of(arguments));
-    String name = flag == null ? environment.getOrDefault(VARIABLE, "") : flag;
+    String name = flag == null || flag.isBlank() ? environment.getOrDefault(VARIABLE, "") : flag;
     try {
       return name.isBlank() ? Optional.empty() : Optional.of(FileNames.parse(name));
     } catch (InvalidPathException notAPath) {

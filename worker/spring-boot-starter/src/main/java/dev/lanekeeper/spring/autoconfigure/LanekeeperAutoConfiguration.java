@@ -17,11 +17,11 @@ import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.jdbc.EmbeddedDatabaseConnection;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
 
@@ -30,7 +30,7 @@ import org.springframework.context.annotation.Lazy;
  * manager.
  */
 @AutoConfiguration
-@ConditionalOnProperty(name = "lanekeeper.enabled", matchIfMissing = true)
+@Conditional(EnabledCondition.class)
 @Import({
   Boot3HealthConfiguration.class,
   Boot4HealthConfiguration.class,

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.apache.rocketmq.client.apis.ClientConfiguration;
 import org.apache.rocketmq.client.apis.ClientConfigurationBuilder;
 import org.apache.rocketmq.client.apis.StaticSessionCredentialsProvider;
@@ -19,6 +20,8 @@ import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.bind.BindResult;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.bind.PlaceholdersResolver;
+import org.springframework.boot.context.properties.bind.PropertySourcesPlaceholdersResolver;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
@@ -30,6 +33,7 @@ import org.springframework.boot.origin.SystemEnvironmentOrigin;
 import org.springframework.core.ParameterizedTypeReference;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.env.Environment;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -78,12 +82,44 @@ final class LanekeeperProperties {
 
   private static final String TOPICS = "topics";
 
+  /**
+   * The settings that otherwise take a value from rocketmq-spring, or from its kind of listener.
+   */
+  private static final List<ConfigurationPropertyName> INHERITING_NAMES =
+      Stream.of("namespace", "namespace-v2", "redrive-after").map(ROOT::append).toList();
+
   private final Binder binder;
   private final Iterable<ConfigurationPropertySource> sources;
 
   LanekeeperProperties(Environment environment) {
-    this.binder = Binder.get(environment);
-    this.sources = ConfigurationPropertySources.get(environment);
+    PlaceholdersResolver placeholders = new PropertySourcesPlaceholdersResolver(environment);
+    this.sources =
+        StreamSupport.stream(ConfigurationPropertySources.get(environment).spliterator(), false)
+            .map(source -> source.filter(name -> !isUnset(source, name, placeholders)))
+            .toList();
+    this.binder = new Binder(sources, placeholders);
+  }
+
+  /**
+   * Returns whether a value is empty, and must not hide that of another source. Compose passes
+   * unset variables that way. A file can still clear an inherited value, for which there is no
+   * other notation.
+   */
+  private static boolean isUnset(
+      ConfigurationPropertySource source,
+      ConfigurationPropertyName name,
+      PlaceholdersResolver placeholders) {
+    ConfigurationProperty property =
+        ROOT.isAncestorOf(name) ? source.getConfigurationProperty(name) : null;
+    if (property == null) {
+      return false;
+    }
+    boolean clears =
+        property.getValue().toString().isEmpty()
+            && !(source.getUnderlyingSource() instanceof SystemEnvironmentPropertySource)
+            && (CONSUMERS.isAncestorOf(name) || INHERITING_NAMES.contains(name));
+    return !clears
+        && String.valueOf(placeholders.resolvePlaceholders(property.getValue())).isBlank();
   }
 
   <T> Optional<T> find(String name, Class<T> type) {
