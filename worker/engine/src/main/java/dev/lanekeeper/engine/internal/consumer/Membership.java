@@ -17,6 +17,7 @@ import dev.lanekeeper.engine.internal.store.consumer.PendingWork.Kind;
 import dev.lanekeeper.engine.internal.store.consumer.WorkerHealth;
 import dev.lanekeeper.engine.internal.store.consumer.WorkerRow;
 import dev.lanekeeper.engine.internal.store.consumer.WorkerRows;
+import dev.lanekeeper.engine.internal.store.consumer.WorkerSite;
 import dev.lanekeeper.engine.internal.telemetry.ConsumerEvents;
 import java.time.Duration;
 import java.util.List;
@@ -58,6 +59,12 @@ final class Membership {
           WorkerRules.record(jdbi, name, pipeline.keyRules(), consumer.spelling());
           pipeline.processing().waiting().regroupParkedQueues();
         };
+    WorkerSite site =
+        WorkerSite.of(
+            context.database(),
+            context.engine().requireBroker(),
+            context.settings().mode(),
+            context.nameServers());
     this.context = context;
     this.pipeline = pipeline;
     this.member = context.member();
@@ -69,7 +76,7 @@ final class Membership {
             gate);
     var admission =
         new Admission(
-            identity, pipeline.keyRules(), consumer.spelling(), preparation, events, gate);
+            identity, pipeline.keyRules(), site, consumer.spelling(), preparation, events, gate);
     this.heartbeat = new Heartbeat(jdbi, context.shared().reserved(), member, identity, admission);
     this.peers =
         new PeerWatch(

@@ -69,6 +69,7 @@ public final class Doctor {
         isFirst
             ? databaseChecks(database, context, receivedBefore)
             : consumerChecks(database, context, receivedBefore));
+    checks.add(new PeersCheck(database, broker, context));
     checks.add(new LostCommitsCheck(database, context, starting));
     if (!starting) {
       checks.add(new RulesCheck(database, context));

@@ -8,6 +8,7 @@ import dev.lanekeeper.engine.internal.store.consumer.ConsumerListener;
 import dev.lanekeeper.engine.internal.store.consumer.ConsumerRules;
 import dev.lanekeeper.engine.internal.store.consumer.WorkerHealth;
 import dev.lanekeeper.engine.internal.store.consumer.WorkerRow;
+import dev.lanekeeper.engine.internal.store.consumer.WorkerSite;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -38,7 +39,13 @@ final class TestHeartbeat implements ConsumerListener {
         new WorkerRow.Identity("shop", topic, "host", 17, "1.0", "simple", List.of());
     admission =
         new Admission(
-            identity, rules, UnaryOperator.identity(), () -> events.add("admitted"), this, gate);
+            identity,
+            rules,
+            new WorkerSite("", "", "", "", ""),
+            UnaryOperator.identity(),
+            () -> events.add("admitted"),
+            this,
+            gate);
     member = new Member("shop", id, gate, () -> now);
     heartbeat = new Heartbeat(jdbi, jdbi, member, identity, admission);
     peers = new PeerWatch(jdbi, member, heartbeat, Duration.ofMinutes(5), () -> now);

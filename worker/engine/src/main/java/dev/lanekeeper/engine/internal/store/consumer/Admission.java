@@ -13,10 +13,10 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 
 /**
- * Lets a worker receive only while its topic and rules agree with those of the other live workers.
- * With different tags, each worker would skip the other's messages. With different keys, each would
- * repeat or overtake them. Workers that pop and workers that pull would receive the same queue at
- * once. One thread updates this class; any thread may read it.
+ * Lets a worker receive only while its topic, rules and application database agree with those of
+ * the other live workers. With different tags, each worker would skip the other's messages. With
+ * different keys, each would repeat or overtake them. Workers that pop and workers that pull would
+ * receive the same queue at once. One thread updates this class; any thread may read it.
  *
  * <p>No lock is needed. A worker first writes a heartbeat without a disagreement, and then reads
  * the rows of the others. Of two workers that do this concurrently, at least one sees the other,
@@ -36,7 +36,7 @@ public final class Admission {
   private boolean hasWaited;
   private boolean isFinishing;
 
-  private record Subscription(WorkerRow.Identity worker, ConsumerRules rules) {
+  private record Subscription(WorkerRow.Identity worker, ConsumerRules rules, WorkerSite site) {
 
     String topic() {
       return worker.topic();
@@ -48,7 +48,7 @@ public final class Admission {
     }
 
     private String sortKey() {
-      return topic() + rules.byLabel() + worker.pulls();
+      return topic() + rules.byLabel() + worker.pulls() + site.database();
     }
   }
 
@@ -61,13 +61,14 @@ public final class Admission {
   public Admission(
       WorkerRow.Identity worker,
       ConsumerRules rules,
+      WorkerSite site,
       UnaryOperator<String> spelling,
       Runnable preparation,
       ConsumerListener listener,
       Gate gate) {
     this.preparation = preparation;
     this.consumerGroup = worker.consumerGroup();
-    this.own = new Subscription(worker, rules);
+    this.own = new Subscription(worker, rules, site);
     this.ownName = name(worker);
     this.spelling = spelling;
     this.listener = listener;
@@ -86,7 +87,8 @@ public final class Admission {
         Stream.concat(health.conditions().stream(), disagreement.stream()).toList(),
         health.backlog(),
         Optional.of(own.rules),
-        health.advice());
+        health.advice(),
+        Optional.of(own.site));
   }
 
   /**
@@ -148,7 +150,8 @@ public final class Admission {
               worker
                   .health()
                   .flatMap(WorkerHealth::rules)
-                  .orElseGet(() -> new RecordedRules().read(handle, consumerGroup)));
+                  .orElseGet(() -> new RecordedRules().read(handle, consumerGroup)),
+              worker.health().flatMap(WorkerHealth::site).orElse(own.site));
       // A worker that receives does not yield to one that is starting, whose state is still paused.
       boolean takesPrecedence =
           !gate.has(Hindrance.NOT_ADMITTED)
@@ -187,6 +190,10 @@ public final class Admission {
     }
     if (own.worker.pulls() != other.worker.pulls()) {
       differences.add(difference(spelling.apply("--mode"), own.worker.mode(), other.worker.mode()));
+    }
+    if (own.site.hasOtherDatabaseThan(other.site)) {
+      differences.add(
+          difference("application database", own.site.database(), other.site.database()));
     }
     for (Rule rule : own.rules.changedSince(other.rules)) {
       differences.add(

@@ -16,12 +16,14 @@ import tools.jackson.databind.node.ObjectNode;
  * @param backlog the number of unacknowledged messages in the broker; empty if it is unknown
  * @param rules the worker's rules; empty if its version does not report them
  * @param advice how to go faster, if the worker is falling behind
+ * @param site where the worker writes and receives; empty if its version does not report that
  */
 public record WorkerHealth(
     List<Condition> conditions,
     OptionalLong backlog,
     Optional<ConsumerRules> rules,
-    Optional<String> advice) {
+    Optional<String> advice,
+    Optional<WorkerSite> site) {
 
   /** The state of a worker that has no problems and whose backlog is unknown. */
   public static final WorkerHealth GOOD = new WorkerHealth(List.of(), OptionalLong.empty());
@@ -32,6 +34,14 @@ public record WorkerHealth(
 
   public WorkerHealth(List<Condition> conditions, OptionalLong backlog) {
     this(conditions, backlog, Optional.empty(), Optional.empty());
+  }
+
+  public WorkerHealth(
+      List<Condition> conditions,
+      OptionalLong backlog,
+      Optional<ConsumerRules> rules,
+      Optional<String> advice) {
+    this(conditions, backlog, rules, advice, Optional.empty());
   }
 
   /**
@@ -49,6 +59,7 @@ public record WorkerHealth(
     backlog.ifPresent(messages -> json.put("backlog", messages));
     rules.ifPresent(known -> json.set("rules", JsonTrees.object(known.byLabel())));
     advice.ifPresent(text -> json.put("advice", text));
+    site.ifPresent(known -> json.set("site", known.toJson()));
     return JsonTrees.STANDARD.text(json);
   }
 
@@ -58,6 +69,7 @@ public record WorkerHealth(
         json.path("conditions").valueStream().map(Condition::fromJson).toList(),
         json.path("backlog").longValueOpt(),
         json.optional("rules").map(JsonTrees::strings).map(ConsumerRules::ofLabels),
-        json.path("advice").stringValueOpt());
+        json.path("advice").stringValueOpt(),
+        json.optional("site").map(WorkerSite::fromJson));
   }
 }

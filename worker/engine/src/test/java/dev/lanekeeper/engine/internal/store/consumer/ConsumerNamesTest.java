@@ -135,6 +135,7 @@ class ConsumerNamesTest {
           new Admission(
               worker("shop@bills"),
               ConsumerRules.DEFAULT,
+              new WorkerSite("", "", "", "", ""),
               text -> text,
               () -> {},
               new ConsumerEvents(
