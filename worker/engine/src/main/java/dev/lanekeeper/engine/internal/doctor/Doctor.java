@@ -185,7 +185,10 @@ public final class Doctor {
       SqlDatabase database, CheckContext context, BooleanSupplier receivedBefore) {
     List<Check> checks =
         new ArrayList<>(
-            List.of(new PoolCheck(database, context), new InboxCheck(database, context)));
+            List.of(
+                new PoolCheck(database, context),
+                new InboxCheck(database, context),
+                new PostgresSequenceCheck(database, context.consumerName())));
     // StartOffsetCheck uses the database to guess whether a new consumer group may skip messages.
     // It is not needed if a NameServer address is configured, because SkippedMessagesCheck asks the
     // brokers.

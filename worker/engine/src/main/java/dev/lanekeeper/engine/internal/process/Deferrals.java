@@ -29,6 +29,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -135,10 +136,23 @@ public final class Deferrals {
     // is already running on the message would otherwise mistake that row for an earlier deferred
     // message.
     for (int i = 0; i < copies.size(); i++) {
-      requests.get(i).message().lease().setCopy(copies.get(i));
+      Envelope message = requests.get(i).message();
+      requireAfter(extents.get(message.key().name()), copies.get(i));
+      message.lease().setCopy(copies.get(i));
     }
     faults.passed(Step.DEFERRING);
     return true;
+  }
+
+  /**
+   * Throws if a new row would overtake stored ones. The database can move under a running worker,
+   * after the checks of its start.
+   */
+  private static void requireAfter(DeferredMessages.@Nullable Extent stored, DeferredCopy copy) {
+    if (stored != null && copy.position() <= stored.lastPosition()) {
+      throw new IllegalStateException(
+          "the sequence of deferred_message is behind its table; 'worker.jar doctor' prints the fix");
+    }
   }
 
   private DeferredMessage toMessage(Request request) {

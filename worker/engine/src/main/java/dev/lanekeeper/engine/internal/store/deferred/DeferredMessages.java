@@ -88,7 +88,8 @@ public final class DeferredMessages {
   private static final KeyLookup EXTENTS =
       new KeyLookup(
           """
-      select message_group, count(*) as messages, min(position) as first_position
+      select message_group, count(*) as messages, min(position) as first_position,
+                 max(position) as last_position
         from deferred_message
        where consumer_group = :consumer_group and topic = :topic and message_group in (<keys>)
        group by message_group
@@ -167,8 +168,8 @@ public final class DeferredMessages {
             .list();
   }
 
-  /** How many deferred messages a group has, and the position of the first. */
-  public record Extent(int messages, long firstPosition) {}
+  /** How many deferred messages a group has, and the positions of the first and the last. */
+  public record Extent(int messages, long firstPosition, long lastPosition) {}
 
   /** Returns those of the given groups of one topic that have deferred messages, by name. */
   public Map<String, Extent> extents(Handle handle, List<GroupKey> keys) {
@@ -178,7 +179,10 @@ public final class DeferredMessages {
             (row, context) ->
                 Map.entry(
                     row.getString("message_group"),
-                    new Extent(row.getInt("messages"), row.getLong("first_position"))))
+                    new Extent(
+                        row.getInt("messages"),
+                        row.getLong("first_position"),
+                        row.getLong("last_position"))))
         .collectToMap(Map.Entry::getKey, Map.Entry::getValue);
   }
 
