@@ -4,6 +4,7 @@ import dev.lanekeeper.engine.internal.process.failure.FailureClassifier;
 import dev.lanekeeper.engine.internal.process.failure.HandlerTimeoutException;
 import dev.lanekeeper.engine.internal.process.transaction.ProvidedTransaction;
 import java.sql.Connection;
+import java.sql.SQLException;
 import java.sql.Savepoint;
 import java.util.List;
 import java.util.concurrent.TimeoutException;
@@ -48,7 +49,7 @@ final class CulpritSearch {
         watchedBatches.set(WATCHED_BATCHES);
         try {
           if (start != null) {
-            connection.rollback(start);
+            rollBack(connection, start);
             search(connection, batch, call);
           }
         } catch (Exception undecided) {
@@ -67,7 +68,6 @@ final class CulpritSearch {
       Savepoint before = connection.setSavepoint();
       try {
         call.run(part);
-        suspects = suspects.subList(part.size(), suspects.size());
       } catch (Exception failure) {
         if (!isOfMessage(failure)) {
           return;
@@ -76,10 +76,23 @@ final class CulpritSearch {
           part.get(0).markAtFault();
           return;
         }
-        connection.rollback(before);
+        rollBack(connection, before);
         suspects = part;
+        continue;
       }
+      connection.releaseSavepoint(before); // Throws if the handler has ended the transaction.
+      suspects = suspects.subList(part.size(), suspects.size());
     }
+  }
+
+  /**
+   * Undoes a call, and throws if the handler has ended the transaction. Outside a transaction,
+   * MariaDB's driver before 3.5.5 ignores the rollback, but it always asks the server for the
+   * release.
+   */
+  private static void rollBack(Connection connection, Savepoint savepoint) throws SQLException {
+    connection.rollback(savepoint);
+    connection.releaseSavepoint(savepoint);
   }
 
   private boolean isOfMessage(Exception failure) {

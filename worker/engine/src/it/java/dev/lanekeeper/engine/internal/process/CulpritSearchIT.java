@@ -1,0 +1,85 @@
+package dev.lanekeeper.engine.internal.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.common.jdbc.PlainStatements;
+import dev.lanekeeper.engine.internal.message.Decoder;
+import dev.lanekeeper.engine.internal.message.KeyRules;
+import dev.lanekeeper.testing.Messages;
+import dev.lanekeeper.testing.TestDatabases;
+import dev.lanekeeper.testing.TestDelivery;
+import java.lang.reflect.Proxy;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The search ends when a handler has committed, because further calls would repeat its changes. */
+class CulpritSearchIT {
+  private final CulpritSearch search = new CulpritSearch();
+  private final List<Attempt> batch =
+      IntStream.range(0, 16)
+          .mapToObj(i -> TestDelivery.first().envelope(Messages.unsequenced("A", "e" + i)))
+          .map(envelope -> new Attempt(envelope, new Decoder("tests", KeyRules.DEFAULT)))
+          .toList();
+
+  /**
+   * The calls get the whole batch, its first half, and its third quarter. Only the second succeeds.
+   */
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3})
+  void noCallFollowsACommit(int committingCall) throws SQLException {
+    AtomicInteger calls = new AtomicInteger();
+    try (Connection connection =
+        DriverManager.getConnection(TestDatabases.newUrl(DatabaseProduct.MARIADB))) {
+      PlainStatements.execute(connection, "create table done (number int)");
+      connection.setAutoCommit(false);
+      run(connection, () -> {}); // The first failure turns the search on.
+
+      run(
+          connection,
+          () -> {
+            if (calls.incrementAndGet() == committingCall) {
+              connection.commit();
+            }
+          });
+    }
+    assertThat(calls).hasValue(committingCall);
+  }
+
+  private interface Action {
+    void run() throws SQLException;
+  }
+
+  private void run(Connection connection, Action afterInsert) {
+    CulpritSearch.Call handler =
+        part -> {
+          PlainStatements.execute(connection, "insert into done values (1)");
+          afterInsert.run();
+          if (part.contains(batch.get(9))) {
+            throw new IllegalStateException("poison");
+          }
+        };
+    assertThatThrownBy(() -> search.call(asOldDriver(connection), batch, handler))
+        .hasMessage("poison");
+  }
+
+  /** MariaDB's driver before 3.5.5 ignores a rollback to a savepoint outside a transaction. */
+  private static Connection asOldDriver(Connection connection) {
+    return (Connection)
+        Proxy.newProxyInstance(
+            CulpritSearchIT.class.getClassLoader(),
+            new Class<?>[] {Connection.class},
+            (proxy, method, arguments) ->
+                method.getName().equals("rollback")
+                        && PlainStatements.query(connection, "select @@in_transaction").equals("0")
+                    ? null
+                    : method.invoke(connection, arguments));
+  }
+}
