@@ -227,6 +227,11 @@ public class SqlDatabase {
     return PoolSizeProbe.of(dataSource);
   }
 
+  /** Borrows a connection from the pool. A shared session lacks the session settings. */
+  public final Connection pooledConnection() throws SQLException {
+    return dataSource.getConnection();
+  }
+
   /**
    * Opens a connection that may lack the session settings. The connection bypasses Lanekeeper's own
    * pool, but not an application's pool.

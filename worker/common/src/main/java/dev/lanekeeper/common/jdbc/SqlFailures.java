@@ -21,6 +21,11 @@ public final class SqlFailures {
   /** MariaDB's ER_CONNECTION_KILLED, and H2's broken connection and closed database. */
   private static final Set<Integer> SHUTDOWN_CODES = Set.of(1927, 90067, 90098, 90121);
 
+  private static final String TOO_MANY_CONNECTIONS = "53300";
+
+  /** MariaDB's ER_CON_COUNT_ERROR, ER_TOO_MANY_USER_CONNECTIONS and ER_USER_LIMIT_REACHED. */
+  private static final Set<Integer> CONNECTION_LIMIT_CODES = Set.of(1040, 1203, 1226);
+
   private SqlFailures() {}
 
   /** Runs inserts and returns their result, or false if they violate a constraint. */
@@ -38,19 +43,27 @@ public final class SqlFailures {
 
   /**
    * Returns the server's or the network's error message, which the pool wraps in a generic timeout
-   * exception. Returns empty if the failure did not come from a database.
+   * exception. Returns empty if the failure did not come from a database. Adds the fix if the
+   * server has reached a limit on connections.
    */
   public static Optional<String> reason(Throwable failure) {
     Optional<String> reason = Optional.empty();
     for (Throwable cause : Causes.of(failure)) {
       String message = cause.getMessage();
-      if (message != null && cause instanceof SQLException) {
-        reason = Optional.of(firstLine(message));
+      if (message != null && cause instanceof SQLException sql) {
+        reason = Optional.of(firstLine(message) + advice(sql));
       } else if (message != null && cause instanceof IOException && reason.isPresent()) {
         return reason.map(text -> text.replaceFirst("\\.$", "") + ": " + firstLine(message));
       }
     }
     return reason;
+  }
+
+  private static String advice(SQLException failure) {
+    return TOO_MANY_CONNECTIONS.equals(failure.getSQLState())
+            || CONNECTION_LIMIT_CODES.contains(failure.getErrorCode())
+        ? "; raise that limit, or lower the workers' --db-pool-size"
+        : "";
   }
 
   /**

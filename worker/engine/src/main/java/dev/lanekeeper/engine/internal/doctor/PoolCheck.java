@@ -11,6 +11,8 @@ import java.util.Locale;
  * handlers.
  */
 record PoolCheck(SqlDatabase database, CheckContext context) implements Check {
+  /** One connection for heartbeats, and two for a command such as {@code doctor}. */
+  private static final int CONNECTIONS_BESIDE_POOL = 3;
 
   @Override
   public String name() {
@@ -32,12 +34,29 @@ record PoolCheck(SqlDatabase database, CheckContext context) implements Check {
         .reading()
         .withHandle(handle -> dialect.connectionProblems(handle, context.poolSize()))
         .forEach(problem -> findings.add(Finding.warning(name(), problem)));
+    database
+        .reading()
+        .withHandle(dialect::connectionLimit)
+        .filter(limit -> limit < context.poolSize() + CONNECTIONS_BESIDE_POOL)
+        .map(this::lowLimit)
+        .ifPresent(findings::add);
     return findings.isEmpty()
         ? List.of(
             ok(
                 String.format(
                     Locale.ROOT, "%d for %d handlers", context.poolSize(), context.concurrency())))
         : findings;
+  }
+
+  private Finding lowLimit(long limit) {
+    return warning(
+        String.format(
+            Locale.ROOT,
+            "the database user is limited to %d connections, and the pool may grow to %d",
+            limit,
+            context.poolSize()),
+        "heartbeats, commands and other workers need connections too",
+        "raise the limit, or lower --db-pool-size and --concurrency");
   }
 
   private Finding oneHandler() {

@@ -38,6 +38,7 @@ final class SessionCheck implements Check {
   @Override
   public List<Finding> examine() {
     if (!database.sharesSessions()
+        && database.poolSize() > 1
         && dialect.sessionQuery().filter(query -> !keepsItsSession(query)).isPresent()) {
       return List.of(
           error(
@@ -54,8 +55,8 @@ final class SessionCheck implements Check {
    * between.
    */
   private boolean keepsItsSession(String query) {
-    try (Connection one = database.unpooledConnection();
-        Connection other = database.unpooledConnection()) {
+    try (Connection one = database.pooledConnection();
+        Connection other = database.pooledConnection()) {
       one.setAutoCommit(false);
       other.setAutoCommit(false);
       Set<Long> sessions = new HashSet<>();

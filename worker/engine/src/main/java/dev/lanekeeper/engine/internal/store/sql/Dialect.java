@@ -204,6 +204,11 @@ public interface Dialect {
     return List.of();
   }
 
+  /** Returns how many connections the user may have to this database, if it has its own limit. */
+  default Optional<Long> connectionLimit(Handle handle) {
+    return Optional.empty();
+  }
+
   /**
    * A finding about the database, for its administrator.
    *

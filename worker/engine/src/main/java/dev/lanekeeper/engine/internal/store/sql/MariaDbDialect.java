@@ -322,7 +322,15 @@ final class MariaDbDialect implements Dialect {
         // Count the current connection as free, because the required poolSize already includes it.
         Long.parseLong(text(handle, "@@max_connections")) - used + 1;
     return Problem.ofConnections(
-        free, poolSize, "set global max_connections = N, or a smaller --concurrency");
+        free,
+        poolSize,
+        "set global max_connections = N, or a smaller --concurrency or --db-pool-size");
+  }
+
+  @Override
+  public Optional<Long> connectionLimit(Handle handle) {
+    return Optional.of(Long.parseLong(text(handle, "@@max_user_connections")))
+        .filter(limit -> limit > 0);
   }
 
   private static String text(Handle handle, String expression) {

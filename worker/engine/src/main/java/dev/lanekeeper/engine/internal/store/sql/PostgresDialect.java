@@ -107,6 +107,14 @@ final class PostgresDialect implements Dialect {
            - (select count(*) - 1 from pg_stat_activity where backend_type = 'client backend')
       """;
 
+  private static final String CONNECTION_LIMIT =
+      """
+      select least(nullif(rolconnlimit, -1), nullif(datconnlimit, -1))
+        from pg_roles
+        join pg_database on datname = current_database()
+       where rolname = session_user and not rolsuper
+      """;
+
   private static final String[] TIMEOUTS = {
     "lock_timeout", "statement_timeout", "idle_in_transaction_session_timeout"
   };
@@ -301,7 +309,12 @@ final class PostgresDialect implements Dialect {
     return Problem.ofConnections(
         free,
         poolSize,
-        "psql -c 'alter system set max_connections = N' and restart, or a smaller --concurrency");
+        "psql -c 'alter system set max_connections = N' and restart, or a smaller --concurrency or --db-pool-size");
+  }
+
+  @Override
+  public Optional<Long> connectionLimit(Handle handle) {
+    return handle.createQuery(CONNECTION_LIMIT).mapTo(Long.class).findOne();
   }
 
   private static Optional<String> text(Handle handle, String sql, @Nullable String schema) {
