@@ -12,12 +12,14 @@
 @import dev.lanekeeper.common.relay.OutboxBacklog
 @import java.util.List
 @import java.util.Map
+@import java.util.Optional
 @param PageLayout layout
 @param ConsumerStatus status
-@param GroupCounts counts
+@param boolean isCounting
+@param Optional<GroupCounts> counts
 @param List<ConsumerStatus> others
-@param BarChart applied
-@param BarChart failed
+@param Optional<BarChart> applied
+@param Optional<BarChart> failed
 @param List<BlockedGroups.Cause> causes
 @param int moreCauses
 @param List<OutboxBacklog> outbox
@@ -30,14 +32,19 @@
       @endfor
     </p>
   @endif
-  <ul class="tiles">
-    @for(GroupState state : List.of(GroupState.PARKED, GroupState.WAITING, GroupState.PAUSED))
-      <li><a href="groups?state=${state.label()}"><span class="number">${Text.number(counts.groups().getOrDefault(state, 0L))}</span> <span>${state.label()} groups</span></a></li>
-    @endfor
-    <li><a href="groups"><span class="number">${Text.number(counts.held())}</span> <span>held messages</span></a></li>
-    <li><a href="groups"><span class="number">${counts.held() == 0 ? "–" : Text.age(counts.oldestHeld())}</span> <span>oldest held message</span></a></li>
-    <li><a href="dead-letters"><span class="number">${Text.number(counts.dead())}</span> <span>dead letters</span></a></li>
-  </ul>
+  @if(counts.isPresent())
+    <ul class="tiles">
+      @for(GroupState state : List.of(GroupState.PARKED, GroupState.WAITING, GroupState.PAUSED))
+        <li><a href="groups?state=${state.label()}"><span class="number">${Text.number(counts.get().groups().getOrDefault(state, 0L))}</span> <span>${state.label()} groups</span></a></li>
+      @endfor
+      <li><a href="groups"><span class="number">${Text.number(counts.get().held())}</span> <span>held messages</span></a></li>
+      <li><a href="groups"><span class="number">${counts.get().held() == 0 ? "–" : Text.age(counts.get().oldestHeld())}</span> <span>oldest held message</span></a></li>
+      <li><a href="dead-letters"><span class="number">${Text.number(counts.get().dead())}</span> <span>dead letters</span></a></li>
+    </ul>
+  @endif
+  @if(isCounting)
+    <p class="empty">The console is still counting. The figures appear with a later refresh of this page.</p>
+  @endif
   @if(!causes.isEmpty())
     <section>
       <h2>What is stuck</h2>
@@ -66,10 +73,12 @@
       </table>
     </section>
   @endif
-  <div class="pair">
-    @template.chart(chart = applied, title = "Applied messages", kind = "applied")
-    @template.chart(chart = failed, title = "Failures", kind = "failed")
-  </div>
+  @if(applied.isPresent() && failed.isPresent())
+    <div class="pair">
+      @template.chart(chart = applied.get(), title = "Applied messages", kind = "applied")
+      @template.chart(chart = failed.get(), title = "Failures", kind = "failed")
+    </div>
+  @endif
   <section>
     <h2>Workers</h2>
     <p id="backlog">Backlog in the broker: ${status.backlog().isPresent() ? Text.number(status.backlog().getAsLong()) : "unknown. Workers read it with --name-server."}</p>

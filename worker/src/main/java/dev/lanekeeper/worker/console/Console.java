@@ -30,14 +30,11 @@ public final class Console implements AutoCloseable {
   private final Assets assets = new Assets();
   private final Renderer renderer;
   private final Router router;
-  private final ExecutorService queries =
-      Executors.newFixedThreadPool(
-          2,
-          task -> {
-            Thread thread = new Thread(task, "console-query");
-            thread.setDaemon(true);
-            return thread;
-          });
+  private final ExecutorService queries = Executors.newFixedThreadPool(2, Console::queryThread);
+
+  /** Runs the queries that pages wait for, which must not queue behind slow counts. */
+  private final ExecutorService quickQueries =
+      Executors.newFixedThreadPool(2, Console::queryThread);
 
   private final Javalin server;
 
@@ -59,7 +56,7 @@ public final class Console implements AutoCloseable {
     UserSessions userSessions = new UserSessions(settings.login());
     this.guard = new RequestGuard(settings, userSessions);
     this.renderer = new Renderer(settings, assets, userSessions);
-    VisibleConsumers consumers = new VisibleConsumers(settings, database.reading(), queries);
+    VisibleConsumers consumers = new VisibleConsumers(settings, database.reading(), quickQueries);
     this.router =
         new Router(
             settings,
@@ -80,8 +77,15 @@ public final class Console implements AutoCloseable {
       server.start(settings.host(), settings.port());
     } catch (JavalinBindException bindFailure) {
       queries.shutdownNow();
+      quickQueries.shutdownNow();
       throw new IllegalStateException(bindFailure.getMessage(), bindFailure);
     }
+  }
+
+  private static Thread queryThread(Runnable task) {
+    Thread thread = new Thread(task, "console-query");
+    thread.setDaemon(true);
+    return thread;
   }
 
   /** Returns the local URL of the console. */
@@ -163,5 +167,6 @@ public final class Console implements AutoCloseable {
     server.stop();
     router.close();
     queries.shutdownNow();
+    quickQueries.shutdownNow();
   }
 }

@@ -12,6 +12,7 @@ import io.javalin.http.Context;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
@@ -22,6 +23,12 @@ import org.jdbi.v3.core.Jdbi;
  */
 final class OverviewPage {
   private static final int MAX_CAUSES = 5;
+
+  /**
+   * With more parked groups, a page does not wait for its counts. It gets them with a later
+   * refresh.
+   */
+  private static final int MAX_PARKED_TO_WAIT = 1000;
 
   private record Figures(GroupCounts counts, RecentActivity activity) {
     /** The queries can be slow. They use only one core, because pages and workers need the rest. */
@@ -59,9 +66,10 @@ final class OverviewPage {
   void show(Context request) {
     PageLayout layout = pages.layout(request, "Overview", PageLayout.Section.OVERVIEW);
     ConsumerStatus status = consumers.status(pages.consumerGroup());
-    Figures latest = figures.get();
-    RecentActivity recent = latest.activity();
-    List<BlockedGroups.Cause> blockingCauses = causes.get();
+    Optional<Figures> latest = read(figures, status);
+    Optional<RecentActivity> recent = latest.map(Figures::activity);
+    Optional<List<BlockedGroups.Cause>> knownCauses = read(causes, status);
+    List<BlockedGroups.Cause> blockingCauses = knownCauses.orElse(List.of());
     pages.show(
         request,
         "overview",
@@ -69,20 +77,26 @@ final class OverviewPage {
         Map.of(
             "status",
             status,
+            "isCounting",
+            latest.isEmpty() || knownCauses.isEmpty(),
             "counts",
-            latest.counts(),
+            latest.map(Figures::counts),
             "others",
             othersWithProblems(),
             "applied",
-            BarChart.of(recent.until(), recent.applied()),
+            recent.map(hour -> BarChart.of(hour.until(), hour.applied())),
             "failed",
-            BarChart.of(recent.until(), recent.failed()),
+            recent.map(hour -> BarChart.of(hour.until(), hour.failed())),
             "causes",
             blockingCauses.stream().limit(MAX_CAUSES).toList(),
             "outbox",
             visible.outbox(),
             "moreCauses",
             Math.max(0, blockingCauses.size() - MAX_CAUSES)));
+  }
+
+  private static <T> Optional<T> read(QueryCache<T> cache, ConsumerStatus status) {
+    return status.parked() > MAX_PARKED_TO_WAIT ? cache.getIfReady() : Optional.of(cache.get());
   }
 
   private List<ConsumerStatus> othersWithProblems() {
@@ -101,6 +115,6 @@ final class OverviewPage {
         request,
         "failures",
         pages.layout(request, "Failures", PageLayout.Section.FAILURES),
-        Map.of("causes", causes.get()));
+        Map.of("causes", read(causes, consumers.status(pages.consumerGroup()))));
   }
 }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * Caches the result of a slow query. Reading the cache starts a background refresh, unless one is
  * running or the query would then run more than 10% of the time. A caller waits briefly for the
  * refresh, and otherwise gets the previous result. If the cache has been unused for a while, that
- * result is outdated, and the caller waits until the refresh ends. Thread-safe.
+ * result is outdated, and is not returned. Thread-safe.
  */
 final class QueryCache<T> {
   /**
@@ -41,6 +41,7 @@ final class QueryCache<T> {
   private @Nullable CompletableFuture<T> running;
   private Optional<T> last = Optional.empty();
   private boolean isLastTooOld;
+  private boolean hasFailed;
   private long refreshStart;
   private long nextRefreshAt;
 
@@ -51,29 +52,39 @@ final class QueryCache<T> {
     this.nextRefreshAt = nanoTime.getAsLong();
   }
 
-  /** Returns the result. The first call waits for the query. */
+  /** Returns the result, and waits for the query if there is no recent one. */
   T get() {
-    Optional<T> previous;
-    boolean hasUsableResult;
-    CompletableFuture<T> refresh;
-    synchronized (this) {
-      previous = last;
-      if (running == null && previous.isPresent() && nanoTime.getAsLong() - nextRefreshAt < 0) {
-        return previous.get();
-      }
+    return result(true).orElseThrow();
+  }
 
+  /** Returns the result, or empty if there is no recent one and the query is still running. */
+  Optional<T> getIfReady() {
+    return result(false);
+  }
+
+  private Optional<T> result(boolean needsResult) {
+    Optional<T> recent;
+    CompletableFuture<T> refresh;
+    boolean waitsForQuery;
+    synchronized (this) {
+      if (running == null && last.isPresent() && nanoTime.getAsLong() - nextRefreshAt < 0) {
+        return last;
+      }
       refresh = startRefresh();
-      hasUsableResult = previous.isPresent() && !isLastTooOld;
-      if (hasUsableResult && nanoTime.getAsLong() - refreshStart > REFRESH_WAIT.toNanos()) {
-        return previous.orElseThrow();
+      recent = isLastTooOld ? Optional.empty() : last;
+      // After a failure, the caller waits too, so that a lasting error is shown.
+      waitsForQuery = recent.isEmpty() && (needsResult || hasFailed);
+      if (!waitsForQuery && nanoTime.getAsLong() - refreshStart > REFRESH_WAIT.toNanos()) {
+        return recent;
       }
     }
     try {
-      return hasUsableResult
-          ? refresh.get(REFRESH_WAIT.toMillis(), TimeUnit.MILLISECONDS)
-          : refresh.get();
+      return Optional.of(
+          waitsForQuery
+              ? refresh.get()
+              : refresh.get(REFRESH_WAIT.toMillis(), TimeUnit.MILLISECONDS));
     } catch (TimeoutException slow) {
-      return previous.orElseThrow();
+      return recent;
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("interrupted", interrupted);
@@ -102,12 +113,14 @@ final class QueryCache<T> {
   private T read() {
     long start = nanoTime.getAsLong();
     boolean isFirst = true;
+    boolean succeeded = false;
     try {
       T result = query.get();
       synchronized (this) {
         isFirst = last.isEmpty();
         last = Optional.of(result);
       }
+      succeeded = true;
       return result;
     } finally {
       synchronized (this) {
@@ -115,6 +128,7 @@ final class QueryCache<T> {
         long duration = Math.max(0, end - start - (isFirst ? STARTUP_TIME.toNanos() : 0));
         nextRefreshAt = end + IDLE_TO_QUERY_RATIO * duration;
         running = null;
+        hasFailed = !succeeded;
       }
     }
   }

@@ -1,6 +1,7 @@
 package dev.lanekeeper.worker.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.engine.internal.operate.CommandHints;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Tag("no-container")
 class LargeConsoleIT {
   private static final Duration LIMIT = Duration.ofMillis(200);
+  private static final Duration FIRST_LIMIT = Duration.ofSeconds(1);
   private static final int REQUESTS = 40;
   private static final List<String> PAGES =
       List.of(
@@ -69,6 +71,17 @@ class LargeConsoleIT {
               CommandHints.PLAIN,
               Optional.empty())) {
         Map<String, Long> slow = new LinkedHashMap<>();
+        FormClient client = new FormClient(console.url());
+        client.get("livez"); // Loads the classes of the test's own client.
+        long begun = System.nanoTime();
+        String first = client.get("");
+        Duration firstTime = Duration.ofNanos(System.nanoTime() - begun);
+        System.out.printf("%4d ms  the first request%n", firstTime.toMillis());
+        assertThat(first).contains("groups are parked");
+        assertThat(firstTime).isLessThan(FIRST_LIMIT);
+        await()
+            .atMost(Duration.ofMinutes(2))
+            .until(() -> !client.get("").contains("still counting"));
         for (String page : PAGES) {
           long millis = percentile95(console.url() + page);
           System.out.printf("%4d ms  /%s%n", millis, page);
