@@ -80,6 +80,17 @@ groups:
           summary: "{{ $labels.instance }} cannot be scraped"
           runbook: ops/README.md#a-worker-is-down
 
+      # A target that leaves service discovery has no "up" series. This compares whole jobs, so a replaced pod does not count.
+      - alert: LanekeeperNoWorkers
+        expr: |
+          count by (job) (last_over_time(up{job=~".*lanekeeper.*"}[1d]))
+          unless count by (job) (up{job=~".*lanekeeper.*"})
+        for: 5m
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $labels.job }}: all workers have left service discovery"
+          runbook: ops/README.md#a-worker-is-down
+
       - alert: LanekeeperOutage
         expr: max by (job, instance, side) (lanekeeper_outage) == 1
         for: 3m

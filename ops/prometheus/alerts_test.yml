@@ -17,6 +17,30 @@ tests:
             exp_annotations:
               summary: "one cannot be scraped"
               runbook: ops/README.md#a-worker-is-down
+  - name: LanekeeperNoWorkers
+    interval: 1m
+    input_series:
+      - series: 'up{job="lanekeeper-gone", instance="one"}'
+        values: '1 1 stale'
+      - series: 'up{job="lanekeeper-gone", instance="two"}'
+        values: '1 1 stale'
+      - series: 'up{job="lanekeeper-replaced", instance="old"}'
+        values: '1 1 stale'
+      - series: 'up{job="lanekeeper-replaced", instance="new"}'
+        values: '_x5 1x10'
+      - series: 'up{job="other", instance="one"}'
+        values: '1 1 stale'
+    alert_rule_test:
+      - eval_time: 10m
+        alertname: LanekeeperNoWorkers
+        exp_alerts:
+          - exp_labels: {severity: page, job: lanekeeper-gone}
+            exp_annotations:
+              summary: "lanekeeper-gone: all workers have left service discovery"
+              runbook: ops/README.md#a-worker-is-down
+      - eval_time: 4m
+        alertname: LanekeeperNoWorkers
+        exp_alerts: []
   - name: LanekeeperOutage
     interval: 1m
     input_series:

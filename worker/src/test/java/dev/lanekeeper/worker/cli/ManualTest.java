@@ -133,9 +133,9 @@ class ManualTest {
   }
 
   @Test
-  void checklistHasFiveExistingAlerts() throws IOException {
+  void checklistHasSixExistingAlerts() throws IOException {
     assertThat(matches("`(Lanekeeper\\w+)`", read("worker/docs/production.md")))
-        .hasSize(5)
+        .hasSize(6)
         .isSubsetOf(matches("alert: (\\w+)", read("ops/prometheus/alerts.yml")));
   }
 
