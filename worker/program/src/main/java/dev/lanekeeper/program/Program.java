@@ -3,6 +3,7 @@ package dev.lanekeeper.program;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.broker.ClientThreads;
 import dev.lanekeeper.program.help.HelpText;
 import dev.lanekeeper.program.settings.DurationConverter;
 import dev.lanekeeper.program.settings.Settings;
@@ -45,10 +46,11 @@ public final class Program {
   /**
    * Returns a program that uses this process's environment and streams, always in UTF-8. Call this
    * first: it also resets the default locale, so that libraries do not write localized digits into
-   * output that other programs read.
+   * output that other programs read. And it limits the threads of the RocketMQ client.
    */
   public static Program ofThisProcess() {
     Locale.setDefault(Locale.ROOT);
+    ClientThreads.limitEventLoops();
     return new Program(System.getenv(), utf8(FileDescriptor.out), utf8(FileDescriptor.err));
   }
 

@@ -5,6 +5,7 @@ import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.broker.ClassifiedException;
 import dev.lanekeeper.common.broker.ClientFailure;
 import dev.lanekeeper.common.broker.ClientStart;
+import dev.lanekeeper.common.broker.ClientThreads;
 import dev.lanekeeper.common.broker.NameServers;
 import dev.lanekeeper.common.broker.ProbeResult;
 import dev.lanekeeper.common.broker.Tls;
@@ -94,6 +95,7 @@ public final class ClassicClient implements PullClient, ClassicSenders {
     client.setInstanceName(PullClient.instancePrefix(topic) + UUID.randomUUID());
     client.setUseTLS(nameServers.tls().isEnabled());
     client.setVipChannelEnabled(false);
+    client.setClientCallbackExecutorThreads(ClientThreads.poolSize());
     client.setMqClientApiTimeout((int) configuration.getRequestTimeout().toMillis());
     client.setPollNameServerInterval((int) ROUTE_INTERVAL.toMillis());
   }

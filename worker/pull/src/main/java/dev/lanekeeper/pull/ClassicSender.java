@@ -5,6 +5,7 @@ import dev.lanekeeper.api.Receipt;
 import dev.lanekeeper.common.Causes;
 import dev.lanekeeper.common.broker.ClassifiedException;
 import dev.lanekeeper.common.broker.ClientFailure;
+import dev.lanekeeper.common.broker.ClientThreads;
 import dev.lanekeeper.common.broker.NameServers;
 import dev.lanekeeper.common.send.EventMessage;
 import dev.lanekeeper.common.send.MessageSender;
@@ -41,6 +42,7 @@ final class ClassicSender implements MessageSender {
   private final SendTracer tracer;
 
   /** Creates a sender that is connected. */
+  @SuppressWarnings("deprecation") // The client has no other access to its thread pool.
   ClassicSender(
       NameServers nameServers,
       ClientConfiguration configuration,
@@ -66,6 +68,7 @@ final class ClassicSender implements MessageSender {
     producer.setCompressMsgBodyOverHowmuch(Integer.MAX_VALUE);
     // A broker would otherwise create a missing topic from its template.
     producer.setCreateTopicKey(this.topic);
+    ClientThreads.limitPool(producer.getDefaultMQProducerImpl().getAsyncSenderExecutor());
     ClassicClient.verifyServers(producer, signer, nameServers.tls());
     try {
       producer.start();

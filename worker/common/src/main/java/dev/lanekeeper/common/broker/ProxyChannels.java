@@ -39,6 +39,7 @@ public final class ProxyChannels {
     if (tls.caFile().isPresent()) {
       replace(client.getClientManager(), "rpcClientTable", new VerifyingTable(tls));
     }
+    ClientThreads.limit(client);
     client.startAsync().awaitRunning();
   }
 

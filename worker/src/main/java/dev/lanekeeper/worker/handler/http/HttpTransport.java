@@ -1,5 +1,6 @@
 package dev.lanekeeper.worker.handler.http;
 
+import dev.lanekeeper.common.broker.ClientThreads;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CancellationException;
@@ -21,6 +22,7 @@ import org.apache.hc.core5.http.nio.entity.BasicAsyncEntityProducer;
 import org.apache.hc.core5.http.nio.support.BasicRequestProducer;
 import org.apache.hc.core5.http2.HttpVersionPolicy;
 import org.apache.hc.core5.io.CloseMode;
+import org.apache.hc.core5.reactor.IOReactorConfig;
 import org.apache.hc.core5.util.Timeout;
 
 /**
@@ -38,6 +40,8 @@ final class HttpTransport implements AutoCloseable {
     Timeout timeout = Timeout.of(connectTimeout);
     this.client =
         HttpAsyncClients.custom()
+            .setIOReactorConfig(
+                IOReactorConfig.custom().setIoThreadCount(ClientThreads.poolSize()).build())
             .setConnectionManager(
                 PoolingAsyncClientConnectionManagerBuilder.create()
                     .setMaxConnTotal(Integer.MAX_VALUE)
