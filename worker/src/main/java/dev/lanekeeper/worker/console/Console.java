@@ -1,5 +1,6 @@
 package dev.lanekeeper.worker.console;
 
+import dev.lanekeeper.common.broker.Endpoints;
 import dev.lanekeeper.engine.internal.operate.CommandHints;
 import dev.lanekeeper.engine.internal.operate.NotPossibleException;
 import dev.lanekeeper.engine.internal.operate.request.RequestClient;
@@ -90,8 +91,7 @@ public final class Console implements AutoCloseable {
 
   /** Returns the local URL of the console. */
   public String url() {
-    String host = settings.host().contains(":") ? "[" + settings.host() + "]" : settings.host();
-    return "http://" + host + ":" + server.port() + "/";
+    return "http://" + Endpoints.Address.of(settings.host(), server.port()) + "/";
   }
 
   /** Returns the URL of the sign-in page; empty if the console uses no token. */

@@ -4,6 +4,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.common.broker.Endpoints;
 import dev.lanekeeper.engine.internal.telemetry.HeadOfLine;
 import dev.lanekeeper.engine.internal.telemetry.Health;
 import io.github.resilience4j.ratelimiter.RateLimiter;
@@ -175,7 +176,7 @@ public final class HttpEndpoints implements AutoCloseable {
 
   /** Returns the base URL, for log messages. */
   public String url() {
-    return "http://" + server.getAddress().getHostString() + ":" + port();
+    return "http://" + Endpoints.Address.of(server.getAddress().getHostString(), port());
   }
 
   @Override

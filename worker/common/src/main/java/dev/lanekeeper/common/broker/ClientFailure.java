@@ -50,6 +50,8 @@ public enum ClientFailure {
   REFUSED(false),
   UNKNOWN_HOST(true),
   UNREACHABLE(true),
+  /** The proxy answers, but the address that it announces does not. */
+  UNREACHABLE_ROUTE(true),
   TIMED_OUT(true),
   OVERLOADED(true),
   /** The proxy or the broker behind it failed; whether a message was stored is unknown. */

@@ -61,6 +61,7 @@ final class ConnectRetries {
           UNAUTHORIZED,
           REFUSED,
           UNKNOWN_HOST,
+          UNREACHABLE_ROUTE,
           UNKNOWN ->
           false;
     };

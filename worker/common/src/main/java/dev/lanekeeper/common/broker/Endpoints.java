@@ -86,6 +86,12 @@ public record Endpoints(List<Address> addresses) {
 
   /** One host and port. */
   public record Address(String host, int port) {
+    /** Creates an address, and puts an IPv6 host into brackets unless it has them. */
+    public static Address of(String host, int port) {
+      return new Address(
+          host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host, port);
+    }
+
     boolean isLoopback() {
       String lower = host.toLowerCase(Locale.ROOT);
       return lower.equals("localhost") || lower.equals("[::1]") || lower.matches("127(\\.\\d+){3}");

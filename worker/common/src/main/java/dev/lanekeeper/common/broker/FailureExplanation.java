@@ -90,7 +90,7 @@ record FailureExplanation(ClientStart start) {
       case UNAUTHORIZED -> unauthorized(failure);
       case REFUSED -> configuration("RocketMQ refuses: " + reason(failure), failure);
       case UNKNOWN_HOST -> unavailable("the host is unknown", failure);
-      case UNREACHABLE -> unavailable(reason(failure), failure);
+      case UNREACHABLE, UNREACHABLE_ROUTE -> unavailable(reason(failure), failure);
       case TIMED_OUT ->
           isProxyResponse(failure)
               ? brokerFailed(failure)

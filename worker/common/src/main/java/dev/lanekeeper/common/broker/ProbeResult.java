@@ -15,7 +15,14 @@ public sealed interface ProbeResult<T> {
     /** Returns whether the failure reveals nothing about the requested topic or group. */
     public boolean isInconclusive() {
       return switch (kind) {
-        case TLS_MISMATCH, UNTRUSTED, UNKNOWN_HOST, UNREACHABLE, TIMED_OUT, OVERLOADED, UNKNOWN ->
+        case TLS_MISMATCH,
+            UNTRUSTED,
+            UNKNOWN_HOST,
+            UNREACHABLE,
+            UNREACHABLE_ROUTE,
+            TIMED_OUT,
+            OVERLOADED,
+            UNKNOWN ->
             true;
         case TOPIC_NOT_FOUND,
             NO_QUEUE,

@@ -34,13 +34,17 @@ public final class ProxyChannels {
   private ProxyChannels() {}
 
   /** Starts a client whose connections follow the {@link Tls} settings of its configuration. */
-  public static void start(ClientImpl client) {
+  public static void start(ClientImpl client, AnnouncedAddress announced) {
     Tls tls = Tls.of(client.getClientConfiguration());
     if (tls.caFile().isPresent()) {
       replace(client.getClientManager(), "rpcClientTable", new VerifyingTable(tls));
     }
     ClientThreads.limit(client);
-    client.startAsync().awaitRunning();
+    try {
+      client.startAsync().awaitRunning();
+    } catch (IllegalStateException failure) {
+      throw announced.explain(client, failure);
+    }
   }
 
   /** Creates a connection that belongs to no client. */

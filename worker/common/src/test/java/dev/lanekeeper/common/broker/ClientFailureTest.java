@@ -14,6 +14,7 @@ import static dev.lanekeeper.common.broker.ClientFailure.UNAUTHORIZED;
 import static dev.lanekeeper.common.broker.ClientFailure.UNKNOWN;
 import static dev.lanekeeper.common.broker.ClientFailure.UNKNOWN_HOST;
 import static dev.lanekeeper.common.broker.ClientFailure.UNREACHABLE;
+import static dev.lanekeeper.common.broker.ClientFailure.UNREACHABLE_ROUTE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
@@ -96,6 +97,7 @@ class ClientFailureTest {
             TOPIC_NOT_FOUND,
             NO_QUEUE,
             UNKNOWN_HOST,
+            UNREACHABLE_ROUTE,
             UNREACHABLE,
             TIMED_OUT,
             OVERLOADED,

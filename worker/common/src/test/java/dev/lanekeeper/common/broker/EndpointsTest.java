@@ -51,4 +51,11 @@ class EndpointsTest {
     assertThat(Endpoints.parseHosts("a.example:9876;b.example:9876; "))
         .hasToString("a.example:9876;b.example:9876");
   }
+
+  @Test
+  void ipv6HostIsPrintedInBrackets() {
+    assertThat(Endpoints.Address.of("::1", 80)).hasToString("[::1]:80");
+    assertThat(Endpoints.Address.of("[::1]", 80)).hasToString("[::1]:80");
+    assertThat(Endpoints.Address.of("127.0.0.1", 80)).hasToString("127.0.0.1:80");
+  }
 }

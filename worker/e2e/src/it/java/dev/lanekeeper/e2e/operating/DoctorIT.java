@@ -195,7 +195,8 @@ class DoctorIT {
           "consumer group",
           "the route leads to a proxy at 127.0.0.1:" + proxy.leadsTo(),
           "which does not answer",
-          "an address that workers can reach");
+          "an address that workers can reach",
+          "useEndpointPortFromRequest");
       report.assertFinding("note", "retryMaxTimes", "not checked");
     }
   }

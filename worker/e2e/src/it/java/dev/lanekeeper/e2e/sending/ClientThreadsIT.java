@@ -3,6 +3,7 @@ package dev.lanekeeper.e2e.sending;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.lanekeeper.common.broker.AnnouncedAddress;
 import dev.lanekeeper.common.broker.ProxyChannels;
 import dev.lanekeeper.testing.ClosedPort;
 import java.lang.reflect.Field;
@@ -38,7 +39,7 @@ class ClientThreadsIT {
         pool.setCorePoolSize(CORES);
       }
 
-      assertThatThrownBy(() -> ProxyChannels.start(client))
+      assertThatThrownBy(() -> ProxyChannels.start(client, new AnnouncedAddress()))
           .isInstanceOf(IllegalStateException.class);
 
       assertThat(pools).extracting(ThreadPoolExecutor::getCorePoolSize).containsExactly(4, 4, 4);

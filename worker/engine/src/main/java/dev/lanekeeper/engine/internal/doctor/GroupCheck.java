@@ -1,5 +1,6 @@
 package dev.lanekeeper.engine.internal.doctor;
 
+import dev.lanekeeper.common.broker.AnnouncedAddress;
 import dev.lanekeeper.common.broker.ClientFailure;
 import dev.lanekeeper.common.broker.GroupSettings;
 import dev.lanekeeper.common.broker.Mqadmin;
@@ -98,7 +99,7 @@ record GroupCheck(BrokerResponses responses, CheckContext context, BooleanSuppli
               route.value().endpoints(),
               failed.reason()),
           "the client connects to that proxy",
-          "configure the proxy with an address that workers can reach");
+          "configure the proxy with an address that workers can reach; " + AnnouncedAddress.REMEDY);
     }
     return failed.isInconclusive() || failed.kind() == ClientFailure.UNAUTHORIZED
         ? Finding.notChecked(name(), failed.reason())

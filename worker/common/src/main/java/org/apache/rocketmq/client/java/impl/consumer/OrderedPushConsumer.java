@@ -5,6 +5,7 @@ import apache.rocketmq.v2.Code;
 import apache.rocketmq.v2.ReceiveMessageRequest;
 import apache.rocketmq.v2.Settings;
 import apache.rocketmq.v2.Status;
+import dev.lanekeeper.common.broker.AnnouncedAddress;
 import dev.lanekeeper.common.broker.ClientCalls;
 import dev.lanekeeper.common.broker.ClientFailure;
 import dev.lanekeeper.common.broker.DeliveryCalls;
@@ -22,11 +23,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import net.javacrumbs.futureconverter.java8guava.FutureConverter;
 import org.apache.rocketmq.client.apis.ClientConfiguration;
+import org.apache.rocketmq.client.apis.ClientException;
 import org.apache.rocketmq.client.apis.consumer.ConsumeResult;
 import org.apache.rocketmq.client.apis.consumer.FilterExpression;
 import org.apache.rocketmq.client.apis.message.MessageView;
 import org.apache.rocketmq.client.java.message.MessageViewImpl;
 import org.apache.rocketmq.client.java.route.MessageQueueImpl;
+import org.apache.rocketmq.client.java.route.TopicRouteData;
 import org.apache.rocketmq.shaded.com.google.common.util.concurrent.Futures;
 import org.apache.rocketmq.shaded.com.google.common.util.concurrent.ListenableFuture;
 import org.jspecify.annotations.NullMarked;
@@ -65,6 +68,7 @@ public final class OrderedPushConsumer extends PushConsumerImpl implements Deliv
     void awaitAnswers();
   }
 
+  private final AnnouncedAddress announced = new AnnouncedAddress();
   private final BoundedReceive receive;
   private final Map<MessageQueueImpl, Long> batchCounts = new ConcurrentHashMap<>();
   private final Listener listener;
@@ -129,7 +133,7 @@ public final class OrderedPushConsumer extends PushConsumerImpl implements Deliv
    * PushConsumerBuilder.build()}.
    */
   public void connect() {
-    ProxyChannels.start(this);
+    ProxyChannels.start(this, announced);
   }
 
   @Override
@@ -143,6 +147,13 @@ public final class OrderedPushConsumer extends PushConsumerImpl implements Deliv
   @Override
   public PushSubscriptionSettings getSettings() {
     return settings;
+  }
+
+  @Override
+  public ListenableFuture<TopicRouteData> onTopicRouteDataFetched(
+      String topic, TopicRouteData route) throws ClientException {
+    announced.remember(route);
+    return super.onTopicRouteDataFetched(topic, route);
   }
 
   @Override

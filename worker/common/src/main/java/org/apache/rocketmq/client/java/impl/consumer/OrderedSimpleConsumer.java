@@ -2,6 +2,7 @@ package org.apache.rocketmq.client.java.impl.consumer;
 
 import apache.rocketmq.v2.ReceiveMessageRequest;
 import apache.rocketmq.v2.Settings;
+import dev.lanekeeper.common.broker.AnnouncedAddress;
 import dev.lanekeeper.common.broker.BrokerSelector;
 import dev.lanekeeper.common.broker.ProxyChannels;
 import dev.lanekeeper.common.broker.ReceiveBudget;
@@ -10,6 +11,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import net.javacrumbs.futureconverter.java8guava.FutureConverter;
 import org.apache.rocketmq.client.apis.ClientConfiguration;
+import org.apache.rocketmq.client.apis.ClientException;
 import org.apache.rocketmq.client.apis.consumer.FilterExpression;
 import org.apache.rocketmq.client.java.route.MessageQueueImpl;
 import org.apache.rocketmq.client.java.route.TopicRouteData;
@@ -23,6 +25,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class OrderedSimpleConsumer extends SimpleConsumerImpl {
   private final BrokerSelector<MessageQueueImpl> brokers = new BrokerSelector<>(System::nanoTime);
+  private final AnnouncedAddress announced = new AnnouncedAddress();
   private final BoundedReceive receive;
   private final SimpleSubscriptionSettings settings;
 
@@ -66,13 +69,20 @@ public final class OrderedSimpleConsumer extends SimpleConsumerImpl {
       ReceiveBudget budget) {
     OrderedSimpleConsumer consumer =
         new OrderedSimpleConsumer(configuration, group, topic, filter, longPoll, budget);
-    ProxyChannels.start(consumer);
+    ProxyChannels.start(consumer, consumer.announced);
     return consumer;
   }
 
   @Override
   public SimpleSubscriptionSettings getSettings() {
     return settings;
+  }
+
+  @Override
+  public ListenableFuture<TopicRouteData> onTopicRouteDataFetched(
+      String topic, TopicRouteData route) throws ClientException {
+    announced.remember(route);
+    return super.onTopicRouteDataFetched(topic, route);
   }
 
   /**
