@@ -8,9 +8,9 @@ import dev.lanekeeper.common.jdbc.PlainStatements;
 import dev.lanekeeper.engine.internal.message.Decoder;
 import dev.lanekeeper.engine.internal.message.KeyRules;
 import dev.lanekeeper.testing.Messages;
+import dev.lanekeeper.testing.OldMariaDbDriver;
 import dev.lanekeeper.testing.TestDatabases;
 import dev.lanekeeper.testing.TestDelivery;
-import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -66,20 +66,7 @@ class CulpritSearchIT {
             throw new IllegalStateException("poison");
           }
         };
-    assertThatThrownBy(() -> search.call(asOldDriver(connection), batch, handler))
+    assertThatThrownBy(() -> search.call(OldMariaDbDriver.imitate(connection), batch, handler))
         .hasMessage("poison");
-  }
-
-  /** MariaDB's driver before 3.5.5 ignores a rollback to a savepoint outside a transaction. */
-  private static Connection asOldDriver(Connection connection) {
-    return (Connection)
-        Proxy.newProxyInstance(
-            CulpritSearchIT.class.getClassLoader(),
-            new Class<?>[] {Connection.class},
-            (proxy, method, arguments) ->
-                method.getName().equals("rollback")
-                        && PlainStatements.query(connection, "select @@in_transaction").equals("0")
-                    ? null
-                    : method.invoke(connection, arguments));
   }
 }

@@ -3,6 +3,7 @@ package dev.lanekeeper.engine.internal.process;
 import dev.lanekeeper.engine.internal.process.failure.FailureClassifier;
 import dev.lanekeeper.engine.internal.process.failure.HandlerTimeoutException;
 import dev.lanekeeper.engine.internal.process.transaction.ProvidedTransaction;
+import dev.lanekeeper.engine.internal.store.sql.Savepoints;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Savepoint;
@@ -26,6 +27,8 @@ final class CulpritSearch {
   /** A smaller batch is divided as quickly. */
   private static final int MIN_MESSAGES = 16;
 
+  private static final String SAVEPOINT = "lanekeeper_search";
+
   private final FailureClassifier classifier = new FailureClassifier();
   private final AtomicInteger watchedBatches = new AtomicInteger();
 
@@ -41,7 +44,7 @@ final class CulpritSearch {
         watchedBatches.getAndUpdate(left -> Math.max(0, left - 1)) > 0
             && batch.size() >= MIN_MESSAGES
             && !connection.isWrapperFor(ProvidedTransaction.class);
-    Savepoint start = isWatched ? connection.setSavepoint() : null;
+    Savepoint start = isWatched ? connection.setSavepoint(SAVEPOINT) : null;
     try {
       call.run(batch);
     } catch (Exception failure) {
@@ -65,7 +68,7 @@ final class CulpritSearch {
     List<Attempt> suspects = batch;
     while (!suspects.isEmpty()) {
       List<Attempt> part = suspects.subList(0, (suspects.size() + 1) / 2);
-      Savepoint before = connection.setSavepoint();
+      Savepoint before = connection.setSavepoint(SAVEPOINT);
       try {
         call.run(part);
       } catch (Exception failure) {
@@ -80,19 +83,18 @@ final class CulpritSearch {
         suspects = part;
         continue;
       }
-      connection.releaseSavepoint(before); // Throws if the handler has ended the transaction.
+      Savepoints.release(connection, before); // Throws if the transaction has ended.
       suspects = suspects.subList(part.size(), suspects.size());
     }
   }
 
   /**
    * Undoes a call, and throws if the handler has ended the transaction. Outside a transaction,
-   * MariaDB's driver before 3.5.5 ignores the rollback, but it always asks the server for the
-   * release.
+   * MariaDB's driver before 3.5.5 ignores the rollback, so only the release shows that.
    */
   private static void rollBack(Connection connection, Savepoint savepoint) throws SQLException {
     connection.rollback(savepoint);
-    connection.releaseSavepoint(savepoint);
+    Savepoints.release(connection, savepoint);
   }
 
   private boolean isOfMessage(Exception failure) {

@@ -9,13 +9,16 @@ import dev.lanekeeper.engine.internal.message.KeyRules;
 import dev.lanekeeper.engine.internal.store.IncomingMessage;
 import dev.lanekeeper.testing.ApplicationPool;
 import dev.lanekeeper.testing.Messages;
+import dev.lanekeeper.testing.OldMariaDbDriver;
 import dev.lanekeeper.testing.TestDatabases;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
+import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -38,6 +41,19 @@ class TransactionCheckIT {
 
       TransactionCheck.Mark mark = TransactionCheck.SAVEPOINT.mark(handle, MESSAGE);
       handle.execute("rollback");
+      assertThat(mark.isSameTransaction()).isFalse();
+      handle.rollback();
+    }
+  }
+
+  @Test
+  void savepointRevealsARollbackWithAnOldMariaDbDriver() throws SQLException {
+    try (Connection connection =
+            DriverManager.getConnection(TestDatabases.newUrl(DatabaseProduct.MARIADB));
+        Handle handle = Jdbi.open(OldMariaDbDriver.imitate(connection))) {
+      TransactionCheck.Mark mark = TransactionCheck.SAVEPOINT.mark(handle.begin(), MESSAGE);
+      handle.execute("rollback");
+
       assertThat(mark.isSameTransaction()).isFalse();
       handle.rollback();
     }

@@ -1,12 +1,9 @@
 package dev.lanekeeper.engine.internal.store.sql;
 
-import dev.lanekeeper.common.jdbc.PlainStatements;
 import dev.lanekeeper.common.jdbc.PostgresStatus;
-import dev.lanekeeper.common.jdbc.Wrappers;
 import dev.lanekeeper.engine.internal.store.Columns;
 import dev.lanekeeper.engine.internal.store.IncomingMessage;
 import java.sql.Connection;
-import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
 import java.sql.Savepoint;
 import org.jdbi.v3.core.Handle;
@@ -86,11 +83,7 @@ public enum TransactionCheck {
     /** Releases a savepoint, and returns false if it does not exist. */
     private boolean release(Connection connection, Savepoint savepoint) {
       try {
-        if (ignoresRelease(connection.getMetaData())) {
-          PlainStatements.execute(Wrappers.physical(connection), "release savepoint " + NAME);
-        } else {
-          connection.releaseSavepoint(savepoint);
-        }
+        Savepoints.release(connection, savepoint);
         return true;
       } catch (SQLException failure) {
         if (failure.getErrorCode() == ER_SP_DOES_NOT_EXIST) {
@@ -98,13 +91,6 @@ public enum TransactionCheck {
         }
         throw new TransactionException("the transaction cannot be verified", failure);
       }
-    }
-
-    /** Before version 8.2 of MySQL Connector/J, {@code releaseSavepoint} does nothing. */
-    private boolean ignoresRelease(DatabaseMetaData driver) throws SQLException {
-      int major = driver.getDriverMajorVersion();
-      return driver.getDriverName().startsWith("MySQL")
-          && (major < 8 || (major == 8 && driver.getDriverMinorVersion() < 2));
     }
   };
 
