@@ -3,6 +3,7 @@ package dev.lanekeeper.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.lanekeeper.common.jdbc.SessionMark;
 import dev.lanekeeper.common.jdbc.SqlDatabase;
 import dev.lanekeeper.engine.Lanekeeper;
 import dev.lanekeeper.engine.internal.restore.LossGuard;
@@ -29,7 +30,7 @@ class DataSourceProxyTest {
     pool.setMaximumPoolSize(1);
     database =
         new ApplicationHost(new LazyConnectionDataSourceProxy(pool))
-            .database(new ConsumerSettings(Map.of()));
+            .database(new ConsumerSettings(Map.of()), SessionMark.random());
   }
 
   @Test

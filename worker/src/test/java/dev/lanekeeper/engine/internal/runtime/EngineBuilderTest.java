@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import com.alibaba.druid.pool.DruidDataSource;
 import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.common.jdbc.SessionMark;
 import dev.lanekeeper.common.jdbc.SqlDatabase;
 import dev.lanekeeper.engine.ConsumerHealth;
 import dev.lanekeeper.engine.Lanekeeper;
@@ -124,7 +125,8 @@ class EngineBuilderTest {
       pool.setInitialSize(1);
       pool.setMaxActive(1);
       pool.setMaxWait(50);
-      SqlDatabase database = new ApplicationHost(pool).database(new ConsumerSettings(Map.of()));
+      SqlDatabase database =
+          new ApplicationHost(pool).database(new ConsumerSettings(Map.of()), SessionMark.random());
       Throwable failure =
           database.jdbi().withHandle(handle -> catchThrowable(database.jdbi()::open));
       assertThat(database.poolSize()).isOne();

@@ -96,7 +96,8 @@ class SqlConventionsTest {
 
     assertThat(
             Files.readAllLines(
-                Path.of("common/src/main/resources/dev/lanekeeper/common/jdbc/tables.txt")))
+                Checkout.ROOT.resolve(
+                    "worker/common/src/main/resources/dev/lanekeeper/common/jdbc/tables.txt")))
         .isNotEmpty()
         .filteredOn(
             table -> firstCells.stream().noneMatch(cell -> cell.contains("`" + table + "`")))
