@@ -127,6 +127,15 @@ public record Message(
     return Optional.ofNullable(properties.get(name));
   }
 
+  /**
+   * Parses the body as JSON. Keep the result to read several values.
+   *
+   * @throws RejectedMessageException if the body is not JSON
+   */
+  public JsonBody json() {
+    return new JsonBody(body);
+  }
+
   /** Returns a hash of the body, which shows whether two messages have the same content. */
   public Fingerprint fingerprint() {
     return Fingerprint.of(contentType.orElse(null), body);

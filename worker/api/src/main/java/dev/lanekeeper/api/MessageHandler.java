@@ -1,5 +1,6 @@
 package dev.lanekeeper.api;
 
+import java.util.List;
 import java.util.Optional;
 import org.jdbi.v3.core.Handle;
 
@@ -24,8 +25,8 @@ public interface MessageHandler {
    * Applies one message.
    *
    * <p>The transaction has timeouts, such as {@code --idle-in-transaction-timeout}. Create tables
-   * before the worker starts: except on PostgreSQL, a statement that changes the schema would
-   * commit the transaction.
+   * before the worker starts, or with {@link #setUpStatements}: except on PostgreSQL, a statement
+   * that changes the schema would commit the transaction.
    *
    * <p>The worker verifies the transaction afterwards. If it was rolled back, the attempt fails. If
    * a part was committed, the group is parked. To continue after a failed statement, roll back to a
@@ -100,4 +101,13 @@ public interface MessageHandler {
    *     the message was applied
    */
   default void repeated(Message message, String result) throws Exception {}
+
+  /**
+   * Returns SQL statements that a consumer runs at each start, before it receives. Each commits by
+   * itself, and must be harmless to repeat, as {@code create table if not exists} is. Use a
+   * migration tool once your tables change.
+   */
+  default List<String> setUpStatements() {
+    return List.of();
+  }
 }

@@ -70,7 +70,7 @@ public interface Operations {
   }
 
   /**
-   * Redrives all parked groups, one after the other, and waits for the result. A group that fails
+   * Redrives all parked groups, several at a time, and waits for the result. A group that fails
    * again does not stop the others.
    */
   default RedriveResult redriveAll() throws InterruptedException {

@@ -38,7 +38,7 @@ public final class CommonOptions {
   @Option(
       names = {"-h", "--help"},
       usageHelp = true,
-      description = "Show this help.")
+      description = "Show the main options with -h, or all with --help.")
   private boolean help;
 
   @Option(

@@ -64,7 +64,12 @@ public final class Program {
       last = each;
       if (each.isUsageHelpRequested()) {
         CommandLine helpCommand = each.commandSpec().commandLine();
-        helpCommand.getOut().print(HelpText.of(helpCommand));
+        int width = HelpText.width(helpCommand);
+        boolean isComplete = parsed.originalArgs().contains("--help");
+        helpCommand
+            .getOut()
+            .print(
+                isComplete ? HelpText.of(helpCommand, width) : HelpText.brief(helpCommand, width));
         return ExitCode.OK.code();
       }
     }

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 
 /** Resolves incidents by running the exact commands of the runbooks. */
 class IncidentsIT {
-  private static final Map<String, String> VALUES = Map.of("GROUP", "A");
+  private static final Map<String, String> VALUES = Map.of("MESSAGE_GROUP", "A");
 
   private final ProcessingFixture fixture =
       new ProcessingFixture(DatabaseProduct.H2, OnExhausted.PARK, FirstSequence.ONE);
@@ -47,7 +47,7 @@ class IncidentsIT {
     assertThat(follow(runbook, "history")).contains("attempt");
 
     fixture.handlerSucceeds();
-    follow(runbook, "groups redrive GROUP");
+    follow(runbook, "groups redrive MESSAGE_GROUP");
     assertThat(follow(runbook, "groups show"))
         .containsPattern("state +open")
         .containsPattern("held +0");
@@ -112,7 +112,7 @@ class IncidentsIT {
     assertThat(fixture.process(sequenced("A", next))).isInstanceOf(Outcome.TryAgain.class);
     assertThat(Runbook.of("a-group-is-full").text()).contains("(#a-group-is-parked)");
     fixture.handlerSucceeds();
-    follow(Runbook.of("a-group-is-parked"), "groups redrive GROUP");
+    follow(Runbook.of("a-group-is-parked"), "groups redrive MESSAGE_GROUP");
     assertThat(fixture.process(sequenced("A", next))).isInstanceOf(Outcome.Applied.class);
   }
 

@@ -14,6 +14,7 @@ import dev.lanekeeper.program.ProgramCommand;
 import dev.lanekeeper.program.broker.BrokerOptions;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.database.DatabaseOptions;
+import dev.lanekeeper.program.help.MainOptions;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.output.Table;
 import dev.lanekeeper.worker.config.EngineOptions;
@@ -48,9 +49,23 @@ import picocli.CommandLine.Model.CommandSpec;
       "78:It is not safe to start a worker."
     },
     footer = {
-      "  java -jar worker.jar doctor --topic orders --group shop",
+      "  java -jar worker.jar doctor --handler Shop.java --topic shop --group shop \\",
+      "      --dedup-key key --db jdbc:postgresql://localhost/shop --db-user shop",
       "  java -jar worker.jar doctor --config worker.properties --output json"
     })
+@MainOptions({
+  "--handler",
+  "--handlers-path",
+  "--topic",
+  "--group",
+  "--dedup-key",
+  "--endpoints",
+  "--db",
+  "--db-user",
+  "--mode",
+  "--name-server",
+  "--config"
+})
 @SuppressWarnings("UnusedVariable") // Picocli reads the mixins by reflection.
 final class DoctorCommand extends ProgramCommand {
   private static final int CONNECTIONS = 2;

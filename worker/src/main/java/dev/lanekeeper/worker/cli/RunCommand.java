@@ -14,6 +14,7 @@ import dev.lanekeeper.program.broker.BrokerOptions;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.database.DatabaseOptions;
 import dev.lanekeeper.program.database.DatabaseSettings;
+import dev.lanekeeper.program.help.MainOptions;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.output.Table;
 import dev.lanekeeper.program.settings.Settings;
@@ -27,6 +28,7 @@ import dev.lanekeeper.worker.config.LogOptions;
 import dev.lanekeeper.worker.config.ProcessOptions;
 import dev.lanekeeper.worker.config.ReceiveOptions;
 import dev.lanekeeper.worker.config.TopicSettings;
+import dev.lanekeeper.worker.handler.Handlers;
 import dev.lanekeeper.worker.handler.TopicHandlers;
 import dev.lanekeeper.worker.monitor.Logs;
 import java.math.BigDecimal;
@@ -58,9 +60,25 @@ import picocli.CommandLine.Model.CommandSpec;
       "78:The topic, the consumer group, the schema or the settings are wrong."
     },
     footer = {
-      "  java -jar worker.jar run --topic orders --group shop",
+      "  java -jar worker.jar run --handler Shop.java --topic shop --group shop \\",
+      "      --dedup-key key --db jdbc:postgresql://localhost/shop --db-user shop",
       "  java -jar worker.jar run --config worker.properties --concurrency 32"
     })
+@MainOptions({
+  "--handler",
+  "--handlers-path",
+  "--topic",
+  "--group",
+  "--dedup-key",
+  "--endpoints",
+  "--db",
+  "--db-user",
+  "--mode",
+  "--concurrency",
+  "--max-attempts",
+  "--until-idle",
+  "--config"
+})
 @SuppressWarnings("UnusedVariable") // Picocli reads the mixins by reflection.
 final class RunCommand extends ProgramCommand implements ValidatingCommand {
 
@@ -172,7 +190,8 @@ final class RunCommand extends ProgramCommand implements ValidatingCommand {
             receive.group(),
             consumer -> {
               List<String> names = topic.handlerNames();
-              consumer.handler(String.join(",", names), handlers.load(names).handler());
+              consumer.handler(
+                  String.join(",", Handlers.recordedNames(names)), handlers.load(names).handler());
               topic
                   .settings()
                   .values()

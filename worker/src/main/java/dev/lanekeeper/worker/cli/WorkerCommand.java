@@ -6,6 +6,7 @@ import dev.lanekeeper.common.StopSignal;
 import dev.lanekeeper.program.ParentCommand;
 import dev.lanekeeper.program.Subcommands;
 import dev.lanekeeper.program.config.ConfigCommand;
+import dev.lanekeeper.program.help.CommandGroups;
 import dev.lanekeeper.program.help.Completion;
 import dev.lanekeeper.worker.cli.consumer.BrokersCommand;
 import dev.lanekeeper.worker.cli.consumer.PauseConsumer;
@@ -30,7 +31,30 @@ import picocli.CommandLine.Command;
 @Command(
     name = "worker.jar",
     description = "Process the messages of each message group once and in order.",
-    footer = {"  java -jar worker.jar run", "  java -jar worker.jar run --help"})
+    footer = {
+      "  java -jar worker.jar run --handler Shop.java --topic shop --group shop",
+      "  java -jar worker.jar run --help"
+    })
+@CommandGroups({
+  @CommandGroups.Group(
+      title = "Run",
+      commands = {"run", "doctor", "migrate", "pause", "resume"}),
+  @CommandGroups.Group(
+      title = "Inspect",
+      commands = {"console", "status", "top", "find", "history", "verify", "orders", "config"}),
+  @CommandGroups.Group(
+      title = "Repair",
+      commands = {
+        "groups",
+        "dead-letters",
+        "effects",
+        "stop-request",
+        "rewind",
+        "outbox",
+        "brokers",
+        "topics"
+      })
+})
 public final class WorkerCommand extends ParentCommand {
 
   private WorkerCommand() {

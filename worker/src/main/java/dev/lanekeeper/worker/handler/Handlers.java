@@ -34,7 +34,7 @@ public final class Handlers implements AutoCloseable {
    *
    * @param builtIn the worker's own handlers
    * @param paths jars or folders of jars, each of which gets its own class loader
-   * @param names the handlers to use; at least one, and duplicates are ignored
+   * @param names providers, classes or source files; at least one, and duplicates are ignored
    * @throws dev.lanekeeper.common.ProgramException if a path, name or handler is invalid
    */
   public Handlers(List<HandlerProvider> builtIn, List<Path> paths, List<String> names) {
@@ -47,13 +47,32 @@ public final class Handlers implements AutoCloseable {
         classLoaders.add(classLoader);
         discovery.add(jars, classLoader);
       }
-      List<HandlerCandidate> found = names.stream().distinct().map(discovery::choose).toList();
+      List<HandlerCandidate> found =
+          names.stream()
+              .distinct()
+              .map(
+                  name ->
+                      HandlerSource.named(name)
+                          .map(source -> source.compile(shared))
+                          .orElseGet(() -> discovery.choose(name)))
+              .toList();
       found.forEach(candidate -> selected.put(candidate, candidate.create()));
       this.handler = selected.size() == 1 ? singleHandler() : RoutedHandler.of(selected);
     } catch (RuntimeException failure) {
       close();
       throw failure;
     }
+  }
+
+  /** Returns the names by which other processes recognize handlers: files have no folder. */
+  public static List<String> recordedNames(List<String> names) {
+    return names.stream()
+        .map(
+            name ->
+                HandlerSource.named(name)
+                    .map(source -> String.valueOf(source.file().getFileName()))
+                    .orElse(name))
+        .toList();
   }
 
   private MessageHandler singleHandler() {

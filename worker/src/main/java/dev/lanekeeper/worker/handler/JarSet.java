@@ -8,8 +8,10 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.stream.Stream;
 
@@ -59,6 +61,22 @@ record JarSet(Path origin, List<Path> jars) {
   URLClassLoader classLoader(ClassLoader shared) {
     return new URLClassLoader(
         "handlers in " + origin, jars.stream().map(JarSet::url).toArray(URL[]::new), shared);
+  }
+
+  /** Returns the names of the top-level classes in these jars. */
+  List<String> classNames() {
+    List<String> names = new ArrayList<>();
+    for (Path jar : jars) {
+      try (JarFile file = new JarFile(jar.toFile())) {
+        file.stream()
+            .map(JarEntry::getName)
+            .filter(name -> name.endsWith(".class") && !name.contains("$"))
+            .forEach(name -> names.add(name.substring(0, name.lastIndexOf('.')).replace('/', '.')));
+      } catch (IOException unreadable) {
+        throw invalidPath(origin, "it cannot be read as a jar: " + unreadable.getMessage());
+      }
+    }
+    return names;
   }
 
   private static URL url(Path jar) {

@@ -9,6 +9,7 @@ import dev.lanekeeper.api.RejectedMessageException;
 import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.ProgramException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -110,6 +111,14 @@ final class RoutedHandler implements EffectHandler {
   @Override
   public boolean canShareTransactions() {
     return byType.values().stream().allMatch(MessageHandler::canShareTransactions);
+  }
+
+  @Override
+  public List<String> setUpStatements() {
+    return byType.values().stream()
+        .distinct()
+        .flatMap(handler -> handler.setUpStatements().stream())
+        .toList();
   }
 
   @Override

@@ -27,9 +27,13 @@ final class SharedClassLoader extends ClassLoader {
   /** Loads a shared class. Called only for classes that the JDK does not provide. */
   @Override
   protected Class<?> findClass(String name) throws ClassNotFoundException {
-    if (name.startsWith(NOT_SHARED) || PREFIXES.stream().noneMatch(name::startsWith)) {
+    if (!isShared(name)) {
       throw new ClassNotFoundException(name);
     }
     return worker.loadClass(name);
+  }
+
+  static boolean isShared(String name) {
+    return !name.startsWith(NOT_SHARED) && PREFIXES.stream().anyMatch(name::startsWith);
   }
 }

@@ -7,6 +7,6 @@ class HelpTextsTest extends HelpTextsContract {
   HelpTextsTest() {
     super(
         arguments -> WorkerCommand.commandLine((message, handle) -> Optional.empty(), arguments),
-        "source");
+        "--dedup-key|source");
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lanekeeper.engine.internal.store.consumer.Condition;
 import dev.lanekeeper.engine.internal.store.held.Reason;
 import dev.lanekeeper.testing.Checkout;
+import dev.lanekeeper.testing.ManualPage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,10 +57,17 @@ class ManualTest {
   }
 
   @Test
+  void readmeShowsTheWholeSampleHandler() throws IOException {
+    assertThat(new ManualPage("README.md").examples("java"))
+        .containsExactly(read("worker/samples/one-file/Shop.java"));
+  }
+
+  @Test
   void pageOnHandlersHasEveryExceptionToThrow() throws IOException {
     String api = read("worker/api/src/main/java/dev/lanekeeper/api/MessageHandler.java");
 
-    assertThat(read("worker/api/README.md")).contains(matches("@throws (\\w+Exception)", api));
+    assertThat(read("worker/docs/first-handler.md"))
+        .contains(matches("@throws (\\w+Exception)", api));
   }
 
   @Test

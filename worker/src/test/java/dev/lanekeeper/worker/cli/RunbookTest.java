@@ -83,7 +83,8 @@ class RunbookTest {
   private CommandRun run(String command) throws IOException {
     Path file = Files.writeString(folder.resolve("file"), "");
     String[] words =
-        Runbook.words(command, Map.of("GROUP", "A", "NAME", "A/1", "FILE", file.toString()));
+        Runbook.words(
+            command, Map.of("MESSAGE_GROUP", "A", "NAME", "A/1", "FILE", file.toString()));
     return CommandRun.of(fixture, (message, handle) -> Optional.empty(), words);
   }
 }

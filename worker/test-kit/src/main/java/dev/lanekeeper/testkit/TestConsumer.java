@@ -110,6 +110,7 @@ public final class TestConsumer {
   private static TestConsumer of(LaneConsumer found) {
     EngineConsumer consumer = (EngineConsumer) found;
     consumer.migrate();
+    consumer.setUpHandler();
     return new TestConsumer(consumer);
   }
 

@@ -58,6 +58,31 @@ public abstract class HelpTextsContract {
             });
   }
 
+  @Test
+  protected void briefHelpFitsAScreenAndTheCompleteOneBeginsLikeIt() {
+    assertThat(commands(wholeProgram()))
+        .allSatisfy(
+            command -> {
+              String brief = HelpText.brief(command, 80);
+              String complete = HelpText.of(command, 80);
+              assertThat(brief.lines())
+                  .hasSizeLessThanOrEqualTo(50)
+                  .last()
+                  .asString()
+                  .contains("--help");
+              assertThat(brief).containsSubsequence("Example:", "java -jar");
+              assertThat(complete)
+                  .startsWith(brief.substring(0, brief.indexOf("\n\n", brief.indexOf("Example:"))));
+              assertThat(command.getCommandSpec().options())
+                  .filteredOn(option -> !option.hidden())
+                  .allSatisfy(
+                      option ->
+                          assertThat(complete)
+                              .containsPattern(
+                                  "(?m)^.{6}--(\\[no-])?" + option.longestName().substring(2)));
+            });
+  }
+
   /** Or a command line that begins with one would not find it. */
   @Test
   protected void commandsAreAddedByTheirNames() {

@@ -19,6 +19,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,6 +46,13 @@ class WalkthroughIT {
 
   @TempDir Path folder = Path.of("");
 
+  @BeforeEach
+  void linkTheCheckout() throws IOException {
+    for (String module : List.of("worker", "producer-tool", "ops")) {
+      Files.createSymbolicLink(folder.resolve(module), Checkout.ROOT.resolve(module));
+    }
+  }
+
   @AfterEach
   void closeTerminals() {
     terminals.forEach(Terminal::close);
@@ -52,22 +60,29 @@ class WalkthroughIT {
 
   @Test
   void readmePrintsWhatItShows() throws Exception {
-    follow("README.md", 5);
+    List<MatchResult> steps = steps("README.md", 6);
+    follow(steps.subList(0, 4));
+    Terminal pushWorker = terminals.get(terminals.size() - 1);
+    follow(steps.subList(4, 5));
+    pushWorker.close();
+    follow(steps.subList(5, 6));
   }
 
   @Test
   @Tag("long")
   void storyOfOneOrderPrintsWhatItShows() throws Exception {
-    follow("worker/docs/concepts.md", 10);
+    follow(steps("README.md", 6).subList(0, 1));
+    follow(steps("worker/docs/concepts.md", 9));
   }
 
-  private void follow(String page, int stepCount) throws Exception {
-    for (String module : List.of("worker", "producer-tool", "ops")) {
-      Files.createSymbolicLink(folder.resolve(module), Checkout.ROOT.resolve(module));
-    }
+  private static List<MatchResult> steps(String page, int stepCount) throws IOException {
     List<MatchResult> steps =
         STEP.matcher(Files.readString(Checkout.ROOT.resolve(page))).results().toList();
     assertThat(steps).hasSize(stepCount);
+    return steps;
+  }
+
+  private void follow(List<MatchResult> steps) throws Exception {
 
     for (MatchResult step : steps) {
       String commands = step.group(1);

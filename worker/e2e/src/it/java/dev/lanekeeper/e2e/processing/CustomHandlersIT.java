@@ -34,7 +34,7 @@ class CustomHandlersIT {
   @Test
   @Tag("long")
   void manualExamplesApplyEventsOnceAndInOrder(TestBroker broker) throws Exception {
-    ManualPage page = new ManualPage("worker/api/README.md");
+    ManualPage page = new ManualPage("worker/docs/first-handler.md");
     broker.createTopic("shop", 2);
     broker.createGroup("points", true);
     LedgerDatabase database = LedgerDatabase.empty(DatabaseProduct.POSTGRESQL, folder);
@@ -45,7 +45,9 @@ class CustomHandlersIT {
         """);
     database.execute(Files.readString(Checkout.ROOT.resolve("worker/samples/points/points.sql")));
 
-    try (ShopProducer producer = new ShopProducer(folder, broker, page.examples("java"))) {
+    List<String> sends =
+        page.examples("java").stream().filter(code -> code.startsWith("producer.send")).toList();
+    try (ShopProducer producer = new ShopProducer(folder, broker, sends)) {
       producer.sendPlain(new ShopEvent("p-1", "c-7", COMPLETED, "40.50", 1));
       producer.sendPlain(new ShopEvent("p-1", "c-7", COMPLETED, "40.50", 1));
       producer.sendPlain(new ShopEvent("p-2", "c-7", COMPLETED, "10.00", 2));

@@ -51,11 +51,9 @@ public final class BrokerOptions implements BrokerConnection {
       fallbackValue = "true",
       description =
           "Encrypt all connections to RocketMQ. Certificates are verified only with --tls-ca. Default: off if the address of the proxy is localhost, 127.x.x.x or [::1], otherwise on.")
-  @InSection(Section.RARE)
   private @Nullable Boolean tls;
 
   @Option(names = "--tls-ca", paramLabel = "FILE", description = TLS_CA_DESCRIPTION)
-  @InSection(Section.RARE)
   private @Nullable Path tlsCa;
 
   @Option(

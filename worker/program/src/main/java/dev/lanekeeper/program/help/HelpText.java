@@ -1,12 +1,10 @@
 package dev.lanekeeper.program.help;
 
-import java.util.ArrayList;
-import java.util.List;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import picocli.CommandLine;
-import picocli.CommandLine.Model.UsageMessageSpec;
 
 /**
  * The help text of a command, wrapped between words only. Picocli's own wrapping also breaks lines
@@ -29,34 +27,28 @@ public final class HelpText {
 
   private HelpText() {}
 
-  /** Returns the help text, wrapped at the terminal's width or at 120 columns if that is less. */
-  public static String of(CommandLine command) {
-    return of(command, Math.min(command.getCommandSpec().usageMessage().width(), MAX_WIDTH));
+  /** Returns the terminal's width, or 120 columns if that is less. */
+  public static int width(CommandLine command) {
+    return Math.min(command.getCommandSpec().usageMessage().width(), MAX_WIDTH);
   }
 
-  /** Returns the help text, wrapped at {@code width} characters. */
+  /** Returns the complete help text, wrapped at {@code width} characters. */
   public static String of(CommandLine command, int width) {
-    UsageMessageSpec usage = command.getCommandSpec().usageMessage();
-    usage.autoWidth(false);
-    usage.width(UNLIMITED_WIDTH);
-    usage.sectionKeys(commandsBeforeOptions(usage.sectionKeys()));
-    return command
-        .setHelpFactory(SectionedHelp::new)
-        .getUsageMessage()
+    return render(command, width, SectionedHelp::complete);
+  }
+
+  /** Returns an example and the main options, wrapped at {@code width} characters. */
+  public static String brief(CommandLine command, int width) {
+    return render(command, width, SectionedHelp::brief);
+  }
+
+  private static String render(
+      CommandLine command, int width, Function<SectionedHelp, String> text) {
+    command.getCommandSpec().usageMessage().autoWidth(false).width(UNLIMITED_WIDTH);
+    return text.apply(new SectionedHelp(command.getCommandSpec(), command.getColorScheme()))
         .lines()
         .map(line -> wrapped(line, width))
         .collect(Collectors.joining("\n", "", "\n"));
-  }
-
-  private static List<String> commandsBeforeOptions(List<String> sections) {
-    List<String> options =
-        List.of(
-            UsageMessageSpec.SECTION_KEY_OPTION_LIST_HEADING,
-            UsageMessageSpec.SECTION_KEY_OPTION_LIST);
-    List<String> ordered = new ArrayList<>(sections);
-    ordered.removeAll(options);
-    ordered.addAll(ordered.indexOf(UsageMessageSpec.SECTION_KEY_COMMAND_LIST) + 1, options);
-    return ordered;
   }
 
   private static String wrapped(String line, int width) {

@@ -26,6 +26,7 @@ import dev.lanekeeper.engine.internal.telemetry.ProcessEvents;
 import dev.lanekeeper.engine.internal.trace.MessageTraces;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.worker.config.TopicSettings;
+import dev.lanekeeper.worker.handler.Handlers;
 import dev.lanekeeper.worker.handler.TopicHandlers;
 import java.time.Duration;
 import java.util.List;
@@ -81,7 +82,7 @@ public final class LocalHandler implements AutoCloseable {
     WorkerSettings workers = new WorkerSettings(database.reading(), consumerGroup);
     TopicSettings topic = settingsOf(database, consumerGroup);
     if (!options.isForced()) {
-      requireHandlerOf(workers, consumerGroup, topic.handlerNames());
+      requireHandlerOf(workers, consumerGroup, Handlers.recordedNames(topic.handlerNames()));
     }
     MessageHandler handler = handlers.load(topic.handlerNames()).handler();
     ConsumerSettings settings = topic.settings();

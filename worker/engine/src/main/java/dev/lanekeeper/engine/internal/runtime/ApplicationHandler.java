@@ -123,6 +123,11 @@ public sealed class ApplicationHandler implements EffectHandler, AutoCloseable {
   }
 
   @Override
+  public List<String> setUpStatements() {
+    return withClassLoader(classLoader, handler::setUpStatements);
+  }
+
+  @Override
   public boolean isIdempotent() {
     return withClassLoader(classLoader, handler::isIdempotent);
   }

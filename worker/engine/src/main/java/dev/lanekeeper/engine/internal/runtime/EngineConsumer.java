@@ -220,6 +220,7 @@ public final class EngineConsumer implements LaneConsumer {
   private WorkerRuntime createWorker() {
     SqlDatabase database = database();
     ConsumerSettings settings = settingsFor(database);
+    HandlerSetUp.run(database, definition.handler());
     String name = register();
     warnOfSecondTopic(database, name, topic(), settings.keyRules().keys());
     if (!context.host().isDedicated()) {
@@ -370,6 +371,12 @@ public final class EngineConsumer implements LaneConsumer {
   /** Applies the pending migrations to this consumer's schema, and returns their number. */
   public int migrate() {
     return ApiFailures.call(definition.spelling(), () -> new Schema(database()).migrate());
+  }
+
+  /** Runs the handler's set-up statements, as a start does. */
+  public void setUpHandler() {
+    ApiFailures.run(
+        definition.spelling(), () -> HandlerSetUp.run(database(), definition.handler()));
   }
 
   /** Returns the database that contains this consumer's tables. */

@@ -1,0 +1,66 @@
+package dev.lanekeeper.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class JsonBodyTest {
+  private final JsonBody order =
+      parse(
+          """
+    {"id": "A-1", "paid": true, "note": null, "a/b": 1, "huge": 1e999999999,
+     "items": [{"price": 12345678901234567.890, "count": 2}, {"price": "0.10", "count": "3"}]}
+    """);
+
+  @Test
+  void readsValuesByPointer() {
+    assertThat(order.text("/id")).isEqualTo("A-1");
+    assertThat(order.bool("/paid")).isTrue();
+    assertThat(order.size("/items")).isEqualTo(2);
+    assertThat(order.integer("/a~1b")).isOne();
+    assertThat(order.integer("/items/1/count")).isEqualTo(3);
+    assertThat(Stream.of("/id", "/note", "/items/2").filter(order::has)).containsExactly("/id");
+  }
+
+  @Test
+  void decimalsKeepAllDigits() {
+    assertThat(order.decimal("/items/0/price")).hasToString("12345678901234567.890");
+    assertThat(order.decimal("/items/1/price")).hasToString("0.10");
+  }
+
+  @Test
+  void missingOrMistypedValueRejectsTheMessageAndNamesThePointer() {
+    assertRejected(order::text, "/customer/name", "is missing or null");
+    assertRejected(order::decimal, "/note", "is missing or null");
+    assertRejected(order::text, "/paid", "is not a string");
+    assertRejected(order::decimal, "/id", "is not a number");
+    assertRejected(order::decimal, "/huge", "has too many digits");
+    assertRejected(order::integer, "/items/1/price", "is not a whole number");
+    assertRejected(order::bool, "/id", "is not true or false");
+    assertRejected(order::size, "/items/0", "is not an array");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"secret", "{} {}", "{\"a\": 1, \"a\": 2}", "1e99999999999"})
+  void invalidBodyIsRejectedWithoutQuotingIt(String body) {
+    assertThatThrownBy(() -> parse(body))
+        .isInstanceOf(RejectedMessageException.class)
+        .hasMessageNotContaining(body)
+        .hasNoCause();
+  }
+
+  private static void assertRejected(Consumer<String> read, String pointer, String problem) {
+    assertThatThrownBy(() -> read.accept(pointer))
+        .isInstanceOf(RejectedMessageException.class)
+        .hasMessageContainingAll(pointer, problem);
+  }
+
+  private static JsonBody parse(String body) {
+    return new MessageBuilder("A-1", new DedupKey("/test", "1"), "order").json(body).build().json();
+  }
+}

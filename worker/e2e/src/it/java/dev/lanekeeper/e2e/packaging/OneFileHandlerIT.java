@@ -1,0 +1,107 @@
+package dev.lanekeeper.e2e.packaging;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.engine.internal.store.inbox.Fate;
+import dev.lanekeeper.engine.internal.telemetry.LogEvent;
+import dev.lanekeeper.testing.BrokerExtension;
+import dev.lanekeeper.testing.Checkout;
+import dev.lanekeeper.testing.Jars;
+import dev.lanekeeper.testing.LedgerDatabase;
+import dev.lanekeeper.testing.ProgramResult;
+import dev.lanekeeper.testing.Programs;
+import dev.lanekeeper.testing.RunningProgram;
+import dev.lanekeeper.testing.Sender;
+import dev.lanekeeper.testing.Terminal;
+import dev.lanekeeper.testing.TestBroker;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The README's handler after its first run: on PostgreSQL, in commands, and as a jar. */
+@ExtendWith(BrokerExtension.class)
+class OneFileHandlerIT {
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
+  private static final Path SAMPLE = Checkout.ROOT.resolve("worker/samples/one-file/Shop.java");
+
+  private final Path folder;
+  private final Programs programs;
+  private final LedgerDatabase database;
+  @AutoClose private final Sender sender;
+
+  OneFileHandlerIT(TestBroker broker, @TempDir Path folder) throws Exception {
+    String name = "one-file-" + UUID.randomUUID();
+    broker.createTopic(name, 2);
+    broker.createGroup(name, true);
+    this.folder = folder;
+    this.programs = new Programs(folder, broker, name, name);
+    this.database = new LedgerDatabase(DatabaseProduct.POSTGRESQL, folder);
+    this.sender = new Sender(broker.endpoints(), name);
+  }
+
+  @Test
+  void twoWorkersApplyPlainMessagesAndACommandRedrivesWithACorrectedCopy() throws Exception {
+    sender.sendPlain("c-7", "p-1", "{\"amount\": 0.10}");
+    sender.sendPlain("c-7", "p-1", "{\"amount\": 0.10}");
+    sender.sendPlain("c-7", "p-2", "{\"amount\": 0.20}");
+    sender.sendPlain("c-7", "p-3", "{\"sum\": 5}");
+    try (RunningProgram first =
+            programs.worker(database, "--handler=" + SAMPLE, "--dedup-key=key");
+        RunningProgram second =
+            programs.worker(database, "--handler=" + SAMPLE, "--dedup-key=key")) {
+      first.awaitEvent(TIMEOUT, LogEvent.RECEIVING);
+      second.awaitEvent(TIMEOUT, LogEvent.RECEIVING);
+      await()
+          .atMost(TIMEOUT)
+          .until(() -> database.query("select state from message_group").contains("parked"));
+    }
+    assertThat(totals()).containsExactly("0.30");
+    assertThat(programs.groups(database, "explain", "c-7")).contains("/amount");
+
+    Path corrected =
+        Files.writeString(
+            folder.resolve("Shop.java"), Files.readString(SAMPLE).replace("/amount", "/sum"));
+    programs.groups(database, "redrive", "c-7", "--handler=" + corrected, "--reason=renamed");
+    assertThat(totals()).containsExactly("5.30");
+  }
+
+  @Test
+  void runtimeWithoutACompilerShowsHowToBuildAJarThatItRuns() throws Exception {
+    Programs runtime =
+        programs.with(
+            Map.of(
+                "JDK_JAVA_OPTIONS",
+                "--limit-modules java.se,jdk.httpserver,jdk.management,jdk.net,jdk.unsupported"));
+    ProgramResult refused = runtime.workerProcess(database, "--handler=" + SAMPLE).await(TIMEOUT);
+    assertThat(refused.exitCode()).as(refused.stderr()).isEqualTo(78);
+
+    String advice = refused.stderr().replaceFirst("(?s).*(javac .*) Then run.*", "$1");
+    Terminal.Shell build =
+        Terminal.paste(folder, Map.of(), advice.replace("worker.jar", Jars.worker().toString()));
+    assertThat(build.exitCode()).as(build.output()).isZero();
+
+    sender.sendPlain("c-7", "p-1", "{\"amount\": 0.10}");
+    runtime.stopAfter(
+        1,
+        Fate.APPLIED,
+        runtime.workerProcess(
+            database,
+            "--handlers-path=" + folder.resolve("handler.jar"),
+            "--handler=Shop",
+            "--dedup-key=key"));
+    assertThat(totals()).containsExactly("0.10");
+  }
+
+  private List<String> totals() {
+    return database.query("select total from sales");
+  }
+}
