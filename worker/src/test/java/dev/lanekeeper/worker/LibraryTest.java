@@ -49,13 +49,16 @@ class LibraryTest {
           "BlockedQueues.oldest",
           "BrokerWatch.missing",
           "ConsumerNames.groupOf",
+          "DeadLetterWatch.count",
           "Deferrals.backlog",
           "FailureRun.errors",
-          "FailureRun.hasApplied",
           "FailureRun.isFailing",
+          "Gate.has",
+          "Gate.state",
           "HandlerWatchdog.hanging",
           "Processing.deferrals",
-          "Processing.watchdog");
+          "Processing.watchdog",
+          "TimeSource.nanoTime");
 
   @ArchTest
   static void sqlOnMessageTablesIsInAStorePackage(JavaClasses unused) {

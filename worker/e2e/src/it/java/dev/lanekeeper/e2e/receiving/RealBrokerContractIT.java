@@ -83,12 +83,12 @@ class RealBrokerContractIT extends BrokerContract {
 
   @Override
   protected void assertDeadLetters(int count) {
-    DeadLetterWatch watch = new DeadLetterWatch(nameServers, name, name);
+    DeadLetterWatch watch = new DeadLetterWatch(nameServers, name, name, found -> {});
     await()
         .atMost(TIMEOUT)
         .untilAsserted(
             () -> {
-              watch.update();
+              watch.run();
               assertThat(watch.count()).hasValue(count);
             });
   }

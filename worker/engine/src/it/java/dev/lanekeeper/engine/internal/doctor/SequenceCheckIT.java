@@ -10,6 +10,7 @@ import dev.lanekeeper.engine.internal.operate.Operator;
 import dev.lanekeeper.engine.internal.process.Deferrals;
 import dev.lanekeeper.engine.internal.process.OnExhausted;
 import dev.lanekeeper.engine.internal.store.group.FirstSequence;
+import dev.lanekeeper.engine.internal.store.sql.NumberedColumn;
 import dev.lanekeeper.testing.ApplicationPool;
 import dev.lanekeeper.testing.ProcessingFixture;
 import dev.lanekeeper.testing.TestDelivery;
@@ -73,7 +74,7 @@ class SequenceCheckIT {
 
   @Test
   void everySequenceIsChecked() {
-    assertThat(PostgresSequenceCheck.COLUMNS)
+    assertThat(NumberedColumn.ALL)
         .hasSameSizeAs(
             fixture.query(
                 "select sequencename from pg_sequences where sequencename not like 'effect_log%'"));

@@ -7,6 +7,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Reports the messages that a proxy has moved to the consumer group's dead-letter topic. They have
@@ -14,25 +17,43 @@ import java.util.OptionalLong;
  * until an operator moves the group's offset in that topic. One thread runs this task; any thread
  * may read its result.
  */
-public final class DeadLetterWatch {
+public final class DeadLetterWatch implements Runnable {
+  private static final Logger log = LoggerFactory.getLogger(DeadLetterWatch.class);
+
   /** The proxy uses one queue on each broker. */
   private static final int QUEUE = 0;
 
   private final Brokers brokers;
   private final Offsets offsets;
+  private final Consumer<String> onMore;
   private volatile OptionalLong count = OptionalLong.empty();
 
   /** The dead letters of one broker, and the time at which the first of them was sent. */
   private record Letters(long count, Optional<Instant> sentAt) {}
 
-  public DeadLetterWatch(NameServers nameServers, String topic, String consumerGroup) {
+  /**
+   * Creates the task.
+   *
+   * @param onMore receives a description of the dead letters when their number has grown
+   */
+  public DeadLetterWatch(
+      NameServers nameServers, String topic, String consumerGroup, Consumer<String> onMore) {
+    this.onMore = onMore;
     String group = nameServers.qualify(consumerGroup);
     this.brokers = new Brokers(nameServers, topic);
     this.offsets = new Offsets("%DLQ%" + group, group);
   }
 
-  /** Reads the brokers, and describes the dead letters if there are more than before. */
-  public Optional<String> update() throws IOException {
+  @Override
+  public void run() {
+    try {
+      update();
+    } catch (IOException | RuntimeException unavailable) {
+      log.debug("cannot read the dead-letter topic", unavailable);
+    }
+  }
+
+  private void update() throws IOException {
     List<Letters> found = brokers.request((broker, queues, connection) -> read(connection));
     long before = count.orElse(0);
     long now = found.stream().mapToLong(Letters::count).sum();
@@ -43,9 +64,9 @@ public final class DeadLetterWatch {
             .min(Instant::compareTo)
             .map(time -> ", the first of them sent at " + time)
             .orElse("");
-    return now > before
-        ? Optional.of(offsets.topic() + " has " + CountText.of(now, "message") + since)
-        : Optional.empty();
+    if (now > before) {
+      onMore.accept(offsets.topic() + " has " + CountText.of(now, "message") + since);
+    }
   }
 
   private List<Letters> read(RemotingConnection connection) throws IOException {

@@ -10,7 +10,9 @@ import dev.lanekeeper.engine.internal.admin.BacklogReader;
 import dev.lanekeeper.engine.internal.admin.BacklogWatch;
 import dev.lanekeeper.engine.internal.admin.BlockedQueues;
 import dev.lanekeeper.engine.internal.admin.DeadLetterWatch;
+import dev.lanekeeper.engine.internal.gate.Hindrance;
 import dev.lanekeeper.engine.internal.lane.LaneScheduler;
+import dev.lanekeeper.engine.internal.process.FailureRun;
 import dev.lanekeeper.engine.internal.process.HandlerWatchdog;
 import dev.lanekeeper.engine.internal.process.Processing;
 import dev.lanekeeper.engine.internal.receive.ReceiveSettings;
@@ -37,7 +39,7 @@ final class HealthChecks {
   private final ConsumerContext context;
   private final Processing processing;
   private final LaneScheduler lanes;
-  private final Optional<Runnable> deadLetters;
+  private final Optional<DeadLetterWatch> deadLetters;
 
   HealthChecks(
       ConsumerContext context, Pipeline pipeline, LaneScheduler lanes, LossDetection losses) {
@@ -69,8 +71,11 @@ final class HealthChecks {
         context
             .nameServers()
             .filter(servers -> context.settings().mode().countsDeliveries())
-            .map(servers -> new DeadLetterWatch(servers, context.topic(), group))
-            .map(watch -> monitoring.brokerEvents.reportDeadLetters(watch, group));
+            .map(
+                servers ->
+                    new DeadLetterWatch(
+                        servers, context.topic(), group, monitoring.brokerEvents::deadLetters));
+    deadLetters.ifPresent(watch -> monitoring.brokerEvents.registerDeadLetterGauge(watch, group));
     ProcessEvents.registerGauges(monitoring.registry, processing, lanes::lanes, lanes::busy);
   }
 
@@ -115,6 +120,7 @@ final class HealthChecks {
                 SECOND.dividedBy(2),
                 evaluateFailures,
                 report.failures()::update,
+                this::gateFailures,
                 standby)
             .atStop(evaluateFailures, SECOND),
         background("known brokers", SECOND.multipliedBy(2), brokers::update)
@@ -130,6 +136,13 @@ final class HealthChecks {
                 () -> deadLetters.ifPresent(Runnable::run))
             .always()
             .interruptible());
+  }
+
+  private void gateFailures() {
+    FailureRun run = processing.failureRun();
+    boolean isFailing = run.isFailing();
+    context.gate().set(Hindrance.FAILING, isFailing);
+    context.gate().set(Hindrance.FAILING_SINCE_START, isFailing && !run.hasApplied());
   }
 
   private void checkLiveness() {

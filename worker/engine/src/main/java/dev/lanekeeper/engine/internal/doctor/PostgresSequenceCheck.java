@@ -3,6 +3,7 @@ package dev.lanekeeper.engine.internal.doctor;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.common.jdbc.Rows;
 import dev.lanekeeper.common.jdbc.SqlDatabase;
+import dev.lanekeeper.engine.internal.store.sql.NumberedColumn;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -17,36 +18,6 @@ import org.jdbi.v3.core.statement.SqlStatements;
  * counters with each copied row.
  */
 record PostgresSequenceCheck(SqlDatabase database, String consumerName) implements Check {
-  /**
-   * The inbox has no index for its numbers. Its oldest row stays ahead if workers have written
-   * since the move.
-   */
-  private static final String INBOX_SAMPLE =
-      """
-      select greatest((select settlement from inbox
-                        where consumer_group = :consumer_group and fate = 'applied'
-                        order by settled_at fetch first 1 row only),
-                      (select settlement from inbox
-                        where consumer_group = :consumer_group and fate = 'applied'
-                        order by settled_at desc fetch first 1 row only))
-      """;
-
-  /** All columns that a sequence fills. */
-  static final List<NumberedColumn> COLUMNS =
-      List.of(
-          new NumberedColumn(
-              "deferred_message", "position", "select max(position) from deferred_message"),
-          new NumberedColumn("group_history", "number", "select max(number) from group_history"),
-          new NumberedColumn("inbox", "settlement", INBOX_SAMPLE),
-          new NumberedColumn(
-              "ledger_transaction",
-              "entry_number",
-              "select max(entry_number) from ledger_transaction"),
-          new NumberedColumn(
-              "operator_action", "number", "select max(number) from operator_action"),
-          new NumberedColumn(
-              "outbox", "number", "select max(number) from outbox where sent_at is null"));
-
   /** Finds no row for a missing table or column, which {@link SchemaCheck} reports. */
   private static final String SEQUENCE =
       """
@@ -67,13 +38,6 @@ record PostgresSequenceCheck(SqlDatabase database, String consumerName) implemen
       select coalesce(pg_sequence_last_value(cast(:name as regclass)), nextval(cast(:name as regclass)))
       """;
 
-  /**
-   * A column that a sequence fills.
-   *
-   * @param highest a query for the highest number that matters, which scans no large table
-   */
-  record NumberedColumn(String table, String name, String highest) {}
-
   private record Sequence(String tableName, String name, boolean usable) {}
 
   @Override
@@ -92,7 +56,7 @@ record PostgresSequenceCheck(SqlDatabase database, String consumerName) implemen
     List<Finding> findings = new ArrayList<>();
     List<String> tables = new ArrayList<>();
     List<String> repairs = new ArrayList<>();
-    for (NumberedColumn column : COLUMNS) {
+    for (NumberedColumn column : NumberedColumn.ALL) {
       Query query =
           handle.createQuery(SEQUENCE).bind("table", column.table()).bind("column", column.name());
       for (Sequence sequence : Rows.of(query, Sequence.class).list()) {

@@ -65,7 +65,8 @@ final class DeliveryBudget {
       expectedUntil = nanoTime.getAsLong() + RETURN_TIME.toNanos();
     }
     double millis = MIN_DELAY.toMillis() * Math.pow(10, Math.max(0, deliveries(batch) - 1));
-    return Duration.ofMillis((long) Math.min(millis, (double) longPoll.toMillis()));
+    return Duration.ofMillis(
+        (long) Math.min(millis, (double) Math.max(MIN_DELAY.toMillis(), longPoll.toMillis())));
   }
 
   private static int deliveries(List<MessageView> batch) {

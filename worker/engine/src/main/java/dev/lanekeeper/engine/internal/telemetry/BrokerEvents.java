@@ -14,7 +14,6 @@ import dev.lanekeeper.engine.internal.receive.order.OrderListener;
 import dev.lanekeeper.engine.internal.store.queue.QueueKey;
 import dev.lanekeeper.engine.internal.store.queue.UnorderedMessages.Entry;
 import io.micrometer.core.instrument.MeterRegistry;
-import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -22,7 +21,6 @@ import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import org.slf4j.LoggerFactory;
 
 /** Logs and counts calls to the broker, unordered deliveries and blocked queues. Thread-safe. */
 public final class BrokerEvents implements ReceiveListener, OrderListener, BlockedQueues.Listener {
@@ -224,28 +222,20 @@ public final class BrokerEvents implements ReceiveListener, OrderListener, Block
             "queue {} of topic {} continues after {}", queue.name(), topic, DurationText.of(after));
   }
 
-  /** Registers the gauge of the broker's dead letters, and returns the task that reports them. */
-  public Runnable reportDeadLetters(DeadLetterWatch watch, String consumerGroup) {
+  /** Registers the gauge of the broker's dead letters. */
+  public void registerDeadLetterGauge(DeadLetterWatch watch, String consumerGroup) {
     Metric.BROKER_DEAD_LETTERS.gauge(
         registry,
         ifKnown(() -> watch.count().isPresent(), () -> watch.count().orElse(0)),
         consumerGroup,
         topic);
-    return () -> {
-      try {
-        watch
-            .update()
-            .ifPresent(
-                found ->
-                    LogEvent.BROKER_DEAD_LETTERS
-                        .line()
-                        .log(
-                            "{}. They have used up their deliveries, and may not be applied: see ops/README.md#rocketmq-has-dead-lettered-messages",
-                            found));
-      } catch (IOException | RuntimeException unavailable) {
-        LoggerFactory.getLogger(BrokerEvents.class)
-            .debug("cannot read the dead-letter topic", unavailable);
-      }
-    };
+  }
+
+  public void deadLetters(String found) {
+    LogEvent.BROKER_DEAD_LETTERS
+        .line()
+        .log(
+            "{}. They have used up their deliveries, and may not be applied: see ops/README.md#rocketmq-has-dead-lettered-messages",
+            found);
   }
 }

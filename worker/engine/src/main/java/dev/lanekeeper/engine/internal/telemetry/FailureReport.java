@@ -49,10 +49,9 @@ public final class FailureReport {
       error = Optional.empty();
       LogEvent.FAILING_ENDED.line().log("messages succeed again");
     }
-    health.setFailure(error, run.hasApplied());
+    health.setFailure(error);
   }
 
-  /** Returns an example rather than the pattern, which would hide the name of a missing column. */
   /** Says how the failed messages continue after a rollback. */
   static String remedy(OnExhausted onExhausted, OnUnknownEffect onUnknownEffect) {
     if (onExhausted != OnExhausted.PARK) {
@@ -64,6 +63,7 @@ public final class FailureReport {
             : ", unless a call may not be repeated: those need 'effects resolve' and 'groups redrive'");
   }
 
+  /** Returns an example rather than the pattern, which would hide the name of a missing column. */
   private static Optional<String> mostCommon(Map<GroupKey, String> errors) {
     return errors.entrySet().stream()
         .collect(Collectors.groupingBy(it -> ErrorPattern.of(it.getValue(), it.getKey().name())))

@@ -44,14 +44,12 @@ public final class Health {
   }
 
   /**
-   * Records whether every message fails.
+   * Records why every message fails.
    *
    * @param error the most common error; empty unless the worker is failing
    */
-  void setFailure(Optional<String> error, boolean hasEverApplied) {
+  void setFailure(Optional<String> error) {
     failure = error;
-    gate.set(Hindrance.FAILING, error.isPresent());
-    gate.set(Hindrance.FAILING_SINCE_START, error.isPresent() && !hasEverApplied);
   }
 
   /** Returns whether receiving has ever started. */

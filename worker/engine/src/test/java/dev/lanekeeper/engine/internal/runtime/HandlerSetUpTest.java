@@ -2,6 +2,7 @@ package dev.lanekeeper.engine.internal.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.api.Message;
 import dev.lanekeeper.api.MessageHandler;
