@@ -57,7 +57,10 @@ class DatabaseChecksIT {
           .singleElement()
           .satisfies(
               found -> {
-                assertThat(found.severity()).isEqualTo(Severity.ERROR);
+                // A failover can pass, so it is no error of the settings.
+                assertThat(found.severity())
+                    .isEqualTo(
+                        problem.contains("read-only") ? Severity.UNREACHABLE : Severity.ERROR);
                 assertThat(found.what()).contains(problem);
                 assertThat(found.remedy()).contains(fix);
               });
