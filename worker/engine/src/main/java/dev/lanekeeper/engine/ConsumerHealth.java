@@ -37,7 +37,10 @@ public interface ConsumerHealth {
   /** Returns false if only a restart helps: after a fatal error, or if too many threads hang. */
   boolean isAlive();
 
-  /** Returns why the consumer cannot start, while it connects in the background. */
+  /**
+   * Returns why the consumer cannot start, while it connects in the background, or why it has
+   * paused by itself.
+   */
   default Optional<String> problem() {
     return Optional.empty();
   }

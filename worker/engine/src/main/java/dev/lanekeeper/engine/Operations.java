@@ -34,6 +34,14 @@ public interface Operations {
   /** Resumes the paused consumer group. */
   void resume();
 
+  /**
+   * Resumes a consumer group that has paused because the database lacks acknowledged messages, and
+   * continues without them. That is right if another listener has applied them.
+   */
+  default void acceptLoss() {
+    throw new UnsupportedOperationException();
+  }
+
   /** Pauses a message group, so that its new messages are held. */
   void pauseGroup(String messageGroup);
 
@@ -74,6 +82,14 @@ public interface Operations {
    * again does not stop the others.
    */
   default RedriveResult redriveAll() throws InterruptedException {
+    throw new UnsupportedOperationException();
+  }
+
+  /**
+   * Tries each dead letter once, up to 10,000 of them, and waits for the result. They are applied
+   * out of order, because their groups have continued without them.
+   */
+  default RedriveResult replayDeadLetters() throws InterruptedException {
     throw new UnsupportedOperationException();
   }
 }

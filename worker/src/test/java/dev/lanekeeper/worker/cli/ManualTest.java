@@ -86,6 +86,15 @@ class ManualTest {
   }
 
   @Test
+  void onlyThePageOnSwitchingNamesItsSteps() throws IOException {
+    for (Path page : Checkout.files(".md")) {
+      if (!page.endsWith("switching.md") && !page.endsWith("CHANGELOG.md")) {
+        assertThat(matches("([Ss]tep 1)\\b", Files.readString(page))).as("%s", page).isEmpty();
+      }
+    }
+  }
+
+  @Test
   void onlyThePageOnUpgradesNamesSchemas() throws IOException {
     for (Path page : Checkout.files(".md")) {
       if (!page.endsWith("upgrades.md")) {

@@ -193,7 +193,7 @@ public final class ConsumerGroup implements AutoCloseable {
         "--group=" + name,
         "--rocketmq.name-server=" + environment.nameServer(),
         "--spring.datasource.url=" + url);
-    // In step 1, the pool is as large as the listener's. Otherwise handlers get half of it.
+    // A non-transactional listener gets the old listener's pool. Otherwise handlers get half of it.
     int poolSize = (contender == Contender.STEP_ONE ? 1 : 2) * settings.concurrency();
     arguments.add("--spring.datasource.hikari.maximum-pool-size=" + poolSize);
     return arguments;

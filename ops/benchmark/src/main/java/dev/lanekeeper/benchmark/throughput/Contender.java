@@ -20,7 +20,7 @@ public enum Contender {
   SPRING("Spring, pull mode", Program.SERVICE),
   SPRING_BATCH(
       "Spring, pull mode, batch method", Program.SERVICE, "--spring.profiles.active=batch"),
-  STEP_ONE("Spring, step 1", Program.SERVICE, "--spring.profiles.active=calling");
+  STEP_ONE("Spring, non-transactional", Program.SERVICE, "--spring.profiles.active=calling");
 
   enum Program {
     LISTENER,

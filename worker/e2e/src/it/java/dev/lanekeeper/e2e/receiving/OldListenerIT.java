@@ -188,7 +188,9 @@ class OldListenerIT {
 
     try (RunningProgram worker = stream.worker(PULL, "--on-lost-commits=rewind")) {
       worker.awaitLog(
-          TIMEOUT, "The consumer group is paused;", "right if another listener has applied them");
+          TIMEOUT,
+          "The consumer group is paused;",
+          "has another listener consumed this group meanwhile?");
       await("time for a rewind")
           .during(Duration.ofSeconds(5))
           .atMost(TIMEOUT)

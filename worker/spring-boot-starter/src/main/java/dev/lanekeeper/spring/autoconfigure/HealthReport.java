@@ -17,7 +17,9 @@ record HealthReport(String status, Map<String, Object> details) {
     boolean ready = true;
     for (LaneConsumer consumer : engine.consumers()) {
       ConsumerHealth health = consumer.health();
-      down |= !health.isAlive() || health.state() == ConsumerHealth.State.OUTAGE;
+      boolean hasPausedItself =
+          health.state() == ConsumerHealth.State.PAUSED && health.problem().isPresent();
+      down |= hasPausedItself || !health.isAlive() || health.state() == ConsumerHealth.State.OUTAGE;
       ready &= health.isReady();
       details.put(key(engine, consumer), details(consumer, health));
     }

@@ -131,7 +131,17 @@ class LanekeeperEndpoint {
             case "redrive-all" -> {
               Refusal.unless(
                   group == null, 400, "redrive-all acts on all groups; for one group, use redrive");
-              yield redriveAll(topics);
+              yield total(topics, Operations::redriveAll);
+            }
+            case "replay-dead-letters" -> {
+              Refusal.unless(
+                  group == null && eventId == null, 400, action + " acts on all dead letters");
+              yield total(topics, Operations::replayDeadLetters);
+            }
+            case "accept-loss" -> {
+              Refusal.unless(group == null, 400, action + " acts on all groups");
+              only(topics).acceptLoss();
+              yield DONE;
             }
             case "skip" ->
                 Map.of(
@@ -142,7 +152,7 @@ class LanekeeperEndpoint {
             default ->
                 throw new Refusal(
                     404,
-                    "the actions are pause, resume, pause-group, resume-group, redrive, redrive-all and skip");
+                    "the actions are pause, resume, pause-group, resume-group, redrive, redrive-all, skip, replay-dead-letters and accept-loss");
           };
         });
   }
@@ -181,13 +191,17 @@ class LanekeeperEndpoint {
     return refusals.isEmpty() ? DONE : Map.of("done", false, "problem", problem);
   }
 
-  private static Map<String, Object> redriveAll(List<Operations> topics)
+  private interface Redrive {
+    RedriveResult run(Operations topic) throws InterruptedException;
+  }
+
+  private static Map<String, Object> total(List<Operations> topics, Redrive redrive)
       throws InterruptedException {
     record Total(int processedMessages, Optional<String> problem) implements RedriveResult {}
 
     List<RedriveResult> results = new ArrayList<>();
     for (Operations topic : topics) {
-      results.add(topic.redriveAll());
+      results.add(redrive.run(topic));
     }
     return describe(
         new Total(

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.apache.rocketmq.client.apis.consumer.MessageListener;
 import org.jdbi.v3.core.Handle;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.context.ApplicationContext;
@@ -73,6 +74,13 @@ sealed class MethodDispatcher implements MessageHandler {
                 Arguments reader = listener.inheritedArguments(context, payload).orElse(arguments);
                 methods.put(OTHER_TYPES, new HandlerMethod(bean, method, false, reader));
               });
+    }
+    if (methods.isEmpty() && bean instanceof MessageListener && !(bean instanceof MessageHandler)) {
+      throw new SetupException(
+          "The listener "
+              + beanClass.getName()
+              + " has no handler: Lanekeeper does not call consume(MessageView).",
+          "Turn consume into a handler, as worker/docs/push-listener.md shows.");
     }
     if (methods.isEmpty() != (bean instanceof MessageHandler)) {
       throw new SetupException(

@@ -23,6 +23,8 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import javax.sql.DataSource;
 import org.apache.rocketmq.client.apis.ClientConfiguration;
+import org.apache.rocketmq.client.apis.consumer.ConsumeResult;
+import org.apache.rocketmq.client.apis.consumer.MessageListener;
 import org.apache.rocketmq.spring.annotation.RocketMQMessageListener;
 import org.apache.rocketmq.spring.core.RocketMQReplyListener;
 import org.jdbi.v3.core.Jdbi;
@@ -217,6 +219,8 @@ class SetupTest {
       Map.of(
               new Object(),
               "has no handler",
+              (MessageListener) view -> ConsumeResult.SUCCESS,
+              "does not call consume(MessageView)",
               new SeparateTransaction(),
               "outside the message's transaction",
               new TwoPayloads(),

@@ -201,7 +201,8 @@ class SharedDatabaseIT {
         assertThatThrownBy(() -> new Schema(clerk).requireCurrent())
             .isInstanceOf(ProgramException.class)
             .hasMessageContainingAll(
-                "permission denied", "grant select, insert, update, delete on all tables");
+                "permission denied", "grant select, insert, update, delete on all tables")
+            .hasMessageNotContaining("worker.jar migrate");
       }
     }
   }

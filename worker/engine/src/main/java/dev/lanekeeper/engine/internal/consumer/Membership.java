@@ -33,11 +33,11 @@ final class Membership {
   final Heartbeat heartbeat;
   final PeerWatch peers;
   final Standby standby;
+  final PauseWatch pause;
   private final ConsumerContext context;
   private final Pipeline pipeline;
   private final Member member;
   private final Gate gate;
-  private final PauseWatch pause;
 
   Membership(ConsumerContext context, Pipeline pipeline) {
     String name = context.name();

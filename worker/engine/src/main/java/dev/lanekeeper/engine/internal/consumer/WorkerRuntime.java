@@ -35,7 +35,6 @@ import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -353,7 +352,7 @@ public final class WorkerRuntime {
         counts.groups().getOrDefault(GroupState.PARKED, 0L),
         counts.held(),
         counts.dead(),
-        Optional.empty());
+        membership.pause.problem());
   }
 
   private State state() {

@@ -49,7 +49,7 @@ record RetryTopicCheck(CheckContext checkContext) implements Check {
 
   private static String remedy(List<RetryQueue> queues) {
     return queues.stream().anyMatch(RetryQueue::isClassic)
-        ? "let the old listener or step 1 finish its retries, and do not rewind, which would repeat its messages"
+        ? "let the old listener or a non-transactional listener finish its retries, and do not rewind, which would repeat its messages"
         : "rewind the consumer group";
   }
 

@@ -121,7 +121,7 @@ final class AttemptRecorder {
 
   /**
    * Throws if another process has claimed the call of a message that a handler is about to get. A
-   * listener in step 1 can do so until the group is locked, so this runs in the handler's
+   * non-transactional listener can do so until the group is locked, so this runs in the handler's
    * transaction.
    */
   static void requireUnclaimed(Handle handle, List<Attempt> batch) {

@@ -20,6 +20,7 @@ public final class PauseWatch implements Runnable {
   private final Supplier<Optional<ConsumerPause>> database;
   private final ConsumerListener listener;
   private final Gate gate;
+  private volatile Optional<String> problem = Optional.empty();
 
   /**
    * @param database queries the consumer group's current pause; returns empty if it is not paused
@@ -40,8 +41,14 @@ public final class PauseWatch implements Runnable {
       log.debug("cannot read whether the consumer group is paused", unavailable);
       return;
     }
+    problem = current.filter(ConsumerPause::isAutomatic).map(ConsumerPause::reason);
     if (gate.set(Hindrance.PAUSED, current.isPresent())) {
       current.ifPresentOrElse(listener::paused, listener::resumed);
     }
+  }
+
+  /** Returns the reason of a pause that no operator has asked for. */
+  public Optional<String> problem() {
+    return problem;
   }
 }

@@ -32,7 +32,7 @@ public final class LossWatch implements Runnable {
   private static final String RUNBOOK = "; see ops/README.md#the-database-was-restored";
 
   /** The name that is recorded as the author of the pause and of an automatic rewind. */
-  public static final String AUTHOR = "lanekeeper";
+  public static final String AUTHOR = ConsumerPause.WORKERS;
 
   static final Duration AUDIT_INTERVAL = Duration.ofSeconds(3);
 

@@ -8,9 +8,12 @@ import dev.lanekeeper.engine.ParkedGroupDetails;
 import dev.lanekeeper.engine.RedriveResult;
 import dev.lanekeeper.engine.internal.operate.BlockedGroups;
 import dev.lanekeeper.engine.internal.operate.ConsumerOperations;
+import dev.lanekeeper.engine.internal.operate.DeadLetters;
 import dev.lanekeeper.engine.internal.operate.GroupOperations;
+import dev.lanekeeper.engine.internal.operate.LossDecision;
 import dev.lanekeeper.engine.internal.operate.NotPossibleException;
 import dev.lanekeeper.engine.internal.operate.Operator;
+import dev.lanekeeper.engine.internal.operate.request.ItemOutcome;
 import dev.lanekeeper.engine.internal.operate.request.ItemResult;
 import dev.lanekeeper.engine.internal.operate.request.Request;
 import dev.lanekeeper.engine.internal.operate.request.RequestClient;
@@ -63,6 +66,14 @@ record EngineOperations(EngineConsumer consumer, Operator operator, UnaryOperato
   }
 
   @Override
+  public void acceptLoss() {
+    run(
+        jdbi ->
+            new ConsumerOperations(jdbi)
+                .resume(consumer.storedName(), operator, LossDecision.ACCEPT));
+  }
+
+  @Override
   public void pauseGroup(String messageGroup) {
     run(jdbi -> new GroupOperations(jdbi).pause(key(messageGroup), operator));
   }
@@ -108,7 +119,8 @@ record EngineOperations(EngineConsumer consumer, Operator operator, UnaryOperato
     if (parked.isEmpty()) {
       return new Redriven(0, Optional.empty());
     }
-    List<ItemResult> results = request(database, parked);
+    List<ItemResult> results =
+        request(database, Request.Kind.REDRIVE, parked.stream().map(RequestItem::of).toList());
     int left = consumer.parkedGroups().size();
     return new Redriven(
         processed(results),
@@ -121,12 +133,35 @@ record EngineOperations(EngineConsumer consumer, Operator operator, UnaryOperato
     BlockedGroups groups = new BlockedGroups(database.reading());
     BlockedGroup group =
         groups.parked(key).orElseThrow(() -> new NotPossibleException(key + " is not parked"));
-    List<ItemResult> results = request(database, List.of(group));
+    List<ItemResult> results =
+        request(database, Request.Kind.REDRIVE, List.of(RequestItem.of(group)));
     return new Redriven(
         processed(results), groups.parked(key).map(stillParked -> firstProblem(results)));
   }
 
-  private List<ItemResult> request(SqlDatabase database, List<BlockedGroup> groups)
+  @Override
+  public RedriveResult replayDeadLetters() throws InterruptedException {
+    return ApiFailures.call(spelling, () -> replayDeadLetters(consumer.database()));
+  }
+
+  private RedriveResult replayDeadLetters(SqlDatabase database) throws InterruptedException {
+    DeadLetters letters = new DeadLetters(database.reading());
+    List<RequestItem> items =
+        letters.list(consumer.storedName()).stream().map(RequestItem::of).toList();
+    List<ItemResult> results =
+        items.isEmpty() ? List.of() : request(database, Request.Kind.REPLAY, items);
+    List<ItemOutcome> failed =
+        results.stream().map(ItemResult::outcome).filter(outcome -> !outcome.isDone()).toList();
+    int left = letters.list(consumer.storedName()).size();
+    String reason = failed.isEmpty() ? "replay again" : spelling.apply(failed.get(0).detail());
+    return new Redriven(
+        results.size() - failed.size(),
+        left == 0
+            ? Optional.empty()
+            : Optional.of(CountText.of(left, "dead letter") + " left: " + reason));
+  }
+
+  private List<ItemResult> request(SqlDatabase database, Request.Kind kind, List<RequestItem> items)
       throws InterruptedException {
     List<ItemResult> results = new ArrayList<>();
     try (RequestClient client =
@@ -139,11 +174,7 @@ record EngineOperations(EngineConsumer consumer, Operator operator, UnaryOperato
                 .worker()
                 .filter(worker -> !worker.isStopping())
                 .map(worker -> worker::runAsHandler))) {
-      client
-          .submit(
-              Request.of(Request.Kind.REDRIVE, operator, Request.Limits.NONE),
-              groups.stream().map(RequestItem::of).toList())
-          .await(results::add);
+      client.submit(Request.of(kind, operator, Request.Limits.NONE), items).await(results::add);
     }
     return results;
   }

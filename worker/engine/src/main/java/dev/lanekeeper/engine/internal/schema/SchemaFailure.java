@@ -40,8 +40,7 @@ final class SchemaFailure {
       return new ProgramException(
           ExitCode.CONFIGURATION,
           reason
-              + "; run 'worker.jar migrate' as the owner of Lanekeeper's tables, and give this"
-              + " user access to them: "
+              + "; this database user lacks a right. To create or change Lanekeeper's tables, a user needs all rights on their schema. To use them, this user needs: "
               + grants.get(),
           failure);
     }

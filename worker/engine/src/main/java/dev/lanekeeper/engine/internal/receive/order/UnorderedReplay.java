@@ -3,6 +3,7 @@ package dev.lanekeeper.engine.internal.receive.order;
 import dev.lanekeeper.engine.internal.lane.DeliveredMessage;
 import dev.lanekeeper.engine.internal.lane.LaneScheduler;
 import dev.lanekeeper.engine.internal.lane.Submission;
+import dev.lanekeeper.engine.internal.store.consumer.ConsumerPause;
 import dev.lanekeeper.engine.internal.store.consumer.ConsumerPauses;
 import dev.lanekeeper.engine.internal.store.queue.QueueKey;
 import dev.lanekeeper.engine.internal.store.queue.QueuePositions.Position;
@@ -223,7 +224,7 @@ public final class UnorderedReplay implements Runnable {
                 .begin(
                     handle,
                     order.positions().consumerGroup(),
-                    "lanekeeper",
+                    ConsumerPause.WORKERS,
                     reason,
                     Optional.empty());
           }

@@ -39,14 +39,17 @@ public record CommitLoss(
       return "run 'worker.jar rewind --to-restore' for the remaining messages, then 'resume --accept-loss'."
           + " Send the expired ones again from their source. See ops/README.md#the-database-was-restored";
     }
-    return "run 'worker.jar rewind --to-restore', then 'resume'. Without --name-server, reset the"
+    String question =
+        cause.isCertain()
+            ? ""
+            : "first check: has another listener consumed this group meanwhile? Then do not rewind, which would repeat its messages, but run 'resume --accept-loss' (in a service: the action accept-loss). Otherwise ";
+    return question
+        + "run 'worker.jar rewind --to-restore', then 'resume'. Without --name-server, reset the"
         + " consumer group's offsets to "
         + resetTo
         + " ("
         + resetTo.toEpochMilli()
         + "), then run 'resume --offsets-reset'. 'resume --accept-loss' continues without the"
-        + " messages"
-        + (cause.isCertain() ? "" : ", which is right if another listener has applied them")
-        + ". See ops/README.md#the-database-was-restored";
+        + " messages. See ops/README.md#the-database-was-restored";
   }
 }
