@@ -157,8 +157,9 @@ class OutageIT {
                     "10s",
                     "--outage-threshold",
                     "3s",
-                    "--defer-after=off", // A deferred message would be acknowledged before the
-                                         // outage.
+
+                    // A deferred message would be acknowledged before the outage.
+                    "--defer-after=off",
                     "--client-log-dir",
                     clientLog.toString());
         HealthWatch health = HealthWatch.of(worker)) {

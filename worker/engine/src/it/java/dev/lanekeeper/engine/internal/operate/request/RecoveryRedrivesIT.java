@@ -38,7 +38,7 @@ class RecoveryRedrivesIT {
   RecoveryRedrivesIT(DatabaseProduct product) {
     fixture = new ProcessingFixture(product, OnExhausted.PARK, FirstSequence.ONE);
     new WorkerSettings(fixture.database().jdbi(), CONSUMER_GROUP)
-        .record(List.of("test"), OnUnknownEffect.AGAIN);
+        .record(List.of("test"), OnUnknownEffect.AUTO);
   }
 
   @AfterEach
@@ -132,6 +132,9 @@ class RecoveryRedrivesIT {
         .pause(ProcessingFixture.key("G1"), new Operator("operator", "wait"));
     execute("update held_message set why = 'partly applied' where message_group = 'G2'");
     execute("update message_group set reason = 'unknown effect' where name = 'G3'");
+    // The error of a call that may not be repeated.
+    execute(
+        "update held_message set last_error = 'it is unknown whether the effect 1 happened' where message_group = 'G3'");
     fixture.handlerSucceeds();
 
     repeat(3, newWorker());
