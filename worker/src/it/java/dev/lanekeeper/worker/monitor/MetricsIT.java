@@ -65,6 +65,7 @@ class MetricsIT {
     OutageLog.registerGauge(registry, settling.side(), settling::isOpen);
     OutageLog.registerGauge(registry, CircuitBreaker.Side.RECEIVING, () -> false);
     Metric.PAUSED.gauge(registry, () -> 0);
+    Metric.BROKER_DEAD_LETTERS.gauge(registry, () -> 0, "group", "topic");
     Metric.FAILING.gauge(registry, () -> 0);
     Metric.UNORDERED_STORED.gauge(registry, () -> 0);
     ProcessEvents.registerGauges(registry, fixture.processing(), () -> 1, () -> 1);
