@@ -98,13 +98,34 @@ final class SeededHistory {
     }
     awaitRecovery();
     if (!verdicts.containsAll(simulation.database.query(VERDICTS))) {
-      awaitThat(
-          () ->
-              assertThat(simulation.count(LogEvent.WORKER_RETURNED))
-                  .as("reports of workers that were declared gone")
-                  .isGreaterThan(returns),
-          simulation::step);
+      awaitReportOfReturn(returns);
     }
+    if (first == Fault.SHORT_FREEZE) {
+      simulation.workers.forEach(this::freezeUntilGone);
+    }
+  }
+
+  /** The worker wakes in the second of its verdict, which a drawn duration would rarely hit. */
+  private void freezeUntilGone(SimulatedWorker worker) {
+    note("worker " + worker.number + " freezes until it is gone");
+    long verdicts = simulation.count(LogEvent.WORKER_GONE);
+    long returns = simulation.count(LogEvent.WORKER_RETURNED);
+    worker.setFrozen(true);
+    awaitThat(
+        () -> assertThat(simulation.count(LogEvent.WORKER_GONE)).isGreaterThan(verdicts),
+        simulation::step);
+    worker.setFrozen(false);
+    awaitReportOfReturn(returns);
+    awaitRecovery();
+  }
+
+  private void awaitReportOfReturn(long earlierReports) {
+    awaitThat(
+        () ->
+            assertThat(simulation.count(LogEvent.WORKER_RETURNED))
+                .as("reports of workers that were declared gone")
+                .isGreaterThan(earlierReports),
+        simulation::step);
   }
 
   /** Begins a fault, lets it last for a while, and returns the action that ends it. */
