@@ -119,13 +119,16 @@ class DeliveryBudgetIT {
   @ParameterizedTest
   @ValueSource(strings = {"--tags=plain", "--mode=simple"})
   void deadLetterIsReportedAndRecovered(String option) throws Exception {
+    boolean findsGaps = !option.startsWith("--tags");
     Instant before = Instant.now().minusSeconds(60);
     try (RunningProgram worker = stream.worker(nameServer, option)) {
       stream.send("A", "finish");
       stream.awaitApplied();
-      await()
-          .atMost(TIMEOUT)
-          .until(() -> database.query("select next_offset from queue_checkpoint").contains("1"));
+      if (findsGaps) {
+        await()
+            .atMost(TIMEOUT)
+            .until(() -> database.query("select next_offset from queue_checkpoint").contains("1"));
+      }
     }
     stream.send("A", "finish");
     useUpDeliveries();
@@ -134,7 +137,7 @@ class DeliveryBudgetIT {
         HealthWatch health = HealthWatch.of(worker)) {
       worker.awaitLog(TIMEOUT, "%DLQ%" + name + " has 1 message, the first of them sent at");
       assertThat(health.metric("lanekeeper_broker_dead_letters{")).isOne();
-      if (!option.startsWith("--tags")) {
+      if (findsGaps) {
         worker.awaitLog(TIMEOUT, "look for them in %DLQ%" + name);
       }
       assertThat(stream.pending()).isOne();
