@@ -13,6 +13,9 @@ import dev.lanekeeper.testing.TestOptions;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -22,6 +25,8 @@ class ContentionIT {
 
   private static final int HANDLERS = 4;
   private static final int ORDERS = 1200;
+  private static final int ARTICLES = 10;
+  private static final String LOCK = "update stock set sold = sold where id = ?";
 
   @ParameterizedTest
   @EnumSource(names = {"POSTGRESQL", "MARIADB"})
@@ -34,12 +39,21 @@ class ContentionIT {
           .useHandle(
               handle -> {
                 handle.execute("create table stock (id integer primary key, sold integer)");
-                IntStream.range(0, 10)
+                IntStream.range(0, ARTICLES + HANDLERS)
                     .forEach(id -> handle.execute("insert into stock values (?, 0)", id));
               });
-      int[] articles = new Random(TestOptions.seed(1)).ints(ORDERS, 0, 10).toArray();
+      int[] articles = new Random(TestOptions.seed(1)).ints(ORDERS, 0, ARTICLES).toArray();
+      AtomicInteger calls = new AtomicInteger();
+      CyclicBarrier allHoldALock = new CyclicBarrier(HANDLERS);
       fixture.handlerDoes(
           (message, handle) -> {
+            // By chance, a single deadlock can end the sharing. These calls make two at once.
+            int call = calls.getAndIncrement();
+            if (call < HANDLERS) {
+              handle.execute(LOCK, ARTICLES + call);
+              allHoldALock.await(1, TimeUnit.MINUTES);
+              handle.execute(LOCK, ARTICLES + (call ^ 1));
+            }
             handle.execute(
                 "update stock set sold = sold + 1 where id = ?",
                 articles[Integer.parseInt(message.messageGroup())]);
