@@ -95,20 +95,28 @@ class BusyPoolIT {
 
   @Test
   void pauseEndsTheClaimsOnCallsThatHaveNotStarted() {
-    IntStream.range(0, 64).forEach(i -> sender.sendPlain("group-" + i, "event-" + i, "{}"));
     String claims = "select event_id from effect where state = 'in_progress'";
     // Quick calls are claimed in advance. The first call that sees such claims waits.
     try (ApplicationPool pool = ApplicationPool.open(ApplicationPool.Kind.HIKARI, url, 4)) {
+      Jdbi jdbi = Jdbi.create(pool.dataSource());
       NonTransactionalHandler listener =
           message -> {
-            if (TestDatabases.query(Jdbi.create(pool.dataSource()), claims).size() > 2) {
+            if (TestDatabases.query(jdbi, claims).size() > 2) {
               calls.add(message.messageGroup());
               latch.join();
             }
           };
       try (Lanekeeper keeper = builder(pool, listener).set("concurrency", 1).build()) {
         keeper.start();
-        await().atMost(TIMEOUT).until(() -> !calls.isEmpty());
+        await()
+            .atMost(TIMEOUT)
+            .until(
+                () -> {
+                  IntStream.range(0, 32)
+                      .forEach(
+                          i -> sender.sendPlain("group-" + i, UUID.randomUUID().toString(), "{}"));
+                  return !calls.isEmpty();
+                });
         query(
             "insert into consumer_pause (consumer_group, author, reason, paused_at) values ('"
                 + name

@@ -48,7 +48,7 @@ final class ShiftedDatabase implements AutoCloseable {
   private final ClosedPort nowhere = new ClosedPort();
   private final Set<Connection> open = ConcurrentHashMap.newKeySet();
   private final Deque<Connection> idle = new ConcurrentLinkedDeque<>();
-  private volatile boolean isDown;
+  private boolean isDown;
 
   ShiftedDatabase(Path folder) throws IOException {
     url = TestDatabases.newMigratedUrl(DatabaseProduct.POSTGRESQL, folder);
@@ -62,12 +62,12 @@ final class ShiftedDatabase implements AutoCloseable {
     direct.execute("select setval('shift', ?)", time.toSeconds());
   }
 
-  void setDown(boolean down) {
+  synchronized void setDown(boolean down) {
     isDown = down;
     disconnect();
   }
 
-  void setReadOnly(boolean readOnly) {
+  synchronized void setReadOnly(boolean readOnly) {
     direct.execute(
         "alter database "
             + query("select current_database()").get(0)
@@ -85,15 +85,18 @@ final class ShiftedDatabase implements AutoCloseable {
       @Override
       public Connection getConnection() throws SQLException {
         Connection connection = idle.poll();
-        if (connection == null || connection.isClosed()) {
-          connection =
-              DriverManager.getConnection(
-                  isDown ? "jdbc:postgresql://" + nowhere.address() + "/down" : url);
-          open.add(connection);
-        }
-        return lend(connection);
+        return lend(connection == null || connection.isClosed() ? connect() : connection);
       }
     };
+  }
+
+  /** Holds the lock, so that no connection of the earlier state survives a change. */
+  private synchronized Connection connect() throws SQLException {
+    Connection connection =
+        DriverManager.getConnection(
+            isDown ? "jdbc:postgresql://" + nowhere.address() + "/down" : url);
+    open.add(connection);
+    return connection;
   }
 
   private Connection lend(Connection physical) {
