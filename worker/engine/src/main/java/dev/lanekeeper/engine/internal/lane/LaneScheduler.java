@@ -7,6 +7,7 @@ import dev.lanekeeper.engine.internal.process.Processing;
 import dev.lanekeeper.engine.internal.store.GroupKey;
 import dev.lanekeeper.engine.internal.store.deferred.DeferredGroup;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -101,13 +102,24 @@ public final class LaneScheduler {
 
   /** Submits messages in their order. All are in their lanes before the first one starts. */
   public Submission submit(List<DeliveredMessage> messages) {
-    List<MessageTask> tasks = messages.stream().map(this::task).toList();
-    Submission submission =
-        new Submission(tasks, lanes, capacity, processing.deferrals(), settings, nanoTime);
-    batches.addReceived(tasks.size());
-    submission.whenEnded(() -> batches.addReceived(-tasks.size()));
-    lanes.add(tasks);
-    return submission;
+    return submitAll(List.of(messages)).get(0);
+  }
+
+  /** Submits the messages of several queues at once, so that they can share a transaction. */
+  public List<Submission> submitAll(List<List<DeliveredMessage>> queues) {
+    List<Submission> submissions = new ArrayList<>();
+    List<MessageTask> all = new ArrayList<>();
+    for (List<DeliveredMessage> messages : queues) {
+      List<MessageTask> tasks = messages.stream().map(this::task).toList();
+      Submission submission =
+          new Submission(tasks, lanes, capacity, processing.deferrals(), settings, nanoTime);
+      batches.addReceived(tasks.size());
+      submission.whenEnded(() -> batches.addReceived(-tasks.size()));
+      submissions.add(submission);
+      all.addAll(tasks);
+    }
+    lanes.add(all);
+    return submissions;
   }
 
   @SuppressWarnings("FutureReturnValueIgnored") // The action only counts.

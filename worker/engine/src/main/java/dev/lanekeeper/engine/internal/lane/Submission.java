@@ -97,6 +97,19 @@ public final class Submission {
     return ended.isDone();
   }
 
+  /**
+   * Waits until no message of the submissions can finish soon, or for the limit. Defers nothing.
+   */
+  public static void awaitQuickMessages(List<Submission> submissions, Duration limit)
+      throws InterruptedException {
+    awaitQuietly(
+        CompletableFuture.allOf(
+            submissions.stream()
+                .map(submission -> submission.endedOrBlocked)
+                .toArray(CompletableFuture<?>[]::new)),
+        limit);
+  }
+
   /** Defers the unfinished messages if they are due, for a caller that cannot wait. */
   public void deferIfDue() {
     if (settings.deferAfter().isPresent()

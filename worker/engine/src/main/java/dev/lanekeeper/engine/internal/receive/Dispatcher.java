@@ -29,9 +29,9 @@ import org.apache.rocketmq.client.apis.message.MessageView;
 
 /**
  * Submits received messages to the lanes, and then acknowledges them or returns them to the broker,
- * in both simple and push mode. The messages of each queue get their own thread, so a blocked queue
- * blocks nothing else. The broker delivers one batch of a queue at a time, which bounds the
- * threads. The {@link ReceiveBudget} bounds the memory. Thread-safe.
+ * in both simple and push mode. A queue with unfinished messages gets its own thread, so it blocks
+ * nothing else. The broker delivers one batch of a queue at a time, which bounds the threads. The
+ * {@link ReceiveBudget} bounds the memory. Thread-safe.
  *
  * <p>Messages finish in any order, but are acknowledged in the order of receipt. Otherwise, if the
  * broker had lost its lock on the queue, acknowledging a later message would move the offset past
@@ -41,6 +41,11 @@ final class Dispatcher {
 
   /** How often finished messages are acknowledged while the rest of their batch is unfinished. */
   private static final Duration ACKNOWLEDGE_INTERVAL = Duration.ofMillis(250);
+
+  /**
+   * How long the finished queues of a batch wait for the others, to share their acknowledgement.
+   */
+  private static final Duration QUICK_TIME = Duration.ofMillis(15);
 
   /** How long an unfinished batch delays the next receive call while handlers are idle. */
   private static final Duration MAX_BATCH_WAIT = Duration.ofMillis(250);
@@ -135,8 +140,7 @@ final class Dispatcher {
               new Delivery(
                   view, raw, leases.apply(view), parts.traces().received(raw, requestedAt)));
     }
-    return CompletableFuture.allOf(
-        queues.values().stream().map(this::submit).toArray(CompletableFuture<?>[]::new));
+    return submit(List.copyOf(queues.values()));
   }
 
   /**
@@ -174,10 +178,45 @@ final class Dispatcher {
         });
   }
 
-  private CompletableFuture<Void> submit(List<Delivery> deliveries) {
-    Submission submission =
-        parts.lanes().submit(deliveries.stream().map(Delivery::forLane).toList());
-    return start(() -> acknowledgeOrHandBack(deliveries, submission));
+  /**
+   * Submits the messages of each queue. The queues that finish quickly are acknowledged in one
+   * request, and each of the others gets its own thread.
+   */
+  private CompletableFuture<Void> submit(List<List<Delivery>> queues) {
+    List<Submission> submissions =
+        parts
+            .lanes()
+            .submitAll(
+                queues.stream()
+                    .map(queue -> queue.stream().map(Delivery::forLane).toList())
+                    .toList());
+    if (submissions.size() > 1) {
+      awaitQuickMessages(submissions);
+    }
+    List<CompletableFuture<Void>> settled = new ArrayList<>();
+    List<Delivery> finished = new ArrayList<>();
+    for (int i = 0; i < queues.size(); i++) {
+      List<Delivery> deliveries = queues.get(i);
+      Submission submission = submissions.get(i);
+      if (submission.durableCount() == deliveries.size()) {
+        finished.addAll(deliveries);
+      } else {
+        settled.add(start(() -> acknowledgeOrHandBack(deliveries, submission)));
+      }
+    }
+    if (!finished.isEmpty()) {
+      budget.release(finished.stream().map(Delivery::view).toList());
+      settled.add(start(() -> acknowledger.acknowledge(finished)));
+    }
+    return CompletableFuture.allOf(settled.toArray(CompletableFuture<?>[]::new));
+  }
+
+  private static void awaitQuickMessages(List<Submission> submissions) {
+    try {
+      Submission.awaitQuickMessages(submissions, QUICK_TIME);
+    } catch (InterruptedException stopped) {
+      Thread.currentThread().interrupt(); // The submitted messages must still be settled.
+    }
   }
 
   private void acknowledgeOrHandBack(List<Delivery> deliveries, Submission submission)

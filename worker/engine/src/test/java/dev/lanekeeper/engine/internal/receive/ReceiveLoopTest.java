@@ -28,6 +28,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.rocketmq.client.apis.message.MessageView;
 import org.apache.rocketmq.client.java.exception.NotFoundException;
+import org.apache.rocketmq.client.java.message.MessageViewImpl;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -132,6 +133,24 @@ class ReceiveLoopTest {
     await().atMost(TIMEOUT).until(() -> acknowledged("accepted") == 1);
     assertThat(fixture.effects("B")).containsExactly("1");
     assertThat(fixture.effects("A")).isEmpty();
+  }
+
+  @Test
+  void slowQueueDoesNotDelayTheAcknowledgementOfOthersInItsBatch() throws Exception {
+    handlerOfGroupAWaits();
+    MessageViewImpl slow = TestViews.view(sequenced("A", 1));
+    MessageViewImpl quick = TestViews.view(sequenced("B", 1));
+    slow.setReceiptHandle("0 0 0 999 0 broker-a 0 0");
+    quick.setReceiptHandle("0 0 0 999 0 broker-a 1 0");
+    consumer.delivers(List.of(slow, quick));
+    start();
+
+    await().atMost(TIMEOUT).until(() -> acknowledged("accepted") == 1);
+    assertThat(consumer.calls()).containsExactly("acknowledge " + quick.getReceiptHandle());
+
+    releaseHandler.countDown();
+    awaitEndOfBatch();
+    assertThat(acknowledged("accepted")).isEqualTo(2);
   }
 
   @Test

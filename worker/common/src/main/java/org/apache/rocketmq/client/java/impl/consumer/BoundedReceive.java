@@ -34,7 +34,7 @@ final class BoundedReceive {
           .setMessage("the response has no status")
           .build();
 
-  private final ReceivePacer pacer = new ReceivePacer();
+  private final ReceivePacer pacer = new ReceivePacer(System::nanoTime);
   private final ClientImpl client;
   private final ReceiveBudget budget;
 
@@ -50,19 +50,18 @@ final class BoundedReceive {
   ListenableFuture<ReceiveMessageResult> receive(
       ReceiveMessageRequest request, MessageQueueImpl queue, Duration longPoll) {
     return Futures.transformAsync(
-        FutureConverter.toListenableFuture(budget.reserve(request.getBatchSize())),
+        FutureConverter.toListenableFuture(
+            pacer.nextTurn(queue).thenCompose(turn -> budget.reserve(request.getBatchSize()))),
         reservation -> {
           if (reservation.isEmpty()) {
             return Futures.immediateFuture(
                 new ReceiveMessageResult(queue.getBroker().getEndpoints(), List.of()));
           }
+          int size = reservation.get().messages();
           ListenableFuture<ReceiveMessageResult> call =
-              call(
-                  request.toBuilder().setBatchSize(reservation.get().messages()).build(),
-                  queue,
-                  longPoll);
+              call(request.toBuilder().setBatchSize(size).build(), queue, longPoll);
           call.addListener(reservation.get()::end, Runnable::run);
-          return pacer.pace(queue, SettingsRecovery.watch(client, call));
+          return pacer.pace(queue, size, SettingsRecovery.watch(client, call));
         },
         Runnable::run);
   }

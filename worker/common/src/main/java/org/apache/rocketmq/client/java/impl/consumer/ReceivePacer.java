@@ -1,36 +1,78 @@
 package org.apache.rocketmq.client.java.impl.consumer;
 
 import dev.lanekeeper.common.broker.EmptyReceiveBackoff;
+import dev.lanekeeper.common.broker.ProcessorLoad;
+import dev.lanekeeper.common.broker.ReceiptHandle;
+import dev.lanekeeper.common.broker.ReceiveLinger;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import org.apache.rocketmq.client.java.message.MessageViewImpl;
 import org.apache.rocketmq.client.java.route.MessageQueueImpl;
 import org.apache.rocketmq.shaded.com.google.common.util.concurrent.Futures;
 import org.apache.rocketmq.shaded.com.google.common.util.concurrent.ListenableFuture;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Delays the result of a receive call if the broker keeps returning empty responses immediately, so
- * that the consumer does not poll in a busy loop; see {@link EmptyReceiveBackoff}. Thread-safe.
+ * Decides when receive calls start and end. A call waits while messages gather at its broker; see
+ * {@link ReceiveLinger}. Its result is delayed if the broker keeps returning empty responses
+ * immediately; see {@link EmptyReceiveBackoff}. Thread-safe.
  */
 @NullMarked
 final class ReceivePacer {
-  private final EmptyReceiveBackoff backoff = new EmptyReceiveBackoff(System::nanoTime);
+  // A broker that reads a backlog from disk returns only 8 messages or 64 kB of each queue.
+  private static final int LARGE_COUNT = 8;
+  private static final int LARGE_BYTES = 32 << 10;
+
+  private final Map<String, ReceiveLinger> lingers = new ConcurrentHashMap<>();
+  private final LongSupplier nanoTime;
+  private final EmptyReceiveBackoff backoff;
+  private final ProcessorLoad processors;
+
+  ReceivePacer(LongSupplier nanoTime) {
+    this.nanoTime = nanoTime;
+    this.backoff = new EmptyReceiveBackoff(nanoTime);
+    this.processors = ProcessorLoad.ofSystem(nanoTime);
+  }
+
+  /** Returns a future that completes when a call for the queue may start. */
+  CompletableFuture<?> nextTurn(MessageQueueImpl queue) {
+    return linger(queue).nextTurn();
+  }
+
+  private ReceiveLinger linger(MessageQueueImpl queue) {
+    return lingers.computeIfAbsent(
+        queue.getBroker().getName(),
+        broker ->
+            new ReceiveLinger(
+                nanoTime,
+                (delay, task) ->
+                    CompletableFuture.delayedExecutor(
+                            delay.toNanos(), TimeUnit.NANOSECONDS, Runnable::run)
+                        .execute(task),
+                processors::isSaturated));
+  }
 
   /**
    * Returns a future with the result of the call, delayed if necessary. The call must have just
    * started, because its duration is measured from now.
    */
   ListenableFuture<ReceiveMessageResult> pace(
-      MessageQueueImpl queue, ListenableFuture<ReceiveMessageResult> call) {
-    long started = System.nanoTime();
+      MessageQueueImpl queue, int requested, ListenableFuture<ReceiveMessageResult> call) {
+    long started = nanoTime.getAsLong();
     return Futures.transformAsync(
         call,
         result -> {
-          Duration elapsed = Duration.ofNanos(System.nanoTime() - started);
+          Duration elapsed = Duration.ofNanos(nanoTime.getAsLong() - started);
+          List<MessageViewImpl> messages = result.getMessageViewImpls();
+          linger(queue).received(messages.size(), isLarge(messages, requested));
           Duration pause =
-              backoff.pauseAfter(
-                  queue.getBroker().getName(), result.getMessageViewImpls().size(), elapsed);
+              backoff.pauseAfter(queue.getBroker().getName(), messages.size(), elapsed);
           backoff.requireWorking(queue.getBroker().getName());
           return pause.isZero()
               ? call
@@ -39,5 +81,22 @@ final class ReceivePacer {
                   CompletableFuture.delayedExecutor(pause.toMillis(), TimeUnit.MILLISECONDS));
         },
         Runnable::run);
+  }
+
+  /** Returns whether a limit may have cut the response short. */
+  private static boolean isLarge(List<MessageViewImpl> messages, int requested) {
+    if (messages.size() >= requested) {
+      return true;
+    }
+    Map<Integer, Integer> countOfQueue = new HashMap<>();
+    long bytes = 0;
+    for (MessageViewImpl message : messages) {
+      int queue = ReceiptHandle.of(message).map(ReceiptHandle::queueId).orElse(0);
+      bytes += message.getBody().remaining();
+      if (countOfQueue.merge(queue, 1, Integer::sum) >= LARGE_COUNT || bytes >= LARGE_BYTES) {
+        return true;
+      }
+    }
+    return false;
   }
 }

@@ -1,0 +1,133 @@
+package dev.lanekeeper.common.broker;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+
+/**
+ * Lets messages that arrive quickly gather at one broker, so that they share a receive call and its
+ * acknowledgement (ops/adr/0011). Thread-safe.
+ *
+ * <p>Each small response makes one later call wait for its turn. Turns follow the clock, not the
+ * handlers, so a slow message delays no other queue. Each large response frees a waiting call, so a
+ * backlog soon has all of them.
+ */
+public final class ReceiveLinger {
+  private static final Duration INTERVAL = Duration.ofMillis(20);
+  private static final Duration SATURATED_INTERVAL = Duration.ofMillis(50);
+
+  /** Below this rate, less than one message arrives within an interval. */
+  private static final int MIN_MESSAGES_PER_SECOND = 50;
+
+  private static final long SECOND_NANOS = Duration.ofSeconds(1).toNanos();
+
+  private final LongSupplier nanoTime;
+  private final BiConsumer<Duration, Runnable> timer;
+  private final BooleanSupplier isSaturated;
+  private final Deque<Long> lastArrivals = new ArrayDeque<>();
+  private final Deque<CompletableFuture<Boolean>> waiting = new ArrayDeque<>();
+  private int smallResponses;
+  private long lastStart;
+  private boolean isTimerSet;
+
+  /**
+   * Creates the linger of one broker.
+   *
+   * @param timer runs a task after a delay
+   * @param isSaturated whether the processors are fully used
+   */
+  public ReceiveLinger(
+      LongSupplier nanoTime, BiConsumer<Duration, Runnable> timer, BooleanSupplier isSaturated) {
+    this.nanoTime = nanoTime;
+    this.timer = timer;
+    this.isSaturated = isSaturated;
+    this.lastStart = nanoTime.getAsLong();
+  }
+
+  /** Returns a future that completes when a receive call may start. */
+  public CompletableFuture<Boolean> nextTurn() {
+    CompletableFuture<Boolean> turn = new CompletableFuture<>();
+    synchronized (this) {
+      if (smallResponses == 0) {
+        lastStart = nanoTime.getAsLong();
+        return CompletableFuture.completedFuture(true);
+      }
+      smallResponses--;
+      waiting.addLast(turn);
+    }
+    startCalls(0);
+    return turn;
+  }
+
+  /**
+   * Records a response of the broker.
+   *
+   * @param isLarge whether the broker may have had further messages
+   */
+  public void received(int messages, boolean isLarge) {
+    synchronized (this) {
+      for (int i = 0; i < messages; i++) {
+        lastArrivals.addLast(nanoTime.getAsLong());
+        if (lastArrivals.size() > MIN_MESSAGES_PER_SECOND) {
+          lastArrivals.removeFirst();
+        }
+      }
+      if (messages > 0 && !isLarge && arriveQuickly()) {
+        smallResponses++;
+      }
+    }
+    if (isLarge) {
+      startCalls(1);
+    }
+  }
+
+  private boolean arriveQuickly() {
+    return lastArrivals.size() == MIN_MESSAGES_PER_SECOND
+        && nanoTime.getAsLong() - lastArrivals.getFirst() < SECOND_NANOS;
+  }
+
+  /** Starts the given number of waiting calls and those that are due, outside the lock. */
+  private void startCalls(int atLeast) {
+    List<CompletableFuture<Boolean>> started = new ArrayList<>();
+    synchronized (this) {
+      while (!waiting.isEmpty()) {
+        long left = started.size() < atLeast ? 0 : nanosUntilTurn();
+        if (left > 0) {
+          setTimer(Duration.ofNanos(left));
+          break;
+        }
+        lastStart = nanoTime.getAsLong();
+        started.add(waiting.removeFirst());
+      }
+    }
+    started.forEach(turn -> turn.complete(true));
+  }
+
+  private long nanosUntilTurn() {
+    if (!arriveQuickly()) {
+      return 0;
+    }
+    Duration interval = isSaturated.getAsBoolean() ? SATURATED_INTERVAL : INTERVAL;
+    return lastStart + interval.toNanos() - nanoTime.getAsLong();
+  }
+
+  private void setTimer(Duration delay) {
+    if (!isTimerSet) {
+      isTimerSet = true;
+      timer.accept(delay, this::onTimer);
+    }
+  }
+
+  private void onTimer() {
+    synchronized (this) {
+      isTimerSet = false;
+    }
+    startCalls(0);
+  }
+}

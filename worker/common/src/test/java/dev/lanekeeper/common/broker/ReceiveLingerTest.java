@@ -1,0 +1,94 @@
+package dev.lanekeeper.common.broker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ReceiveLingerTest {
+  private record Timer(long dueAt, Runnable task) {}
+
+  private final List<Timer> timers = new ArrayList<>();
+  private long now;
+  private boolean isSaturated;
+  private final ReceiveLinger linger =
+      new ReceiveLinger(
+          () -> now,
+          (delay, task) -> timers.add(new Timer(now + delay.toNanos(), task)),
+          () -> isSaturated);
+
+  @ParameterizedTest
+  @CsvSource({"false, 20", "true, 50"})
+  void callsAfterSmallResponsesStartOneIntervalApart(boolean saturated, int intervalMillis) {
+    isSaturated = saturated;
+    List<CompletableFuture<Boolean>> calls = waitingCalls(3);
+
+    for (int started = 0; started < calls.size(); started++) {
+      pass(intervalMillis - 1);
+      assertThat(calls).filteredOn(CompletableFuture::isDone).hasSize(started);
+      pass(1);
+      assertThat(calls).filteredOn(CompletableFuture::isDone).hasSize(started + 1);
+    }
+  }
+
+  @Test
+  void noCallWaitsBelowFiftyMessagesASecond() {
+    for (int pair = 0; pair < 100; pair++) {
+      assertThat(callAfter(1, false)).isDone();
+      assertThat(callAfter(1, false)).isDone();
+      pass(42);
+    }
+  }
+
+  /** With {@code --receive-batch 1}, every response is large or empty. */
+  @Test
+  void noCallWaitsAfterALargeOrEmptyResponse() {
+    for (int i = 0; i < 100; i++) {
+      assertThat(callAfter(1, true)).isDone();
+      assertThat(callAfter(0, false)).isDone();
+    }
+  }
+
+  @Test
+  void eachLargeResponseOpensOneMoreCall() {
+    List<CompletableFuture<Boolean>> calls = waitingCalls(3);
+
+    assertThat(callAfter(32, true)).isDone();
+
+    assertThat(calls).filteredOn(CompletableFuture::isDone).hasSize(1);
+  }
+
+  @Test
+  void allCallsStartWhenTheTrafficEnds() {
+    List<CompletableFuture<Boolean>> calls = waitingCalls(200);
+
+    pass(1020);
+
+    assertThat(calls).allMatch(CompletableFuture::isDone);
+  }
+
+  private List<CompletableFuture<Boolean>> waitingCalls(int count) {
+    assertThat(callAfter(50, true)).isDone();
+    return Stream.generate(() -> callAfter(1, false)).limit(count).toList();
+  }
+
+  private CompletableFuture<Boolean> callAfter(int messages, boolean isLarge) {
+    linger.received(messages, isLarge);
+    return linger.nextTurn();
+  }
+
+  private void pass(int millis) {
+    for (int i = 0; i < millis; i++) {
+      now += Duration.ofMillis(1).toNanos();
+      List<Timer> due = timers.stream().filter(timer -> timer.dueAt() <= now).toList();
+      timers.removeAll(due);
+      due.forEach(timer -> timer.task().run());
+    }
+  }
+}
