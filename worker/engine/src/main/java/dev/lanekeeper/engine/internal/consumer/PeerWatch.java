@@ -144,7 +144,8 @@ final class PeerWatch {
           nowGone.contains(peer.id())
               || peer.isSilentFor(SUSPICIOUS_SILENCE)
               || !peer.heartbeatAt().isAfter(self.startedAt());
-      if (isMissing && (startedRecently || !peer.isSilentFor(cautiousStart))) {
+      // No message has crashed an idle worker, and suspects would each need their own transaction.
+      if (isMissing && !peer.wasIdle() && (startedRecently || !peer.isSilentFor(cautiousStart))) {
         nowCrashed.add(peer.id());
       } else if (peer.isSilentFor(MIN_VERDICT_TIME)) {
         crashes.markLost(handle, consumerGroup, peer);

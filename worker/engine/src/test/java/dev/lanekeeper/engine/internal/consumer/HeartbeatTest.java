@@ -119,6 +119,16 @@ class HeartbeatTest {
   }
 
   @Test
+  void workerThatWasKilledDuringAPauseMakesNoMessageASuspect() {
+    heartbeat.run(worker.status());
+    addAnother("killed", "paused", "-60");
+    assertThat(worker.mayHaveCrashed()).isFalse();
+
+    execute("update worker set running = 1 where id = 'killed'");
+    assertThat(worker.mayHaveCrashed()).isTrue();
+  }
+
+  @Test
   void upgradeFromAVersionWithoutHeartbeatsIsTreatedAsACrash() {
     execute(
         "insert into message_group (consumer_group, topic, name, state, last_sequence, held_count,"

@@ -30,6 +30,7 @@ public final class WorkerCrashes {
   private static final String SELECT_UNSTOPPED =
       """
       select id, host, process_id, state = 'receiving' as receives, started_at, heartbeat_at, gone_at,
+             state = 'paused' and running = 0 as was_idle,
              coalesce(beats_each_second, false) as beats_each_second, current_timestamp as read_at
         from worker
        where consumer_group = :consumer_group and state in ('receiving', 'paused')
@@ -51,12 +52,17 @@ public final class WorkerCrashes {
 
   private static final String STILL_SILENT = "   and heartbeat_at <= :heartbeat_at";
 
-  /** A worker that has not stopped. All times are by the database's clock. Immutable. */
+  /**
+   * A worker that has not stopped. All times are by the database's clock. Immutable.
+   *
+   * @param wasIdle whether it was paused and had no message at its last heartbeat
+   */
   public record Peer(
       String id,
       String host,
       long processId,
       boolean receives,
+      boolean wasIdle,
       boolean beatsEachSecond,
       Instant startedAt,
       Instant heartbeatAt,
