@@ -122,6 +122,7 @@ class HttpEndpointsTest {
     gate.set(Hindrance.PAUSED, true);
     assertThat(get("/readyz").statusCode()).isEqualTo(200);
     assertThat(detail("/readyz").path("status").asString()).isEqualTo("paused");
+    assertThat(detail("/readyz").path("hindrances")).hasToString("[\"paused\"]");
     assertThat(gate.state().receives()).isFalse();
   }
 

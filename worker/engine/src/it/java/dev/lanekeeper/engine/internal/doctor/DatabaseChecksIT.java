@@ -142,7 +142,9 @@ class DatabaseChecksIT {
       try {
         assertThat(new SessionCheck(database).examine())
             .singleElement()
-            .satisfies(found -> assertThat(found.what()).contains("read-only"));
+            .satisfies(found -> assertThat(found.what()).contains("read-only"))
+            .extracting(Finding::severity)
+            .isEqualTo(Severity.UNREACHABLE);
       } finally {
         database.jdbi().useHandle(handle -> handle.execute("set global read_only = 0"));
       }

@@ -10,6 +10,7 @@ import java.util.OptionalLong;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Reports the messages that a proxy has moved to the consumer group's dead-letter topic. They have
@@ -23,10 +24,14 @@ public final class DeadLetterWatch implements Runnable {
   /** The proxy uses one queue on each broker. */
   private static final int QUEUE = 0;
 
+  /** Fewer failures in a row are a restart or a failover, which other parts report. */
+  private static final int FAILURES_BEFORE_WARNING = 10;
+
   private final Brokers brokers;
   private final Offsets offsets;
   private final Consumer<String> onMore;
   private volatile OptionalLong count = OptionalLong.empty();
+  private long failedReads;
 
   /** The dead letters of one broker, and the time at which the first of them was sent. */
   private record Letters(long count, Optional<Instant> sentAt) {}
@@ -48,12 +53,19 @@ public final class DeadLetterWatch implements Runnable {
   public void run() {
     try {
       update();
+      failedReads = 0;
     } catch (IOException | RuntimeException unavailable) {
-      log.debug("cannot read the dead-letter topic", unavailable);
+      log.atLevel(++failedReads == FAILURES_BEFORE_WARNING ? Level.WARN : Level.DEBUG)
+          .log(
+              "cannot read {}, so messages that the proxy moves there are not reported: {}."
+                  + " With access control, allow this worker to read that topic",
+              offsets.topic(),
+              unavailable.getMessage());
     }
   }
 
   private void update() throws IOException {
+    brokers.requireMasters(); // Otherwise the count would drop during a failover.
     List<Letters> found = brokers.request((broker, queues, connection) -> read(connection));
     long before = count.orElse(0);
     long now = found.stream().mapToLong(Letters::count).sum();

@@ -5,9 +5,11 @@ import dev.lanekeeper.engine.internal.gate.Gate;
 import dev.lanekeeper.engine.internal.gate.GateState;
 import dev.lanekeeper.engine.internal.gate.Hindrance;
 import java.time.Duration;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -97,6 +99,10 @@ public final class Health {
     detail.put("alive", isAlive());
     detail.put("started", isStarted());
     detail.put("ready", state.isReady());
+    ArrayNode hindrances = detail.putArray("hindrances");
+    state.hindrances().stream()
+        .sorted()
+        .forEach(hindrance -> hindrances.add(hindrance.name().toLowerCase(Locale.ROOT)));
     failure.ifPresent(error -> detail.put("error", error));
     ObjectNode outages = detail.putObject("outages");
     outages.put("settling", state.reports(Hindrance.PROCESSING_OUTAGE));
