@@ -50,7 +50,7 @@ record RetryTopicCheck(CheckContext checkContext) implements Check {
   private static String remedy(List<RetryQueue> queues) {
     return queues.stream().anyMatch(RetryQueue::isClassic)
         ? "let the old listener or a non-transactional listener finish its retries, and do not rewind, which would repeat its messages"
-        : "rewind the consumer group";
+        : "rewind the consumer group, unless another listener consumed it at that time; then send the messages again instead";
   }
 
   private static String describe(List<RetryQueue> queues) {
