@@ -22,6 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 class BenchmarkIT {
   private static final String WORKER = "../../worker/target/worker.jar";
+  private static final String PRODUCER =
+      "--producer-jar=../../producer-tool/target/producer-tool.jar";
 
   @TempDir private Path folder = Path.of("");
 
@@ -52,12 +54,20 @@ class BenchmarkIT {
   }
 
   @Test
-  @Timeout(900) // It sends the ledger four times, one record after the other.
-  void ledgerIsTimedAndHasTheRightBalances() throws Exception {
-    assertThat(
-            runBriefly(
-                "--ledger=20000", "--producer-jar=../../producer-tool/target/producer-tool.jar"))
-        .contains("of a bare loop", "| PostgreSQL | 20,000 |");
+  void ledgerIsTimedInEachWayAndHasTheRightBalances() throws Exception {
+    assertThat(runBriefly("--ledger=1000", PRODUCER))
+        .contains("| PostgreSQL: tool and worker side by side |", "FIFO listener", "--in-flight");
+  }
+
+  @Test
+  void serialSendingIsComparedWithABareLoop() throws Exception {
+    assertThat(runBriefly("--sending=1000", PRODUCER)).contains("of a bare loop");
+  }
+
+  @Test
+  void consumersThatKeepUpAreComparedWithTheListener() throws Exception {
+    assertThat(runBriefly("--live", "--warm-up=1000"))
+        .contains("| FIFO listener | 1.00 |", "| simple mode |", "| push mode |");
   }
 
   @Test

@@ -18,9 +18,12 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
+import java.util.jar.Attributes;
+import java.util.jar.JarFile;
 import java.util.stream.Stream;
 import org.apache.rocketmq.client.apis.ClientException;
 import org.jspecify.annotations.Nullable;
@@ -92,12 +95,41 @@ public final class BenchmarkCommand implements Callable<Integer> {
   private @Nullable Integer parkedGroups;
 
   @Option(
-      names = "--ledger",
-      split = ",",
-      paramLabel = "RECORDS",
+      names = "--live",
+      arity = "0..1",
+      fallbackValue = "200",
+      paramLabel = "RATE",
       description =
-          "Measures ledgers of these sizes, from the producer tool to the ledger handler.")
-  private @Nullable List<Integer> ledgerSizes;
+          "Measures consumers that keep up with ${FALLBACK-VALUE} messages a second, or the given number, on PostgreSQL.")
+  private @Nullable Integer liveRate;
+
+  @Option(
+      names = "--ledger",
+      paramLabel = "RECORDS",
+      description = "Measures a ledger of this size, from the producer tool to the ledger handler.")
+  private @Nullable Integer ledgerSize;
+
+  @Option(
+      names = "--ways",
+      split = ",",
+      defaultValue = "in_turn,side_by_side,in_flight,listener",
+      description = "The ways in which --ledger runs the job.")
+  private List<LedgerSeries.Way> ways = List.of();
+
+  @Option(
+      names = "--sending",
+      paramLabel = "RECORDS",
+      description = "Compares the producer tool with a bare loop that sends a ledger of this size.")
+  private @Nullable Integer sentRecords;
+
+  @Option(
+      names = "--publish",
+      split = ",",
+      arity = "0..1",
+      paramLabel = "TABLE",
+      description =
+          "Measures all tables of README.md in --out, or the given ones, and rewrites them: ${COMPLETION-CANDIDATES}.")
+  private @Nullable List<Publication> publications;
 
   @Option(
       names = "--delay",
@@ -140,7 +172,7 @@ public final class BenchmarkCommand implements Callable<Integer> {
   @Option(
       names = "--out",
       defaultValue = "ops/benchmark",
-      description = "The folder of the charts.")
+      description = "The folder of the charts, and of the page that --publish rewrites.")
   private Path out = Path.of("");
 
   @Option(
@@ -214,49 +246,81 @@ public final class BenchmarkCommand implements Callable<Integer> {
   public Integer call() throws Exception {
     validate();
     Goals goals = new Goals();
-    try (BenchmarkEnvironment environment = startEnvironment()) {
-      if (retention) {
-        report(
-            new RetentionSeries(
-                    environment, contenderSettings(), Duration.ofMinutes(minutes), rate, goals)
-                .run(databases));
-      } else if (crashes != null) {
-        report(
-            new CrashSeries(environment, workload, contenderSettings(), goals)
-                .run(
-                    databases,
-                    crashes.isEmpty() ? EnumSet.allOf(Crash.class) : EnumSet.copyOf(crashes)));
-      } else if (parkedGroups != null) {
-        report(
-            new RecoverySeries(environment, contenderSettings(), goals)
-                .run(databases, parkedGroups));
-      } else if (ledgerSizes != null) {
-        report(
-            new LedgerSeries(environment, workload, producerJar, workerJar, goals)
-                .run(databases, ledgerSizes));
-      } else if (isolation) {
-        List<Disturbance> inOrder = List.copyOf(EnumSet.copyOf(disturbances));
-        report(new IsolationSeries(environment, workload, inOrder).run(deployments(), out, goals));
-      } else {
-        report(
-            new ThroughputSeries(
-                    environment,
-                    workload,
-                    contenderSettings(),
-                    Optional.ofNullable(baseline),
-                    goals)
-                .run(databases, EnumSet.copyOf(loads), new TreeSet<>(contenders), out));
+    if (publications == null) {
+      report(measure(goals));
+    } else {
+      for (Publication table :
+          publications.isEmpty() ? List.of(Publication.values()) : publications) {
+        publish(table, goals);
       }
     }
     goals.misses().forEach(spec.commandLine().getErr()::println);
     return check && !goals.misses().isEmpty() ? EXIT_MISSED_GOAL : 0;
   }
 
+  private void publish(Publication table, Goals goals) throws Exception {
+    List<String> arguments = new ArrayList<>(table.options());
+    Collections.addAll(
+        arguments,
+        "--worker-jar=" + workerJar,
+        "--producer-jar=" + producerJar,
+        "--broker-jar=" + brokerJar,
+        "--out=" + out);
+    CommandLine series = commandLine();
+    series.parseArgs(arguments.toArray(String[]::new));
+    String result = series.<BenchmarkCommand>getCommand().measure(goals);
+    report(result);
+    try (JarFile jar = new JarFile(workerJar.toFile())) {
+      String version =
+          jar.getManifest().getMainAttributes().getValue(Attributes.Name.IMPLEMENTATION_VERSION);
+      table.write(out.resolve("README.md"), result, version);
+    }
+  }
+
+  /** Runs the series that the options select, and returns its results as Markdown. */
+  private String measure(Goals goals) throws Exception {
+    Optional<Path> other = Optional.ofNullable(baseline);
+    if (ledgerSize != null) {
+      return new LedgerSeries(
+              this::startEnvironment, workload, producerJar, workerJar, other, goals)
+          .run(databases, EnumSet.copyOf(ways), ledgerSize);
+    }
+    try (BenchmarkEnvironment environment = startEnvironment()) {
+      if (retention) {
+        return new RetentionSeries(
+                environment, contenderSettings(), Duration.ofMinutes(minutes), rate, goals)
+            .run(databases);
+      } else if (crashes != null) {
+        return new CrashSeries(environment, workload, contenderSettings(), goals)
+            .run(
+                databases,
+                crashes.isEmpty() ? EnumSet.allOf(Crash.class) : EnumSet.copyOf(crashes));
+      } else if (parkedGroups != null) {
+        return new RecoverySeries(environment, contenderSettings(), goals)
+            .run(databases, parkedGroups);
+      } else if (sentRecords != null) {
+        return new SendingSeries(environment, workload, producerJar, goals).run(sentRecords);
+      } else if (liveRate != null) {
+        return new LiveSeries(environment, workload, contenderSettings(), other, goals)
+            .run(
+                contenders.isEmpty() ? List.of(Contender.SINGLE, Contender.PUSH) : contenders,
+                liveRate);
+      } else if (isolation) {
+        List<Disturbance> inOrder = List.copyOf(EnumSet.copyOf(disturbances));
+        return new IsolationSeries(environment, workload, inOrder).run(deployments(), out, goals);
+      }
+      return new ThroughputSeries(environment, workload, contenderSettings(), other, goals)
+          .run(databases, EnumSet.copyOf(loads), new TreeSet<>(contenders), out);
+    }
+  }
+
   private BenchmarkEnvironment startEnvironment() throws IOException, ClientException {
     return new BenchmarkEnvironment(
         brokerJar,
         List.of("--batch-ack=" + batchAck, "--large-files=" + retention),
-        isolation || crashes != null ? CompilerPriority.NORMAL : CompilerPriority.HIGH,
+        isolation || crashes != null || liveRate != null || ledgerSize != null
+            ? CompilerPriority.NORMAL
+            : CompilerPriority.HIGH,
         spec.commandLine().getErr());
   }
 
@@ -298,23 +362,25 @@ public final class BenchmarkCommand implements Callable<Integer> {
         "--recovery: give at least " + FailureRun.MIN_GROUPS + " groups");
     require(workload.hasValidHeap(), "--heap: give a number and m or g, such as 512m");
     require(
-        ledgerSizes != null || !databases.contains(DatabaseProduct.H2),
+        ledgerSize != null || !databases.contains(DatabaseProduct.H2),
         "--databases: give postgresql or mariadb");
     require(delay == null || delay >= 0, "--delay: give milliseconds from 0");
     require(workerCounts.stream().allMatch(workers -> workers >= 1), "--workers: give at least 1");
     require(
-        Stream.of(retention, crashes != null, isolation, parkedGroups != null, ledgerSizes != null)
-                .filter(given -> given)
-                .count()
+        Stream.of(crashes, parkedGroups, ledgerSize, liveRate, sentRecords, publications)
+                    .filter(Objects::nonNull)
+                    .count()
+                + Stream.of(retention, isolation).filter(given -> given).count()
             <= 1,
-        "give only one of --crash, --isolation, --ledger, --recovery and --retention");
+        "give only one of --crash, --isolation, --ledger, --live, --publish, --recovery, --retention and --sending");
 
     if (baseline != null) {
       require(crashes == null, "--baseline: with --crash, give the other build as --worker-jar");
       requireJar("--baseline", baseline);
     }
-    if (ledgerSizes != null) {
-      require(Collections.min(ledgerSizes) >= 10_000, "--ledger: give at least 10000 records");
+    require(ledgerSize == null || ledgerSize >= 1000, "--ledger: give at least 1000 records");
+    require(sentRecords == null || sentRecords >= 1000, "--sending: give at least 1000 records");
+    if (ledgerSize != null || sentRecords != null || publications != null) {
       requireJar("--producer-jar", producerJar);
     }
     requireJar("--broker-jar", brokerJar);

@@ -13,8 +13,8 @@ enum Crash {
   SIMPLE_KILLED(Contender.SINGLE, Fault.KILL, 12),
   PULL_KILLED(Contender.PULL_SINGLE, Fault.KILL, 5),
   PULL_RESTARTED(Contender.PULL_SINGLE, Fault.RESTART, 3),
-  /** Measures throughput instead of waits, and therefore needs the machine for itself. */
-  BATCH(Contender.PULL_BATCH, Fault.KILL);
+  BATCH(Contender.PULL_BATCH, Fault.KILL),
+  BATCH_PAUSED(Contender.PULL_BATCH, Fault.KILL);
 
   enum Fault {
     KILL,
@@ -34,6 +34,11 @@ enum Crash {
     this.contender = contender;
     this.fault = fault;
     this.maxWaitSeconds = maxWaitSeconds;
+  }
+
+  /** Returns false if the case measures throughput, and therefore needs the machine for itself. */
+  boolean measuresWaits() {
+    return contender != Contender.PULL_BATCH;
   }
 
   String label() {

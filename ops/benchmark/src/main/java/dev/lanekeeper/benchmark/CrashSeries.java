@@ -40,12 +40,13 @@ record CrashSeries(
   private static final Duration SIDE_BY_SIDE = Duration.ofSeconds(3);
   private static final Duration RECOVERY = Duration.ofSeconds(10);
   private static final Duration AFTER_RECOVERY = Duration.ofSeconds(5);
+  private static final Duration SUCCESSOR_ROUND = Duration.ofSeconds(12);
   private static final double MIN_RATIO_AFTER_RECOVERY = 0.8;
 
   /** Returns the results as Markdown. */
   String run(List<DatabaseProduct> products, Set<Crash> crashes) throws Exception {
     StringBuilder text = new StringBuilder();
-    List<Crash> overlapping = crashes.stream().filter(crash -> crash != Crash.BATCH).toList();
+    List<Crash> overlapping = crashes.stream().filter(Crash::measuresWaits).toList();
     try (Backlog backlog = new Backlog(environment.nameServer())) {
       for (DatabaseProduct product : products) {
         if (!overlapping.isEmpty()) {
@@ -53,6 +54,9 @@ record CrashSeries(
         }
         if (crashes.contains(Crash.BATCH)) {
           text.append(throughput(product, backlog)).append("\n\n");
+        }
+        if (crashes.contains(Crash.BATCH_PAUSED)) {
+          text.append(throughputOfSuccessor(product, backlog)).append("\n\n");
         }
       }
     }
@@ -133,6 +137,42 @@ record CrashSeries(
               + ", a batch handler's throughput 10 to 15 s after a kill ÷ normal";
       goals.atLeast(MIN_RATIO_AFTER_RECOVERY, ratio, figure);
       return format("%s (%,.0f a second): %.2f.%s", figure, normal, ratio, warning);
+    }
+  }
+
+  /** Compares new workers with and without a predecessor that was killed during a pause. */
+  private String throughputOfSuccessor(DatabaseProduct product, Backlog backlog) throws Exception {
+    Topic topic = new Topic(environment, backlog, Traffic.CLEAN, workload.queues, workload.groups);
+    List<Double> ratios = new ArrayList<>();
+    for (int round = 1; round <= workload.rounds; round++) {
+      double afterKill = earlyRate(product, topic, true);
+      double normal = earlyRate(product, topic, false);
+      environment.report(
+          "round %d: %,.0f/s after the kill, else %,.0f/s", round, afterKill, normal);
+      ratios.add(afterKill / normal);
+    }
+    String figure =
+        Deployment.displayName(product)
+            + ", a batch handler's throughput in its 10th to 22nd second, after a paused worker was"
+            + " killed ÷ normal";
+    goals.atLeast(MIN_RATIO_AFTER_RECOVERY, Table.median(ratios), figure);
+    return figure + ": " + Table.spread("%.2f", ratios) + ".";
+  }
+
+  private double earlyRate(DatabaseProduct product, Topic topic, boolean followsKill)
+      throws Exception {
+    try (var group =
+        new ConsumerGroup(
+            environment, Crash.BATCH_PAUSED.contender, Load.CLEAN, topic, product, settings)) {
+      if (followsKill) {
+        group.killPausedWorker();
+      }
+      DrainMeter meter = new DrainMeter(group);
+      meter.begin(RECOVERY.plus(SUCCESSOR_ROUND));
+      TimeUnit.NANOSECONDS.sleep(RECOVERY.minus(DrainMeter.RAMP_UP).toNanos());
+      double rate = meter.measure(SUCCESSOR_ROUND).perSecond();
+      group.verify();
+      return rate;
     }
   }
 }

@@ -22,7 +22,7 @@ final class SendLoop {
 
   private SendLoop() {}
 
-  /** Takes the endpoints, the topic and a file of JSON lines. */
+  /** Takes the endpoints, the topic and a CSV file with a header. */
   public static void main(String[] arguments) throws IOException, ClientException {
     ClientServiceProvider client = ClientServiceProvider.loadService();
     try (Producer producer =
@@ -37,6 +37,7 @@ final class SendLoop {
                 .build();
         BufferedReader lines = Files.newBufferedReader(Path.of(arguments[2]))) {
       long number = 0;
+      lines.readLine();
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
         String order = ORDER.matcher(line).results().findFirst().orElseThrow().group();
         producer.send(

@@ -11,7 +11,7 @@ final class Workload {
   @Option(
       names = "--warm-up",
       defaultValue = "6000",
-      description = "Messages that warm up each consumer of --isolation.")
+      description = "Messages that warm up each consumer of --isolation and --live.")
   int warmUp;
 
   @Option(

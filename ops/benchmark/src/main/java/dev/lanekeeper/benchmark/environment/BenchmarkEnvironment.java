@@ -68,6 +68,11 @@ public final class BenchmarkEnvironment implements AutoCloseable {
     return broker.cpuSeconds();
   }
 
+  /** Returns the part of {@link #brokerCpuSeconds} that its JIT compilers have used. */
+  public double brokerCompilerCpuSeconds() throws IOException {
+    return broker.compilerCpuSeconds();
+  }
+
   public CompilerPriority compilerPriority() {
     return compilerPriority;
   }

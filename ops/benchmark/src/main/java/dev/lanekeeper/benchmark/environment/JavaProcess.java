@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -57,6 +58,7 @@ public record JavaProcess(Process process, Path log) implements AutoCloseable {
       Map<String, String> variables)
       throws IOException {
     List<String> command = new ArrayList<>(List.of(JDK_BIN.resolve("java").toString()));
+    command.add("-XX:-UseDynamicNumberOfCompilerThreads"); // Their times would end with them.
     command.addAll(priority.options());
     command.addAll(arguments);
     ProcessBuilder builder =
@@ -106,11 +108,20 @@ public record JavaProcess(Process process, Path log) implements AutoCloseable {
     }
   }
 
-  /** Waits for the end of the process, and throws if it has failed. */
-  public void awaitSuccess() throws InterruptedException {
-    if (process.waitFor() != 0) {
+  /**
+   * Waits for the end of the process, and throws if it has failed.
+   *
+   * @return its processor time in seconds, shortly before the end; 0 if it had already ended
+   */
+  public double awaitSuccess() throws InterruptedException {
+    Duration cpu = Duration.ZERO;
+    while (!process.waitFor(200, TimeUnit.MILLISECONDS)) {
+      cpu = process.info().totalCpuDuration().orElse(cpu);
+    }
+    if (process.exitValue() != 0) {
       throw new IllegalStateException("a process failed: " + logTail());
     }
+    return cpu.toNanos() / 1e9;
   }
 
   public String logTail() {
@@ -135,6 +146,11 @@ public record JavaProcess(Process process, Path log) implements AutoCloseable {
 
   public double cpuSeconds() {
     return process.info().totalCpuDuration().orElseThrow().toNanos() / 1e9;
+  }
+
+  /** Returns the processor time of the JIT compilers' threads. */
+  public double compilerCpuSeconds() throws IOException {
+    return MachineUsage.compilerCpuSeconds(process.toHandle());
   }
 
   /** Runs a full garbage collection and returns the remaining heap usage in MiB. */

@@ -59,6 +59,10 @@ final class LocalBroker implements AutoCloseable {
     return process.cpuSeconds();
   }
 
+  double compilerCpuSeconds() throws IOException {
+    return process.compilerCpuSeconds();
+  }
+
   String endpoints() {
     return endpoints;
   }

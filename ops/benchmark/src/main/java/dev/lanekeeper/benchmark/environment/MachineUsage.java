@@ -83,12 +83,31 @@ record MachineUsage(
     return seconds;
   }
 
+  /** Returns the CPU time of the threads of a JVM that compile. */
+  static double compilerCpuSeconds(ProcessHandle jvm) throws IOException {
+    double seconds = 0;
+    try (Stream<Path> threads = Files.list(PROC.resolve(jvm.pid() + "/task"))) {
+      for (Path thread : threads.toList()) {
+        try {
+          String stat = Files.readString(thread.resolve("stat"));
+          seconds += stat.contains(" CompilerThre") ? seconds(fields(stat), 11, 12) : 0;
+        } catch (IOException ended) {
+          // Another thread has ended. The compilers' threads stay.
+        }
+      }
+    }
+    return seconds;
+  }
+
   /**
    * Parses /proc/PID/stat, and returns the CPU seconds of the process and of its exited children.
    */
   static double parse(String stat) {
-    String afterName = stat.substring(stat.lastIndexOf(')') + 1);
-    return seconds(afterName.trim().split("\\s+"), 11, 12, 13, 14);
+    return seconds(fields(stat), 11, 12, 13, 14);
+  }
+
+  private static String[] fields(String stat) {
+    return stat.substring(stat.lastIndexOf(')') + 1).trim().split("\\s+");
   }
 
   private static double seconds(String[] fields, int... indexes) {

@@ -30,7 +30,8 @@ final class PostgresServer implements DatabaseServer {
     EmbeddedPostgres.Builder builder =
         EmbeddedPostgres.builder()
             .setDataDirectory(data)
-            .setServerConfig("max_connections", "1000");
+            .setServerConfig("max_connections", "1000")
+            .setServerConfig("track_commit_timestamp", "on");
     DURABILITY_SETTINGS.forEach(setting -> builder.setServerConfig(setting, "on"));
     EmbeddedPostgres started = builder.start();
     long pid = Long.parseLong(Files.readAllLines(data.resolve("postmaster.pid")).get(0));

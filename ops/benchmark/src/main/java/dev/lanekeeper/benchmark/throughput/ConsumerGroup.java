@@ -234,6 +234,15 @@ public final class ConsumerGroup implements AutoCloseable {
     processes.remove(process);
   }
 
+  /** Starts a worker, kills it during a pause, and ends the pause. */
+  public void killPausedWorker() throws Exception {
+    JavaProcess worker = start(List.of(), 0);
+    await(() -> !operations.status(name).unpausedWorkers().isEmpty(), Duration.ofMillis(200));
+    setPaused(true);
+    kill(worker);
+    setPaused(false);
+  }
+
   /** Returns the number of messages before the offsets that the broker has stored. */
   long acknowledged() throws IOException {
     return topic.size() - environment.lag(name, topic.name());
@@ -248,6 +257,18 @@ public final class ConsumerGroup implements AutoCloseable {
     // A query sees the rows of its start, however long it takes.
     double seconds = System.nanoTime() / 1e9;
     return new Drain(messages.call(), seconds, consumerCpu, brokerCpu, databaseCpu, roundTrips);
+  }
+
+  /**
+   * Returns the totals without the JIT compilers, whose work ends in a process that runs all day.
+   */
+  Drain warmTotals(long messages) throws Exception {
+    double compilers = 0;
+    for (JavaProcess process : processes) {
+      compilers += process.compilerCpuSeconds();
+    }
+    return totals(() -> messages)
+        .minus(new Drain(0, 0, compilers, environment.brokerCompilerCpuSeconds(), 0, 0));
   }
 
   /** Polls a condition, and throws if a process ends, or stalls. */

@@ -1,7 +1,7 @@
 package dev.lanekeeper.benchmark.throughput;
 
 /**
- * The cost of draining backlogs. Immutable.
+ * The cost of consuming messages. Immutable.
  *
  * @param consumerCpu the consumer's processor time in seconds, as for broker and database
  * @param roundTrips the round trips to the database; 0 if they were not counted
@@ -16,6 +16,11 @@ public record Drain(
 
   public double perSecond() {
     return messages / seconds;
+  }
+
+  /** Returns the processor time of consumer, broker and database, in seconds. */
+  public double cpu() {
+    return consumerCpu + brokerCpu + databaseCpu;
   }
 
   public Drain plus(Drain other) {

@@ -12,7 +12,7 @@ public final class DrainMeter {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
   /** The time in which a resumed consumer takes all its queues and opens its connections. */
-  private static final Duration RAMP_UP = Duration.ofSeconds(2);
+  public static final Duration RAMP_UP = Duration.ofSeconds(2);
 
   /** The pool opens about 30 connections a second, and {@link Load#SLOW} needs 200. */
   private static final Duration SLOW_RAMP_UP = Duration.ofSeconds(15);

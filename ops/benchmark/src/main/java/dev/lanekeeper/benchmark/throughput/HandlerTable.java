@@ -1,6 +1,8 @@
 package dev.lanekeeper.benchmark.throughput;
 
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
@@ -50,6 +52,20 @@ public final class HandlerTable implements AutoCloseable {
     return database
         .select("select message_group, number from done where number >= ?", number)
         .map((row, context) -> new Topic.Entry(row.getString(1), row.getInt(2)))
+        .list();
+  }
+
+  /** Returns the later rows with the times of their commits. Works only on PostgreSQL. */
+  List<Map.Entry<Topic.Entry, Instant>> commitsAfter(long id) {
+    return database
+        .select(
+            "select message_group, number, pg_xact_commit_timestamp(xmin) from done where id > ?",
+            id)
+        .map(
+            (row, context) ->
+                Map.entry(
+                    new Topic.Entry(row.getString(1), row.getInt(2)),
+                    row.getTimestamp(3).toInstant()))
         .list();
   }
 

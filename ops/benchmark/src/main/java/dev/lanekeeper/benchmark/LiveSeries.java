@@ -1,0 +1,145 @@
+package dev.lanekeeper.benchmark;
+
+import static dev.lanekeeper.benchmark.Table.format;
+import static dev.lanekeeper.benchmark.Table.median;
+import static dev.lanekeeper.benchmark.Table.spread;
+
+import dev.lanekeeper.benchmark.environment.BenchmarkEnvironment;
+import dev.lanekeeper.benchmark.throughput.Backlog;
+import dev.lanekeeper.benchmark.throughput.ConsumerGroup;
+import dev.lanekeeper.benchmark.throughput.Contender;
+import dev.lanekeeper.benchmark.throughput.Drain;
+import dev.lanekeeper.benchmark.throughput.LiveMeter;
+import dev.lanekeeper.benchmark.throughput.Load;
+import dev.lanekeeper.benchmark.throughput.Topic;
+import dev.lanekeeper.benchmark.throughput.Traffic;
+import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.IntStream;
+
+/**
+ * Compares the cost and latency of consumers that keep up with steady traffic, on PostgreSQL. Each
+ * has its own topic, and they take turns, so that changes in the machine's speed affect them
+ * equally.
+ *
+ * @param baseline the worker.jar of another build, which each worker is paired with
+ */
+record LiveSeries(
+    BenchmarkEnvironment environment,
+    Workload workload,
+    ConsumerGroup.Settings settings,
+    Optional<Path> baseline,
+    Goals goals) {
+  private static final int QUEUES = 8;
+  private static final double MAX_COST_RATIO = 1;
+  private static final double MAX_P99_MILLIS = 50;
+
+  private record Row(String label, boolean hasGoal, LiveMeter meter, List<LiveMeter.Round> rounds) {
+    List<Double> micros(ToDoubleFunction<Drain> cpuSeconds) {
+      return rounds.stream()
+          .map(round -> cpuSeconds.applyAsDouble(round.cost()) * 1e6 / round.cost().messages())
+          .toList();
+    }
+
+    List<Double> latency(int percent) {
+      return rounds.stream()
+          .map(round -> Table.percentile(percent, round.latencyMillis()))
+          .toList();
+    }
+  }
+
+  /** Returns a Markdown table, in which the contenders are compared with the FIFO listener. */
+  String run(List<Contender> contenders, int perSecond) throws Exception {
+    List<ConsumerGroup> groups = new ArrayList<>();
+    List<Row> rows = new ArrayList<>();
+    try (Backlog backlog = new Backlog(environment.nameServer())) {
+      rows.add(start(Contender.FIFO, false, backlog, groups));
+      for (Contender contender : contenders) {
+        rows.add(start(contender, false, backlog, groups));
+        if (baseline.isPresent() && contender.isWorker()) {
+          rows.add(start(contender, true, backlog, groups));
+        }
+      }
+      for (Row row : rows) {
+        // At the steady rate alone, the JIT compilers would keep the processors busy for minutes.
+        row.meter.drain(workload.warmUp);
+        row.meter.round(perSecond, Duration.ofSeconds(workload.warmUpSeconds));
+      }
+      List<Row> turns = new ArrayList<>(rows);
+      for (int round = 1; round <= workload.rounds; round++) {
+        for (Row row : turns) {
+          row.rounds.add(row.meter.round(perSecond, Duration.ofSeconds(workload.steadySeconds)));
+          environment.report(
+              "round %d, %s: %.0f µs", round, row.label, row.micros(Drain::cpu).get(round - 1));
+        }
+        Collections.reverse(turns); // A fixed order would bias the results.
+      }
+      groups.forEach(ConsumerGroup::verify);
+    } finally {
+      for (ConsumerGroup group : groups) {
+        group.close();
+      }
+    }
+    return format(
+        "%s%n%d messages a second to %d queues; a backlog of %,d and %d s as warm-up, then %d rounds of %d s; %s.",
+        table(rows),
+        perSecond,
+        QUEUES,
+        workload.warmUp,
+        workload.warmUpSeconds,
+        workload.rounds,
+        workload.steadySeconds,
+        environment.conditions().text());
+  }
+
+  private Row start(
+      Contender contender, boolean isBaseline, Backlog backlog, List<ConsumerGroup> groups)
+      throws Exception {
+    ConsumerGroup group =
+        new ConsumerGroup(
+            environment,
+            contender,
+            Load.CLEAN,
+            new Topic(environment, backlog, Traffic.CLEAN, QUEUES, workload.groups),
+            DatabaseProduct.POSTGRESQL,
+            isBaseline ? settings.withWorkerJar(baseline.orElseThrow()) : settings);
+    groups.add(group);
+    return new Row(
+        contender.label() + (isBaseline ? " (baseline)" : ""),
+        contender.isWorker() && !isBaseline,
+        new LiveMeter(group),
+        new ArrayList<>());
+  }
+
+  private Table table(List<Row> rows) {
+    Table table =
+        new Table(
+            "PostgreSQL | processor time ÷ FIFO listener | µs in consumer | in broker"
+                + " | in database | p50, ms | p99, ms");
+    List<Double> listener = rows.get(0).micros(Drain::cpu);
+    for (Row row : rows) {
+      List<Double> own = row.micros(Drain::cpu);
+      List<Double> ratios =
+          IntStream.range(0, own.size()).mapToObj(i -> own.get(i) / listener.get(i)).toList();
+      table.row(
+          row.label,
+          spread("%.2f", ratios),
+          spread("%.0f", row.micros(Drain::consumerCpu)),
+          spread("%.0f", row.micros(Drain::brokerCpu)),
+          spread("%.0f", row.micros(Drain::databaseCpu)),
+          format("%.0f", median(row.latency(50))),
+          spread("%.0f", row.latency(99)));
+      if (row.hasGoal) {
+        goals.atMost(MAX_COST_RATIO, median(ratios), row.label + ", processor time ÷ listener");
+        goals.atMost(MAX_P99_MILLIS, median(row.latency(99)), row.label + ", p99 in ms");
+      }
+    }
+    return table;
+  }
+}

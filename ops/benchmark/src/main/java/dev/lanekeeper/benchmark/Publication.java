@@ -1,0 +1,49 @@
+package dev.lanekeeper.benchmark;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+
+/** The tables of the benchmark's page, each with the options that measure it. */
+enum Publication {
+  LIVE("--live --warm-up 20000 --warm-up-seconds 40 --steady-seconds 12"),
+  LEDGER("--ledger 30000 --databases postgresql,h2"),
+  BACKLOG(
+      "--databases postgresql --contenders single,shared,push,push_shared,pull_single,pull_shared"
+          + " --steady-seconds 8"),
+  ISOLATION(
+      "--isolation --databases postgresql --workers 1 --variants b,e,p"
+          + " --scenarios healthy,slow,hot,poison --steady-seconds 10"),
+  CRASH("--crash listener_killed,simple_killed,push_killed,pull_killed --databases postgresql");
+
+  private static final String END = "<!-- end -->";
+
+  private final String options;
+
+  Publication(String options) {
+    this.options = options;
+  }
+
+  List<String> options() {
+    return List.of(options.split(" ", -1));
+  }
+
+  /** Replaces this table on the page, between its two marks. */
+  void write(Path page, String result, String version) throws IOException {
+    String text = Files.readString(page);
+    String mark = "<!-- " + name().toLowerCase(Locale.ROOT) + " -->";
+    int start = text.indexOf(mark);
+    int end = text.indexOf(END, start);
+    if (start < 0 || end < 0) {
+      throw new IllegalStateException(page + " needs the lines " + mark + " and " + END);
+    }
+    Files.writeString(
+        page,
+        text.substring(0, start)
+            + "%s\n\n%s\n\nMeasured with version %s:\n\n    ops/benchmark/run %s\n\n"
+                .formatted(mark, result.strip(), version, options)
+            + text.substring(end));
+  }
+}

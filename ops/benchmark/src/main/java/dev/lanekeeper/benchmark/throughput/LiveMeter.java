@@ -1,0 +1,61 @@
+package dev.lanekeeper.benchmark.throughput;
+
+import static java.util.Objects.requireNonNull;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Sends to one consumer group at a steady rate, and measures what it costs to keep up. Needs
+ * PostgreSQL, which knows the time of each commit. Not thread-safe.
+ */
+public final class LiveMeter {
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
+
+  /** The cost of a round, and the time of each message from its send to its commit. */
+  public record Round(Drain cost, List<Double> latencyMillis) {}
+
+  private final ConsumerGroup group;
+
+  /** Starts the consumer, and waits until it has applied a first message. */
+  public LiveMeter(ConsumerGroup group) throws Exception {
+    this.group = group;
+    group.start();
+    group.topic().sendOne();
+    group.await(() -> group.table().highestId() > 0, POLL_INTERVAL);
+  }
+
+  /** Sends a backlog of at least this size, and waits until it is applied. */
+  public void drain(int messages) throws Exception {
+    group.topic().growTo(group.topic().size() + messages);
+    group.await(
+        () -> group.table().countAfter(0) >= group.topic().size(), POLL_INTERVAL.multipliedBy(10));
+  }
+
+  /** Sends single messages, and waits until all are applied. */
+  public Round round(int perSecond, Duration length) throws Exception {
+    long lastId = group.table().highestId();
+    long messages = perSecond * length.toSeconds();
+    Map<Topic.Entry, Instant> sentAt = new HashMap<>();
+    Drain before = group.warmTotals(0);
+    long start = System.nanoTime();
+    for (long i = 0; i < messages; i++) {
+      TimeUnit.NANOSECONDS.sleep(start + i * length.toNanos() / messages - System.nanoTime());
+      Instant now = Instant.now();
+      sentAt.put(group.topic().sendOne(), now);
+    }
+    group.await(() -> group.table().highestId() >= lastId + messages, POLL_INTERVAL);
+    Drain cost = group.warmTotals(messages).minus(before);
+    group.await(() -> group.table().countAfter(lastId) >= messages, POLL_INTERVAL);
+    return new Round(
+        cost,
+        group.table().commitsAfter(lastId).stream()
+            .map(row -> Duration.between(requireNonNull(sentAt.get(row.getKey())), row.getValue()))
+            .map(latency -> latency.toNanos() / 1e6)
+            .toList());
+  }
+}
