@@ -1,6 +1,7 @@
 package dev.lanekeeper.e2e.packaging;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
@@ -9,6 +10,7 @@ import dev.lanekeeper.engine.internal.telemetry.LogEvent;
 import dev.lanekeeper.testing.BrokerExtension;
 import dev.lanekeeper.testing.Checkout;
 import dev.lanekeeper.testing.Jars;
+import dev.lanekeeper.testing.JavaProcess;
 import dev.lanekeeper.testing.LedgerDatabase;
 import dev.lanekeeper.testing.ProgramResult;
 import dev.lanekeeper.testing.Programs;
@@ -22,6 +24,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -99,6 +103,25 @@ class OneFileHandlerIT {
             "--handler=Shop",
             "--dedup-key=key"));
     assertThat(totals()).containsExactly("0.10");
+  }
+
+  /** The client's pools add a thread for each call, until they have one for each core. */
+  @Test
+  void threadsDoNotGrowWithTheCoresOfTheHost() throws Exception {
+    assumeThat(Path.of("/proc/self/task")).exists();
+    IntStream.range(0, 200).forEach(i -> sender.sendPlain("c-7", "p-" + i, "{\"amount\": 1}"));
+    try (JavaProcess worker =
+        programs
+            .with(Map.of("JDK_JAVA_OPTIONS", "-XX:ActiveProcessorCount=192"))
+            .workerProcess(
+                database, "--handler=" + SAMPLE, "--dedup-key=key", "--receive-batch=1")) {
+      worker.awaitEvent(TIMEOUT, LogEvent.RECEIVING);
+      await().atMost(TIMEOUT).until(() -> totals().equals(List.of("200.00")));
+
+      try (Stream<Path> threads = Files.list(Path.of("/proc/" + worker.pid() + "/task"))) {
+        assertThat(threads.count()).isLessThan(192);
+      }
+    }
   }
 
   private List<String> totals() {
