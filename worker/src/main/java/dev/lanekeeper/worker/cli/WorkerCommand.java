@@ -32,7 +32,8 @@ import picocli.CommandLine.Command;
     name = "worker.jar",
     description = "Process the messages of each message group once and in order.",
     footer = {
-      "  java -jar worker.jar run --handler Shop.java --topic shop --group shop",
+      "  java -jar worker.jar run --handler Shop.java --topic shop --group shop \\",
+      "      --dedup-key key",
       "  java -jar worker.jar run --help"
     })
 @CommandGroups({
