@@ -42,8 +42,9 @@ enum Publication {
     Files.writeString(
         page,
         text.substring(0, start)
-            + "%s\n\n%s\n\nMeasured with version %s:\n\n    ops/benchmark/run %s\n\n"
-                .formatted(mark, result.strip(), version, options)
+            + Table.format(
+                "%s\n\n%s\n\nMeasured with version %s:\n\n    ops/benchmark/run %s\n\n",
+                mark, result.strip(), version, options)
             + text.substring(end));
   }
 }
