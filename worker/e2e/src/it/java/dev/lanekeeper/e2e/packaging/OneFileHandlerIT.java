@@ -9,6 +9,7 @@ import dev.lanekeeper.engine.internal.store.inbox.Fate;
 import dev.lanekeeper.engine.internal.telemetry.LogEvent;
 import dev.lanekeeper.testing.BrokerExtension;
 import dev.lanekeeper.testing.Checkout;
+import dev.lanekeeper.testing.DoctorReport;
 import dev.lanekeeper.testing.Jars;
 import dev.lanekeeper.testing.JavaProcess;
 import dev.lanekeeper.testing.LedgerDatabase;
@@ -38,6 +39,7 @@ class OneFileHandlerIT {
   private static final Path SAMPLE = Checkout.ROOT.resolve("worker/samples/one-file/Shop.java");
 
   private final Path folder;
+  private final String endpoints;
   private final Programs programs;
   private final LedgerDatabase database;
   @AutoClose private final Sender sender;
@@ -47,6 +49,7 @@ class OneFileHandlerIT {
     broker.createTopic(name, 2);
     broker.createGroup(name, true);
     this.folder = folder;
+    this.endpoints = broker.endpoints();
     this.programs = new Programs(folder, broker, name, name);
     this.database = new LedgerDatabase(DatabaseProduct.POSTGRESQL, folder);
     this.sender = new Sender(broker.endpoints(), name);
@@ -76,6 +79,16 @@ class OneFileHandlerIT {
             folder.resolve("Shop.java"), Files.readString(SAMPLE).replace("/amount", "/sum"));
     programs.groups(database, "redrive", "c-7", "--handler=" + corrected, "--reason=renamed");
     assertThat(totals()).containsExactly("5.30");
+  }
+
+  @Test
+  void doctorCompilesTheFile() throws Exception {
+    doctor(SAMPLE).assertFinding("ok", "handlers", "Shop.java");
+
+    Path broken = Files.writeString(folder.resolve("Shop.java"), "class Shop {\n Strin name;\n}");
+    DoctorReport report = doctor(broken);
+    report.assertFinding("error", "handlers", "Shop.java:2");
+    assertThat(report.exitCode()).isEqualTo(78);
   }
 
   @Test
@@ -114,7 +127,11 @@ class OneFileHandlerIT {
         programs
             .with(Map.of("JDK_JAVA_OPTIONS", "-XX:ActiveProcessorCount=192"))
             .workerProcess(
-                database, "--handler=" + SAMPLE, "--dedup-key=key", "--receive-batch=1")) {
+                database,
+                "--handler=" + SAMPLE,
+                "--dedup-key=key",
+                "--receive-batch=1",
+                JavaProcess.JSON_LOG)) {
       worker.awaitEvent(TIMEOUT, LogEvent.RECEIVING);
       await().atMost(TIMEOUT).until(() -> totals().equals(List.of("200.00")));
 
@@ -122,6 +139,17 @@ class OneFileHandlerIT {
         assertThat(threads.count()).isLessThan(192);
       }
     }
+  }
+
+  private DoctorReport doctor(Path handler) {
+    ProgramResult result =
+        programs.operate(
+            database,
+            "doctor",
+            "--output=json",
+            "--endpoints=" + endpoints,
+            "--handler=" + handler);
+    return new DoctorReport(result.exitCode(), result.stdout());
   }
 
   private List<String> totals() {
