@@ -57,6 +57,17 @@ class ManualTest {
   }
 
   @Test
+  void figuresOfTheReadmeAreThoseOfTheBenchmark() throws IOException {
+    String measured = read("ops/benchmark/README.md");
+    for (Path page : List.of(README, CHINESE)) {
+      assertThat(matches("\\| (\\d[\\d.,]*) ", Files.readString(page)))
+          .as("%s", page)
+          .isNotEmpty()
+          .isSubsetOf(matches("\\| (\\d[\\d.,]*) ", measured));
+    }
+  }
+
+  @Test
   void readmeShowsTheWholeSampleHandler() throws IOException {
     assertThat(new ManualPage("README.md").examples("java"))
         .containsExactly(read("worker/samples/one-file/Shop.java"));
