@@ -51,7 +51,7 @@ class PoolerIT {
     broker.createTopic(NAME, 2);
     broker.createTopic("pooler-out", 1);
     broker.createGroup(NAME, true);
-    LedgerDatabase direct = new LedgerDatabase(DatabaseProduct.POSTGRESQL, folder);
+    LedgerDatabase direct = LedgerDatabase.empty(DatabaseProduct.POSTGRESQL, folder);
     createApplicationTables(Jdbi.create(direct.url()));
     List<String> ids = IntStream.rangeClosed(1, MESSAGES).mapToObj(Integer::toString).toList();
     try (Sender sender = new Sender(broker.endpoints(), NAME)) {

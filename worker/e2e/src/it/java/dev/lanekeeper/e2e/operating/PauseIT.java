@@ -66,7 +66,7 @@ class PauseIT {
         assertThat(simpleHealth.readiness()).containsExactly(true);
         assertThat(pushHealth.readiness()).containsExactly(true);
 
-        try (RunningProgram late = programs.worker(database);
+        try (RunningProgram late = programs.workerProcess(database);
             HealthWatch lateHealth = HealthWatch.of(late)) {
           await().atMost(TIMEOUT).until(() -> lateHealth.metric("lanekeeper_paused") == 1);
           assertThat(database.applied()).isEqualTo(applied);
