@@ -39,8 +39,14 @@ public interface HandlerProvider {
   int apiVersion();
 
   /**
-   * Creates the handler, once for each process, before any message is received. Read settings and
-   * open clients here. If you throw an exception, the worker does not start.
+   * Reads the handler's settings. Called once before {@link #create}. If you throw an exception,
+   * the worker does not start.
+   */
+  default void configure(HandlerSettings settings) {}
+
+  /**
+   * Creates the handler, once for each process, before any message is received. Open clients here.
+   * If you throw an exception, the worker does not start.
    *
    * @throws Exception if the handler cannot work, such as when a setting is missing
    */

@@ -1,7 +1,17 @@
 package dev.lanekeeper.api;
 
 import dev.lanekeeper.api.internal.JsonTrees;
+import dev.lanekeeper.api.internal.UnexpectedBodyException;
 import java.math.BigDecimal;
+import java.time.LocalDateTime;
+import java.time.OffsetDateTime;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
+import java.time.format.DateTimeParseException;
+import java.time.format.ResolverStyle;
+import java.time.temporal.TemporalAccessor;
+import java.util.Locale;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import tools.jackson.core.JacksonException;
@@ -18,7 +28,7 @@ import tools.jackson.databind.JsonNode;
  * }</pre>
  *
  * <p>A value that is missing, null or of another type causes a {@link RejectedMessageException}
- * that names the pointer. Check optional values with {@link #has}.
+ * that names the pointer. Check optional values with {@link #has} or {@link #isEmpty}.
  */
 public final class JsonBody {
   private static final JsonTrees JSON =
@@ -30,6 +40,15 @@ public final class JsonBody {
 
   private static final Pattern DECIMAL = Pattern.compile("-?\\d{1,500}(\\.\\d{1,500})?");
 
+  /** Reads ISO 8601 with an optional offset, such as Z, +08:00, +0800 or +08. */
+  private static final DateTimeFormatter TIMESTAMP =
+      new DateTimeFormatterBuilder()
+          .parseCaseInsensitive()
+          .append(DateTimeFormatter.ISO_LOCAL_DATE_TIME)
+          .appendPattern("[XXX][X]")
+          .toFormatter(Locale.ROOT)
+          .withResolverStyle(ResolverStyle.STRICT);
+
   private final JsonNode root;
 
   JsonBody(byte[] body) {
@@ -37,7 +56,7 @@ public final class JsonBody {
       root = JSON.read(body);
     } catch (JacksonException | NumberFormatException malformed) {
       // The parser's message quotes the body, which does not belong in logs.
-      throw new RejectedMessageException(
+      throw new UnexpectedBodyException(
           "the body is not valid JSON, or has a name twice in one object");
     }
   }
@@ -46,6 +65,14 @@ public final class JsonBody {
   public boolean has(String pointer) {
     JsonNode value = root.at(pointer);
     return !value.isMissingNode() && !value.isNull();
+  }
+
+  /**
+   * Returns whether a value is missing, null or a blank string, as an empty cell of a CSV file is.
+   */
+  public boolean isEmpty(String pointer) {
+    JsonNode value = root.at(pointer);
+    return !has(pointer) || (value.isString() && value.stringValue().isBlank());
   }
 
   /** Returns a string. */
@@ -73,9 +100,40 @@ public final class JsonBody {
     }
   }
 
-  /** Returns a boolean. */
+  /**
+   * Returns a boolean. It may be written as in exports: "true", "t" or 1, and "false", "f" or 0, in
+   * any case.
+   */
   public boolean bool(String pointer) {
-    return require(pointer, "true or false", JsonNode::isBoolean).booleanValue();
+    return switch (root.at(pointer).asString("").toLowerCase(Locale.ROOT)) {
+      case "true", "t", "1" -> true;
+      case "false", "f", "0" -> false;
+      default -> throw unexpected(pointer, "true or false");
+    };
+  }
+
+  /**
+   * Returns a timestamp that has an offset, such as "2026-03-08T09:30:00Z" or "2026-03-08
+   * 17:30:00+08".
+   */
+  public OffsetDateTime timestamp(String pointer) {
+    if (parseTimestamp(pointer) instanceof OffsetDateTime time) {
+      return time;
+    }
+    throw rejected(pointer, "has no offset; read it with timestamp(pointer, zone)");
+  }
+
+  /**
+   * Returns a timestamp that may lack an offset, such as "2026-03-08 17:30:00".
+   *
+   * @param zone the zone of a value without an offset. Around a change of the clocks, the rules of
+   *     {@link LocalDateTime#atZone} apply
+   */
+  public OffsetDateTime timestamp(String pointer, ZoneId zone) {
+    TemporalAccessor parsed = parseTimestamp(pointer);
+    return parsed instanceof OffsetDateTime time
+        ? time
+        : LocalDateTime.from(parsed).atZone(zone).toOffsetDateTime();
   }
 
   /** Returns the number of elements of an array. */
@@ -83,10 +141,21 @@ public final class JsonBody {
     return require(pointer, "an array", JsonNode::isArray).size();
   }
 
+  private TemporalAccessor parseTimestamp(String pointer) {
+    try {
+      return TIMESTAMP.parseBest(
+          root.at(pointer).asString("").replace(' ', 'T'),
+          OffsetDateTime::from,
+          LocalDateTime::from);
+    } catch (DateTimeParseException malformed) {
+      throw unexpected(pointer, "a timestamp with date and time");
+    }
+  }
+
   private JsonNode require(String pointer, String expected, Predicate<JsonNode> isExpected) {
     JsonNode value = root.at(pointer);
     if (!isExpected.test(value)) {
-      throw rejected(pointer, has(pointer) ? "is not " + expected : "is missing or null");
+      throw unexpected(pointer, expected);
     }
     return value;
   }
@@ -95,7 +164,16 @@ public final class JsonBody {
     return value.isNumber() || (value.isString() && DECIMAL.matcher(value.stringValue()).matches());
   }
 
+  private RejectedMessageException unexpected(String pointer, String expected) {
+    if (!has(pointer)) {
+      return rejected(pointer, "is missing or null");
+    }
+    return rejected(
+        pointer,
+        "is not " + expected + (isEmpty(pointer) ? ", but empty; test it with isEmpty" : ""));
+  }
+
   private static RejectedMessageException rejected(String pointer, String problem) {
-    return new RejectedMessageException("the body's value at \"" + pointer + "\" " + problem);
+    return new UnexpectedBodyException("the body's value at \"" + pointer + "\" " + problem);
   }
 }

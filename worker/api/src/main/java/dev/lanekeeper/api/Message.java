@@ -1,5 +1,10 @@
 package dev.lanekeeper.api;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.lanekeeper.api.internal.UnexpectedBodyException;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
 import java.time.OffsetDateTime;
 import java.util.Map;
 import java.util.Optional;
@@ -125,6 +130,19 @@ public record Message(
   /** Returns a property by its exact name, such as {@code tracestate}. */
   public Optional<String> property(String name) {
     return Optional.ofNullable(properties.get(name));
+  }
+
+  /**
+   * Returns the body as text.
+   *
+   * @throws RejectedMessageException if the body is not UTF-8
+   */
+  public String text() {
+    try {
+      return UTF_8.newDecoder().decode(ByteBuffer.wrap(body)).toString();
+    } catch (CharacterCodingException otherEncoding) {
+      throw new UnexpectedBodyException("the body is not text in UTF-8");
+    }
   }
 
   /**

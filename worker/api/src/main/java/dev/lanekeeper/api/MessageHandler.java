@@ -104,8 +104,9 @@ public interface MessageHandler {
 
   /**
    * Returns SQL statements that a consumer runs at each start, before it receives. Each commits by
-   * itself, and must be harmless to repeat, as {@code create table if not exists} is. Use a
-   * migration tool once your tables change.
+   * itself, and must be harmless to repeat, as {@code create table if not exists} is. A statement
+   * that has succeeded before is left out if it would have to wait for a lock. Use a migration tool
+   * once your tables change.
    */
   default List<String> setUpStatements() {
     return List.of();

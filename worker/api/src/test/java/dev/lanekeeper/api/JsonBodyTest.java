@@ -3,10 +3,12 @@ package dev.lanekeeper.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.time.ZoneId;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class JsonBodyTest {
@@ -52,6 +54,56 @@ class JsonBodyTest {
         .isInstanceOf(RejectedMessageException.class)
         .hasMessageNotContaining(body)
         .hasNoCause();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "true, true",
+    "TRUE, true",
+    "t, true",
+    "1, true",
+    "false, false",
+    "f, false",
+    "0, false"
+  })
+  void readsTheBooleansOfExports(String cell, boolean value) {
+    assertThat(cell(cell).bool("/cell")).isEqualTo(value);
+  }
+
+  @Test
+  void emptyCellIsToldFromANumber() {
+    assertThat(cell("").isEmpty("/cell")).isTrue();
+    assertThat(cell("").has("/cell")).isTrue();
+    assertThat(cell("0").isEmpty("/cell")).isFalse();
+    assertThat(order.isEmpty("/missing")).isTrue();
+    assertRejected(cell("")::decimal, "/cell", "isEmpty");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "2026-03-08T09:30:00Z",
+        "2026-03-08T15:00+05:30",
+        "2026-03-08 17:30:00.000+08",
+        "2026-03-08T17:30:00+0800"
+      })
+  void readsTimestampsWithAnOffset(String cell) {
+    assertThat(cell(cell).timestamp("/cell")).isEqualTo("2026-03-08T09:30Z");
+    assertThat(cell(cell).timestamp("/cell", ZoneId.of("Europe/Paris")))
+        .isEqualTo("2026-03-08T09:30Z");
+  }
+
+  @Test
+  void zoneAndDateOfATimestampAreNeverGuessed() {
+    JsonBody local = cell("2026-03-08 17:30:00");
+    assertThat(local.timestamp("/cell", ZoneId.of("Asia/Shanghai"))).isEqualTo("2026-03-08T09:30Z");
+    assertRejected(local::timestamp, "/cell", "has no offset");
+    assertRejected(cell("2026-02-30T00:00Z")::timestamp, "/cell", "is not a timestamp");
+    assertRejected(order::timestamp, "/items", "is not a timestamp");
+  }
+
+  private static JsonBody cell(String text) {
+    return parse("{\"cell\": \"" + text + "\"}");
   }
 
   private static void assertRejected(Consumer<String> read, String pointer, String problem) {

@@ -45,4 +45,12 @@ class MessageTest {
         .isInstanceOf(IllegalArgumentException.class);
     assertThat(new EnvironmentException("unwell").delay()).isEmpty();
   }
+
+  @Test
+  void bodyIsReadAsUtf8OrRejected() {
+    MessageBuilder visit = new MessageBuilder("A", new DedupKey("/test", "1"), "visit");
+    assertThat(visit.json("\"上海\"").build().text()).isEqualTo("\"上海\"");
+    assertThatThrownBy(visit.body("text/plain", new byte[] {(byte) 0xff}).build()::text)
+        .isInstanceOf(RejectedMessageException.class);
+  }
 }

@@ -1,0 +1,153 @@
+package dev.lanekeeper.api.internal;
+
+import dev.lanekeeper.api.HandlerSettings;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+
+/**
+ * Finds a handler's settings in the environment and the settings file, and remembers those that
+ * were read. No error quotes a value. Thread-safe.
+ */
+public final class SettingLookup implements HandlerSettings {
+  /** Starts a handler's keys in the settings file. No option of ours may start with this word. */
+  public static final String KEY_PREFIX = "app.";
+
+  public static final String VARIABLE_PREFIX = "LANEKEEPER_APP_";
+
+  private static final String FILE_SUFFIX = "-file";
+
+  private final Map<String, String> file;
+  private final Map<String, String> environment;
+  private final Map<String, String> valuesRead = new ConcurrentHashMap<>();
+
+  public SettingLookup(Map<String, String> file, Map<String, String> environment) {
+    this.file = Map.copyOf(file);
+    this.environment = Map.copyOf(environment);
+  }
+
+  /** Returns settings in which each value is set as a variable. */
+  public static SettingLookup of(Map<String, String> values) {
+    Map<String, String> environment = new HashMap<>();
+    values.forEach((name, value) -> environment.put(variable(name), value));
+    return new SettingLookup(Map.of(), environment);
+  }
+
+  /**
+   * Returns the values that were read so far. The value is empty for a secret, and for a setting
+   * that was only tested with {@link #has}.
+   */
+  public Map<String, String> valuesRead() {
+    return Map.copyOf(valuesRead);
+  }
+
+  @Override
+  public boolean has(String name) {
+    boolean isSet = find(name).or(() -> find(name + FILE_SUFFIX)).isPresent();
+    if (isSet) {
+      valuesRead.putIfAbsent(name, "");
+    }
+    return isSet;
+  }
+
+  @Override
+  public String text(String name) {
+    String value =
+        find(name)
+            .orElseThrow(
+                () ->
+                    invalid(
+                        name, "is missing; add it to the settings file, or set " + variable(name)));
+    valuesRead.put(name, value);
+    return value;
+  }
+
+  @Override
+  public BigDecimal decimal(String name) {
+    return number(name, "a number such as 0.25", BigDecimal::new);
+  }
+
+  @Override
+  public long integer(String name) {
+    return number(name, "a whole number", Long::valueOf);
+  }
+
+  @Override
+  public boolean bool(String name) {
+    return switch (text(name).toLowerCase(Locale.ROOT)) {
+      case "true" -> true;
+      case "false" -> false;
+      default -> throw malformed(name, "true or false");
+    };
+  }
+
+  @Override
+  public String secret(String name) {
+    String remedy =
+        "set " + variable(name) + ", or name its file in " + variable(name + FILE_SUFFIX);
+    if (inFile(name).isPresent()) {
+      throw invalid(name, "is a secret and cannot be in the settings file; " + remedy);
+    }
+    if (inEnvironment(name).isPresent() && inEnvironment(name + FILE_SUFFIX).isPresent()) {
+      throw invalid(name, "is set twice; either " + remedy);
+    }
+    valuesRead.put(name, "");
+    return inEnvironment(name)
+        .or(() -> find(name + FILE_SUFFIX).map(path -> readSecret(name, path)))
+        .orElseThrow(() -> invalid(name, "is missing; " + remedy));
+  }
+
+  private String readSecret(String name, String path) {
+    String expected = "the name of a readable text file that is not empty";
+    try {
+      String secret = Files.readString(Path.of(path)).stripTrailing();
+      if (secret.isEmpty()) {
+        throw malformed(name + FILE_SUFFIX, expected);
+      }
+      return secret;
+    } catch (IOException | InvalidPathException unreadable) {
+      throw malformed(name + FILE_SUFFIX, expected);
+    }
+  }
+
+  private <T> T number(String name, String expected, Function<String, T> parser) {
+    try {
+      return parser.apply(text(name));
+    } catch (NumberFormatException notANumber) {
+      throw malformed(name, expected);
+    }
+  }
+
+  private Optional<String> find(String name) {
+    return inEnvironment(name).or(() -> inFile(name)).map(String::strip);
+  }
+
+  private Optional<String> inEnvironment(String name) {
+    return Optional.ofNullable(environment.get(variable(name))).filter(value -> !value.isBlank());
+  }
+
+  private Optional<String> inFile(String name) {
+    return Optional.ofNullable(file.get(KEY_PREFIX + name)).filter(value -> !value.isBlank());
+  }
+
+  private static String variable(String name) {
+    return VARIABLE_PREFIX + name.toUpperCase(Locale.ROOT).replace('-', '_').replace('.', '_');
+  }
+
+  private IllegalArgumentException malformed(String name, String expected) {
+    String origin = inEnvironment(name).isPresent() ? variable(name) : "the settings file";
+    return invalid(name, "must be " + expected + "; correct it in " + origin);
+  }
+
+  private static IllegalArgumentException invalid(String name, String problem) {
+    return new IllegalArgumentException("the setting " + KEY_PREFIX + name + " " + problem);
+  }
+}
