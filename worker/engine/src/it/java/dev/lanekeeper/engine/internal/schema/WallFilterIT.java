@@ -8,6 +8,8 @@ import com.alibaba.druid.wall.WallFilter;
 import com.alibaba.druid.wall.WallProvider;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import dev.lanekeeper.api.Message;
+import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.common.jdbc.SqlDatabase;
 import dev.lanekeeper.engine.ConsumerHealth;
@@ -27,6 +29,7 @@ import dev.lanekeeper.testing.TestDatabases;
 import dev.lanekeeper.testing.TestParts;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +38,8 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import org.apache.rocketmq.client.apis.ClientConfiguration;
+import org.jdbi.v3.core.Handle;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -130,6 +135,38 @@ class WallFilterIT {
 
       assertThat(purge.next().inboxRows()).isEqualTo(2);
       assertThat(purge.next().isEmpty()).isTrue();
+      assertThat(wall(pool).getProvider().getViolationCount()).isZero();
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"POSTGRESQL", "MARIADB"})
+  void repeatedSetUpOfAHandlerPassesTheFilter(DatabaseProduct product, @TempDir Path folder)
+      throws Exception {
+    MessageHandler shop =
+        new MessageHandler() {
+          @Override
+          public Optional<String> handle(Message message, Handle handle) {
+            return Optional.empty();
+          }
+
+          @Override
+          public List<String> setUpStatements() {
+            return List.of("create table if not exists sales (id int)");
+          }
+        };
+    try (ApplicationPool pool =
+            ApplicationPool.open(
+                ApplicationPool.Kind.DRUID_WITH_WALL,
+                TestDatabases.newMigratedUrl(product, folder),
+                4);
+        Lanekeeper keeper =
+            Lanekeeper.builder(pool.dataSource())
+                .consumer("shop", "shop", it -> it.handler(shop))
+                .build()) {
+      EngineConsumer consumer = (EngineConsumer) keeper.consumer("shop");
+      consumer.setUpHandler();
+      consumer.setUpHandler();
       assertThat(wall(pool).getProvider().getViolationCount()).isZero();
     }
   }

@@ -32,6 +32,7 @@ import dev.lanekeeper.engine.internal.operate.Operator;
 import dev.lanekeeper.engine.internal.process.ProcessListener;
 import dev.lanekeeper.engine.internal.process.failure.CircuitBreaker;
 import dev.lanekeeper.engine.internal.process.transaction.TrialTransaction;
+import dev.lanekeeper.engine.internal.runtime.setup.HandlerSetUp;
 import dev.lanekeeper.engine.internal.schema.Schema;
 import dev.lanekeeper.engine.internal.settings.ConsumerSettings;
 import dev.lanekeeper.engine.internal.settings.DoctorSettings;
@@ -220,7 +221,7 @@ public final class EngineConsumer implements LaneConsumer {
   private WorkerRuntime createWorker() {
     SqlDatabase database = database();
     ConsumerSettings settings = settingsFor(database);
-    HandlerSetUp.run(database, definition.handler());
+    new HandlerSetUp(database, expectedName()).run(definition.handler());
     String name = register();
     warnOfSecondTopic(database, name, topic(), settings.keyRules().keys());
     if (!context.host().isDedicated()) {
@@ -376,7 +377,8 @@ public final class EngineConsumer implements LaneConsumer {
   /** Runs the handler's set-up statements, as a start does. */
   public void setUpHandler() {
     ApiFailures.run(
-        definition.spelling(), () -> HandlerSetUp.run(database(), definition.handler()));
+        definition.spelling(),
+        () -> new HandlerSetUp(database(), expectedName()).run(definition.handler()));
   }
 
   /** Returns the database that contains this consumer's tables. */

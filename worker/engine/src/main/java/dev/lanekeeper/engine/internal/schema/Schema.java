@@ -244,4 +244,13 @@ public final class Schema {
   public Set<String> names() {
     return SchemaParts.ofMigrations(database.product()).names();
   }
+
+  /**
+   * Returns whether a name in lower case is that of one of Lanekeeper's tables, or shares their
+   * namespace.
+   */
+  public boolean usesName(String name) {
+    return name.equals(HISTORY)
+        || SchemaParts.ofMigrations(database.product()).names().contains(name);
+  }
 }

@@ -1,0 +1,105 @@
+package dev.lanekeeper.engine.internal.runtime.setup;
+
+import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.common.jdbc.PlainStatements;
+import dev.lanekeeper.common.jdbc.SchemaName;
+import dev.lanekeeper.common.jdbc.SqlDatabase;
+import dev.lanekeeper.engine.internal.schema.Schema;
+import java.sql.Connection;
+import java.sql.DatabaseMetaData;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * Runs a handler's SQL in one transaction, and resolves names as that SQL does. Not thread-safe.
+ */
+record SetUpSession(SqlDatabase database, Connection connection) {
+
+  /** Returns whether a table of this name would be one of Lanekeeper's. */
+  boolean isReserved(SetUpStatement.TableName table) throws SQLException {
+    String name = stored(table.name());
+    String lowerCase = name.toLowerCase(Locale.ROOT);
+    return name.equals(stored(lowerCase))
+        && new Schema(database).usesName(lowerCase)
+        && schemaOf(table).equals(database.schema().map(SchemaName::name).orElse(currentSchema()));
+  }
+
+  boolean exists(SetUpStatement.Index index) throws SQLException {
+    String schema = schemaOf(index.table());
+    String name = stored(index.name());
+    try (ResultSet indexes =
+        connection
+            .getMetaData()
+            .getIndexInfo(
+                hasCatalogs() ? schema : null, schema, stored(index.table().name()), false, true)) {
+      while (indexes.next()) {
+        if (name.equals(indexes.getString("INDEX_NAME"))) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  /**
+   * Runs a statement that fails instead of waiting for a table, because all writers would queue up
+   * after it.
+   */
+  void executeWithoutWaiting(String sql) throws SQLException {
+    switch (database.product()) {
+      case POSTGRESQL -> {
+        PlainStatements.execute(connection, "set local lock_timeout = 1");
+        execute(sql);
+      }
+      case MARIADB -> {
+        String before = PlainStatements.query(connection, "select @@lock_wait_timeout");
+        // MySQL raises this to its minimum of one second.
+        PlainStatements.execute(connection, "set lock_wait_timeout = 0");
+        try {
+          execute(sql);
+        } finally {
+          PlainStatements.execute(connection, "set lock_wait_timeout = " + before);
+        }
+      }
+      case H2 -> execute(sql);
+    }
+  }
+
+  void execute(String sql) throws SQLException {
+    if (database.product() == DatabaseProduct.POSTGRESQL
+        && database.schema().map(SchemaName::name).equals(Optional.of(currentSchema()))) {
+      new PostgresSearchPath(connection).executeWithoutHiding(sql);
+    } else {
+      PlainStatements.execute(connection, sql);
+    }
+  }
+
+  private String schemaOf(SetUpStatement.TableName table) throws SQLException {
+    return table.schema().isPresent() ? stored(table.schema().get()) : currentSchema();
+  }
+
+  private String currentSchema() throws SQLException {
+    return Objects.toString(hasCatalogs() ? connection.getCatalog() : connection.getSchema(), "");
+  }
+
+  /** Returns whether JDBC calls this database's schemas catalogs. */
+  private boolean hasCatalogs() {
+    return database.product() == DatabaseProduct.MARIADB;
+  }
+
+  /** Returns an identifier as the database stores it. */
+  private String stored(String identifier) throws SQLException {
+    if (identifier.startsWith("\"")) {
+      return identifier.replace("\"", "");
+    }
+    String name = identifier.replace("`", "");
+    DatabaseMetaData rules = connection.getMetaData();
+    if (rules.storesUpperCaseIdentifiers()) {
+      return name.toUpperCase(Locale.ROOT);
+    }
+    return rules.storesLowerCaseIdentifiers() ? name.toLowerCase(Locale.ROOT) : name;
+  }
+}

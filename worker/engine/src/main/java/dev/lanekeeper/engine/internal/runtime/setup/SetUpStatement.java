@@ -1,0 +1,64 @@
+package dev.lanekeeper.engine.internal.runtime.setup;
+
+import dev.lanekeeper.common.ShortDigest;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * One of a handler's set-up statements. Recognizes the usual forms of DDL without parsing it.
+ * Immutable.
+ */
+record SetUpStatement(String sql) {
+  private static final String NAME = "(\"[^\"]+\"|`[^`]+`|[\\p{L}\\w$]+)";
+  private static final String TABLE = "(?:" + NAME + "\\.)?" + NAME;
+  private static final Pattern TEXT_OR_COMMENT = Pattern.compile("'[^']*'|--.*|(?s:/\\*.*?\\*/)");
+  private static final Pattern CREATE_TABLE =
+      Pattern.compile("(?i)\\bcreate (?:or replace |unlogged )?table (?:if not exists )?" + TABLE);
+  private static final Pattern CREATE_INDEX =
+      Pattern.compile(
+          "(?i)create (?:unique )?index if not exists " + NAME + " on " + TABLE + "[^;]*;?");
+  private static final Pattern REMOVAL =
+      Pattern.compile("(?i)\\b(drop(?! not null| default)|truncate|delete from|disable|revoke)\\b");
+
+  /** A table's name as it is written, with any quotes. */
+  record TableName(Optional<String> schema, String name) {}
+
+  record Index(String name, TableName table) {}
+
+  List<TableName> createdTables() {
+    return CREATE_TABLE
+        .matcher(code())
+        .results()
+        .map(match -> new TableName(Optional.ofNullable(match.group(1)), match.group(2)))
+        .toList();
+  }
+
+  /** Returns the index if the statement is a single {@code create index if not exists}. */
+  Optional<Index> createdIndex() {
+    Matcher match = CREATE_INDEX.matcher(code());
+    return match.matches()
+        ? Optional.of(
+            new Index(
+                match.group(1), new TableName(Optional.ofNullable(match.group(2)), match.group(3))))
+        : Optional.empty();
+  }
+
+  /** Returns whether the statement removes something, which a later one may have to restore. */
+  boolean removes() {
+    return REMOVAL.matcher(code()).find();
+  }
+
+  String digest() {
+    return ShortDigest.of(List.of(sql));
+  }
+
+  String firstLine() {
+    return sql.strip().lines().findFirst().orElse("");
+  }
+
+  private String code() {
+    return TEXT_OR_COMMENT.matcher(sql).replaceAll(" ").replaceAll("\\s+", " ").strip();
+  }
+}

@@ -1,0 +1,167 @@
+package dev.lanekeeper.engine.internal.runtime.setup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assumptions.assumeThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.lanekeeper.api.Message;
+import dev.lanekeeper.api.MessageHandler;
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.engine.internal.schema.Schema;
+import dev.lanekeeper.program.database.Database;
+import dev.lanekeeper.testing.EachDatabase;
+import dev.lanekeeper.testing.TestDatabases;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.Jdbi;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+
+class HandlerSetUpTest {
+  private static final String CREATE = "create table if not exists sales (id int primary key)";
+
+  private record Shop(List<String> setUpStatements) implements MessageHandler {
+    @Override
+    public Optional<String> handle(Message message, Handle handle) {
+      return Optional.empty();
+    }
+  }
+
+  @ParameterizedTest
+  @EachDatabase
+  void statementsRunAtEachStartAndAWrongOneIsNamed(DatabaseProduct product) {
+    try (Database database = TestDatabases.create(product)) {
+      setUp(database, CREATE);
+      setUp(database, CREATE, "insert into sales values (7)");
+      assertThat(TestDatabases.query(database.reading(), "select id from sales"))
+          .containsExactly("7");
+      assertThatThrownBy(() -> setUp(database, "create tabel x"))
+          .isInstanceOfSatisfying(
+              ProgramException.class,
+              failure -> assertThat(failure.exitCode()).isEqualTo(ExitCode.CONFIGURATION))
+          .hasMessageContaining("create tabel x");
+    }
+  }
+
+  @Test
+  void twoWorkersMayCreateATableAtOnce() {
+    try (Database database = TestDatabases.create(DatabaseProduct.POSTGRESQL);
+        Handle first = database.jdbi().open()) {
+      first.begin().execute(CREATE);
+      var second = CompletableFuture.runAsync(() -> setUp(database, CREATE));
+      String waiting =
+          "select pid from pg_stat_activity where datname = current_database() and wait_event_type = 'Lock'";
+      await().until(() -> !TestDatabases.query(database.reading(), waiting).isEmpty());
+      first.commit();
+      assertThat(second).succeedsWithin(Duration.ofMinutes(1));
+    }
+  }
+
+  @ParameterizedTest
+  @EachDatabase
+  void tableWithOneOfOurNamesIsRefused(DatabaseProduct product) {
+    try (Database database = TestDatabases.create(product)) {
+      assertThatThrownBy(() -> setUp(database, "CREATE TABLE IF NOT EXISTS\n inbox(notice int)"))
+          .hasMessageContainingAll("table inbox", "rename");
+      setUp(database, "/* create table inbox */ create table inbox_notice (id int)");
+    }
+  }
+
+  @Test
+  void ourNamesAreFreeInAnotherSchema() {
+    try (Database database =
+        inSchema(TestDatabases.newUrl(DatabaseProduct.POSTGRESQL), "lanekeeper")) {
+      setUp(
+          database,
+          "create table if not exists inbox (notice int)",
+          "insert into inbox values (7)");
+      assertThat(TestDatabases.query(database.reading(), "select notice from public.inbox"))
+          .containsExactly("7");
+      assertThatThrownBy(
+              () -> setUp(database, "create table if not exists lanekeeper.inbox (notice int)"))
+          .hasMessageContaining("rename");
+    }
+  }
+
+  @Test
+  void schemaThatIsNamedLikeTheUserDoesNotSplitATable() {
+    String url = TestDatabases.newUrl(DatabaseProduct.POSTGRESQL);
+    Jdbi.create(url).useHandle(handle -> handle.execute(CREATE));
+    try (Database database = inSchema(url, "postgres")) {
+      setUp(database, CREATE, "insert into sales values (7)");
+      assertThat(TestDatabases.query(database.reading(), "select id from public.sales"))
+          .containsExactly("7");
+    }
+  }
+
+  @Test
+  void existingIndexTakesNoLock() {
+    String index = "create index if not exists by_id on sales (id)";
+    try (Database database = TestDatabases.create(DatabaseProduct.POSTGRESQL)) {
+      database.jdbi().useHandle(handle -> List.of(CREATE, index).forEach(handle::execute));
+      assertRunsBesideAWriter(database, CREATE, index);
+    }
+  }
+
+  @ParameterizedTest
+  @EachDatabase
+  void repeatedStatementDoesNotWaitAndANewOneStillRuns(DatabaseProduct product) {
+    assumeThat(product).as("H2 runs one transaction at a time").isNotEqualTo(DatabaseProduct.H2);
+    String alter = "alter table sales alter column id set default 1";
+    try (Database database = TestDatabases.create(product)) {
+      setUp(database, CREATE, alter);
+      assertRunsBesideAWriter(database, CREATE, alter, "insert into sales values (7)");
+      assertThat(TestDatabases.query(database.reading(), "select id from sales order by id"))
+          .containsExactly("1", "7");
+    }
+  }
+
+  @Test
+  void removalIsLeftOutTogetherWithItsReplacement() {
+    String[] statements = {
+      CREATE, "drop index if exists by_id", "create index by_id on sales (id)"
+    };
+    try (Database database = TestDatabases.create(DatabaseProduct.POSTGRESQL)) {
+      setUp(database, statements);
+      assertRunsBesideAWriter(database, statements);
+    }
+  }
+
+  @Test
+  void droppedTableIsCreatedAgain() {
+    try (Database database = TestDatabases.create(DatabaseProduct.POSTGRESQL)) {
+      setUp(database, CREATE);
+      database.jdbi().useHandle(handle -> handle.execute("drop table sales"));
+      setUp(database, CREATE);
+      assertThat(TestDatabases.query(database.reading(), "select count(*) from sales"))
+          .containsExactly("0");
+    }
+  }
+
+  private static void assertRunsBesideAWriter(Database database, String... statements) {
+    database
+        .jdbi()
+        .useTransaction(
+            writer -> {
+              writer.execute("insert into sales values (1)");
+              assertThat(CompletableFuture.runAsync(() -> setUp(database, statements)))
+                  .succeedsWithin(database.sessionSettings().lockTimeout());
+            });
+  }
+
+  private static Database inSchema(String url, String schema) {
+    Database database = Database.open(TestDatabases.withOptions(url, "--schema", schema));
+    new Schema(database).migrate();
+    return database;
+  }
+
+  private static void setUp(Database database, String... statements) {
+    new HandlerSetUp(database, "shop").run(new Shop(List.of(statements)));
+  }
+}
