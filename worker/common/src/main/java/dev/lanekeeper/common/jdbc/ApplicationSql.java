@@ -2,6 +2,8 @@ package dev.lanekeeper.common.jdbc;
 
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.SqlStatements;
+import org.jdbi.v3.core.statement.StatementContext;
+import org.jdbi.v3.core.statement.StatementException;
 import org.jdbi.v3.core.statement.TemplateEngine;
 
 /** Separates an application's statements from Lanekeeper's on the same Jdbi handle. Stateless. */
@@ -26,5 +28,13 @@ public final class ApplicationSql {
     } finally {
       statements.setTemplateEngine(before);
     }
+  }
+
+  /** Returns whether a failed statement is one of Lanekeeper's own. */
+  public static boolean isFromLanekeeper(StatementException failure) {
+    StatementContext context = failure.getStatementContext();
+    return context != null
+        && context.getConfig(SqlStatements.class).getTemplateEngine()
+            instanceof StatementTranslator;
   }
 }

@@ -17,11 +17,18 @@ public final class UnusableTablesException extends RuntimeException {
    */
   private static final Set<String> MESSAGE_ERROR_CLASSES = Set.of("22", "23", "54");
 
+  /** PostgreSQL's state for a table that is missing, or not on the search path. */
+  public static final String UNDEFINED_TABLE = "42P01";
+
+  public static final String SEARCH_PATH_ADVICE =
+      "if the handler changes search_path, name the schema of Lanekeeper's tables with --schema";
+
   private UnusableTablesException(SQLException cause) {
     super(
         "Lanekeeper's own tables cannot be used: "
             + String.valueOf(cause.getMessage()).lines().findFirst().orElse("")
-            + "; see: worker.jar doctor",
+            + "; see: worker.jar doctor"
+            + (UNDEFINED_TABLE.equals(cause.getSQLState()) ? "; " + SEARCH_PATH_ADVICE : ""),
         cause);
   }
 

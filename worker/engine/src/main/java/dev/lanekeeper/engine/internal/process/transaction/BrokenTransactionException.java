@@ -1,8 +1,11 @@
 package dev.lanekeeper.engine.internal.process.transaction;
 
 import dev.lanekeeper.common.Causes;
+import dev.lanekeeper.common.jdbc.ApplicationSql;
 import dev.lanekeeper.engine.internal.message.ErrorText;
+import dev.lanekeeper.engine.internal.process.failure.UnusableTablesException;
 import java.sql.SQLException;
+import org.jdbi.v3.core.statement.StatementException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,6 +53,11 @@ public final class BrokenTransactionException extends RuntimeException {
    */
   static Exception explain(Exception failure) {
     for (Throwable cause : Causes.of(failure)) {
+      if (cause instanceof StatementException statement && lacksOwnTable(statement)) {
+        return new BrokenTransactionException(
+            ErrorText.brief(statement) + "; " + UnusableTablesException.SEARCH_PATH_ADVICE,
+            failure);
+      }
       if (cause instanceof SQLException sql) {
         if (IN_FAILED_TRANSACTION.equals(sql.getSQLState())) {
           return after(sql.getCause() instanceof SQLException first ? first : sql);
@@ -60,5 +68,11 @@ public final class BrokenTransactionException extends RuntimeException {
       }
     }
     return failure;
+  }
+
+  private static boolean lacksOwnTable(StatementException failure) {
+    return failure.getCause() instanceof SQLException sql
+        && UnusableTablesException.UNDEFINED_TABLE.equals(sql.getSQLState())
+        && ApplicationSql.isFromLanekeeper(failure);
   }
 }
