@@ -6,6 +6,7 @@ import dev.lanekeeper.engine.internal.message.ErrorText;
 import dev.lanekeeper.engine.internal.message.ProducerHints;
 import dev.lanekeeper.engine.internal.message.QueueGroup;
 import dev.lanekeeper.engine.internal.operate.Action;
+import dev.lanekeeper.engine.internal.operate.BodyText;
 import dev.lanekeeper.engine.internal.operate.CommandHints;
 import dev.lanekeeper.engine.internal.store.GroupKey;
 import dev.lanekeeper.engine.internal.store.blocked.BlockedGroup;
@@ -130,7 +131,7 @@ public final class Explanation {
     return switch (Reason.ofLabel(group.reason().orElse(Reason.BEHIND.label()))) {
       case ATTEMPTS ->
           withOtherContent(
-              new Advice(
+              failure(
                       "The handler failed for "
                           + name
                           + " in all of its "
@@ -161,6 +162,24 @@ public final class Explanation {
           new Advice("It is parked, and no reason is recorded. " + heldMessages())
               .option("Try:", redrive());
     };
+  }
+
+  /**
+   * Describes a handler's failure, with the event's type and the exception if they are recorded.
+   */
+  private Advice failure(String situation) {
+    Advice advice = new Advice(situation);
+    detail
+        .firstMessage()
+        .flatMap(head -> head.keys().type())
+        .filter(type -> !type.isEmpty())
+        .ifPresent(type -> advice.option("Event type: " + BodyText.escape(type)));
+    detail
+        .head()
+        .flatMap(HeldSummary::lastError)
+        .flatMap(ErrorText::origin)
+        .ifPresent(origin -> advice.option("Exception: " + origin));
+    return advice;
   }
 
   private Advice gap() {
@@ -204,17 +223,17 @@ public final class Explanation {
       return withOtherContent(refusedRequest(name, error, request.group(1)));
     }
     Advice advice =
-        new Advice(name + " can never succeed as it is: " + sentence(error) + heldMessages());
+        failure(name + " can never succeed as it is: " + sentence(error) + heldMessages());
     if (detail.hint().isPresent()) {
       return withOtherRules(advice, detail.hint().get())
           .option("Or, to continue without it:", skipHead());
     }
     return withOtherContent(
         advice
-            .option("To correct it:", replaceHead(), redrive())
-            .option("Or, to continue without it:", skipHead())
-            .option(
-                "If the message is right, fix the handler or its settings, and redrive the group."));
+            .option("The handler or its settings may be wrong. If so, fix them or roll back.")
+            .option("If the message is wrong, correct it:", replaceHead())
+            .option("Then, in both cases:", redrive())
+            .option("Or, to continue without it:", skipHead()));
   }
 
   private Advice refusedRequest(String name, String error, String status) {

@@ -3,6 +3,7 @@ package dev.lanekeeper.engine.internal.message;
 import dev.lanekeeper.api.RejectedMessageException;
 import dev.lanekeeper.api.TryAgainException;
 import dev.lanekeeper.api.internal.JsonTrees;
+import dev.lanekeeper.api.internal.UnexpectedBodyException;
 import dev.lanekeeper.common.Causes;
 import dev.lanekeeper.common.jdbc.SqlFailures;
 import java.net.UnknownHostException;
@@ -35,7 +36,8 @@ public final class ErrorText {
 
   /**
    * Returns the exception's message, followed by those of its causes on separate lines. For an
-   * unexpected exception, appends the stack trace and truncates the messages to make room for it.
+   * unexpected exception or an application's rejection, appends the stack trace and truncates the
+   * messages to make room for it.
    */
   public static String of(Throwable error) {
     Set<String> messages = new LinkedHashSet<>();
@@ -46,11 +48,21 @@ public final class ErrorText {
       }
     }
     String text = messages.isEmpty() ? NO_MESSAGE : String.join("\ncaused by ", messages);
-    boolean deliberate =
-        error instanceof RejectedMessageException || error instanceof TryAgainException;
-    String trace = deliberate ? "" : STACK_TRACE_HEADING + StackTraceText.of(error);
+    String trace = needsStackTrace(error) ? STACK_TRACE_HEADING + StackTraceText.of(error) : "";
     return storable(
         text.substring(0, Math.min(text.length(), MAX_LENGTH - trace.length())) + trace);
+  }
+
+  private static boolean needsStackTrace(Throwable error) {
+    if (error instanceof RejectedMessageException) {
+      return error instanceof UnexpectedBodyException || StackTraceText.isFromApplication(error);
+    }
+    return !(error instanceof TryAgainException);
+  }
+
+  /** Returns the class of a recorded exception and the handler's line, if they were recorded. */
+  public static Optional<String> origin(String recorded) {
+    return stackTrace(recorded).map(StackTraceText::origin);
   }
 
   /** Returns the stack trace of a recorded error, if it has one. */
@@ -108,6 +120,10 @@ public final class ErrorText {
       if (root instanceof SQLException && !message.contains(reason)) {
         return message + ": " + reason;
       }
+    }
+    if (error instanceof UnexpectedBodyException) {
+      return message
+          + StackTraceText.applicationLine(error).map(line -> " (" + line + ")").orElse("");
     }
     if (error instanceof LinkageError || error instanceof ClassNotFoundException) {
       return "a class is missing or does not fit: " + message;

@@ -43,14 +43,18 @@ public record ErrorPattern(String text) {
   private static final Pattern ADJACENT_PLACEHOLDERS = Pattern.compile("\\*(?:[-+.,:/]?\\*)+");
 
   /**
-   * Matches HTTP statuses and constraint names, which distinguish causes although they look
-   * variable.
+   * Matches HTTP statuses, constraint names, JSON pointers and source lines, which distinguish
+   * causes although they look variable.
    */
   private static final Pattern SIGNIFICANT =
       Pattern.compile(
           "(?i:\\b(?:answered|HTTP(?:/[\\d.]+)?|status(?: ?code)?|response code))[ :=]+[1-5]\\d\\d\\b"
+              + "|\\bvalue at \"/[^\"]*\"|\\([\\p{L}\\w$ .-]+\\.java:\\d+\\)"
               + "|^\\[?[45]\\d\\d(?= [A-Z])"
               + "|(?i:\\b(?:constraint|for key|violation:)) (?:\"[^\"]*\"|`[^`]*`|'[^']*'|\\[[\\w.]+])");
+
+  /** Matches an array index in a JSON pointer. */
+  private static final Pattern INDEX = Pattern.compile("(?<=/)\\d+(?=[/\"])");
 
   /**
    * Matches H2's constraint violations, which put the constraint name and the offending values in
@@ -82,7 +86,7 @@ public record ErrorPattern(String text) {
         text.length() <= MAX_LENGTH ? text : text.substring(0, MAX_LENGTH) + "…");
   }
 
-  /** Masks the variable parts of a text, but keeps HTTP statuses and constraint names. */
+  /** Masks the variable parts of a text, but keeps the {@link #SIGNIFICANT} ones. */
   private static String mask(String text, Pattern ownName) {
     StringBuilder masked = new StringBuilder();
     Matcher significant = SIGNIFICANT.matcher(text);
@@ -90,7 +94,7 @@ public record ErrorPattern(String text) {
     while (significant.find()) {
       masked
           .append(maskAll(text.substring(end, significant.start()), ownName))
-          .append(significant.group());
+          .append(INDEX.matcher(significant.group()).replaceAll(ANY));
       end = significant.end();
     }
     return masked.append(maskAll(text.substring(end), ownName)).toString();

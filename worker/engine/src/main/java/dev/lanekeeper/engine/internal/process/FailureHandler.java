@@ -192,11 +192,14 @@ final class FailureHandler {
   }
 
   private Outcome giveUp(Attempt attempt, Failures soFar, Reason reason, Throwable failure) {
+    boolean mayRecover = reason == Reason.ATTEMPTS || !classifier.isDeliberateRejection(failure);
     try {
       return turns
           .ifNext(
               attempt,
-              turn -> Optional.of(turn.giveUp(reason, attempt.number(), ErrorText.of(failure))))
+              turn ->
+                  Optional.of(
+                      turn.giveUp(reason, attempt.number(), ErrorText.of(failure), mayRecover)))
           .orElseThrow();
     } catch (BehindDeferredException behind) {
       return new Outcome.BehindDeferred();

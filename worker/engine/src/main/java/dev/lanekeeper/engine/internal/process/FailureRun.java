@@ -16,7 +16,8 @@ import org.jdbi.v3.core.Jdbi;
 /**
  * The failures since this worker last applied a message. If many different groups are among them,
  * the worker is <em>failing</em>: the cause is then probably its release rather than the messages.
- * Groups that use up their attempts in such a run are marked for automatic redrives. Thread-safe.
+ * Groups that use up their attempts in such a run, or whose bodies the handler cannot read, are
+ * marked for automatic redrives. Thread-safe.
  */
 public final class FailureRun {
   /** How many different groups must fail. */
@@ -75,7 +76,7 @@ public final class FailureRun {
     isFailing = false;
   }
 
-  /** Notes that the transaction has parked a group whose message has used up its attempts. */
+  /** Notes that the transaction has parked a group for a failure that a bad release can cause. */
   void parked(Handle handle, GroupKey key) {
     if (isFailing) {
       schedule.markForRecovery(handle, key);

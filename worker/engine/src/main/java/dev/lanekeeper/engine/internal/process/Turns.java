@@ -6,6 +6,7 @@ import dev.lanekeeper.engine.internal.process.transaction.MessageTransaction;
 import dev.lanekeeper.engine.internal.store.GroupKey;
 import dev.lanekeeper.engine.internal.store.IncomingMessage;
 import dev.lanekeeper.engine.internal.store.blocked.BlockedGroup;
+import dev.lanekeeper.engine.internal.store.blocked.RedriveSchedule;
 import dev.lanekeeper.engine.internal.store.deferred.DeferredCopy;
 import dev.lanekeeper.engine.internal.store.deferred.DeferredMessages;
 import dev.lanekeeper.engine.internal.store.effect.Effect;
@@ -96,6 +97,15 @@ final class Turns {
      * @param attempts how often its handler was started
      */
     Outcome giveUp(Reason cause, int attempts, String error) {
+      return giveUp(cause, attempts, error, cause == Reason.ATTEMPTS);
+    }
+
+    /**
+     * Settles the message without applying it.
+     *
+     * @param mayRecover whether a bad release can be the cause
+     */
+    Outcome giveUp(Reason cause, int attempts, String error, boolean mayRecover) {
       IncomingMessage message = attempt.message();
       // If the outcome of the message's call is unknown, an operator must resolve that first.
       boolean hasOpenEffect =
@@ -107,8 +117,12 @@ final class Turns {
       Reason reason = hasOpenEffect ? Reason.UNKNOWN_EFFECT : cause;
       Decision givenUp = rules.giveUp(rules.start(group, message), message, reason, error, false);
       Outcome outcome = settle(handle, attempt, group, givenUp.after(attempts));
-      if (outcome instanceof Outcome.Parked && cause == Reason.ATTEMPTS && group.isActive()) {
-        failureRun.parked(handle, attempt.key());
+      if (outcome instanceof Outcome.Parked) {
+        if (mayRecover && group.isActive()) {
+          failureRun.parked(handle, attempt.key());
+        } else if (!mayRecover && reason == Reason.REJECTED && !group.isActive()) {
+          new RedriveSchedule().endRecovery(handle, attempt.key());
+        }
       }
       return outcome;
     }

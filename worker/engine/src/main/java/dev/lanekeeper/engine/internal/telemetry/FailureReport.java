@@ -60,7 +60,8 @@ public final class FailureReport {
     return "the groups then continue by themselves"
         + (onUnknownEffect == OnUnknownEffect.AGAIN
             ? ""
-            : ", unless a call may not be repeated: those need 'effects resolve' and 'groups redrive'");
+            : ", unless a call may not be repeated: those need 'effects resolve' and 'groups redrive'")
+        + ". If the handler itself throws RejectedMessageException, run 'groups redrive --all-parked --reason-is rejected'";
   }
 
   /** Returns an example rather than the pattern, which would hide the name of a missing column. */

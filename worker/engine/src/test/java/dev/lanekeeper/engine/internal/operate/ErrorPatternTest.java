@@ -19,6 +19,7 @@ class ErrorPatternTest {
         "no event 3f2b8c1e-abcd-dead-beef-0123456789ab | no event *",
         "no event abcdabcd-abcd-dead-beef-abcdefabcdef | no event *",
         "http://shop/v2 answered 422: line 7 | http://shop/* answered 422: line *",
+        "value at \"/items/12/price\" is 3 (Shop.java:9) | value at \"/items/*/price\" is * (Shop.java:9)",
         "HTTP 503 after 200 ms | HTTP 503 after * ms",
         "404 Not Found for 17 | 404 Not Found for *",
         "row of \"t\" violates check constraint \"t_chk1\" | row of * violates check constraint \"t_chk1\"",

@@ -15,6 +15,7 @@ class FailureReportTest {
     assertThat(FailureReport.remedy(OnExhausted.PARK, OnUnknownEffect.PARK))
         .contains("effects resolve");
     assertThat(FailureReport.remedy(OnExhausted.PARK, OnUnknownEffect.AGAIN))
-        .endsWith("by themselves");
+        .contains("by themselves", "groups redrive --all-parked --reason-is rejected")
+        .doesNotContain("effects resolve");
   }
 }

@@ -4,6 +4,8 @@ import static dev.lanekeeper.testing.Messages.sequenced;
 import static dev.lanekeeper.testing.ProcessingFixture.CONSUMER_GROUP;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lanekeeper.api.MessageHandler;
+import dev.lanekeeper.api.RejectedMessageException;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.engine.internal.operate.GroupOperations;
 import dev.lanekeeper.engine.internal.operate.Operator;
@@ -20,6 +22,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -30,6 +33,14 @@ import org.junit.jupiter.params.ParameterizedClass;
 @EachDatabase
 class RecoveryRedrivesIT {
   private static final int GROUPS = FailureRun.MIN_GROUPS + 2;
+  private static final MessageHandler FAILS =
+      (message, handle) -> {
+        throw new IllegalStateException("a bug");
+      };
+  private static final MessageHandler REJECTS =
+      (message, handle) -> {
+        throw new RejectedMessageException("the amount is negative");
+      };
 
   private final AtomicLong now = new AtomicLong();
   private final List<RequestWorker> workers = new ArrayList<>();
@@ -102,7 +113,7 @@ class RecoveryRedrivesIT {
   @Test
   void failuresBetweenSuccessesAreLeftToAnOperator() {
     for (int i = 0; i < GROUPS; i++) {
-      park("G" + i);
+      park("G" + i, FAILS);
       evaluate();
       fixture.handlerSucceeds();
       fixture.process(sequenced("healthy", i + 1));
@@ -115,7 +126,7 @@ class RecoveryRedrivesIT {
 
   @Test
   void fewGroupsOfASecondBrokenWorkerContinueToo() {
-    park("G0");
+    park("G0", FAILS);
     fixture.processing().failureRun().evaluate(0, /* hasMarkedGroups= */ true);
     fixture.handlerSucceeds();
 
@@ -145,18 +156,50 @@ class RecoveryRedrivesIT {
         .doesNotContain("G0", "G1", "G2", "G3");
   }
 
-  /** Parks groups both before and after the worker notices that it is failing. */
+  @Test
+  void groupsContinueAfterAReleaseWithAWrongPointer() {
+    runRelease((message, handle) -> Optional.of(message.json().text("/total")));
+    fixture.handlerSucceeds();
+    repeat(2, newWorker());
+    assertThat(parked()).isEmpty();
+    assertThat(fixture.effects("G0")).containsExactly("1", "2");
+  }
+
+  @Test
+  void deliberateRejectionsAreLeftToAnOperator() {
+    runRelease(REJECTS);
+    fixture.handlerSucceeds();
+    repeat(2, newWorker());
+    assertThat(parked()).hasSize(GROUPS);
+  }
+
+  @Test
+  void deliberateRejectionDuringARecoveryEndsIt() {
+    runBadRelease();
+    fixture.handlerDoes(REJECTS);
+    newWorker().run();
+    fixture.handlerSucceeds();
+    backdateRedrives();
+    repeat(3, newWorker());
+    assertThat(parked()).hasSize(RecoveryRedrives.CANARIES);
+  }
+
   private void runBadRelease() {
+    runRelease(FAILS);
+  }
+
+  /** Parks groups both before and after the worker notices that it is failing. */
+  private void runRelease(MessageHandler handler) {
     for (int i = 0; i < GROUPS; i++) {
       if (i == FailureRun.MIN_GROUPS) {
         evaluate();
       }
-      park("G" + i);
+      park("G" + i, handler);
     }
   }
 
-  private void park(String group) {
-    fixture.handlerFails();
+  private void park(String group, MessageHandler handler) {
+    fixture.handlerDoes(handler);
     fixture.processWithRetries(sequenced(group, 1));
     fixture.process(sequenced(group, 2));
   }

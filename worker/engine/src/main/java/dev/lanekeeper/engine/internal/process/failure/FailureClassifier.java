@@ -3,6 +3,7 @@ package dev.lanekeeper.engine.internal.process.failure;
 import dev.lanekeeper.api.EnvironmentException;
 import dev.lanekeeper.api.RejectedMessageException;
 import dev.lanekeeper.api.TryAgainException;
+import dev.lanekeeper.api.internal.UnexpectedBodyException;
 import dev.lanekeeper.common.Causes;
 import dev.lanekeeper.common.jdbc.SqlFailures;
 import dev.lanekeeper.engine.internal.store.sql.Dialect;
@@ -100,6 +101,17 @@ public final class FailureClassifier {
       }
     }
     return Kind.FAILED;
+  }
+
+  /**
+   * Returns whether the handler has decided to reject the message, rather than failed to read or
+   * apply it.
+   */
+  public boolean isDeliberateRejection(Throwable failure) {
+    return Causes.of(failure).stream()
+        .filter(RejectedMessageException.class::isInstance)
+        .limit(1)
+        .anyMatch(rejection -> !(rejection instanceof UnexpectedBodyException));
   }
 
   /** Returns the retry delay that the handler requested, if any. */

@@ -55,14 +55,12 @@ public final class RedriveSchedule {
                             and other.topic = known.topic and other.message_group = known.name
                             and other.status = 'held' and other.why = 'partly applied')
       """;
-  private static final String ELIGIBLE =
-      PARKED_HEADS
-          + """
-         and (known.reason in ('attempts', 'unfinished redrive')
-              or (known.reason = 'unknown effect' and
-      """
+  private static final String IS_TEMPORARY =
+      "(known.reason in ('attempts', 'unfinished redrive') or (known.reason = 'unknown effect' and\n"
           + MessageQueries.MAY_CALL_AGAIN
           + "))\n";
+
+  private static final String ELIGIBLE = PARKED_HEADS + " and " + IS_TEMPORARY;
   private static final String NOT_REQUESTED =
       """
          and not exists (select 1
@@ -94,7 +92,10 @@ public final class RedriveSchedule {
 
   private static final String RECOVERABLE =
       SELECT
-          + ELIGIBLE
+          + PARKED_HEADS
+          + " and (known.reason = 'rejected' or "
+          + IS_TEMPORARY
+          + ")\n"
           + """
          and held.recoveries < :redrives
          and (held.redriven_at is null or held.redriven_at < current_timestamp - interval '5' second)
@@ -138,10 +139,18 @@ public final class RedriveSchedule {
          set recoveries = coalesce(recoveries, 0)
        where consumer_group = :consumer_group and topic = :topic
          and message_group = :message_group and status = 'held'
-         and (why = 'attempts' or (why = 'unknown effect' and
+         and (why in ('attempts', 'rejected') or (why = 'unknown effect' and
       """
           + MessageQueries.MAY_CALL_AGAIN
           + "))";
+
+  private static final String END_RECOVERY =
+      """
+      update held_message
+         set recoveries = :recoveries
+       where consumer_group = :consumer_group and topic = :topic and message_group = :message_group
+         and status = 'held' and why = 'rejected'
+      """;
 
   private static final String COUNT_REDRIVE =
       """
@@ -221,10 +230,20 @@ public final class RedriveSchedule {
     return query(handle, EXHAUSTED, consumerGroup, redrives).mapTo(Long.class).one();
   }
 
-  /** Locks a group, and marks its message that has used up its attempts. */
+  /** Locks a group, and marks the message that has parked it. */
   public void markForRecovery(Handle handle, GroupKey key) {
     groups.lock(handle, key);
     Columns.bindGroup(handle.createUpdate(MARK), key).execute();
+  }
+
+  /**
+   * Prevents recoveries of a locked group's message that the handler has deliberately rejected in a
+   * redrive.
+   */
+  public void endRecovery(Handle handle, GroupKey key) {
+    Columns.bindGroup(handle.createUpdate(END_RECOVERY), key)
+        .bind("recoveries", MAX_RECOVERIES)
+        .execute();
   }
 
   /**
