@@ -86,13 +86,14 @@
       <p class="empty">No worker has reported in the last week.</p>
     @else
       <table>
-        <thead><tr><th scope="col">Host</th><th scope="col">Process</th><th scope="col">Version</th><th scope="col">State</th><th scope="col" class="right">Messages in work</th><th scope="col">Last heartbeat</th><th scope="col">Runs for</th></tr></thead>
+        <thead><tr><th scope="col">Host</th><th scope="col">Process</th><th scope="col">Version</th><th scope="col">Handler</th><th scope="col">State</th><th scope="col" class="right">Messages in work</th><th scope="col">Last heartbeat</th><th scope="col">Runs for</th></tr></thead>
         <tbody>
         @for(WorkerRow worker : status.workers())
           <tr>
             <td data-label="Host">${worker.identity().host()}</td>
             <td data-label="Process">${worker.identity().processId()}</td>
             <td data-label="Version">${worker.identity().version()}</td>
+            <td data-label="Handler">${worker.handler().label()}</td>
             <td data-label="State">@template.state(label = worker.isAlive() ? worker.state().label() : "lost")
               @if(worker.isAlive())
                 @for(Condition condition : worker.health().map(health -> health.conditions()).orElse(List.of()))<small>${condition.summary()}</small>@endfor

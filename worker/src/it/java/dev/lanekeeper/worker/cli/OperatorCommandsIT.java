@@ -248,10 +248,24 @@ class OperatorCommandsIT {
   }
 
   @Test
+  void onlyCommandsThatReadTakeTheOnlyConsumerGroup() {
+    assertThat(CommandRun.onDatabase(fixture, "status").out()).startsWith("consumer group tests ");
+    assertThat(CommandRun.onDatabase(fixture, "groups", "explain", "A").out())
+        .contains("--group tests");
+    CommandRun.onDatabase(fixture, "pause", "--reason=test");
+    assertThat(fixture.query("select consumer_group from consumer_pause"))
+        .containsExactly("ledger-worker");
+    assertThat(CommandRun.onDatabase(fixture, "status").out())
+        .startsWith("consumer group ledger-worker ");
+  }
+
+  @Test
   void emptyConsumerGroupCausesAHintOnStderr() throws IOException {
     CommandRun list =
         CommandRun.pasted(
-            handler, "java -jar worker.jar groups list --output json --db " + fixture.url());
+            handler,
+            "java -jar worker.jar groups list --group ledger-worker --output json --db "
+                + fixture.url());
     assertThat(list.out().strip()).isEqualTo("[]");
     assertThat(list.err())
         .isEqualTo(
@@ -289,8 +303,8 @@ class OperatorCommandsIT {
     assertThat(run("groups", "show", "A").out()).contains("history");
     assertThat(run("dead-letters", "show", "A/3").out()).contains("{\"group\":\"A\",\"n\":1}");
     assertThat(run("dead-letters", "replay", "A/3", "--reason", "try"))
-        .isEqualTo(
-            new CommandRun(65, "A/3: not applied: a corrected message took its place\n", ""));
+        .extracting(CommandRun::exitCode, CommandRun::out)
+        .containsExactly(65, "A/3: not applied: a corrected message took its place\n");
   }
 
   @Test
@@ -481,10 +495,12 @@ class OperatorCommandsIT {
 
     handler.broken = "A1";
     assertThat(run("dead-letters", "replay", "A/1", "--reason", "try"))
-        .isEqualTo(new CommandRun(65, "A/1: failed: still broken\n", ""));
+        .extracting(CommandRun::exitCode, CommandRun::out)
+        .containsExactly(65, "A/1: failed: still broken\n");
     handler.broken = "";
     assertThat(run("dead-letters", "replay", "A/1", "--reason", "mended"))
-        .isEqualTo(new CommandRun(0, "A/1: applied\n", ""));
+        .extracting(CommandRun::exitCode, CommandRun::out)
+        .containsExactly(0, "A/1: applied\n");
     assertThat(run("dead-letters", "list").out().lines()).hasSize(1);
     assertThat(run("groups", "show", "A").out()).contains("replay").contains("mended");
   }

@@ -10,6 +10,9 @@ import dev.lanekeeper.engine.internal.doctor.Finding;
 import dev.lanekeeper.engine.internal.doctor.Severity;
 import dev.lanekeeper.engine.internal.settings.DoctorSettings;
 import dev.lanekeeper.engine.internal.store.consumer.ConsumerNames;
+import dev.lanekeeper.engine.internal.store.consumer.RunningHandlers;
+import dev.lanekeeper.engine.internal.store.consumer.WorkerRow;
+import dev.lanekeeper.engine.internal.store.consumer.WorkerRows;
 import dev.lanekeeper.program.ProgramCommand;
 import dev.lanekeeper.program.broker.BrokerOptions;
 import dev.lanekeeper.program.database.Database;
@@ -17,6 +20,7 @@ import dev.lanekeeper.program.database.DatabaseOptions;
 import dev.lanekeeper.program.help.MainOptions;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.output.Table;
+import dev.lanekeeper.program.settings.Settings;
 import dev.lanekeeper.worker.config.EngineOptions;
 import dev.lanekeeper.worker.config.HandlerOptions;
 import dev.lanekeeper.worker.config.LifecycleOptions;
@@ -24,6 +28,7 @@ import dev.lanekeeper.worker.config.ProcessOptions;
 import dev.lanekeeper.worker.config.ReceiveOptions;
 import dev.lanekeeper.worker.config.TopicSettings;
 import dev.lanekeeper.worker.handler.Handlers;
+import dev.lanekeeper.worker.handler.TopicHandlers;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -96,8 +101,7 @@ final class DoctorCommand extends ProgramCommand {
       topic.settings().checkTypes();
       topic.settings().checkProcessing();
       topic.settings().lanes(1);
-      List<Finding> findings = new ArrayList<>(examine(topic, names).findings());
-      findings.add(handlers(topic));
+      List<Finding> findings = examine(topic, names);
       findings.forEach(
           finding ->
               topicsByFinding
@@ -136,20 +140,21 @@ final class DoctorCommand extends ProgramCommand {
         finding.remedy());
   }
 
-  private Diagnosis examine(TopicSettings topic, List<String> allTopics) {
+  private List<Finding> examine(TopicSettings topic, List<String> allTopics) {
     Function<String, CheckContext> contextOf =
         name ->
             new DoctorSettings(topic.settings())
                 .checkContext(topic.topic(), name, broker, database.isEmbedded(), database.flags());
     CheckContext withoutDatabase = contextOf.apply(receive.group());
     if (Database.isMissingEmbeddedFile(database.url())) {
-      return Doctor.examineWithoutDatabase(broker, withoutDatabase);
+      return withHandlers(Doctor.examineWithoutDatabase(broker, withoutDatabase), topic, List.of());
     }
     try (Database open = Database.openShared(database.settings(CONNECTIONS, System.getenv()))) {
-      return Doctor.examine(
-          broker, open, contextOf.apply(storedName(open, topic.topic(), allTopics)));
+      String name = storedName(open, topic.topic(), allTopics);
+      return withHandlers(
+          Doctor.examine(broker, open, contextOf.apply(name)), topic, workers(open, name));
     } catch (ProgramException failure) {
-      return Doctor.examine(broker, failure, withoutDatabase);
+      return withHandlers(Doctor.examine(broker, failure, withoutDatabase), topic, List.of());
     }
   }
 
@@ -162,19 +167,49 @@ final class DoctorCommand extends ProgramCommand {
     }
   }
 
-  /** Creates the handlers, as a worker would, and closes them again. */
-  private Finding handlers(TopicSettings topic) {
-    try (Handlers handlers =
-        new Handlers(handling.builtIn(builtIn), handling.paths(), topic.handlerNames())) {
-      return new Finding(HANDLERS, Severity.OK, handlers.description(), "", "");
-    } catch (ProgramException failure) {
-      return new Finding(
-          HANDLERS,
-          Severity.ERROR,
-          failure.getMessage(),
-          "a worker does not start without its handlers",
-          "--handler, --handlers-path");
+  private static List<WorkerRow> workers(Database open, String name) {
+    try {
+      return open.reading().withHandle(handle -> new WorkerRows().list(handle, name));
+    } catch (JdbiException unreadable) {
+      return List.of(); // The check of the schema reports the reason.
     }
+  }
+
+  /**
+   * Creates the handlers as a worker would, compares them with the workers', and adds the findings.
+   */
+  private List<Finding> withHandlers(
+      Diagnosis diagnosis, TopicSettings topic, List<WorkerRow> workers) {
+    List<Finding> findings = new ArrayList<>(diagnosis.findings());
+    RunningHandlers running = RunningHandlers.of(workers);
+    try (TopicHandlers loader = handling.loader(builtIn, TopicSettings.sourceOf(spec))) {
+      Handlers handlers = loader.load(topic.handlerNames());
+      findings.add(new Finding(HANDLERS, Severity.OK, handlers.description(), "", ""));
+      // The default handler means nothing to an operator who checks an application's consumer.
+      if (Settings.isGiven(spec.findOption("--handler"))
+          || !topic.handlerNames().equals(handling.names())) {
+        running = running.with(handlers.build());
+      }
+    } catch (ProgramException failure) {
+      findings.add(
+          new Finding(
+              HANDLERS,
+              Severity.ERROR,
+              failure.getMessage(),
+              "a worker does not start without its handlers",
+              "--handler, --handlers-path"));
+    }
+    running.differing().map(DoctorCommand::differentHandlers).ifPresent(findings::add);
+    return findings;
+  }
+
+  private static Finding differentHandlers(String labels) {
+    return new Finding(
+        "other handlers",
+        Severity.WARNING,
+        "different handlers for one consumer group: " + labels,
+        "each of them gets only a part of the messages",
+        "finish the update, or give each handler its own --group");
   }
 
   private static Table brief(Diagnosis diagnosis) {

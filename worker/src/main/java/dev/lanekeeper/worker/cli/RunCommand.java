@@ -7,6 +7,7 @@ import dev.lanekeeper.common.settings.Problems;
 import dev.lanekeeper.engine.internal.runtime.EngineBuilder;
 import dev.lanekeeper.engine.internal.settings.ConsumerSettings;
 import dev.lanekeeper.engine.internal.settings.PoolSizes;
+import dev.lanekeeper.engine.internal.store.consumer.HandlerBuild;
 import dev.lanekeeper.engine.internal.store.inbox.Fate;
 import dev.lanekeeper.engine.internal.telemetry.Summary;
 import dev.lanekeeper.program.ProgramCommand;
@@ -35,6 +36,7 @@ import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -109,6 +111,7 @@ final class RunCommand extends ProgramCommand implements ValidatingCommand {
     check(problems, System.getenv(), source);
     problems.throwIfAny();
     List<TopicSettings> topics = topics(source);
+    Logs.setLevels(logging.levels());
     if (logging.format() == LogFormat.JSON) {
       Logs.asJson(
           topics.size() == 1
@@ -116,7 +119,7 @@ final class RunCommand extends ProgramCommand implements ValidatingCommand {
               : Map.of("consumer_group", receive.group()));
     }
     try (Tracing tracing = Tracing.open("lanekeeper-worker", SPAN_EXPORT_TIMEOUT, System.getenv());
-        TopicHandlers handlers = new TopicHandlers(handling.builtIn(builtIn), handling.paths())) {
+        TopicHandlers handlers = handling.loader(builtIn, source)) {
       topics.forEach(topic -> handlers.load(topic.handlerNames()));
       return run(topics, handlers, tracing);
     }
@@ -142,6 +145,16 @@ final class RunCommand extends ProgramCommand implements ValidatingCommand {
         .collect(() -> checkTopics(topics(source)))
         .collect(() -> database.settings(1, environment))
         .collect(() -> BrokerOptions.checkCredentials(environment));
+  }
+
+  @Override
+  public void checkCode(Problems problems, Settings settings) {
+    try (TopicHandlers handlers = handling.loader(builtIn, Optional.of(settings))) {
+      topics(Optional.of(settings)).stream()
+          .flatMap(topic -> topic.handlerNames().stream())
+          .distinct()
+          .forEach(name -> problems.collect(() -> handlers.check(name)));
+    }
   }
 
   /** Reports the problems of the first topic that has any, because most settings are common. */
@@ -179,8 +192,11 @@ final class RunCommand extends ProgramCommand implements ValidatingCommand {
         LoggerFactory.getLogger(RunCommand.class)
             .info("{}embedded database: {}", isNew ? "new " : "", Database.nameOf(access.url()));
       }
+      Map<String, HandlerBuild> builds = new HashMap<>();
+      topics.forEach(
+          topic -> builds.put(topic.topic(), handlers.load(topic.handlerNames()).build()));
       WorkerProcess host =
-          new WorkerProcess(open, database.flags(), lifecycle, settings.mode(), stopSource);
+          new WorkerProcess(open, database.flags(), lifecycle, settings.mode(), builds, stopSource);
       EngineBuilder builder =
           host.builder().broker(broker.clientConfiguration()).spans(tracing.spans());
       settings.values().forEach((setting, value) -> builder.set(setting.key(), value));

@@ -15,6 +15,7 @@ import dev.lanekeeper.engine.internal.runtime.EngineRuntime;
 import dev.lanekeeper.engine.internal.schedule.Deadline;
 import dev.lanekeeper.engine.internal.settings.ConsumerSettings;
 import dev.lanekeeper.engine.internal.shared.Host;
+import dev.lanekeeper.engine.internal.store.consumer.HandlerBuild;
 import dev.lanekeeper.engine.internal.store.consumer.Mode;
 import dev.lanekeeper.engine.internal.telemetry.HeadOfLine;
 import dev.lanekeeper.engine.internal.telemetry.LogEvent;
@@ -28,6 +29,7 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -48,6 +50,7 @@ final class WorkerProcess implements Host {
   private final Database database;
   private final String databaseFlags;
   private final LifecycleOptions lifecycle;
+  private final Map<String, HandlerBuild> buildsByTopic;
   private final PrometheusMeterRegistry registry;
 
   /** The exit code and statistics of a worker that has stopped. */
@@ -58,11 +61,13 @@ final class WorkerProcess implements Host {
       String databaseFlags,
       LifecycleOptions lifecycle,
       Mode mode,
+      Map<String, HandlerBuild> buildsByTopic,
       Consumer<StopSignal> stopSource) {
     this.stopSource = stopSource;
     this.database = database;
     this.databaseFlags = databaseFlags;
     this.lifecycle = lifecycle;
+    this.buildsByTopic = Map.copyOf(buildsByTopic);
     this.registry =
         Registry.create(
             database.dataSource(), ProcessInfo.version(), mode.name().toLowerCase(Locale.ROOT));
@@ -189,5 +194,10 @@ final class WorkerProcess implements Host {
   @Override
   public boolean stopsWhenIdle() {
     return lifecycle.untilIdle().isPresent();
+  }
+
+  @Override
+  public Optional<HandlerBuild> handlerBuild(String topic) {
+    return Optional.ofNullable(buildsByTopic.get(topic));
   }
 }

@@ -1,12 +1,17 @@
 package dev.lanekeeper.worker.config;
 
 import dev.lanekeeper.api.HandlerProvider;
+import dev.lanekeeper.api.internal.SettingLookup;
 import dev.lanekeeper.program.help.InSection;
 import dev.lanekeeper.program.help.Section;
+import dev.lanekeeper.program.settings.Settings;
+import dev.lanekeeper.worker.handler.TopicHandlers;
 import dev.lanekeeper.worker.handler.http.HttpProvider;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -27,18 +32,24 @@ public final class HandlerOptions {
       paramLabel = "PATH",
       split = ",",
       description =
-          "Where to find your own handlers: a jar, or a directory of jars that belong together. Separate several paths with commas. Handlers in different paths do not share classes.")
+          "Where to find your own handlers: a jar, or a directory of jars that belong together. Separate several paths with commas. Handlers in different paths do not share classes. A source file can use all these jars as libraries.")
   private List<Path> paths = new ArrayList<>();
 
   @Mixin private HttpOptions http = new HttpOptions();
 
   /**
-   * Returns the providers of all built-in handlers: the given ones and that of the HTTP handler.
+   * Returns a loader of handlers, which the caller must close.
+   *
+   * @param builtIn the built-in handlers, except the HTTP handler
+   * @param source the settings file and the environment
    */
-  public List<HandlerProvider> builtIn(List<HandlerProvider> others) {
-    List<HandlerProvider> all = new ArrayList<>(others);
+  public TopicHandlers loader(List<HandlerProvider> builtIn, Optional<Settings> source) {
+    List<HandlerProvider> all = new ArrayList<>(builtIn);
     all.add(http.provider());
-    return all;
+    return new TopicHandlers(
+        all,
+        List.copyOf(paths),
+        () -> source.map(Settings::forHandler).orElseGet(() -> SettingLookup.of(Map.of())));
   }
 
   /**
@@ -55,10 +66,5 @@ public final class HandlerOptions {
   /** Returns the names of the selected handlers, at least one. */
   public List<String> names() {
     return List.copyOf(names);
-  }
-
-  /** Returns the paths of handler jars and of folders that contain jars. */
-  public List<Path> paths() {
-    return List.copyOf(paths);
   }
 }

@@ -3,28 +3,31 @@ package dev.lanekeeper.worker.handler;
 import static java.util.Objects.requireNonNull;
 
 import dev.lanekeeper.api.HandlerProvider;
+import dev.lanekeeper.api.HandlerSettings;
 import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.common.broker.BoundedClose;
+import dev.lanekeeper.common.output.DurationText;
 import dev.lanekeeper.engine.internal.runtime.ApplicationHandler;
+import dev.lanekeeper.worker.monitor.MessageLogContext;
+import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A discovered handler that can be selected by name. Immutable.
  *
  * @param types the message types that the handler declares
- * @param origin a description of where the handler was found
- * @param classLoader the class loader of its jars; empty for a built-in handler
+ * @param code where the handler was found; empty for a built-in handler
  */
 record HandlerCandidate(
-    String name,
-    Set<String> types,
-    String origin,
-    HandlerProvider provider,
-    Optional<ClassLoader> classLoader) {
-  static final String BUILT_IN = "built in";
+    String name, Set<String> types, HandlerProvider provider, Optional<LoadedCode> code) {
+  private static final Logger log = LoggerFactory.getLogger(Handlers.class);
+  private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
 
   /** The oldest version of the handler API that handlers may have been compiled against. */
   static final int MIN_API_VERSION = 1;
@@ -36,15 +39,27 @@ record HandlerCandidate(
    *
    * @throws IllegalStateException if the name is invalid
    */
-  static HandlerCandidate of(
-      HandlerProvider provider, String origin, Optional<ClassLoader> classLoader) {
+  static HandlerCandidate of(HandlerProvider provider, Optional<LoadedCode> code) {
     String name = requireNonNull(provider.name(), "its name is null");
     if (!name.matches(NAME_PATTERN)) {
       throw new IllegalStateException(
           "its name is \"" + name + "\": lower-case letters, digits and dashes are expected");
     }
     Set<String> types = Set.copyOf(requireNonNull(provider.types(), "its types are null"));
-    return new HandlerCandidate(name, types, origin, provider, classLoader);
+    return new HandlerCandidate(name, types, provider, code);
+  }
+
+  /** Returns whether the handler's constructor or provider asks for settings. */
+  boolean takesSettings() {
+    if (provider instanceof HandlerClass type) {
+      return type.takesSettings();
+    }
+    try {
+      return provider.getClass().getMethod("configure", HandlerSettings.class).getDeclaringClass()
+          != HandlerProvider.class;
+    } catch (NoSuchMethodException impossible) {
+      throw new IllegalStateException("every provider inherits this method", impossible);
+    }
   }
 
   /**
@@ -52,22 +67,47 @@ record HandlerCandidate(
    *
    * @throws ProgramException if its API version is unsupported, or its provider fails
    */
-  MessageHandler create() {
+  MessageHandler create(HandlerSettings settings) {
     try {
       int version = provider.apiVersion();
       if (version < MIN_API_VERSION || version > HandlerProvider.API_VERSION) {
         throw new ProgramException(ExitCode.CONFIGURATION, versionMismatchMessage(version));
       }
-      if (classLoader.isEmpty()) {
+      if (code.isEmpty()) {
         return requireNonNull(provider.create(), "create() returned null");
       }
-      return ApplicationHandler.create(provider, classLoader.get());
+      return ApplicationHandler.create(
+          provider, settings, code.get().classLoader(), new MessageLogContext());
     } catch (ProgramException expected) {
       throw expected;
     } catch (Exception | LinkageError failure) {
       throw new ProgramException(
           ExitCode.CONFIGURATION, this + " cannot be created: " + reason(failure), failure);
     }
+  }
+
+  /** Closes a handler that {@link #create} has returned. A failure is only logged. */
+  void close(MessageHandler handler) {
+    if (handler instanceof AutoCloseable closeable
+        && !BoundedClose.close(() -> closeAndLog(closeable), CLOSE_TIMEOUT)) {
+      log.warn(
+          "{} did not close within {}; the worker does not wait for it",
+          this,
+          DurationText.of(CLOSE_TIMEOUT));
+    }
+  }
+
+  private void closeAndLog(AutoCloseable handler) {
+    try {
+      handler.close();
+      log.info("{} is closed", this);
+    } catch (Exception | LinkageError failure) {
+      log.warn("{} failed to close: {}", this, String.valueOf(failure));
+    }
+  }
+
+  private String origin() {
+    return code.map(loaded -> loaded.origin().toString()).orElse("built in");
   }
 
   private String versionMismatchMessage(int version) {
@@ -92,7 +132,7 @@ record HandlerCandidate(
    * @param suffix text to append to the origin, such as {@code ", idempotent"}; may be empty
    */
   String label(String suffix) {
-    return String.format(Locale.ROOT, "%s (%s%s)", name, origin, suffix);
+    return String.format(Locale.ROOT, "%s (%s%s)", name, origin(), suffix);
   }
 
   /** Describes a failure in one line. */
@@ -100,11 +140,14 @@ record HandlerCandidate(
     String text = failure.getMessage();
     String description =
         text == null || failure instanceof LinkageError ? failure.toString() : text;
-    return description.lines().findFirst().orElse("");
+    return description.lines().findFirst().orElse("")
+        + (failure instanceof UnsupportedClassVersionError
+            ? "; build it again with " + HandlerSource.JAVAC
+            : "");
   }
 
   @Override
   public String toString() {
-    return String.format(Locale.ROOT, "handler '%s' (%s)", name, origin);
+    return String.format(Locale.ROOT, "handler '%s' (%s)", name, origin());
   }
 }

@@ -1,16 +1,27 @@
 package dev.lanekeeper.worker.handler;
 
 import dev.lanekeeper.api.HandlerProvider;
+import dev.lanekeeper.api.HandlerSettings;
 import dev.lanekeeper.api.MessageHandler;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Modifier;
-import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
-/** Provides a handler that has no provider of its own, by calling its constructor. Immutable. */
-record HandlerClass(Class<?> type) implements HandlerProvider {
+/**
+ * Provides a handler that has no provider of its own, by calling its constructor. Not thread-safe.
+ */
+final class HandlerClass implements HandlerProvider {
+  private final Class<?> type;
+  private HandlerSettings settings = HandlerSettings.of(Map.of());
+
+  HandlerClass(Class<?> type) {
+    this.type = type;
+  }
 
   /** Returns the named class, if the loader itself defines it. Runs none of its code. */
   static Optional<HandlerClass> find(String name, ClassLoader loader) {
@@ -28,9 +39,15 @@ record HandlerClass(Class<?> type) implements HandlerProvider {
     return MessageHandler.class.isAssignableFrom(type) && !Modifier.isAbstract(type.getModifiers());
   }
 
-  HandlerCandidate candidate(Path origin) {
-    return new HandlerCandidate(
-        name(), types(), origin.toString(), this, Optional.of(type.getClassLoader()));
+  boolean takesSettings() {
+    return Stream.of(type.getDeclaredConstructors())
+        .anyMatch(
+            constructor ->
+                List.of(constructor.getParameterTypes()).equals(List.of(HandlerSettings.class)));
+  }
+
+  HandlerCandidate candidate(LoadedCode code) {
+    return new HandlerCandidate(name(), types(), this, Optional.of(code));
   }
 
   @Override
@@ -49,17 +66,27 @@ record HandlerClass(Class<?> type) implements HandlerProvider {
   }
 
   @Override
+  public void configure(HandlerSettings settings) {
+    this.settings = settings;
+  }
+
+  @Override
   public MessageHandler create() throws ReflectiveOperationException {
     if (!isHandler()) {
       throw new IllegalStateException("it must be a concrete class that implements MessageHandler");
     }
     try {
-      Constructor<?> constructor = type.getDeclaredConstructor();
+      Constructor<?> constructor =
+          takesSettings()
+              ? type.getDeclaredConstructor(HandlerSettings.class)
+              : type.getDeclaredConstructor();
       constructor.setAccessible(true);
-      return (MessageHandler) constructor.newInstance();
+      return (MessageHandler)
+          (takesSettings() ? constructor.newInstance(settings) : constructor.newInstance());
     } catch (NoSuchMethodException missing) {
       throw new IllegalStateException(
-          "it needs a constructor without parameters, or a HandlerProvider", missing);
+          "it needs a constructor without parameters or with only HandlerSettings, or a HandlerProvider",
+          missing);
     } catch (InvocationTargetException | ExceptionInInitializerError thrown) {
       throw new IllegalStateException(String.valueOf(thrown.getCause()), thrown);
     }

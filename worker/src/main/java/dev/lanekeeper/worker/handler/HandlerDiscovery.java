@@ -4,6 +4,8 @@ import dev.lanekeeper.api.HandlerProvider;
 import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.settings.Suggestion;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,31 +16,39 @@ import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Collects the built-in handlers and those in jars, and selects them by name. Not thread-safe. */
-final class HandlerDiscovery {
+/**
+ * Finds handlers by name: built in, in jars or in source files. It owns their class loaders. Not
+ * thread-safe.
+ */
+final class HandlerDiscovery implements AutoCloseable {
+  private static final Logger log = LoggerFactory.getLogger(HandlerDiscovery.class);
+
+  private final ClassLoader shared = new SharedClassLoader(HandlerDiscovery.class.getClassLoader());
   private final List<HandlerCandidate> candidates = new ArrayList<>();
-  private final Map<JarSet, ClassLoader> classLoaders = new LinkedHashMap<>();
+  private final Map<JarSet, LoadedCode> jarSets = new LinkedHashMap<>();
+  private final List<LoadedCode> opened = new ArrayList<>();
 
   HandlerDiscovery(List<HandlerProvider> builtIn) {
-    builtIn.forEach(
-        provider ->
-            candidates.add(
-                HandlerCandidate.of(provider, HandlerCandidate.BUILT_IN, Optional.empty())));
+    builtIn.forEach(provider -> candidates.add(HandlerCandidate.of(provider, Optional.empty())));
   }
 
   /**
-   * Adds the handlers in the given jars.
+   * Adds a jar or a folder of jars, with handlers or with the libraries of a source file.
    *
-   * @throws ProgramException if the jars contain no handler, or one that cannot be loaded
+   * @throws ProgramException if the path is invalid, or a provider cannot be loaded
    */
-  void add(JarSet jars, ClassLoader classLoader) {
-    classLoaders.put(jars, classLoader);
-    int before = candidates.size();
+  void add(Path path) {
+    JarSet jars = JarSet.of(path);
+    LoadedCode code = jars.load(shared);
+    opened.add(code);
+    jarSets.put(jars, code);
     try {
-      for (HandlerProvider provider : ServiceLoader.load(HandlerProvider.class, classLoader)) {
-        candidates.add(
-            HandlerCandidate.of(provider, jars.origin().toString(), Optional.of(classLoader)));
+      for (HandlerProvider provider :
+          ServiceLoader.load(HandlerProvider.class, code.classLoader())) {
+        candidates.add(HandlerCandidate.of(provider, Optional.of(code)));
       }
     } catch (ServiceConfigurationError | LinkageError | RuntimeException failure) {
       throw new ProgramException(
@@ -50,30 +60,21 @@ final class HandlerDiscovery {
               reason(failure)),
           failure);
     }
-    if (candidates.size() == before && handlerClasses(jars, classLoader).findAny().isEmpty()) {
-      throw new ProgramException(
-          ExitCode.CONFIGURATION,
-          String.format(
-              Locale.ROOT,
-              "--handlers-path %s: no handler found; a jar needs a class that implements MessageHandler and runs on this Java version, or must list its provider in META-INF/services/%s",
-              jars.origin(),
-              HandlerProvider.class.getName()));
-    }
   }
 
   /** Searches jars for handlers, which loads their classes. */
-  private static Stream<HandlerCandidate> handlerClasses(JarSet jars, ClassLoader classLoader) {
+  private static Stream<HandlerCandidate> handlerClasses(JarSet jars, LoadedCode code) {
     return jars.classNames().stream()
         .flatMap(
             name -> {
               try {
-                return HandlerClass.find(name, classLoader).stream();
+                return HandlerClass.find(name, code.classLoader()).stream();
               } catch (LinkageError | SecurityException unusable) {
                 return Stream.empty(); // Libraries have classes for optional dependencies.
               }
             })
         .filter(HandlerClass::isHandler)
-        .map(handler -> handler.candidate(jars.origin()));
+        .map(handler -> handler.candidate(code));
   }
 
   /** Describes a failure with its cause, because ServiceLoader's message only names the class. */
@@ -84,11 +85,18 @@ final class HandlerDiscovery {
   }
 
   /**
-   * Returns the handler whose provider has the given name, or else the class of that name.
+   * Returns the handler of the source file, the provider or else the class that has the given name.
    *
    * @throws ProgramException when there is none, or more than one
    */
   HandlerCandidate choose(String name) {
+    Optional<HandlerSource> source = HandlerSource.named(name);
+    if (source.isPresent()) {
+      HandlerCandidate compiled = source.get().compile(List.copyOf(jarSets.keySet()), shared);
+      compiled.code().ifPresent(opened::add);
+      return compiled;
+    }
+
     List<HandlerCandidate> named =
         candidates.stream().filter(handler -> handler.name().equals(name)).toList();
     if (named.isEmpty()) {
@@ -103,7 +111,7 @@ final class HandlerDiscovery {
               "--handler %s: there is no such handler; found: %s%s",
               name,
               list(known),
-              Suggestion.didYouMean(name, known.stream().map(HandlerCandidate::name).toList())));
+              adviceForUnknown(name, known)));
     }
     if (named.size() > 1) {
       throw new ProgramException(
@@ -117,13 +125,34 @@ final class HandlerDiscovery {
     return named.get(0);
   }
 
+  private String adviceForUnknown(String name, List<HandlerCandidate> known) {
+    Optional<HandlerSource> source = HandlerSource.meantBy(name);
+    if (source.isPresent()) {
+      return "; did you mean '" + source.get().file() + "'?";
+    }
+    for (LoadedCode code : jarSets.values()) {
+      if (!anyIsFrom(code, known)) {
+        return String.format(
+            Locale.ROOT,
+            "; no handler found in %s: a jar needs a class that implements MessageHandler and runs on this Java version, or must list its provider in META-INF/services/%s",
+            code.origin(),
+            HandlerProvider.class.getName());
+      }
+    }
+    return Suggestion.didYouMean(name, known.stream().map(HandlerCandidate::name).toList());
+  }
+
+  private static boolean anyIsFrom(LoadedCode code, List<HandlerCandidate> handlers) {
+    return handlers.stream().anyMatch(handler -> handler.code().equals(Optional.of(code)));
+  }
+
   private List<HandlerCandidate> classesNamed(String name) {
     List<HandlerCandidate> found = new ArrayList<>();
     try {
-      classLoaders.forEach(
-          (jars, loader) ->
-              HandlerClass.find(name, loader)
-                  .ifPresent(type -> found.add(type.candidate(jars.origin()))));
+      for (LoadedCode code : jarSets.values()) {
+        HandlerClass.find(name, code.classLoader())
+            .ifPresent(type -> found.add(type.candidate(code)));
+      }
     } catch (LinkageError broken) {
       throw new ProgramException(
           ExitCode.CONFIGURATION, "--handler " + name + ": " + reason(broken), broken);
@@ -134,10 +163,10 @@ final class HandlerDiscovery {
   /** Returns the providers' handlers, and the handler classes of the jars without a provider. */
   private List<HandlerCandidate> known() {
     List<HandlerCandidate> known = new ArrayList<>(candidates);
-    classLoaders.forEach(
-        (jars, loader) -> {
-          if (candidates.stream().noneMatch(it -> it.classLoader().equals(Optional.of(loader)))) {
-            handlerClasses(jars, loader).forEach(known::add);
+    jarSets.forEach(
+        (jars, code) -> {
+          if (!anyIsFrom(code, candidates)) {
+            handlerClasses(jars, code).forEach(known::add);
           }
         });
     return known;
@@ -145,5 +174,16 @@ final class HandlerDiscovery {
 
   static String list(List<HandlerCandidate> handlers) {
     return handlers.stream().map(handler -> handler.label("")).collect(Collectors.joining(", "));
+  }
+
+  @Override
+  public void close() {
+    for (LoadedCode code : opened) {
+      try {
+        code.classLoader().close();
+      } catch (IOException failure) {
+        log.warn("cannot close {}: {}", code.origin(), failure.getMessage());
+      }
+    }
   }
 }

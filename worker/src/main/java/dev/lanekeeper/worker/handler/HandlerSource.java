@@ -2,17 +2,19 @@ package dev.lanekeeper.worker.handler;
 
 import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.common.output.ShellWord;
 import dev.lanekeeper.program.FileNames;
-import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
+import java.io.File;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
-/** A handler in one Java source file. Immutable. */
+/** A handler in a Java source file. Immutable. */
 record HandlerSource(Path file) {
+  /** Compiles for the Java of our image, whatever the JDK and the platform's encoding are. */
+  static final String JAVAC = "javac -encoding UTF-8 --release 17 -parameters";
 
   /** Returns the source file that a value of {@code --handler} names, if it names one. */
   static Optional<HandlerSource> named(String name) {
@@ -22,20 +24,35 @@ record HandlerSource(Path file) {
   }
 
   /**
+   * Returns the existing source file that a value of {@code --handler} would name with its
+   * extension.
+   */
+  static Optional<HandlerSource> meantBy(String name) {
+    return new File(name + ".java").isFile() ? named(name + ".java") : Optional.empty();
+  }
+
+  /**
    * Compiles the file in memory, and returns its handler.
    *
    * @throws ProgramException if it cannot be compiled, or has not exactly one handler
    */
-  HandlerCandidate compile(ClassLoader shared) {
-    String source = read();
+  HandlerCandidate compile(List<JarSet> libraries, ClassLoader shared) {
+    if (!Files.exists(file)) {
+      throw invalid("there is no such file");
+    }
     if (ModuleLayer.boot().findModule("jdk.compiler").isEmpty()) {
       throw invalid(
-          "this Java runtime has no compiler. Build a jar with a JDK: javac -parameters -cp worker.jar -d classes "
-              + file
+          "this Java runtime has no compiler. Build a jar with a JDK: "
+              + JAVAC
+              + " -cp worker.jar -sourcepath "
+              + ShellWord.of(Objects.toString(file.getParent(), "."))
+              + " -d classes "
+              + ShellWord.of(file.toString())
               + " && jar cf handler.jar -C classes . Then run with --handlers-path handler.jar --handler CLASS");
     }
+    SourceCompiler.Result compiled = SourceCompiler.compile(file, libraries, shared);
     List<HandlerClass> handlers =
-        SourceCompiler.compile(file, source, shared).stream()
+        compiled.mainClasses().stream()
             .filter(type -> type.getEnclosingClass() == null)
             .map(HandlerClass::new)
             .filter(HandlerClass::isHandler)
@@ -45,19 +62,7 @@ record HandlerSource(Path file) {
           "exactly one top-level class must implement MessageHandler; found: "
               + handlers.stream().map(HandlerClass::name).sorted().toList());
     }
-    return handlers.get(0).candidate(file);
-  }
-
-  private String read() {
-    try {
-      return Files.readString(file).replaceFirst("^\\uFEFF", "");
-    } catch (NoSuchFileException missing) {
-      throw invalid("there is no such file");
-    } catch (CharacterCodingException otherEncoding) {
-      throw invalid("save the file as UTF-8");
-    } catch (IOException unreadable) {
-      throw invalid("it cannot be read: " + unreadable);
-    }
+    return handlers.get(0).candidate(compiled.code());
   }
 
   private ProgramException invalid(String reason) {

@@ -2,19 +2,17 @@ package dev.lanekeeper.worker.handler;
 
 import dev.lanekeeper.api.HandlerProvider;
 import dev.lanekeeper.api.MessageHandler;
-import dev.lanekeeper.common.broker.BoundedClose;
-import dev.lanekeeper.common.output.DurationText;
-import java.io.IOException;
-import java.net.URLClassLoader;
+import dev.lanekeeper.api.internal.SettingLookup;
+import dev.lanekeeper.common.ShortDigest;
+import dev.lanekeeper.engine.internal.store.consumer.HandlerBuild;
+import dev.lanekeeper.worker.handler.http.HttpProvider;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The handlers of this process, selected by name from the built-in ones and the user's jars. The
@@ -22,12 +20,10 @@ import org.slf4j.LoggerFactory;
  * returns a thread-safe handler.
  */
 public final class Handlers implements AutoCloseable {
-  private static final Logger log = LoggerFactory.getLogger(Handlers.class);
-  private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
-
-  private final List<URLClassLoader> classLoaders = new ArrayList<>();
+  private final HandlerDiscovery discovery;
   private final Map<HandlerCandidate, MessageHandler> selected = new LinkedHashMap<>();
   private final MessageHandler handler;
+  private final HandlerBuild build;
 
   /**
    * Discovers, selects and creates the handlers.
@@ -37,31 +33,42 @@ public final class Handlers implements AutoCloseable {
    * @param names providers, classes or source files; at least one, and duplicates are ignored
    * @throws dev.lanekeeper.common.ProgramException if a path, name or handler is invalid
    */
-  public Handlers(List<HandlerProvider> builtIn, List<Path> paths, List<String> names) {
+  public Handlers(
+      List<HandlerProvider> builtIn, List<Path> paths, List<String> names, SettingLookup settings) {
+    this.discovery = new HandlerDiscovery(builtIn);
     try {
-      HandlerDiscovery discovery = new HandlerDiscovery(builtIn);
-      ClassLoader shared = new SharedClassLoader(Handlers.class.getClassLoader());
-      for (Path path : paths) {
-        JarSet jars = JarSet.of(path);
-        URLClassLoader classLoader = jars.classLoader(shared);
-        classLoaders.add(classLoader);
-        discovery.add(jars, classLoader);
-      }
-      List<HandlerCandidate> found =
-          names.stream()
-              .distinct()
-              .map(
-                  name ->
-                      HandlerSource.named(name)
-                          .map(source -> source.compile(shared))
-                          .orElseGet(() -> discovery.choose(name)))
-              .toList();
-      found.forEach(candidate -> selected.put(candidate, candidate.create()));
+      paths.forEach(discovery::add);
+      List<HandlerCandidate> found = names.stream().distinct().map(discovery::choose).toList();
+      found.forEach(candidate -> selected.put(candidate, candidate.create(settings)));
+      this.build =
+          new HandlerBuild(
+              recordedNames(names), codeDigest(found), settingsDigest(found, settings));
       this.handler = selected.size() == 1 ? singleHandler() : RoutedHandler.of(selected);
     } catch (RuntimeException failure) {
       close();
       throw failure;
     }
+  }
+
+  private static String codeDigest(List<HandlerCandidate> handlers) {
+    List<String> digests =
+        handlers.stream()
+            .flatMap(handler -> handler.code().stream())
+            .map(LoadedCode::digest)
+            .sorted()
+            .toList();
+    return digests.isEmpty() ? "" : ShortDigest.of(digests);
+  }
+
+  private static String settingsDigest(List<HandlerCandidate> handlers, SettingLookup settings) {
+    List<String> values = new ArrayList<>();
+    new TreeMap<>(settings.valuesRead()).forEach((name, value) -> values.add(name + "=" + value));
+    for (HandlerCandidate handler : handlers) {
+      if (handler.provider() instanceof HttpProvider http) {
+        values.add(http.destination());
+      }
+    }
+    return ShortDigest.of(values);
   }
 
   /** Returns the names by which other processes recognize handlers: files have no folder. */
@@ -87,41 +94,22 @@ public final class Handlers implements AutoCloseable {
     return handler;
   }
 
-  /** Describes the selected handlers and their origins. */
+  public HandlerBuild build() {
+    return build;
+  }
+
+  /** Describes the selected handlers, their origins and the digest of their code. */
   public String description() {
     return selected.entrySet().stream()
         .map(entry -> entry.getKey().label(entry.getValue().isIdempotent() ? ", idempotent" : ""))
-        .collect(Collectors.joining(", "));
+        .collect(
+            Collectors.joining(", ", "", build.code().isEmpty() ? "" : ", digest " + build.code()));
   }
 
   /** Closes the handlers that are {@link AutoCloseable}, and then their class loaders. */
   @Override
   public void close() {
-    selected.forEach(
-        (candidate, handler) -> {
-          if (handler instanceof AutoCloseable closeable
-              && !BoundedClose.close(() -> close(candidate, closeable), CLOSE_TIMEOUT)) {
-            log.warn(
-                "{} did not close within {}; the worker does not wait for it",
-                candidate,
-                DurationText.of(CLOSE_TIMEOUT));
-          }
-        });
-    for (URLClassLoader classLoader : classLoaders) {
-      try {
-        classLoader.close();
-      } catch (IOException failure) {
-        log.warn("{}: {}", classLoader.getName(), failure.getMessage());
-      }
-    }
-  }
-
-  private static void close(HandlerCandidate candidate, AutoCloseable closeable) {
-    try {
-      closeable.close();
-      log.info("{} is closed", candidate);
-    } catch (Exception | LinkageError failure) {
-      log.warn("{} failed to close: {}", candidate, String.valueOf(failure));
-    }
+    selected.forEach(HandlerCandidate::close);
+    discovery.close();
   }
 }

@@ -2,6 +2,7 @@ package dev.lanekeeper.worker.handler;
 
 import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.common.ShortDigest;
 import java.io.IOException;
 import java.net.MalformedURLException;
 import java.net.URL;
@@ -58,25 +59,53 @@ record JarSet(Path origin, List<Path> jars) {
   }
 
   /** Creates a class loader that sees only these jars and the classes of the given parent. */
-  URLClassLoader classLoader(ClassLoader shared) {
-    return new URLClassLoader(
-        "handlers in " + origin, jars.stream().map(JarSet::url).toArray(URL[]::new), shared);
+  LoadedCode load(ClassLoader shared) {
+    return new LoadedCode(
+        origin,
+        new URLClassLoader("handlers in " + origin, urls().toArray(URL[]::new), shared),
+        digest());
+  }
+
+  Stream<URL> urls() {
+    return jars.stream().map(JarSet::url);
+  }
+
+  /**
+   * Returns a digest of the classes and resources, without the files in which tools describe the
+   * build.
+   */
+  String digest() {
+    return ShortDigest.of(
+        entries()
+            .filter(
+                entry ->
+                    !entry.isDirectory()
+                        && !entry.getName().equals(JarFile.MANIFEST_NAME)
+                        && !entry.getName().startsWith("META-INF/maven/"))
+            .map(entry -> entry.getName() + " " + entry.getCrc())
+            .sorted()
+            .toList());
   }
 
   /** Returns the names of the top-level classes in these jars. */
   List<String> classNames() {
-    List<String> names = new ArrayList<>();
+    return entries()
+        .map(JarEntry::getName)
+        .filter(name -> name.endsWith(".class") && !name.contains("$"))
+        .map(name -> name.substring(0, name.lastIndexOf('.')).replace('/', '.'))
+        .toList();
+  }
+
+  private Stream<JarEntry> entries() {
+    List<JarEntry> entries = new ArrayList<>();
     for (Path jar : jars) {
       try (JarFile file = new JarFile(jar.toFile())) {
-        file.stream()
-            .map(JarEntry::getName)
-            .filter(name -> name.endsWith(".class") && !name.contains("$"))
-            .forEach(name -> names.add(name.substring(0, name.lastIndexOf('.')).replace('/', '.')));
+        file.stream().forEach(entries::add);
       } catch (IOException unreadable) {
         throw invalidPath(origin, "it cannot be read as a jar: " + unreadable.getMessage());
       }
     }
-    return names;
+    return entries.stream();
   }
 
   private static URL url(Path jar) {

@@ -9,7 +9,9 @@ import java.util.List;
 import java.util.Map;
 import org.slf4j.event.KeyValuePair;
 
-/** A Logback JSON encoder that writes key-value pairs as top-level fields. Thread-safe. */
+/**
+ * A Logback JSON encoder that writes the MDC and key-value pairs as top-level fields. Thread-safe.
+ */
 final class EventJsonEncoder extends JsonEncoder {
   private final Map<String, String> commonFields;
 
@@ -33,6 +35,7 @@ final class EventJsonEncoder extends JsonEncoder {
   @Override
   protected void appendCustomFields(StringBuilder line, ILoggingEvent event) {
     Map<String, Object> fields = new LinkedHashMap<>(commonFields);
+    event.getMDCPropertyMap().forEach((name, value) -> fields.put(name, String.valueOf(value)));
     List<KeyValuePair> pairs = event.getKeyValuePairs();
     if (pairs != null) {
       pairs.forEach(pair -> fields.put(pair.key, String.valueOf(pair.value)));

@@ -8,6 +8,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.spi.ContextAwareBase;
 import ch.qos.logback.core.status.NopStatusListener;
+import java.util.List;
 import org.slf4j.Logger;
 
 /**
@@ -18,8 +19,45 @@ import org.slf4j.Logger;
 public final class LogSetup extends ContextAwareBase implements Configurator {
   static final String APPENDER = "stderr";
 
+  /**
+   * The packages of the worker's libraries and the JDK. Below WARN they are noisy, and can log
+   * passwords and bodies. A handler's loggers can have any other name.
+   */
+  private static final List<String> LIBRARIES =
+      List.of(
+          "com.google.common",
+          "com.mysql",
+          "com.sun",
+          "gg.jte",
+          "io.github.resilience4j",
+          "io.grpc",
+          "io.javalin",
+          "io.micrometer",
+          "io.netty",
+          "io.opentelemetry",
+          "io.prometheus",
+          "io.smallrye",
+          "java",
+          "javax",
+          "jdk",
+          "org.apache.commons",
+          "org.apache.hc",
+          "org.apache.rocketmq",
+          "org.eclipse.jetty",
+          "org.jboss",
+          "org.jdbi",
+          "org.mariadb",
+          "org.postgresql",
+          "sun");
+
+  /** Prints the fields of {@link MessageLogContext} if they are set. */
+  private static final String MESSAGE =
+      "%replace( message_group=%X{message_group} event_id=%X{event_id}){'^ message_group= event_id=$', ''}";
+
   private static final String PATTERN =
-      "%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level %logger{0}: %replace(%msg){'[\\r\\n]+', ' '}%n";
+      "%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level %logger{0}: %replace(%msg"
+          + MESSAGE
+          + "){'[\\r\\n]+', ' '}%n";
 
   @Override
   public ExecutionStatus configure(LoggerContext context) {
@@ -38,11 +76,16 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
     stderr.setEncoder(encoder);
     stderr.start();
     context.getLogger(Logger.ROOT_LOGGER_NAME).addAppender(stderr);
-    context.getLogger(Logger.ROOT_LOGGER_NAME).setLevel(Level.WARN);
-    context.getLogger("dev.lanekeeper").setLevel(Level.INFO);
+    setDefaultLevel(context, Level.INFO);
     // Silence HikariCP, which logs every broken connection with its URL. The worker itself logs an
     // outage once, without passwords.
     context.getLogger("com.zaxxer.hikari").setLevel(Level.OFF);
     return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
+  }
+
+  static void setDefaultLevel(LoggerContext context, Level level) {
+    context.getLogger(Logger.ROOT_LOGGER_NAME).setLevel(level);
+    Level ofLibraries = level.isGreaterOrEqual(Level.WARN) ? level : Level.WARN;
+    LIBRARIES.forEach(name -> context.getLogger(name).setLevel(ofLibraries));
   }
 }

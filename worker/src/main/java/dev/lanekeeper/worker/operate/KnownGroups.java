@@ -33,6 +33,16 @@ public record KnownGroups(Jdbi jdbi) {
         "warning: the database does not know the consumer group " + consumerGroup + "; " + advice);
   }
 
+  /** Returns the consumer group of a database that knows exactly one. */
+  public Optional<String> onlyConsumerGroup() {
+    List<String> known =
+        jdbi.withHandle(new ConsumerGroups()::usedOrPaused).stream()
+            .map(ConsumerNames::groupOf)
+            .distinct()
+            .toList();
+    return known.size() == 1 ? Optional.of(known.get(0)) : Optional.empty();
+  }
+
   /** Returns a note that lists other consumer groups, if this one has no message groups. */
   public Optional<String> noGroupsHint(String consumerGroup) {
     if (jdbi.withHandle(new ConsumerNames(consumerGroup)::names).stream()

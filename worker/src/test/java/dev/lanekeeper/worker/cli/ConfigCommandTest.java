@@ -230,6 +230,56 @@ class ConfigCommandTest {
     assertThat(run.out()).contains("--invisible-time");
   }
 
+  @Test
+  void checkCompilesASourceFile() throws IOException {
+    Path broken = Files.writeString(folder.resolve("Shop.java"), "class Shop {\n Strin name;\n}");
+    Result run = run(Map.of(), "check", "--handler=" + broken);
+    assertThat(run.exitCode()).isEqualTo(78);
+    assertThat(run.err()).contains("Shop.java:2");
+  }
+
+  @Test
+  void checkReadsTheSettingsOfTheHandler() throws IOException {
+    String[] check = {
+      "check", "--handler=../ops/wallet/Wallet.java", "--config=" + file("app.fee=0.25")
+    };
+    assertThat(run(Map.of(), check).err()).contains("app.signing-key is missing");
+    assertThat(
+            run(
+                Map.of("LANEKEEPER_APP_SIGNING_KEY", PASSWORD, "LANEKEEPER_APP_TOPIC", "own"),
+                check))
+        .isEqualTo(new Result(0, "the settings are valid\n", ""));
+  }
+
+  @Test
+  void checkDoesNotNeedTheJarsOfAnotherMachine() {
+    assertThat(
+            run(
+                    Map.of(),
+                    "check",
+                    "--handler=points",
+                    "--handlers-path=" + folder.resolve("points.jar"))
+                .exitCode())
+        .isZero();
+  }
+
+  @Test
+  void showMasksTheVariablesOfTheHandler() throws IOException {
+    Result run =
+        run(
+            Map.of("LANEKEEPER_APP_SIGNING_KEY", PASSWORD),
+            "show",
+            "--config=" + file("app.fee=0.25"));
+    assertThat(run.row("app.fee")).isEqualTo("0.25");
+    assertThat(run.row("app.signing-key")).isEqualTo("***");
+  }
+
+  @Test
+  void unknownLogLevelIsRefused() {
+    assertThat(run(Map.of(), "check", "--log-level=warn,Shop=loud").err())
+        .contains("--log-level", "'Shop=loud' is no level");
+  }
+
   private record Result(int exitCode, String out, String err) {
 
     /** Returns the rest of the setting's row, with spaces collapsed. */

@@ -38,6 +38,11 @@ class SettingsTableTest {
     assertThat(SettingNames.ofAllPrograms()).containsAll(names(worker.getCommandSpec()));
   }
 
+  @Test
+  void noSettingOfOursHasThePrefixOfHandlers() {
+    assertThat(SettingNames.ofAllPrograms()).noneMatch(name -> name.matches("app\\b.*"));
+  }
+
   private static Set<String> names(CommandSpec command) {
     Set<String> names = new TreeSet<>();
     for (OptionSpec option : command.options()) {

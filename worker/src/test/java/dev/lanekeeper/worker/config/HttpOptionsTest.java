@@ -102,9 +102,11 @@ class HttpOptionsTest {
 
   @Test
   void httpTypesOptionDeclaresTheHandlersTypes() {
-    assertThat(parse("--http-types=a,b").builtIn(List.of()))
-        .singleElement()
-        .satisfies(provider -> assertThat(provider.types()).containsExactlyInAnyOrder("a", "b"));
+    HttpOptions options = new HttpOptions();
+    new CommandLine(options)
+        .registerConverter(Duration.class, new DurationConverter())
+        .parseArgs("--http-types=a,b");
+    assertThat(options.provider().types()).containsExactlyInAnyOrder("a", "b");
   }
 
   private static void assertRefused(HandlerOptions options, String message) {

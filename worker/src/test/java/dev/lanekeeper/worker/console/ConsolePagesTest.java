@@ -69,6 +69,11 @@ class ConsolePagesTest {
   }
 
   @Test
+  void overviewShowsTheHandlerOfEachWorker() throws Exception {
+    assertThat(get("")).contains("\"Handler\">ledger@3fa9c1d2<");
+  }
+
+  @Test
   void everyPageRenders() throws Exception {
     assertThat(get("")).contains("13 groups are parked", "order * has no currency", "orders-1");
     assertThat(get("failures")).contains("order * has no currency", ">12<");

@@ -12,6 +12,7 @@ import dev.lanekeeper.engine.internal.operate.GroupOperations;
 import dev.lanekeeper.engine.internal.operate.Operator;
 import dev.lanekeeper.engine.internal.process.OnExhausted;
 import dev.lanekeeper.engine.internal.process.effect.OnUnknownEffect;
+import dev.lanekeeper.engine.internal.store.consumer.HandlerBuild;
 import dev.lanekeeper.engine.internal.store.consumer.WorkerHealth;
 import dev.lanekeeper.engine.internal.store.consumer.WorkerRow;
 import dev.lanekeeper.engine.internal.store.consumer.WorkerRows;
@@ -24,6 +25,7 @@ import dev.lanekeeper.worker.config.Login;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** A console on a consumer group that has an example of each state an operator may see. */
 final class StuckShop implements AutoCloseable {
@@ -78,7 +80,17 @@ final class StuckShop implements AutoCloseable {
                   new WorkerRow.Identity(
                       consumerGroup, "test", "orders-1", 4711, "1.0", "simple", List.of()),
                   WorkerState.RECEIVING);
-              rows.reportHealth(handle, consumerGroup, "w1", WorkerHealth.GOOD);
+              rows.reportHealth(
+                  handle,
+                  consumerGroup,
+                  "w1",
+                  new WorkerHealth(
+                      List.of(),
+                      OptionalLong.empty(),
+                      Optional.empty(),
+                      Optional.empty(),
+                      Optional.empty(),
+                      Optional.of(new HandlerBuild(List.of("ledger"), "3fa9c1d2", ""))));
               handle.execute(
                   "update worker set heartbeat_at = current_timestamp + interval '1' hour");
             });

@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.lanekeeper.api.HandlerProvider;
 import dev.lanekeeper.api.Message;
 import dev.lanekeeper.api.MessageHandler;
+import dev.lanekeeper.api.internal.SettingLookup;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.testing.HandlerJar;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jdbi.v3.core.Handle;
@@ -29,7 +31,8 @@ class ClosingTest {
         new Handlers(
             List.of(new Provider("first"), new Provider("second"), new Provider("unused")),
             List.of(),
-            List.of("first", "second"));
+            List.of("first", "second"),
+            SettingLookup.of(Map.of()));
     assertThat(closed).isEmpty();
     handlers.close();
     assertThat(closed).containsExactly("first", "second");
@@ -38,7 +41,10 @@ class ClosingTest {
   @Test
   void createdHandlersAreClosedIfStartupFails() {
     List<HandlerProvider> builtIn = List.of(new Provider("first"), new Provider("second"));
-    assertThatThrownBy(() -> new Handlers(builtIn, List.of(), List.of("first", "no-such")))
+    assertThatThrownBy(
+            () ->
+                new Handlers(
+                    builtIn, List.of(), List.of("first", "no-such"), SettingLookup.of(Map.of())))
         .isInstanceOf(ProgramException.class);
     assertThat(closed).isEmpty(); // Names are checked before any handler is created.
 
@@ -46,7 +52,10 @@ class ClosingTest {
         new HandlerJar(folder)
             .handler("clash", List.of("type-of-first"), "return java.util.Optional.empty();")
             .build("clash.jar");
-    assertThatThrownBy(() -> new Handlers(builtIn, List.of(jar), List.of("first", "clash")))
+    assertThatThrownBy(
+            () ->
+                new Handlers(
+                    builtIn, List.of(jar), List.of("first", "clash"), SettingLookup.of(Map.of())))
         .isInstanceOf(ProgramException.class);
     assertThat(closed).containsExactly("first");
   }
@@ -79,7 +88,7 @@ class ClosingTest {
                 """
                     .formatted(property))
             .build("closing.jar");
-    new Handlers(List.of(), List.of(jar), List.of("closing")).close();
+    new Handlers(List.of(), List.of(jar), List.of("closing"), SettingLookup.of(Map.of())).close();
     assertThat(System.clearProperty(property)).isEqualTo("handlers in " + jar);
   }
 

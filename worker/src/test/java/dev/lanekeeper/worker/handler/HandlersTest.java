@@ -7,6 +7,7 @@ import dev.lanekeeper.api.DedupKey;
 import dev.lanekeeper.api.HandlerProvider;
 import dev.lanekeeper.api.MessageBuilder;
 import dev.lanekeeper.api.RejectedMessageException;
+import dev.lanekeeper.api.internal.SettingLookup;
 import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.testing.HandlerJar;
@@ -15,6 +16,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
@@ -43,7 +45,8 @@ class HandlersTest {
             "return java.util.Optional.of(handle.select(\"select 'x'\").mapTo(String.class).one() + message.type());");
     try (Handlers handlers = open(List.of(jar), "echo")) {
       assertThat(handle(handlers, "t")).contains("xt");
-      assertThat(handlers.description()).isEqualTo("echo (" + jar + ")");
+      assertThat(handlers.description())
+          .isEqualTo("echo (" + jar + "), digest " + handlers.build().code());
     }
   }
 
@@ -174,7 +177,7 @@ class HandlersTest {
             .build("twice.jar");
     try (Handlers handlers = open(List.of(jar), "twice", "ledger")) {
       assertThat(handlers.description())
-          .isEqualTo("twice (" + jar + ", idempotent), ledger (built in)");
+          .startsWith("twice (" + jar + ", idempotent), ledger (built in)");
       assertThat(handlers.handler().isIdempotent()).isFalse();
     }
     try (Handlers handlers = open(List.of(jar), "twice")) {
@@ -241,7 +244,7 @@ class HandlersTest {
     Path plain = new HandlerJar(folder).source("A", "class A {}").build("plain.jar");
     assertRefused(
         List.of(plain),
-        List.of("ledger"),
+        List.of("shop"),
         "no handler found",
         "META-INF/services/dev.lanekeeper.api.HandlerProvider");
   }
@@ -279,6 +282,17 @@ class HandlersTest {
   }
 
   @Test
+  void providerGetsTheSettings() {
+    String source =
+        provider("fees", "1", "return null;")
+            .replace(
+                "/**/",
+                "public void configure(dev.lanekeeper.api.HandlerSettings s) { s.decimal(\"fee\"); }");
+    Path jar = new HandlerJar(folder).provider("fees", source).build("fees.jar");
+    assertRefused(List.of(jar), List.of("fees"), "app.fee is missing");
+  }
+
+  @Test
   void handlerOfAnotherApiIsRefusedOnlyWhenItIsChosen() {
     Path jar =
         new HandlerJar(folder)
@@ -309,7 +323,7 @@ class HandlersTest {
   }
 
   private static Handlers open(List<Path> paths, String... names) {
-    return new Handlers(BUILT_IN, paths, List.of(names));
+    return new Handlers(BUILT_IN, paths, List.of(names), SettingLookup.of(Map.of()));
   }
 
   private Optional<String> handle(Handlers handlers, String type) throws Exception {
@@ -321,7 +335,7 @@ class HandlersTest {
   }
 
   private static void assertRefused(List<Path> paths, List<String> names, String... parts) {
-    assertThatThrownBy(() -> new Handlers(BUILT_IN, paths, names))
+    assertThatThrownBy(() -> new Handlers(BUILT_IN, paths, names, SettingLookup.of(Map.of())))
         .isInstanceOfSatisfying(
             ProgramException.class,
             failure -> assertThat(failure.exitCode()).isEqualTo(ExitCode.CONFIGURATION))

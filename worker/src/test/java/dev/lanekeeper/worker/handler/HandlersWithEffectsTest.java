@@ -10,10 +10,12 @@ import dev.lanekeeper.api.Message;
 import dev.lanekeeper.api.MessageBuilder;
 import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.api.Reconciliation;
+import dev.lanekeeper.api.internal.SettingLookup;
 import dev.lanekeeper.testing.HandlerJar;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jdbi.v3.core.Handle;
@@ -90,7 +92,8 @@ class HandlersWithEffectsTest {
 
   private Handlers open(String... names) {
     Path jar = new HandlerJar(folder).provider("shop", SHOP).build("shop.jar");
-    return new Handlers(List.of(new Plain()), List.of(jar), List.of(names));
+    return new Handlers(
+        List.of(new Plain()), List.of(jar), List.of(names), SettingLookup.of(Map.of()));
   }
 
   private static Message message(String type) {

@@ -8,14 +8,18 @@ import dev.lanekeeper.api.DedupKey;
 import dev.lanekeeper.api.EffectHandler;
 import dev.lanekeeper.api.Message;
 import dev.lanekeeper.api.MessageBuilder;
+import dev.lanekeeper.api.internal.SettingLookup;
 import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.testing.HandlerJar;
 import dev.lanekeeper.worker.handler.ledger.LedgerProvider;
 import java.io.IOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import org.jdbi.v3.core.Handle;
@@ -119,6 +123,111 @@ class HandlersWithoutProviderTest {
     }
   }
 
+  @Test
+  void sourceUsesLibrariesAndOnlyTheNeighboursThatItNeeds() throws Exception {
+    Path library =
+        new HandlerJar(folder)
+            .source("lib.Tax", "package lib; public class Tax { public int rate = 3; }")
+            .source("shop.Fee", "package shop; class Fee { int cents = 0; }")
+            .build("lib.jar");
+    write(
+        "shop/Fee.java",
+        IMPORTS + "class Fee implements MessageHandler { int cents = 20;" + ECHO + "}");
+    write("shop/Broken.java", "no Java");
+    write("prices/Base.java", "package prices; public class Base { public int cents = 100; }");
+    String shop =
+        write(
+            "shop/Shop.java",
+            returning("new prices.Base().cents + new Fee().cents + new lib.Tax().rate"));
+    try (Handlers handlers = select(List.of(library), shop)) {
+      assertThat(handlers.handler().handle(MESSAGE, database)).contains("123");
+    }
+    write("shop/Fee.java", IMPORTS + "class Fee { Int cents; }");
+    assertRefused(() -> select(List.of(library), shop), "Fee.java:2: cannot find symbol");
+  }
+
+  @Test
+  void completeSourceIgnoresANeighbourWithANameOfTheApi() throws Exception {
+    write("Message.java", "package shop; class Message {}");
+    try (Handlers handlers = select(List.of(), write("Shop.java", returning("1")))) {
+      assertThat(handlers.handler().handle(MESSAGE, database)).contains("1");
+    }
+  }
+
+  @Test
+  void sourceInAnotherEncodingIsRefused() throws IOException {
+    Path file = Files.write(folder.resolve("Shop.java"), new byte[] {(byte) 0xff});
+    assertRefused(() -> select(List.of(), file.toString()), "Shop.java; save the file as UTF-8");
+  }
+
+  @Test
+  void nameWithoutItsExtensionSuggestsTheFile() throws IOException {
+    String file = write("Wallet.java", "");
+    assertRefused(
+        () -> select(List.of(), file.replace(".java", "")), "did you mean '" + file + "'?");
+  }
+
+  @Test
+  void jarOfANewerJdkShowsHowToBuildIt() throws IOException {
+    Path jar = jar("class Shop implements MessageHandler {" + ECHO + "}");
+    try (FileSystem entries = FileSystems.newFileSystem(jar)) {
+      byte[] code = Files.readAllBytes(entries.getPath("shop/Shop.class"));
+      code[7] = Byte.MAX_VALUE; // The major version.
+      Files.write(entries.getPath("shop/Shop.class"), code);
+    }
+    assertRefused(() -> select(List.of(jar), "shop.Shop"), "javac -encoding UTF-8 --release 17");
+  }
+
+  @ParameterizedTest
+  @EnumSource(Form.class)
+  void digestChangesOnlyWithTheCode(Form form) throws IOException {
+    String code = "class Shop implements MessageHandler {" + ECHO + "}";
+    try (Handlers first = open(form, code);
+        Handlers again = open(form, code);
+        Handlers changed = open(form, code.replace("/id", "/no"))) {
+      assertThat(first.build().code())
+          .hasSize(8)
+          .isEqualTo(again.build().code())
+          .isNotEqualTo(changed.build().code());
+    }
+  }
+
+  @Test
+  void digestOfTheSettingsLeavesOutSecrets() {
+    Path jar =
+        jar(
+            "class Shop implements MessageHandler { Shop(HandlerSettings s) { s.decimal(\"fee\"); s.secret(\"key\"); }"
+                + ECHO
+                + "}");
+    assertThat(settingsDigest(jar, "1", "a"))
+        .isEqualTo(settingsDigest(jar, "1", "b"))
+        .isNotEqualTo(settingsDigest(jar, "2", "a"));
+  }
+
+  private static String settingsDigest(Path jar, String fee, String key) {
+    try (Handlers handlers =
+        new Handlers(
+            List.of(),
+            List.of(jar),
+            List.of("shop.Shop"),
+            SettingLookup.of(Map.of("fee", fee, "key", key)))) {
+      return handlers.build().settings();
+    }
+  }
+
+  private static String returning(String expression) {
+    return IMPORTS
+        + "class Shop implements MessageHandler { public Optional<String> handle(Message m, Handle h) { return Optional.of(String.valueOf("
+        + expression
+        + ")); } }";
+  }
+
+  private String write(String name, String code) throws IOException {
+    Path file = folder.resolve(name);
+    Files.createDirectories(file.resolveSibling(""));
+    return Files.writeString(file, code).toString();
+  }
+
   private Handlers open(Form form, String code) throws IOException {
     return switch (form) {
       case SOURCE ->
@@ -135,7 +244,8 @@ class HandlersWithoutProviderTest {
   }
 
   private static Handlers select(List<Path> paths, String name) {
-    return new Handlers(List.of(new LedgerProvider()), paths, List.of(name));
+    return new Handlers(
+        List.of(new LedgerProvider()), paths, List.of(name), SettingLookup.of(Map.of()));
   }
 
   private static void assertRefused(Callable<Handlers> load, String reason) {

@@ -19,6 +19,7 @@ import dev.lanekeeper.testing.RunningProgram;
 import dev.lanekeeper.testing.Sender;
 import dev.lanekeeper.testing.Terminal;
 import dev.lanekeeper.testing.TestBroker;
+import dev.lanekeeper.testing.Tool;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -38,6 +39,9 @@ class OneFileHandlerIT {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final Path SAMPLE = Checkout.ROOT.resolve("worker/samples/one-file/Shop.java");
 
+  private static final Path HANDLERS = Jars.testClasses().resolve("handlers");
+
+  private final String name = "one-file-" + UUID.randomUUID();
   private final Path folder;
   private final String endpoints;
   private final Programs programs;
@@ -45,7 +49,6 @@ class OneFileHandlerIT {
   @AutoClose private final Sender sender;
 
   OneFileHandlerIT(TestBroker broker, @TempDir Path folder) throws Exception {
-    String name = "one-file-" + UUID.randomUUID();
     broker.createTopic(name, 2);
     broker.createGroup(name, true);
     this.folder = folder;
@@ -70,15 +73,124 @@ class OneFileHandlerIT {
       await()
           .atMost(TIMEOUT)
           .until(() -> database.query("select state from message_group").contains("parked"));
+      assertThat(first.count(LogEvent.HANDLERS_DIFFER) + second.count(LogEvent.HANDLERS_DIFFER))
+          .isZero();
     }
     assertThat(totals()).containsExactly("0.30");
-    assertThat(programs.groups(database, "explain", "c-7")).contains("/amount");
+    assertThat(programs.groups(database, "explain", "c-7"))
+        .containsSubsequence(
+            "/amount",
+            "Event type: plain",
+            "UnexpectedBodyException at Shop.handle(Shop.java:9)",
+            "handler or its settings may be wrong",
+            "skip-head");
+    assertThat(programs.groups(database, "list", "--by-error"))
+        .contains("\"/amount\"", "(Shop.java:9)");
 
     Path corrected =
         Files.writeString(
             folder.resolve("Shop.java"), Files.readString(SAMPLE).replace("/amount", "/sum"));
-    programs.groups(database, "redrive", "c-7", "--handler=" + corrected, "--reason=renamed");
+    assertThat(
+            programs
+                .operate(database, "groups", "redrive", "c-7", "--handler=" + corrected)
+                .stderr())
+        .contains("this process runs the handler Shop.java@", "the code differs")
+        .doesNotContain("settings differ");
     assertThat(totals()).containsExactly("5.30");
+  }
+
+  @Test
+  void twoHandlersInOneConsumerGroupAreReported() {
+    Path points = HANDLERS.resolve("Points.java");
+    String both = "Points.java@\\w{8} and Shop.java@\\w{8}";
+    try (RunningProgram first = programs.worker(database, "--handler=" + SAMPLE)) {
+      first.awaitEvent(TIMEOUT, LogEvent.RECEIVING);
+      doctor(points).assertFinding("warning", "other handlers", "Points.java@", "Shop.java@");
+      try (RunningProgram second = programs.worker(database, "--handler=" + points)) {
+        for (RunningProgram worker : List.of(first, second)) {
+          worker.awaitEvent(TIMEOUT, LogEvent.HANDLERS_DIFFER);
+          assertThat(worker.stderr()).containsPattern(both);
+        }
+        String digest = first.stderr().replaceFirst("(?s).*, digest (\\w+).*", "$1");
+        assertThat(programs.operate(database, "status").stdout())
+            .containsPattern(both)
+            .contains("  Shop.java@" + digest);
+        doctor(SAMPLE).assertFinding("warning", "other handlers", "Points.java@");
+      }
+    }
+  }
+
+  @Test
+  void handlerLogsAsJsonWithItsMessageAndHasTheRootLocale() throws Exception {
+    sender.sendPlain("c-7", "p-1", "{}");
+    Programs german = programs.with(Map.of("JDK_JAVA_OPTIONS", "-Duser.language=de"));
+    ProgramResult result =
+        programs.stopAfter(
+            1,
+            Fate.APPLIED,
+            german.workerProcess(
+                database,
+                "--handler=" + HANDLERS.resolve("Logs.java"),
+                "--dedup-key=key",
+                JavaProcess.JSON_LOG));
+    assertThat(result.stderr().lines().filter(line -> line.contains("MARK")))
+        .hasSize(3)
+        .allSatisfy(
+            line -> assertThat(line).contains("\"message_group\":\"c-7\"", "\"event_id\":\"p-1\""));
+    assertThat(result.stdout()).contains("locale= ");
+  }
+
+  @Test
+  void levelOfOneLoggerOverridesTheLevelForAll() {
+    sender.sendPlain("c-7", "p-1", "{}");
+    try (RunningProgram worker =
+        programs.worker(
+            database,
+            "--handler=" + HANDLERS.resolve("Logs.java"),
+            "--dedup-key=key",
+            "--log-level=Logs=info,warn")) {
+      worker.awaitLog(TIMEOUT, "Logs: MARK slf4j info c-7 message_group=c-7 event_id=p-1");
+      assertThat(worker.stderr()).containsOnlyOnce(" INFO ");
+    }
+  }
+
+  @Test
+  void commandAsksAtATerminalBeforeItRunsTheHandlerWithOtherSettings() throws Exception {
+    Tool.onThePath("script", "bsdutils");
+    Path key = Files.writeString(folder.resolve("key"), "sesame");
+    Path config =
+        Files.write(
+            folder.resolve("worker.properties"),
+            List.of(
+                "db=" + database.url(),
+                "group=" + name,
+                "dedup-key=key",
+                "handler=" + Checkout.ROOT.resolve("ops/wallet/Wallet.java"),
+                "app.fee=0.25",
+                "app.signing-key-file=" + key));
+    sender.sendPlain("c-7", "p-1", "gift", "{\"amount\": 5}");
+    try (RunningProgram worker = programs.worker(database, "--config=" + config)) {
+      worker.awaitEvent(TIMEOUT, LogEvent.GIVEN_UP);
+    }
+    assertThat(programs.groups(database, "explain", "c-7"))
+        .contains("RejectedMessageException at Wallet.handle(Wallet.java:");
+
+    Terminal.Shell declined = redriveAtATerminal("n");
+    assertThat(declined.output())
+        .containsSubsequence("runs the handler Wallet.java@", "settings differ", "[y/N]")
+        .doesNotContain("code differs");
+    assertThat(declined.exitCode()).isEqualTo(75);
+    assertThat(database.query("select attempts from held_message")).containsExactly("1");
+    redriveAtATerminal("y");
+    assertThat(database.query("select attempts from held_message")).containsExactly("2");
+  }
+
+  private Terminal.Shell redriveAtATerminal(String answer) throws Exception {
+    return Terminal.paste(
+        folder,
+        Map.of("LANEKEEPER_APP_FEE", "0"),
+        "echo %s | script -qec 'java -XX:TieredStopAtLevel=1 -jar %s groups redrive c-7 --config worker.properties' /dev/null"
+            .formatted(answer, Jars.worker()));
   }
 
   @Test
@@ -102,6 +214,7 @@ class OneFileHandlerIT {
     assertThat(refused.exitCode()).as(refused.stderr()).isEqualTo(78);
 
     String advice = refused.stderr().replaceFirst("(?s).*(javac .*) Then run.*", "$1");
+    assertThat(advice).contains("-encoding UTF-8 --release 17");
     Terminal.Shell build =
         Terminal.paste(folder, Map.of(), advice.replace("worker.jar", Jars.worker().toString()));
     assertThat(build.exitCode()).as(build.output()).isZero();

@@ -46,6 +46,9 @@ final class CheckSettings extends ProgramCommand implements ValidatingCommand {
     if (spec.defaultValueProvider() instanceof Settings settings) {
       Problems problems = new Problems();
       check(problems, settings);
+      if (problems.isEmpty()) {
+        owner.checkCode(problems, settings);
+      }
       problems.throwIfAny();
     }
     return succeed("the settings are valid");

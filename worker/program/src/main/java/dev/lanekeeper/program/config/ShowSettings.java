@@ -46,6 +46,7 @@ final class ShowSettings extends ProgramCommand {
       }
     }
     settings().ifPresent(it -> it.ofTopics().forEach(setting -> add(table, setting)));
+    settings().ifPresent(it -> it.ofHandler().forEach(setting -> add(table, setting)));
     settings().ifPresent(it -> it.secrets().forEach(secret -> add(table, secret)));
     return succeed(table, output);
   }

@@ -20,7 +20,7 @@ public enum Secret {
   SECRET_KEY,
   DB_PASSWORD;
 
-  private static final String MASK = "***";
+  static final String MASK = "***";
 
   /** Returns the name of the environment variable, without the suffix {@code _FILE}. */
   public String variable() {

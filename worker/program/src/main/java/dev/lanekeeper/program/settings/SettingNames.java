@@ -2,6 +2,7 @@ package dev.lanekeeper.program.settings;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.lanekeeper.api.internal.SettingLookup;
 import dev.lanekeeper.common.settings.Suggestion;
 import java.io.IOException;
 import java.io.InputStream;
@@ -75,8 +76,17 @@ public final class SettingNames {
 
   /** Returns the problem with a key in the settings file, or empty if the key is valid. */
   static Optional<String> problemOfKey(String key, Collection<String> known) {
-    if (known.contains(key)) {
+    if (known.contains(key)
+        || (key.startsWith(SettingLookup.KEY_PREFIX) && known.contains("handler"))) {
       return Optional.empty();
+    }
+    if (key.startsWith("handler.") && known.contains("handler")) {
+      return Optional.of(
+          "unknown setting '"
+              + key
+              + "'; a handler's own settings start with '"
+              + SettingLookup.KEY_PREFIX
+              + "'");
     }
     Matcher ofTopic = TOPIC_KEY.matcher(key);
     if (ofTopic.matches() && known.contains("handler")) {

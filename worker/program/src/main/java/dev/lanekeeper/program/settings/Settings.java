@@ -1,5 +1,6 @@
 package dev.lanekeeper.program.settings;
 
+import dev.lanekeeper.api.internal.SettingLookup;
 import dev.lanekeeper.common.ProgramException;
 import io.smallrye.config.ConfigValue;
 import io.smallrye.config.EnvConfigSource;
@@ -141,6 +142,33 @@ public final class Settings implements IDefaultValueProvider {
         .filter(setting -> setting.name().startsWith(prefix))
         .collect(
             Collectors.toMap(setting -> setting.name().substring(prefix.length()), Setting::value));
+  }
+
+  /** Returns a new lookup of the handler's own settings. */
+  public SettingLookup forHandler() {
+    return new SettingLookup(content, environment);
+  }
+
+  /**
+   * Returns the handler's own settings for display. Variables are masked, because only the handler
+   * knows which are secrets.
+   */
+  public List<Setting> ofHandler() {
+    Map<String, Setting> byKey = new TreeMap<>();
+    content.forEach(
+        (key, value) -> {
+          if (key.startsWith(SettingLookup.KEY_PREFIX)) {
+            byKey.put(key, new Setting(key, value.strip(), fileOrigin(key)));
+          }
+        });
+    environment.forEach(
+        (variable, value) -> {
+          if (variable.startsWith(SettingLookup.VARIABLE_PREFIX) && !value.isBlank()) {
+            String key = SettingNames.ofVariable(variable).replaceFirst("-", ".");
+            byKey.put(key, new Setting(key, Secret.MASK, variable + " in the environment"));
+          }
+        });
+    return List.copyOf(byKey.values());
   }
 
   /** Returns the environment that was read. */

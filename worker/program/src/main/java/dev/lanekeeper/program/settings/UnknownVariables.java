@@ -1,5 +1,6 @@
 package dev.lanekeeper.program.settings;
 
+import dev.lanekeeper.api.internal.SettingLookup;
 import dev.lanekeeper.common.settings.Suggestion;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -47,6 +48,7 @@ record UnknownVariables(List<String> problems, List<String> warnings) {
     Set<String> unknown =
         variables.stream()
             .filter(variable -> variable.startsWith(SettingNames.PREFIX))
+            .filter(variable -> !variable.startsWith(SettingLookup.VARIABLE_PREFIX))
             .map(SettingNames::ofVariable)
             .filter(KUBERNETES_VARIABLE.asMatchPredicate().negate())
             .collect(Collectors.toCollection(TreeSet::new));

@@ -18,4 +18,10 @@ public interface ValidatingCommand {
   default void check(Problems problems, Settings settings) {
     check(problems, settings.environment());
   }
+
+  /**
+   * Collects the problems of the user's code that valid settings name. Only {@code config check}
+   * calls this, because it can be slow.
+   */
+  default void checkCode(Problems problems, Settings settings) {}
 }

@@ -144,7 +144,15 @@ final class StatusView {
     }
     Table table =
         new Table(
-            "host", "process", "version", "mode", "state", "running", "started", "last_heartbeat");
+            "host",
+            "process",
+            "version",
+            "mode",
+            "state",
+            "running",
+            "started",
+            "last_heartbeat",
+            "handler");
     for (WorkerRow worker : status.workers()) {
       table.row(
           worker.identity().host(),
@@ -154,7 +162,8 @@ final class StatusView {
           state(worker),
           worker.running(),
           worker.startedAt(),
-          worker.heartbeatAt());
+          worker.heartbeatAt(),
+          worker.handler().label());
     }
     table.print(out, OutputFormat.TABLE);
   }
@@ -224,6 +233,8 @@ final class StatusView {
       row.put("running", worker.running());
       row.put("started", worker.startedAt().toString());
       row.put("last_heartbeat", worker.heartbeatAt().toString());
+      row.put("handler", worker.handler().name());
+      row.put("handler_digest", worker.handler().code());
     }
     ArrayNode rows = json.putArray("requests");
     requests.forEach(progress -> putRequest(rows.addObject(), progress));

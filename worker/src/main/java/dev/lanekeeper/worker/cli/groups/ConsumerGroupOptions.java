@@ -43,7 +43,8 @@ public final class ConsumerGroupOptions {
       names = "--group",
       paramLabel = "NAME",
       defaultValue = "ledger-worker",
-      description = "The consumer group. Default: ${DEFAULT-VALUE}.")
+      description =
+          "The consumer group. Without this option, commands that only read take the only one of the database. Default: ${DEFAULT-VALUE}.")
   private String consumerGroup = "ledger-worker";
 
   @Option(
@@ -176,14 +177,21 @@ public final class ConsumerGroupOptions {
   }
 
   /**
-   * Runs a read-only callback, after printing the database's name to standard error.
+   * Runs a read-only callback, after printing the database's name to standard error. Without {@code
+   * --group}, selects the database's only consumer group.
    *
    * @throws ProgramException if the database fails or the operation is refused
    */
   public <T> T read(CommandSpec command, DatabaseCallback<T> callback) throws Exception {
     return runForAll(
         open -> {
-          printNotes(command, open);
+          PrintWriter err = command.commandLine().getErr();
+          err.println("reading " + Database.nameOf(database.url()));
+          KnownGroups known = new KnownGroups(open.reading());
+          if (!hasExplicitConsumerGroup(command)) {
+            known.onlyConsumerGroup().ifPresent(only -> select(only, err));
+          }
+          known.noGroupsHint(consumerGroup).ifPresent(err::println);
           return callback.apply(open);
         });
   }
@@ -234,13 +242,10 @@ public final class ConsumerGroupOptions {
     }
   }
 
-  /**
-   * Prints the database's name. If the consumer group has no data, also lists the consumer groups
-   * that do.
-   */
-  private void printNotes(CommandSpec command, Database open) {
-    PrintWriter err = command.commandLine().getErr();
-    err.println("reading " + Database.nameOf(database.url()));
-    new KnownGroups(open.reading()).noGroupsHint(consumerGroup).ifPresent(err::println);
+  private void select(String only, PrintWriter err) {
+    if (!only.equals(consumerGroup)) {
+      consumerGroup = only;
+      err.println("using --group " + only + ", the only consumer group of this database");
+    }
   }
 }

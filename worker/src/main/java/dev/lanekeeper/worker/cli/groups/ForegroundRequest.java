@@ -25,6 +25,7 @@ final class ForegroundRequest implements AutoCloseable {
 
   private final RequestClient client;
   private final Request request;
+  private final HandlerPrompt prompt;
   private final Thread shutdownHook = new Thread(this::stop, "stop-request");
   private final CountDownLatch submitted = new CountDownLatch(1);
   private final CountDownLatch closed = new CountDownLatch(1);
@@ -32,9 +33,10 @@ final class ForegroundRequest implements AutoCloseable {
   /**
    * @param client submits the request; closed by {@link #close}
    */
-  ForegroundRequest(RequestClient client, Request request) {
+  ForegroundRequest(RequestClient client, Request request, HandlerPrompt prompt) {
     this.client = client;
     this.request = request;
+    this.prompt = prompt;
   }
 
   /**
@@ -65,10 +67,15 @@ final class ForegroundRequest implements AutoCloseable {
   }
 
   private void stop() {
+    if (prompt.isOpen() && submitted.getCount() > 0) {
+      return; // Nothing is stored yet.
+    }
     try {
       submitted.await(STOP_TIMEOUT_SECONDS, TimeUnit.SECONDS);
       client.stop(request.id());
-      closed.await(STOP_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+      if (!prompt.isOpen()) {
+        closed.await(STOP_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+      }
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     } catch (RuntimeException failure) {

@@ -19,6 +19,7 @@ import dev.lanekeeper.engine.internal.settings.ConsumerSettings;
 import dev.lanekeeper.engine.internal.settings.EngineSetting;
 import dev.lanekeeper.engine.internal.store.consumer.ConsumerNames;
 import dev.lanekeeper.engine.internal.store.consumer.ConsumerRules;
+import dev.lanekeeper.engine.internal.store.consumer.HandlerBuild;
 import dev.lanekeeper.engine.internal.store.consumer.RecordedRules;
 import dev.lanekeeper.engine.internal.store.sql.Dialect;
 import dev.lanekeeper.engine.internal.telemetry.OutageLog;
@@ -28,6 +29,7 @@ import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.worker.config.TopicSettings;
 import dev.lanekeeper.worker.handler.Handlers;
 import dev.lanekeeper.worker.handler.TopicHandlers;
+import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -55,8 +57,7 @@ public final class LocalHandler implements AutoCloseable {
       CommandSpec command, LocalHandlerOptions options, List<HandlerProvider> builtIn) {
     this.command = command;
     this.options = options;
-    this.handlers =
-        new TopicHandlers(options.handling().builtIn(builtIn), options.handling().paths());
+    this.handlers = options.handling().loader(builtIn, TopicSettings.sourceOf(command));
     options.process().settings();
     if (options.areOnCommandLine(command)) {
       handlers.load(options.handling().names());
@@ -67,24 +68,39 @@ public final class LocalHandler implements AutoCloseable {
    * Returns a client that submits requests, and executes them with this handler if no worker can.
    */
   public RequestClient newClient(Database database, String consumerGroup) {
+    return newClient(database, consumerGroup, () -> {});
+  }
+
+  /**
+   * Returns a client that needs a confirmation to run the handler, unless the command line asks for
+   * that.
+   *
+   * @param confirmation throws a {@link ProgramException} to refuse
+   */
+  RequestClient newClient(Database database, String consumerGroup, Runnable confirmation) {
     return new RequestClient(
         database,
         consumerGroup,
         options.areOnCommandLine(command),
-        () -> actions(database, consumerGroup));
+        () -> actions(database, consumerGroup, confirmation));
   }
 
   /**
    * Creates the actions that execute one request. Reads the workers' settings each time, because
    * workers may restart with other settings while a console is running.
    */
-  private RequestActions actions(Database database, String consumerGroup) {
+  private RequestActions actions(Database database, String consumerGroup, Runnable confirmation) {
     WorkerSettings workers = new WorkerSettings(database.reading(), consumerGroup);
     TopicSettings topic = settingsOf(database, consumerGroup);
     if (!options.isForced()) {
       requireHandlerOf(workers, consumerGroup, Handlers.recordedNames(topic.handlerNames()));
     }
-    MessageHandler handler = handlers.load(topic.handlerNames()).handler();
+    Handlers loaded = load(topic);
+    announce(loaded.build(), workers.currentHandlers());
+    if (!options.areOnCommandLine(command)) {
+      confirmation.run();
+    }
+    MessageHandler handler = loaded.handler();
     ConsumerSettings settings = topic.settings();
     ConsumerRules consumerRules =
         settings
@@ -122,6 +138,46 @@ public final class LocalHandler implements AutoCloseable {
     return new RequestActions(database.jdbi(), processing, decoder, handler);
   }
 
+  private Handlers load(TopicSettings topic) {
+    try {
+      return handlers.load(topic.handlerNames());
+    } catch (ProgramException invalid) {
+      throw options.areOnCommandLine(command)
+          ? invalid
+          : new ProgramException(
+              invalid.exitCode(),
+              "no worker takes the request, and this process cannot run the handler: "
+                  + invalid.getMessage(),
+              invalid);
+    }
+  }
+
+  /**
+   * Reports that this process is about to run the handler, and how it differs from the latest
+   * worker's.
+   */
+  private void announce(HandlerBuild own, HandlerBuild workers) {
+    PrintWriter err = command.commandLine().getErr();
+    String cause = options.areOnCommandLine(command) ? "" : "no worker takes the request, so ";
+    err.println(
+        "note: "
+            + cause
+            + "this process runs the handler "
+            + own.label()
+            + " itself, with its own settings and variables");
+    if (own.hasOtherCodeThan(workers)) {
+      err.println("warning: the code differs from the workers', which is " + workers.label());
+    }
+    if (own.hasOtherSettingsThan(workers)) {
+      err.println(
+          "warning: the handler's settings differ from the workers'; use their settings file and variables");
+    } else if (workers.settings().isEmpty()) {
+      err.println(
+          "note: the workers have not recorded their code and settings, so these may differ");
+    }
+    err.flush();
+  }
+
   /** Returns the settings that a worker with the same options and file would use. */
   private TopicSettings settingsOf(Database database, String name) {
     String topic =
@@ -138,7 +194,7 @@ public final class LocalHandler implements AutoCloseable {
     // An explicit --handler may name any handler that workers have ever used. The default handler
     // is checked more strictly, against the current workers if there are any, because the operator
     // may have forgotten the option.
-    List<String> current = workers.currentHandlers();
+    List<String> current = workers.currentHandlers().names();
     List<String> allowed =
         ConsumerGroupOptions.isSet(command, "--handler") || current.isEmpty()
             ? workers.allHandlers()

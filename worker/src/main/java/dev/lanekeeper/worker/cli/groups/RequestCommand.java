@@ -19,6 +19,7 @@ import picocli.CommandLine.Mixin;
 /** A command whose request a running worker executes, or else this process with its own handler. */
 abstract class RequestCommand extends ConsumerGroupCommand {
   private final List<HandlerProvider> builtIn;
+  private final HandlerPrompt prompt = new HandlerPrompt();
 
   /** After a signal, these delay the exit until the command has printed its results. */
   private final List<ForegroundRequest> submitted = new ArrayList<>();
@@ -66,7 +67,10 @@ abstract class RequestCommand extends ConsumerGroupCommand {
     List<RequestProgress> ends = new ArrayList<>();
     for (Map.Entry<String, List<RequestItem>> part : itemsByName.entrySet()) {
       ForegroundRequest foreground =
-          new ForegroundRequest(handler.newClient(database, part.getKey()), newRequest.get());
+          new ForegroundRequest(
+              handler.newClient(database, part.getKey(), prompt::confirm),
+              newRequest.get(),
+              prompt);
       submitted.add(foreground);
       RequestProgress end = foreground.run(part.getValue(), listener);
       ends.add(end);

@@ -5,9 +5,9 @@ import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.output.OutputFormat;
 import dev.lanekeeper.engine.internal.telemetry.HeadOfLine;
 import dev.lanekeeper.program.ProgramCommand;
+import dev.lanekeeper.program.UserTerminal;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.output.Table;
-import java.io.Console;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -125,17 +125,7 @@ public final class TopCommand extends ProgramCommand {
     return text.replaceAll("\\p{Cntrl}", "?");
   }
 
-  @SuppressWarnings("SystemConsoleNull")
   private static boolean isTerminal() {
-    Console console = System.console();
-    if (console == null || "dumb".equals(System.getenv("TERM"))) {
-      return false;
-    }
-    try {
-      // Java 22 to 24 have a console even if the output is redirected.
-      return (boolean) Console.class.getMethod("isTerminal").invoke(console);
-    } catch (ReflectiveOperationException olderJava) {
-      return true;
-    }
+    return UserTerminal.find().isPresent() && !"dumb".equals(System.getenv("TERM"));
   }
 }

@@ -3,6 +3,7 @@ package dev.lanekeeper.worker.handler.http;
 import dev.lanekeeper.api.HandlerProvider;
 import dev.lanekeeper.api.MessageHandler;
 import java.net.InetAddress;
+import java.net.URI;
 import java.time.Instant;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -33,5 +34,19 @@ public record HttpProvider(Set<String> types, Supplier<HttpSettings> settings)
     AddressPolicy addressPolicy =
         new AddressPolicy(resolved.allowPrivate(), InetAddress::getAllByName);
     return new HttpHandler(resolved, addressPolicy, System::nanoTime, Instant::now);
+  }
+
+  /**
+   * Describes where and how requests are sent. Leaves out the URL's query, which can contain a
+   * token.
+   */
+  public String destination() {
+    HttpSettings resolved = settings.get();
+    URI url = resolved.url();
+    return url.getScheme()
+        + "://"
+        + url.getRawAuthority()
+        + url.getRawPath()
+        + (resolved.signature().isPresent() ? " signed" : "");
   }
 }

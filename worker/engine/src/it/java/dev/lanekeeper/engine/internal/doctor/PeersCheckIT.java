@@ -93,6 +93,7 @@ class PeersCheckIT {
             worker,
             ConsumerRules.DEFAULT,
             site,
+            Optional.empty(),
             text -> text,
             () -> {},
             new ConsumerListener() {},

@@ -76,7 +76,14 @@ final class Membership {
             gate);
     var admission =
         new Admission(
-            identity, pipeline.keyRules(), site, consumer.spelling(), preparation, events, gate);
+            identity,
+            pipeline.keyRules(),
+            site,
+            context.engine().host().handlerBuild(context.topic()),
+            consumer.spelling(),
+            preparation,
+            events,
+            gate);
     this.heartbeat = new Heartbeat(jdbi, context.shared().reserved(), member, identity, admission);
     this.peers =
         new PeerWatch(

@@ -5,6 +5,7 @@ import dev.lanekeeper.common.relay.OutboxBacklog;
 import dev.lanekeeper.engine.internal.store.consumer.CommitLoss;
 import dev.lanekeeper.engine.internal.store.consumer.Condition;
 import dev.lanekeeper.engine.internal.store.consumer.ConsumerPause;
+import dev.lanekeeper.engine.internal.store.consumer.RunningHandlers;
 import dev.lanekeeper.engine.internal.store.consumer.WorkerRow;
 import dev.lanekeeper.engine.internal.store.consumer.WorkerState;
 import dev.lanekeeper.engine.internal.store.deferred.DeferredGroup;
@@ -99,6 +100,7 @@ public record ConsumerStatus(
             losses.stream().map(CommitLoss::condition),
             missingWorkers().stream(),
             parkedGroups().stream(),
+            RunningHandlers.of(workersWithRecentHeartbeat()).condition().stream(),
             stuckOutbox(outbox).stream(),
             pause.map(ConsumerStatus::paused).stream())
         .flatMap(Function.identity())

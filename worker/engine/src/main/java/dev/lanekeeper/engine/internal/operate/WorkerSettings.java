@@ -2,6 +2,7 @@ package dev.lanekeeper.engine.internal.operate;
 
 import dev.lanekeeper.common.jdbc.Rows;
 import dev.lanekeeper.engine.internal.process.effect.OnUnknownEffect;
+import dev.lanekeeper.engine.internal.store.consumer.HandlerBuild;
 import dev.lanekeeper.engine.internal.store.consumer.WorkerRows;
 import java.util.List;
 import java.util.Locale;
@@ -91,7 +92,7 @@ public record WorkerSettings(Jdbi jdbi, String consumerGroup) {
   }
 
   /** Returns the handlers of the worker with the latest heartbeat. */
-  public List<String> currentHandlers() {
+  public HandlerBuild currentHandlers() {
     return jdbi.withHandle(handle -> new WorkerRows().lastHandlers(handle, consumerGroup));
   }
 

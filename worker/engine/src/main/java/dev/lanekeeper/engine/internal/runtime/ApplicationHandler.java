@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.lanekeeper.api.BatchHandler;
 import dev.lanekeeper.api.EffectHandler;
 import dev.lanekeeper.api.HandlerProvider;
+import dev.lanekeeper.api.HandlerSettings;
 import dev.lanekeeper.api.IdempotencyKey;
 import dev.lanekeeper.api.Message;
 import dev.lanekeeper.api.MessageHandler;
@@ -63,10 +64,20 @@ public sealed class ApplicationHandler implements EffectHandler, AutoCloseable {
   }
 
   /** Creates and wraps the handler of a provider that was loaded from a handler jar. */
-  public static ApplicationHandler create(HandlerProvider provider, ClassLoader classLoader)
+  public static ApplicationHandler create(
+      HandlerProvider provider,
+      HandlerSettings settings,
+      ClassLoader classLoader,
+      MessageInterceptor interceptor)
       throws Exception {
-    MessageHandler handler = withClassLoader(classLoader, provider::create);
-    return of(requireNonNull(handler, "create() returned null"), classLoader, List.of());
+    MessageHandler handler =
+        withClassLoader(
+            classLoader,
+            () -> {
+              provider.configure(settings);
+              return provider.create();
+            });
+    return of(requireNonNull(handler, "create() returned null"), classLoader, List.of(interceptor));
   }
 
   @Override

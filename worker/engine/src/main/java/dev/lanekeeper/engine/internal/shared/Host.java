@@ -3,6 +3,8 @@ package dev.lanekeeper.engine.internal.shared;
 import dev.lanekeeper.common.jdbc.SessionMark;
 import dev.lanekeeper.common.jdbc.SqlDatabase;
 import dev.lanekeeper.engine.internal.settings.ConsumerSettings;
+import dev.lanekeeper.engine.internal.store.consumer.HandlerBuild;
+import java.util.Optional;
 
 /**
  * The process in which the engine runs: an application, or {@code worker.jar}. Implementations are
@@ -34,4 +36,9 @@ public interface Host {
    * {@code WorkerRuntime.isIdleFor}.
    */
   boolean stopsWhenIdle();
+
+  /** Returns the build of a topic's handlers, if the host has loaded them itself. */
+  default Optional<HandlerBuild> handlerBuild(String topic) {
+    return Optional.empty();
+  }
 }

@@ -130,6 +130,11 @@ public final class ConsumerEvents implements ConsumerListener {
   }
 
   @Override
+  public void handlersDiffer(Condition difference) {
+    LogEvent.HANDLERS_DIFFER.line().log("workers have different handlers: {}", difference.detail());
+  }
+
+  @Override
   public void finishingDeferred(long messages) {
     LogEvent.FINISHING_DEFERRED
         .line()

@@ -37,6 +37,9 @@ public enum LogEvent {
       Level.WARN,
       "the worker receives only after the deferred messages of an earlier group key or topic"),
   RULES_AGREE(Level.INFO, "the workers with other rules are gone, so this one receives"),
+  HANDLERS_DIFFER(
+      Level.WARN,
+      "live workers of the consumer group have different handlers, or different builds of one"),
   WORKER_GONE(Level.WARN, "another worker has stopped reporting, and its work is taken over"),
   WORKER_RETURNED(Level.WARN, "this worker was declared gone, and has joined again"),
   TAGS_FILTERED(Level.WARN, "`--tags` can leave gaps in consecutive sequences"),

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
@@ -42,6 +43,7 @@ final class TestHeartbeat implements ConsumerListener {
             identity,
             rules,
             new WorkerSite("", "", "", "", ""),
+            Optional.empty(),
             UnaryOperator.identity(),
             () -> events.add("admitted"),
             this,

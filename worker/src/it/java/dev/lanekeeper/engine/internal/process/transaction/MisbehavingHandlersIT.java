@@ -7,6 +7,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.api.EffectHandler;
+import dev.lanekeeper.api.internal.SettingLookup;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.common.jdbc.SchemaName;
 import dev.lanekeeper.common.jdbc.SessionTimeZone;
@@ -29,6 +30,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -118,7 +120,11 @@ class MisbehavingHandlersIT {
       throws Exception {
     String url = TestDatabases.newUrl(product);
     try (Handlers handlers =
-            new Handlers(List.of(), List.of(StepsJar.build(folder)), List.of("steps"));
+            new Handlers(
+                List.of(),
+                List.of(StepsJar.build(folder)),
+                List.of("steps"),
+                SettingLookup.of(Map.of()));
         Database application = Database.open(TestDatabases.settings(url));
         ProcessingFixture worker = worker(product, url, ownSchema)) {
       StepsJar.createTables(product, application.jdbi());

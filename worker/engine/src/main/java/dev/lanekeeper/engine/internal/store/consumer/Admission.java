@@ -27,12 +27,14 @@ public final class Admission {
   private final String consumerGroup;
   private final Subscription own;
   private final String ownName;
+  private final Optional<HandlerBuild> handler;
   private final UnaryOperator<String> spelling;
   private final Runnable preparation;
   private final ConsumerListener listener;
   private final Gate gate;
   private volatile Optional<Condition> disagreement = Optional.empty();
 
+  private Optional<Condition> differentHandlers = Optional.empty();
   private boolean hasWaited;
   private boolean isFinishing;
 
@@ -62,6 +64,7 @@ public final class Admission {
       WorkerRow.Identity worker,
       ConsumerRules rules,
       WorkerSite site,
+      Optional<HandlerBuild> handler,
       UnaryOperator<String> spelling,
       Runnable preparation,
       ConsumerListener listener,
@@ -70,6 +73,7 @@ public final class Admission {
     this.consumerGroup = worker.consumerGroup();
     this.own = new Subscription(worker, rules, site);
     this.ownName = name(worker);
+    this.handler = handler;
     this.spelling = spelling;
     this.listener = listener;
     this.gate = gate;
@@ -88,7 +92,8 @@ public final class Admission {
         health.backlog(),
         Optional.of(own.rules),
         health.advice(),
-        Optional.of(own.site));
+        Optional.of(own.site),
+        handler);
   }
 
   /**
@@ -96,7 +101,14 @@ public final class Admission {
    */
   public void update(Jdbi jdbi) {
     Optional<Condition> reported = disagreement;
-    disagreement = jdbi.withHandle(this::findDisagreement);
+    jdbi.useHandle(
+        handle -> {
+          List<WorkerRow> live =
+              new WorkerRows()
+                  .list(handle, consumerGroup).stream().filter(WorkerRow::isAlive).toList();
+          disagreement = findDisagreement(handle, live);
+          compareHandlers(live);
+        });
     if (disagreement.isPresent()) {
       withdraw();
       hasWaited = true;
@@ -108,6 +120,15 @@ public final class Admission {
       if (gate.set(Hindrance.NOT_ADMITTED, false) && hasWaited) {
         listener.rulesAgree();
       }
+    }
+  }
+
+  /** Reports other handlers. They keep no worker waiting, because every rolling update has two. */
+  private void compareHandlers(List<WorkerRow> live) {
+    Optional<Condition> current = RunningHandlers.of(live).condition();
+    if (!current.equals(differentHandlers)) {
+      differentHandlers = current;
+      current.ifPresent(listener::handlersDiffer);
     }
   }
 
@@ -138,9 +159,7 @@ public final class Admission {
             .sum();
   }
 
-  private Optional<Condition> findDisagreement(Handle handle) {
-    List<WorkerRow> live =
-        new WorkerRows().list(handle, consumerGroup).stream().filter(WorkerRow::isAlive).toList();
+  private Optional<Condition> findDisagreement(Handle handle, List<WorkerRow> live) {
     boolean allWait = live.stream().allMatch(Admission::isWaiting);
     for (WorkerRow worker : live) {
       // Older versions never wait, and record their rules when they start.

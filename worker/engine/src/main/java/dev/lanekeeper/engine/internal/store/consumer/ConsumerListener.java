@@ -17,6 +17,9 @@ public interface ConsumerListener {
   /** Called when a worker that has waited may receive. */
   default void rulesAgree() {}
 
+  /** Called when live workers begin to run different handlers. */
+  default void handlersDiffer(Condition difference) {}
+
   /** Called when receiving waits for the deferred messages of an earlier group key or topic. */
   default void finishingDeferred(long messages) {}
 

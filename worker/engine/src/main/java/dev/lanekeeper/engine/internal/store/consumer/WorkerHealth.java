@@ -17,13 +17,15 @@ import tools.jackson.databind.node.ObjectNode;
  * @param rules the worker's rules; empty if its version does not report them
  * @param advice how to go faster, if the worker is falling behind
  * @param site where the worker writes and receives; empty if its version does not report that
+ * @param handler the worker's handlers; empty if it reports only their names
  */
 public record WorkerHealth(
     List<Condition> conditions,
     OptionalLong backlog,
     Optional<ConsumerRules> rules,
     Optional<String> advice,
-    Optional<WorkerSite> site) {
+    Optional<WorkerSite> site,
+    Optional<HandlerBuild> handler) {
 
   /** The state of a worker that has no problems and whose backlog is unknown. */
   public static final WorkerHealth GOOD = new WorkerHealth(List.of(), OptionalLong.empty());
@@ -41,7 +43,7 @@ public record WorkerHealth(
       OptionalLong backlog,
       Optional<ConsumerRules> rules,
       Optional<String> advice) {
-    this(conditions, backlog, rules, advice, Optional.empty());
+    this(conditions, backlog, rules, advice, Optional.empty(), Optional.empty());
   }
 
   /**
@@ -60,6 +62,7 @@ public record WorkerHealth(
     rules.ifPresent(known -> json.set("rules", JsonTrees.object(known.byLabel())));
     advice.ifPresent(text -> json.put("advice", text));
     site.ifPresent(known -> json.set("site", known.toJson()));
+    handler.ifPresent(known -> json.set("handler", known.toJson()));
     return JsonTrees.STANDARD.text(json);
   }
 
@@ -70,6 +73,7 @@ public record WorkerHealth(
         json.path("backlog").longValueOpt(),
         json.optional("rules").map(JsonTrees::strings).map(ConsumerRules::ofLabels),
         json.path("advice").stringValueOpt(),
-        json.optional("site").map(WorkerSite::fromJson));
+        json.optional("site").map(WorkerSite::fromJson),
+        json.optional("handler").map(HandlerBuild::fromJson));
   }
 }

@@ -20,6 +20,13 @@ public record WorkerRow(
     boolean isAlive,
     Optional<WorkerHealth> health) {
 
+  /** Returns the worker's handlers, as far as it reports them. */
+  public HandlerBuild handler() {
+    return health
+        .flatMap(WorkerHealth::handler)
+        .orElseGet(() -> HandlerBuild.named(identity.handlers()));
+  }
+
   /**
    * The fixed attributes of a worker. Immutable.
    *

@@ -44,7 +44,7 @@ public final class WorkerRows {
 
   private static final String LAST_HANDLERS =
       """
-      select handlers
+      select handlers, health
         from worker
        where consumer_group = :consumer_group
          and handlers is not null
@@ -152,17 +152,22 @@ public final class WorkerRows {
   }
 
   /**
-   * Returns the handler names of the worker with the latest heartbeat, among the workers that
-   * recorded their handlers. Returns an empty list if there is no such worker.
+   * Returns the handlers of the worker with the latest heartbeat, among the workers that recorded
+   * their handlers. The result has no names if there is no such worker.
    */
-  public List<String> lastHandlers(Handle handle, String consumerGroup) {
+  public HandlerBuild lastHandlers(Handle handle, String consumerGroup) {
     return handle
         .createQuery(LAST_HANDLERS)
         .bind("consumer_group", consumerGroup)
-        .mapTo(String.class)
+        .map((row, context) -> readHandlers(row))
         .findOne()
-        .map(WorkerRows::handlers)
-        .orElse(List.of());
+        .orElse(HandlerBuild.named(List.of()));
+  }
+
+  private static HandlerBuild readHandlers(ResultSet row) throws SQLException {
+    return readHealth(row)
+        .flatMap(WorkerHealth::handler)
+        .orElse(HandlerBuild.named(handlers(row.getString("handlers"))));
   }
 
   /**
@@ -222,6 +227,10 @@ public final class WorkerRows {
         row.getTimestamp("started_at").toInstant(),
         row.getTimestamp("heartbeat_at").toInstant(),
         row.getInt("alive") == 1,
-        Optional.ofNullable(row.getString("health")).map(WorkerHealth::fromJson));
+        readHealth(row));
+  }
+
+  private static Optional<WorkerHealth> readHealth(ResultSet row) throws SQLException {
+    return Optional.ofNullable(row.getString("health")).map(WorkerHealth::fromJson);
   }
 }

@@ -136,6 +136,7 @@ class ConsumerNamesTest {
               worker("shop@bills"),
               ConsumerRules.DEFAULT,
               new WorkerSite("", "", "", "", ""),
+              Optional.empty(),
               text -> text,
               () -> {},
               new ConsumerEvents(

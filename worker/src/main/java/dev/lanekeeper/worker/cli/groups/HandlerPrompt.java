@@ -1,0 +1,36 @@
+package dev.lanekeeper.worker.cli.groups;
+
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.program.UserTerminal;
+import java.io.Console;
+
+/** Asks the operator whether a command may run the handler itself. Thread-safe. */
+final class HandlerPrompt {
+  private volatile boolean isOpen;
+
+  /**
+   * Asks, if the process has a terminal.
+   *
+   * @throws ProgramException unless the answer is yes
+   */
+  void confirm() {
+    UserTerminal.find().ifPresent(this::ask);
+  }
+
+  private void ask(Console terminal) {
+    isOpen = true;
+    String answer = terminal.readLine("Run the handler here? [y/N] ");
+    isOpen = false;
+    if (answer == null || !answer.strip().matches("(?i)y|yes")) {
+      throw new ProgramException(
+          ExitCode.TEMPORARY,
+          "the handler was not run; start or resume a worker, and repeat the command");
+    }
+  }
+
+  /** Returns whether the command is waiting for the answer. */
+  boolean isOpen() {
+    return isOpen;
+  }
+}
