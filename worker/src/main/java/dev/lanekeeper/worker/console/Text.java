@@ -60,7 +60,9 @@ public final class Text {
    * Returns the CSS class that colors a consumer group's health condition as good, warning or bad.
    */
   public static String cssClass(Condition condition) {
-    if (condition.kind() == Condition.Kind.UNKNOWN || condition.kind() == Condition.Kind.PAUSED) {
+    if (condition.kind() == Condition.Kind.UNKNOWN
+        || condition.kind() == Condition.Kind.PAUSED
+        || condition.kind() == Condition.Kind.DIFFERENT_HANDLERS) {
       return "warn";
     }
     return condition.isProblem() ? "bad" : "good";

@@ -2,11 +2,16 @@ package dev.lanekeeper.worker.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lanekeeper.api.HandlerSettings;
+import dev.lanekeeper.api.JsonBody;
+import dev.lanekeeper.api.Message;
 import dev.lanekeeper.engine.internal.store.consumer.Condition;
 import dev.lanekeeper.engine.internal.store.held.Reason;
 import dev.lanekeeper.testing.Checkout;
 import dev.lanekeeper.testing.ManualPage;
 import java.io.IOException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -71,6 +76,25 @@ class ManualTest {
   void readmeShowsTheWholeSampleHandler() throws IOException {
     assertThat(new ManualPage("README.md").examples("java"))
         .containsExactly(read("worker/samples/one-file/Shop.java"));
+  }
+
+  @Test
+  void guideShowsTheFilesOfItsSample() throws IOException {
+    for (String file : List.of("Wallet.java", "Signer.java", "worker.properties")) {
+      assertThat(read("worker/docs/first-handler.md")).contains(read("ops/wallet/" + file));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(classes = {Message.class, JsonBody.class, HandlerSettings.class})
+  void pageOnTheApiHasEveryMethod(Class<?> type) throws IOException {
+    List<String> methods =
+        Stream.of(type.getDeclaredMethods())
+            .filter(method -> Modifier.isPublic(method.getModifiers()))
+            .map(Method::getName)
+            .filter(name -> !name.matches("equals|hashCode|toString"))
+            .toList();
+    assertThat(matches("(\\w+)\\(", read("worker/docs/handler-api.md"))).containsAll(methods);
   }
 
   @Test

@@ -22,7 +22,7 @@ class ReleaseTest {
   private static final Pattern ARTIFACT = Pattern.compile("(?m)^  <artifactId>(.+?)<");
 
   @ParameterizedTest
-  @ValueSource(strings = {"pom.xml", ".md", ".yaml"})
+  @ValueSource(strings = {"pom.xml", ".md", ".yaml", "Dockerfile"})
   void filesNameTheCurrentVersion(String ending) throws IOException {
     List<String> versions = new ArrayList<>();
     for (Path file : Checkout.files(ending)) {

@@ -3,6 +3,7 @@ package dev.lanekeeper.e2e.processing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.engine.internal.store.inbox.Fate;
 import dev.lanekeeper.testing.BrokerExtension;
 import dev.lanekeeper.testing.Checkout;
 import dev.lanekeeper.testing.Jars;
@@ -12,12 +13,10 @@ import dev.lanekeeper.testing.ProgramResult;
 import dev.lanekeeper.testing.Programs;
 import dev.lanekeeper.testing.ShopEvent;
 import dev.lanekeeper.testing.ShopProducer;
-import dev.lanekeeper.testing.Terminal;
 import dev.lanekeeper.testing.TestBroker;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -34,7 +33,7 @@ class CustomHandlersIT {
   @Test
   @Tag("long")
   void manualExamplesApplyEventsOnceAndInOrder(TestBroker broker) throws Exception {
-    ManualPage page = new ManualPage("worker/docs/first-handler.md");
+    ManualPage page = new ManualPage("worker/docs/sending.md");
     broker.createTopic("shop", 2);
     broker.createGroup("points", true);
     LedgerDatabase database = LedgerDatabase.empty(DatabaseProduct.POSTGRESQL, folder);
@@ -56,41 +55,22 @@ class CustomHandlersIT {
       producer.sendWithApi(new ShopEvent("p-4", "c-8", COMPLETED, "12.00", 1));
       producer.sendWithApi(new ShopEvent("r-2", "c-8", REFUNDED, "13.00", 2));
     }
-    List<String> commands = page.examples("sh");
-    String settings =
-        commands
-            .get(0)
-            .replace("rocketmq.example:8081", broker.endpoints())
-            .replace("jdbc:postgresql://db.example/shop", "'" + database.url() + "'")
-            .replace("LANEKEEPER_DB_USER=shop", "LANEKEEPER_DB_USER=postgres")
-            .replace("points-handler.jar", Jars.pointsHandler().toString());
-
-    paste(settings, commands.get(1));
-    assertThat(points(database)).containsExactly("c-7 50", "c-8 12");
-
-    assertThat(database.query("select properties from held_message where message_group = 'c-8'"))
-        .singleElement()
-        .asString()
-        .contains("\"CE_specversion\":\"1.0\"", "\"CE_source\":\"/shop\"", "\"CE_id\":\"r-2\"");
-
-    assertThat(paste(settings, commands.get(2)))
-        .contains("parked", "customer c-7 has 50 points, 100 are to be taken away");
-
-    paste(settings, commands.get(3));
-    assertThat(points(database)).containsExactly("c-7 45", "c-8 12");
+    Programs programs = new Programs(folder, broker, "shop", "points");
+    ProgramResult result =
+        programs.stopAfter(
+            6,
+            Fate.APPLIED,
+            programs.worker(
+                database,
+                "--handlers-path=" + Jars.pointsHandler(),
+                "--handler=points",
+                "--dedup-key=key"));
+    assertThat(points(database)).containsExactly("c-7 55", "c-8 12");
+    assertThat(result.stderr()).contains("purchases handled");
+    assertThat(database.query("select last_sequence from message_group where name = 'c-8'"))
+        .containsExactly("2");
     assertThat(database.query("select id || ' ' || city from customer order by id"))
         .containsExactly("c-7 Hamburg", "c-8 Osaka");
-  }
-
-  /** Runs the commands in a shell, asserts that each succeeds, and returns their output. */
-  private String paste(String settings, String commands) throws Exception {
-    Terminal.Shell shell =
-        Terminal.paste(
-            folder,
-            Map.of("LANEKEEPER_HTTP_PORT", "0"),
-            "set -ex\n" + settings + commands.replace("worker.jar", Jars.worker().toString()));
-    assertThat(shell.exitCode()).as(shell.output()).isZero();
-    return shell.output();
   }
 
   private static List<String> points(LedgerDatabase database) {

@@ -73,9 +73,8 @@ public final class PointsHandler implements MessageHandler, AutoCloseable {
         };
     long points = before.orElse(0L) + change;
     if (points < 0) {
-      throw new RejectedMessageException(
-          "customer %s has %d points, %d are to be taken away"
-              .formatted(purchase.customer(), before.orElse(0L), -change));
+      // A decline is a result. An exception would park the customer's later events.
+      return Optional.of("declined: too few points");
     }
     handle
         .createUpdate(before.isPresent() ? CHANGE : OPEN)

@@ -24,6 +24,6 @@ public final class PointsProvider implements HandlerProvider {
 
   @Override
   public MessageHandler create() {
-    return new PointsHandler(); // Read settings and open clients here.
+    return new PointsHandler(); // Open clients here. For settings, override configure.
   }
 }

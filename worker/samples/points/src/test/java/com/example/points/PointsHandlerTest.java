@@ -54,11 +54,10 @@ class PointsHandlerTest {
   }
 
   @Test
-  void refundBelowZeroWaitsForACorrection() {
+  void refundBelowZeroIsDeclinedAndTheCustomerContinues() {
     consumer.deliver(message(PointsHandler.COMPLETED, "1"));
-    assertRejected(message(PointsHandler.REFUNDED, "5"), "customer c-7 has 1 points");
-    database.execute("update points_account set points = 7");
-    assertThat(consumer.redrive("c-7")).isTrue();
+    consumer.deliver(message(PointsHandler.REFUNDED, "5"));
+    consumer.deliver(message(PointsHandler.COMPLETED, "1"));
     assertThat(points()).isEqualTo(2);
   }
 

@@ -1,0 +1,14 @@
+# A handler on Lanekeeper's image: docker build -t registry.example/wallet:1 .
+# Settings and secrets stay outside, so that one image serves all environments.
+FROM lanekeeper/worker:0.7.0 AS worker
+
+FROM eclipse-temurin:17-jdk-jammy AS build
+WORKDIR /build
+COPY --from=worker /opt/lanekeeper/worker.jar ./
+COPY *.java ./
+RUN javac -encoding UTF-8 --release 17 -parameters -cp worker.jar -d classes *.java && jar cf wallet.jar -C classes .
+
+FROM worker
+COPY --from=build --chmod=0444 /build/wallet.jar /opt/lanekeeper/wallet.jar
+ENV LANEKEEPER_HANDLERS_PATH=/opt/lanekeeper/wallet.jar
+ENV LANEKEEPER_HANDLER=Wallet
