@@ -144,6 +144,22 @@ class LayersTest {
           .haveNameMatching(
               "dev\\.lanekeeper\\.(?!common\\.(jdbc\\.|Causes$|settings\\.Passwords$)).*");
 
+  /** A short invisible time returns a message too, so only leases may get that call. */
+  @ArchTest
+  static final ArchRule onlyReturnsHandsMessagesBack =
+      noClasses()
+          .that()
+          .resideInAPackage(ENGINE + ".")
+          .and()
+          .haveNameNotMatching(".*\\.(Returns|BrokerCalls)(\\$.*)?")
+          .should()
+          .accessTargetWhere(
+              target(nameMatching("handBack|changeInvisibleDuration.*"))
+                  .and(target(owner(nameMatching("(?!.*\\.Returns$).*")))))
+          .orShould()
+          .callMethodWhere(target(nameMatching("changeInvisibleTime")))
+          .because("each return uses one of a message's deliveries");
+
   /** The reason is at {@link JsonTrees}. */
   @ArchTest
   static final ArchRule librariesNeedNoJacksonMapper =

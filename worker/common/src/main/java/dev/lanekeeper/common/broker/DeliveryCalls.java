@@ -19,9 +19,4 @@ public interface DeliveryCalls {
   default CompletableFuture<Void> handBack(MessageView message, Duration delay) {
     return changeInvisibleTime(message, delay);
   }
-
-  /** Returns whether the proxy extends the leases. It stops once the client changes one itself. */
-  default boolean hasRenewedLeases() {
-    return false;
-  }
 }

@@ -1,17 +1,23 @@
 package dev.lanekeeper.common.broker;
 
+import static java.util.Objects.requireNonNull;
+
+import apache.rocketmq.v2.Encoding;
+import apache.rocketmq.v2.Message;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Deque;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.rocketmq.client.apis.message.MessageView;
+import org.apache.rocketmq.client.java.message.MessageViewImpl;
+import org.apache.rocketmq.client.java.route.MessageQueueImpl;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Limits the bytes of the received messages that a consumer has in memory. Thread-safe.
@@ -19,8 +25,8 @@ import org.apache.rocketmq.client.apis.message.MessageView;
  * <p>A receive call can only ask for a number of messages, and the broker's limit on bytes applies
  * to compressed bodies. The budget therefore works in two steps. It delays calls and reduces their
  * size, based on the sizes of recent messages. If that estimate was too low, it <em>refuses</em>
- * the messages that arrive while it is exhausted, and the consumer returns them to the broker. No
- * call starts until bytes are released, so refusals cannot use up a waiting message's deliveries.
+ * the messages that arrive while it is exhausted: their bodies stay compressed. No call starts
+ * until bytes are released, but those that are open can get a returned message again.
  */
 public final class ReceiveBudget {
   /** How long a call waits for free bytes. Callers must allow for this in their timeouts. */
@@ -35,8 +41,12 @@ public final class ReceiveBudget {
   private static final long UNLIMITED = Long.MAX_VALUE;
 
   private final long maxBytes;
-  private final Set<MessageView> accepted = Collections.newSetFromMap(new IdentityHashMap<>());
-  private final Set<MessageView> refused = Collections.newSetFromMap(new IdentityHashMap<>());
+  private final IdentityHashMap<MessageView, Integer> acceptedBytes = new IdentityHashMap<>();
+  private final IdentityHashMap<MessageView, Message> refused = new IdentityHashMap<>();
+
+  /** Lets one thread decompress at a time, because the size of a body is unknown before. */
+  private final Object decoding = new Object();
+
   private final Deque<Request> waiting = new ArrayDeque<>();
   private long usedBytes;
   private long reservedBytes;
@@ -134,30 +144,89 @@ public final class ReceiveBudget {
     return usedBytes >= maxBytes;
   }
 
-  /** Halves the expected size of messages. Call this once per response, before {@link #accept}. */
-  public synchronized void lowerEstimate() {
-    expectedSize = Math.max(1, expectedSize / 2);
-  }
-
-  /** Counts a message's body until the message is released. */
-  public synchronized void accept(MessageView message) {
-    if (maxBytes == UNLIMITED) {
-      return;
+  /**
+   * Decodes the messages of a response until the budget is exhausted. All later ones are refused,
+   * and have no body. The caller must release them all.
+   */
+  public List<MessageViewImpl> decode(List<Message> messages, @Nullable MessageQueueImpl queue) {
+    List<MessageViewImpl> views = new ArrayList<>();
+    boolean refusing = false;
+    try {
+      synchronized (decoding) {
+        for (Message message : messages) {
+          refusing = refusing || (isExhausted() && areOrdered(messages));
+          MessageViewImpl view =
+              MessageViewImpl.fromProtobuf(refusing ? withoutBody(message) : message, queue);
+          if (refusing) {
+            refuse(view, message);
+          } else {
+            accept(view, view.getBody().remaining(), views.isEmpty());
+          }
+          views.add(view);
+        }
+      }
+      return views;
+    } catch (RuntimeException | Error failure) {
+      release(views);
+      throw failure;
     }
-    int size = message.getBody().remaining();
-    accepted.add(message);
-    usedBytes += size;
-    expectedSize = Math.max(expectedSize, size);
   }
 
-  /** Marks a message whose body was discarded, and which must be returned to the broker. */
-  public synchronized void refuse(MessageView message) {
-    refused.add(message);
+  /** An unordered delivery must not return, because the broker would move it to the retry topic. */
+  private static boolean areOrdered(List<Message> messages) {
+    return messages.stream()
+        .flatMap(it -> ReceiptHandle.parse(it.getSystemProperties().getReceiptHandle()).stream())
+        .allMatch(ReceiptHandle::ordered);
+  }
+
+  private static Message withoutBody(Message message) {
+    return message.toBuilder()
+        .clearBody()
+        .setSystemProperties(
+            message.getSystemProperties().toBuilder()
+                .clearBodyDigest()
+                .setBodyEncoding(Encoding.IDENTITY))
+        .build();
+  }
+
+  /** Counts a body until its message is released. Each response halves the expected size. */
+  private synchronized void accept(MessageView message, int size, boolean isNewResponse) {
+    if (maxBytes != UNLIMITED) {
+      refused.remove(message);
+      acceptedBytes.put(message, size);
+      usedBytes += size;
+      expectedSize = Math.max(Math.max(1, size), isNewResponse ? expectedSize / 2 : expectedSize);
+    }
+  }
+
+  private synchronized void refuse(MessageView view, Message message) {
+    refused.put(view, message);
   }
 
   /** Returns whether a message that is not released yet was refused. */
   public synchronized boolean isRefused(MessageView message) {
-    return refused.contains(message);
+    return refused.containsKey(message);
+  }
+
+  /** Returns a copy of a refused message with its body, which the budget does not count. */
+  public MessageView withBody(MessageView message) {
+    return MessageViewImpl.fromProtobuf(encoded(message));
+  }
+
+  private synchronized Message encoded(MessageView message) {
+    return requireNonNull(refused.get(message));
+  }
+
+  /** Accepts a refused message if bytes have become free, and returns a copy with its body. */
+  public Optional<MessageView> acceptRefused(MessageView message) {
+    synchronized (decoding) {
+      if (isExhausted()) {
+        return Optional.empty();
+      }
+      MessageView complete = withBody(message);
+      accept(message, complete.getBody().remaining(), false);
+      return Optional.of(complete);
+    }
   }
 
   /** Forgets messages. Ignores those that are unknown or already released. */
@@ -165,9 +234,7 @@ public final class ReceiveBudget {
     synchronized (this) {
       for (MessageView message : messages) {
         refused.remove(message);
-        if (accepted.remove(message)) {
-          usedBytes -= message.getBody().remaining();
-        }
+        usedBytes -= Objects.requireNonNullElse(acceptedBytes.remove(message), 0);
       }
     }
     grant();

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.rocketmq.client.apis.message.MessageView;
-import org.apache.rocketmq.client.java.message.MessageViewImpl;
 import org.apache.rocketmq.shaded.com.google.protobuf.ByteString;
 import org.junit.jupiter.api.Test;
 
@@ -26,7 +25,7 @@ class ReceiveBudgetTest {
     assertThat(grantedMessages()).isEqualTo(2);
 
     for (int response = 0; response < 4; response++) {
-      budget.lowerEstimate();
+      accept(0);
     }
     assertThat(grantedMessages()).isEqualTo(32);
   }
@@ -58,13 +57,29 @@ class ReceiveBudgetTest {
 
   @Test
   void repeatedReleaseFreesNothing() {
-    List<MessageView> first = accept(MAX_BYTES);
+    List<MessageView> first = accept(MAX_BYTES - 1);
     accept(MAX_BYTES);
 
     budget.release(first);
     budget.release(first);
 
     assertThat(budget.isExhausted()).isTrue();
+  }
+
+  @Test
+  void refusedMessageGetsItsBodyWhenBytesAreFree() {
+    List<MessageView> first = accept(MAX_BYTES);
+    MessageView refused = accept(MAX_BYTES).get(0);
+    assertThat(refused.getBody().remaining()).isZero();
+    assertThat(budget.acceptRefused(refused)).isEmpty();
+
+    budget.release(first);
+
+    assertThat(budget.acceptRefused(refused).orElseThrow().getBody().remaining())
+        .isEqualTo(MAX_BYTES);
+    assertThat(budget.isExhausted()).isTrue();
+    budget.release(List.of(refused));
+    assertThat(budget.isExhausted()).isFalse();
   }
 
   private int grantedMessages() {
@@ -74,13 +89,11 @@ class ReceiveBudgetTest {
   }
 
   private List<MessageView> accept(int bytes) {
-    MessageView message =
-        MessageViewImpl.fromProtobuf(
-            Message.newBuilder()
-                .setSystemProperties(SystemProperties.newBuilder().setMessageId("id"))
-                .setBody(ByteString.copyFrom(new byte[bytes]))
-                .build());
-    budget.accept(message);
-    return List.of(message);
+    Message message =
+        Message.newBuilder()
+            .setSystemProperties(SystemProperties.newBuilder().setMessageId("id"))
+            .setBody(ByteString.copyFrom(new byte[bytes]))
+            .build();
+    return List.copyOf(budget.decode(List.of(message), null));
   }
 }

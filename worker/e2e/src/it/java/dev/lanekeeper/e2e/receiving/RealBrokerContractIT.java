@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.common.broker.NameServers;
+import dev.lanekeeper.common.broker.PushClient;
 import dev.lanekeeper.common.broker.ReceiveBudget;
 import dev.lanekeeper.engine.internal.admin.Brokers;
 import dev.lanekeeper.engine.internal.admin.DeadLetterWatch;
@@ -14,16 +15,22 @@ import dev.lanekeeper.testing.BrokerExtension;
 import dev.lanekeeper.testing.Sender;
 import dev.lanekeeper.testing.TestBroker;
 import dev.lanekeeper.testing.WireSender;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.apache.rocketmq.client.apis.ClientConfiguration;
 import org.apache.rocketmq.client.apis.ClientException;
 import org.apache.rocketmq.client.apis.consumer.FilterExpression;
 import org.apache.rocketmq.client.apis.consumer.SimpleConsumer;
-import org.apache.rocketmq.client.apis.message.MessageView;
+import org.apache.rocketmq.client.java.impl.consumer.OrderedPushConsumer;
 import org.apache.rocketmq.client.java.impl.consumer.OrderedSimpleConsumer;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -37,17 +44,19 @@ class RealBrokerContractIT extends BrokerContract {
   private final String name = "contract-" + UUID.randomUUID();
   private final NameServers nameServers;
   @AutoClose private final Sender sender;
-  @AutoClose private final SimpleConsumer consumer;
+  @AutoClose private final OrderedSimpleConsumer consumer;
+  private final ClientConfiguration configuration;
   private int sent;
 
   RealBrokerContractIT(TestBroker broker) throws ClientException {
     nameServers = NameServers.parse(broker.nameServer());
-    broker.createTopic(name, 1);
+    broker.createTopic(name, QUEUES);
     broker.createGroup(name, RETRIES);
+    configuration = WireSender.configuration(broker);
     sender = new Sender(broker.endpoints(), name);
     consumer =
         OrderedSimpleConsumer.start(
-            WireSender.configuration(broker),
+            configuration,
             name,
             name,
             new FilterExpression("wanted"),
@@ -57,18 +66,40 @@ class RealBrokerContractIT extends BrokerContract {
 
   @Override
   protected void send(String key, String tag) {
-    sender.sendPlain(key, key, tag, "{}");
+    sender.sendPlain("A", key, tag, "{}");
     sent++;
-    await()
-        .atMost(TIMEOUT)
-        .until(
-            () ->
-                new Brokers(nameServers, name)
-                        .request(
-                            (broker, queues, connection) ->
-                                List.of(new Offsets(name, name).end(connection, 0)))
-                        .get(0)
-                    == sent);
+    await().atMost(TIMEOUT).until(() -> storedMessages() == sent);
+  }
+
+  private long storedMessages() throws IOException {
+    return new Brokers(nameServers, name)
+        .request(
+            (broker, queues, connection) -> {
+              long count = 0;
+              for (int queue = 0; queue < QUEUES; queue++) {
+                count += new Offsets(name, name).end(connection, queue);
+              }
+              return List.of(count);
+            })
+        .get(0);
+  }
+
+  @Override
+  protected PushClient pushClient(PushClient.Listener listener) {
+    return new OrderedPushConsumer(
+        configuration,
+        name,
+        name,
+        new FilterExpression("wanted"),
+        Optional.empty(),
+        OptionalInt.empty(),
+        ReceiveBudget.unlimited(),
+        listener);
+  }
+
+  @Test
+  void simpleConsumerLearnsTheLimitOfItsGroup() {
+    assertThat(consumer.maxDeliveries()).isEqualTo(RETRIES + 1);
   }
 
   @Override
@@ -77,8 +108,8 @@ class RealBrokerContractIT extends BrokerContract {
   }
 
   @Override
-  protected List<MessageView> resultOf(CompletableFuture<List<MessageView>> call) {
-    return call.join();
+  protected <T> T resultOf(CompletableFuture<T> call) {
+    return call.orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
   }
 
   @Override

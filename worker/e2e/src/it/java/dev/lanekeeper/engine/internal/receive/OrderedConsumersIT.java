@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import apache.rocketmq.v2.Settings;
+import dev.lanekeeper.common.broker.PushClient;
 import dev.lanekeeper.common.broker.ReceiveBudget;
 import dev.lanekeeper.testing.BrokerExtension;
 import dev.lanekeeper.testing.TestBroker;
@@ -157,13 +158,15 @@ class OrderedConsumersIT {
         .get();
   }
 
-  private static final class CountingListener implements OrderedPushConsumer.Listener {
+  private static final class CountingListener implements PushClient.Listener {
     final AtomicInteger batches = new AtomicInteger();
     final List<MessageView> messages = new CopyOnWriteArrayList<>();
     final AtomicInteger failures = new AtomicInteger();
 
     @Override
-    public void receiveStarted() {}
+    public boolean startReceive() {
+      return true;
+    }
 
     @Override
     public void receiveFailed(Throwable cause) {

@@ -133,7 +133,7 @@ final class ReceiverFixture implements AutoCloseable {
   }
 
   Receiver push() {
-    return new PushReceiver(parts(OptionalInt.empty()), false);
+    return new PushReceiver(parts(OptionalInt.empty()), timer, false);
   }
 
   private Receiver.Parts parts(OptionalInt batch) {
@@ -158,6 +158,7 @@ final class ReceiverFixture implements AutoCloseable {
         BodyLimits.received(1),
         filter,
         lanes,
+        new Gate(),
         this::nanoTime,
         events,
         MessageTraces.OFF,

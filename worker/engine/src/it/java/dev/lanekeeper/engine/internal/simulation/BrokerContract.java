@@ -3,23 +3,30 @@ package dev.lanekeeper.engine.internal.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.lanekeeper.common.broker.PushClient;
 import dev.lanekeeper.common.broker.ReceiptHandle;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.apache.rocketmq.client.apis.ClientException;
 import org.apache.rocketmq.client.apis.consumer.SimpleConsumer;
 import org.apache.rocketmq.client.apis.message.MessageView;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * What the simulation assumes of RocketMQ. It runs on the real broker and on the one in memory,
- * each time with a new topic of one queue.
+ * each time with a new topic, of whose queues the messages use one.
  */
 public abstract class BrokerContract {
   /** The {@code retryMaxTimes} of the consumer group. */
   protected static final int RETRIES = 2;
+
+  protected static final int QUEUES = 4;
 
   protected static final Duration LEASE = Duration.ofSeconds(10);
 
@@ -33,8 +40,11 @@ public abstract class BrokerContract {
 
   protected abstract SimpleConsumer consumer();
 
-  /** Waits for the end of a receive call, in the broker's time. */
-  protected abstract List<MessageView> resultOf(CompletableFuture<List<MessageView>> call);
+  /** Waits for the end of a call, in the broker's time. */
+  protected abstract <T> T resultOf(CompletableFuture<T> call);
+
+  /** Returns a client that is not connected. */
+  protected abstract PushClient pushClient(PushClient.Listener listener);
 
   protected abstract void assertDeadLetters(int count);
 
@@ -97,6 +107,79 @@ public abstract class BrokerContract {
     send("a", MemoryBroker.UNWANTED);
     sendAll("b");
     assertThat(next(2, LONG)).map(BrokerContract::describe).containsExactly("b at 1, delivery 1");
+  }
+
+  @Test
+  void callsOfAClosedPushClientStayOpenAndEachCanGetAReturnedMessage() {
+    PushListener listener = new PushListener();
+    PushClient client = pushClient(listener);
+    client.connect();
+    resultOf(listener.allCallsOpen);
+    assertThat(client.maxDeliveries()).isEqualTo(RETRIES + 1);
+
+    CompletableFuture<Void> closed = close(client);
+    sendAll("a");
+
+    for (int delivery = 1; delivery <= RETRIES; delivery++) {
+      client.handBack(resultOf(listener.delivery(delivery)), AT_ONCE).join();
+    }
+    assertThat(describe(resultOf(listener.delivery(3)))).isEqualTo("a at 0, delivery 3");
+    resultOf(closed);
+  }
+
+  /** The proxy's first lease lasts for a minute. */
+  @Tag("long")
+  @Test
+  void proxyRenewsLeasesUntilThePushClientDisconnects() {
+    PushListener listener = new PushListener();
+    PushClient client = pushClient(listener);
+    client.connect();
+    sendAll("a");
+    resultOf(listener.delivery(1));
+
+    for (int poll = 0; poll < 15; poll++) {
+      assertThat(resultOf(consumer().receiveAsync(1, LONG))).isEmpty();
+    }
+    resultOf(close(client));
+
+    assertThat(next(1, LONG)).map(BrokerContract::describe).containsExactly("a at 0, delivery 2");
+  }
+
+  private static CompletableFuture<Void> close(PushClient client) {
+    return CompletableFuture.runAsync(client::close, task -> new Thread(task).start());
+  }
+
+  /** Allows one call for each queue, and settles nothing. */
+  private static final class PushListener implements PushClient.Listener {
+    final CompletableFuture<Boolean> allCallsOpen = new CompletableFuture<>();
+    private final Map<Integer, CompletableFuture<MessageView>> deliveries =
+        new ConcurrentHashMap<>();
+    private final AtomicInteger calls = new AtomicInteger();
+
+    CompletableFuture<MessageView> delivery(int number) {
+      return deliveries.computeIfAbsent(number, added -> new CompletableFuture<>());
+    }
+
+    @Override
+    public boolean startReceive() {
+      int call = calls.incrementAndGet();
+      if (call == QUEUES) {
+        allCallsOpen.complete(true);
+      }
+      return call <= QUEUES;
+    }
+
+    @Override
+    public CompletableFuture<Void> received(List<MessageView> batch) {
+      batch.forEach(message -> delivery(message.getDeliveryAttempt()).complete(message));
+      return CompletableFuture.allOf();
+    }
+
+    @Override
+    public void receiveFailed(Throwable cause) {}
+
+    @Override
+    public void awaitAnswers() {}
   }
 
   private void sendAll(String... keys) {

@@ -1,14 +1,15 @@
 package dev.lanekeeper.engine.internal.simulation;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import apache.rocketmq.v2.Encoding;
+import apache.rocketmq.v2.Message;
+import apache.rocketmq.v2.Resource;
+import apache.rocketmq.v2.SystemProperties;
 import dev.lanekeeper.common.broker.ReceiptHandle;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
@@ -17,6 +18,8 @@ import org.apache.rocketmq.client.apis.message.MessageId;
 import org.apache.rocketmq.client.apis.message.MessageView;
 import org.apache.rocketmq.client.java.message.MessageIdCodec;
 import org.apache.rocketmq.client.java.message.MessageViewImpl;
+import org.apache.rocketmq.shaded.com.google.protobuf.ByteString;
+import org.apache.rocketmq.shaded.com.google.protobuf.util.Timestamps;
 
 /**
  * One topic and one ordered consumer group, with the queue locks, leases, offsets, delivery counts
@@ -42,12 +45,15 @@ final class MemoryBroker {
     final String group;
     final String key;
     final String tag;
+    final String body;
     final Instant sentAt;
     int deliveries;
+    int crashes;
     long visibleAt;
     boolean isAcknowledged;
 
-    Entry(int offset, String group, String key, String tag, Instant sentAt) {
+    Entry(int offset, String group, String key, String tag, String body, Instant sentAt) {
+      this.body = body;
       this.offset = offset;
       this.group = group;
       this.key = key;
@@ -66,14 +72,18 @@ final class MemoryBroker {
     return queues.size();
   }
 
-  synchronized void send(String group, String key, String tag, Instant sentAt) {
+  int maxDeliveries() {
+    return retries + 1;
+  }
+
+  synchronized void send(String group, String key, String tag, String body, Instant sentAt) {
     List<Entry> log = queues.get(Math.floorMod(group.hashCode(), queues.size())).log;
-    log.add(new Entry(log.size(), group, key, tag, sentAt));
+    log.add(new Entry(log.size(), group, key, tag, body, sentAt));
   }
 
   /** Takes messages from the queues that are not locked, and locks them. */
-  synchronized List<MessageView> receive(int max, Duration invisibleTime) {
-    List<MessageView> batch = new ArrayList<>();
+  synchronized List<Message> receive(int max, Duration invisibleTime) {
+    List<Message> batch = new ArrayList<>();
     long first = lastLock;
     for (int i = 0; i < queues.size() && batch.size() < max; i++) {
       batch.addAll(
@@ -127,10 +137,16 @@ final class MemoryBroker {
     return keys;
   }
 
+  /** Notes a fault that can end the lease of a message, and so costs it a delivery. */
+  synchronized void countCrash(MessageView message) {
+    leased(message).ifPresent(entry -> entry.crashes++);
+  }
+
+  /** Returns the most deliveries that a message has used, apart from crashes. */
   synchronized int mostDeliveries() {
     return queues.stream()
         .flatMap(queue -> queue.log.stream())
-        .mapToInt(entry -> entry.deliveries)
+        .mapToInt(entry -> entry.deliveries - entry.crashes)
         .max()
         .orElse(0);
   }
@@ -146,7 +162,7 @@ final class MemoryBroker {
       this.id = id;
     }
 
-    List<MessageView> receive(int max, Duration invisibleTime) {
+    List<Message> receive(int max, Duration invisibleTime) {
       long now = nanoTime.getAsLong();
       if (offset == log.size()
           || inFlight.stream().anyMatch(entry -> !entry.isAcknowledged && entry.visibleAt > now)) {
@@ -163,13 +179,13 @@ final class MemoryBroker {
         entry.visibleAt = now + invisibleTime.toNanos();
         entry.deliveries++;
       }
-      List<MessageView> batch = new ArrayList<>();
+      List<Message> batch = new ArrayList<>();
       for (Entry entry : inFlight) {
         if (entry.deliveries > retries + 1) {
           deadLetters.add(entry.key);
           acknowledge(entry);
         } else {
-          batch.add(view(entry));
+          batch.add(message(entry));
         }
       }
       return batch;
@@ -184,26 +200,22 @@ final class MemoryBroker {
       return "0 %d 0 999 0 broker-a %d %d".formatted(lock, id, entry.offset);
     }
 
-    private MessageView view(Entry entry) {
-      return new MessageViewImpl(
-          entry.id,
-          TOPIC,
-          "{}".getBytes(UTF_8),
-          entry.tag,
-          entry.group,
-          null,
-          null,
-          null,
-          List.of(entry.key),
-          Map.of(),
-          "host",
-          entry.sentAt.toEpochMilli(),
-          entry.deliveries,
-          null,
-          handle(entry),
-          entry.offset,
-          false,
-          null);
+    private Message message(Entry entry) {
+      return Message.newBuilder()
+          .setTopic(Resource.newBuilder().setName(TOPIC))
+          .setBody(ByteString.copyFromUtf8(entry.body))
+          .setSystemProperties(
+              SystemProperties.newBuilder()
+                  .setMessageId(entry.id.toString())
+                  .setTag(entry.tag)
+                  .setMessageGroup(entry.group)
+                  .addKeys(entry.key)
+                  .setBodyEncoding(Encoding.IDENTITY)
+                  .setBornTimestamp(Timestamps.fromMillis(entry.sentAt.toEpochMilli()))
+                  .setDeliveryAttempt(entry.deliveries)
+                  .setReceiptHandle(handle(entry))
+                  .setQueueOffset(entry.offset))
+          .build();
     }
   }
 }

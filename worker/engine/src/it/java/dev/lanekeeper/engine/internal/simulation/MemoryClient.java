@@ -1,10 +1,18 @@
 package dev.lanekeeper.engine.internal.simulation;
 
+import apache.rocketmq.v2.Code;
+import apache.rocketmq.v2.Status;
+import dev.lanekeeper.common.broker.ClientCalls;
+import dev.lanekeeper.common.broker.PushClient;
+import dev.lanekeeper.common.broker.ReceiveBudget;
 import dev.lanekeeper.common.jdbc.Proxies;
 import dev.lanekeeper.engine.internal.receive.SimpleReceiver;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -15,9 +23,11 @@ import org.apache.rocketmq.client.apis.message.MessageView;
 /** A worker's connection to the {@link MemoryBroker}, with its long polls. Thread-safe. */
 final class MemoryClient {
   private final List<Poll> polls = new CopyOnWriteArrayList<>();
+  private final Set<MessageView> unacknowledged = ConcurrentHashMap.newKeySet();
   private final MemoryBroker broker;
   private final BooleanSupplier isReachable;
   private final LongSupplier nanoTime;
+  private volatile Optional<MemoryPushClient> push = Optional.empty();
 
   MemoryClient(MemoryBroker broker, BooleanSupplier isReachable, LongSupplier nanoTime) {
     this.broker = broker;
@@ -26,39 +36,78 @@ final class MemoryClient {
   }
 
   /** Returns a client with the asynchronous methods, which are those that the engine uses. */
-  SimpleConsumer consumer() {
-    return Proxies.proxy(
-        SimpleConsumer.class,
-        (proxy, method, arguments) ->
-            switch (method.getName()) {
-              case "receiveAsync" -> receive((Integer) arguments[0], (Duration) arguments[1]);
-              case "ackAsync" -> call(() -> broker.acknowledge((MessageView) arguments[0]));
-              case "changeInvisibleDurationAsync" ->
-                  call(
-                      () ->
-                          broker.changeInvisibleTime(
-                              (MessageView) arguments[0], (Duration) arguments[1]));
-              case "close" -> {
-                polls.clear();
-                yield null;
-              }
-              default -> throw new UnsupportedOperationException(method.getName());
-            });
+  SimpleReceiver.Connection simple(ReceiveBudget budget) {
+    SimpleConsumer consumer =
+        Proxies.proxy(
+            SimpleConsumer.class,
+            (proxy, method, arguments) ->
+                switch (method.getName()) {
+                  case "receiveAsync" ->
+                      receive(
+                          budget,
+                          (Integer) arguments[0],
+                          (Duration) arguments[1],
+                          SimpleReceiver.LONG_POLL);
+                  case "ackAsync" -> acknowledge((MessageView) arguments[0]);
+                  case "changeInvisibleDurationAsync" ->
+                      changeInvisibleTime((MessageView) arguments[0], (Duration) arguments[1]);
+                  case "close" -> {
+                    polls.clear();
+                    yield null;
+                  }
+                  default -> throw new UnsupportedOperationException(method.getName());
+                });
+    return new SimpleReceiver.Connection(consumer, 1, broker::queues, broker::maxDeliveries);
   }
 
-  private CompletableFuture<List<MessageView>> receive(int max, Duration invisibleTime) {
-    Poll poll = new Poll(max, invisibleTime);
+  PushClient push(ReceiveBudget budget, PushClient.Listener listener) {
+    push = Optional.of(new MemoryPushClient(broker, this, budget, listener));
+    return push.get();
+  }
+
+  CompletableFuture<List<MessageView>> receive(
+      ReceiveBudget budget, int max, Duration invisibleTime, Duration longPoll) {
+    Poll poll = new Poll(budget, max, invisibleTime, longPoll);
     polls.add(poll);
     return poll.result;
   }
 
-  private CompletableFuture<Void> call(BooleanSupplier request) {
-    return isReachable.getAsBoolean() && request.getAsBoolean()
-        ? CompletableFuture.completedFuture(null)
-        : CompletableFuture.failedFuture(new ClientException("the call has failed"));
+  CompletableFuture<Void> acknowledge(MessageView message) {
+    return call(() -> broker.acknowledge(message)).thenRun(() -> unacknowledged.remove(message));
   }
 
+  CompletableFuture<Void> changeInvisibleTime(MessageView message, Duration time) {
+    return call(() -> broker.changeInvisibleTime(message, time));
+  }
+
+  private CompletableFuture<Void> call(BooleanSupplier request) {
+    if (!isReachable()) {
+      return CompletableFuture.failedFuture(new ClientException("the broker is down"));
+    }
+    return ClientCalls.resultOf(
+        Status.newBuilder()
+            .setCode(request.getAsBoolean() ? Code.OK : Code.INVALID_RECEIPT_HANDLE)
+            .build());
+  }
+
+  boolean isReachable() {
+    return isReachable.getAsBoolean();
+  }
+
+  /** Notes a fault that can end the leases of this client. */
+  void countCrash() {
+    unacknowledged.forEach(broker::countCrash);
+  }
+
+  /** Ends the process without telling the proxy. */
+  void kill() {
+    countCrash();
+    push.ifPresent(MemoryPushClient::kill);
+  }
+
+  /** Lets a second pass, and returns the open calls. */
   List<Poll> openPolls() {
+    push.ifPresent(MemoryPushClient::step);
     polls.removeIf(poll -> poll.result.isDone());
     return List.copyOf(polls);
   }
@@ -66,23 +115,33 @@ final class MemoryClient {
   /** An open receive call. */
   final class Poll {
     private final CompletableFuture<List<MessageView>> result = new CompletableFuture<>();
-    private final long endsAt = nanoTime.getAsLong() + SimpleReceiver.LONG_POLL.toNanos();
-    private final int max;
+    private final CompletableFuture<Optional<ReceiveBudget.Reservation>> reservation;
+    private final ReceiveBudget budget;
     private final Duration invisibleTime;
+    private final long endsAt;
 
-    Poll(int max, Duration invisibleTime) {
-      this.max = max;
+    Poll(ReceiveBudget budget, int max, Duration invisibleTime, Duration longPoll) {
+      this.budget = budget;
       this.invisibleTime = invisibleTime;
+      this.endsAt = nanoTime.getAsLong() + longPoll.toNanos();
+      this.reservation = budget.reserve(max);
+      // A step outlasts the reservation, which the budget would end in real time.
+      var unused =
+          reservation.thenAccept(granted -> granted.ifPresent(ReceiveBudget.Reservation::end));
     }
 
-    /** Ends the call if there are messages, or if its time is over. */
+    /** Ends the call if there are messages, if its time is over, or if it got no memory. */
     void answer() {
-      if (!isReachable.getAsBoolean()) {
+      reservation.complete(Optional.empty());
+      if (!isReachable()) {
         result.completeExceptionally(new ClientException("the broker is down"));
         return;
       }
-      List<MessageView> batch = broker.receive(max, invisibleTime);
-      if (!batch.isEmpty() || nanoTime.getAsLong() >= endsAt) {
+      int max = reservation.join().map(ReceiveBudget.Reservation::messages).orElse(0);
+      List<MessageView> batch =
+          List.copyOf(budget.decode(broker.receive(max, invisibleTime), null));
+      if (!batch.isEmpty() || max == 0 || nanoTime.getAsLong() >= endsAt) {
+        unacknowledged.addAll(batch);
         result.complete(batch);
       }
     }

@@ -3,16 +3,16 @@ package dev.lanekeeper.engine.internal.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.engine.ConsumerHealth;
+import dev.lanekeeper.engine.internal.store.consumer.Mode;
 import dev.lanekeeper.engine.internal.telemetry.LogEvent;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * Draws episodes of overlapping faults, and plays them under light traffic. After each episode, the
@@ -22,10 +22,9 @@ final class SeededHistory {
   /** How soon after the last fault every worker must be ready and have applied a message. */
   static final Duration RECOVERY_TIME = Duration.ofMinutes(2);
 
-  private static final int GROUPS = 16;
   private static final int BROKEN_GROUPS = 60;
   private static final String VERDICTS =
-      "select id || gone_at from worker where gone_at is not null and state = 'receiving'";
+      "select id || gone_at from worker where gone_at < heartbeat_at and state = 'receiving'";
 
   enum Fault {
     DATABASE_DOWN,
@@ -39,11 +38,21 @@ final class SeededHistory {
     STOP,
     PAUSE_ENDS_IN_START,
     BAD_RELEASE,
-    BROKEN_MESSAGES;
+    BROKEN_MESSAGES,
+    KILL,
+    LARGE_SLOW_MESSAGES,
+    SHORT_PAUSES,
+    RESTARTS_IN_OUTAGE,
+    SERVICE_RETURNS_FOR_ONE,
+    SERVICE_DOWN_FOR_ONE,
+    DATABASE_DOWN_FOR_ONE;
+
+    /** The faults that can begin during another one. */
+    static final Set<Fault> OVERLAPPING = EnumSet.range(DATABASE_DOWN, SHORT_FREEZE);
 
     /** Returns whether the fault stops or starts a worker, which needs the database. */
     boolean deploys() {
-      return this == STOP || this == PAUSE_ENDS_IN_START || this == BAD_RELEASE;
+      return this == STOP || this == PAUSE_ENDS_IN_START || this == BAD_RELEASE || this == KILL;
     }
   }
 
@@ -52,37 +61,35 @@ final class SeededHistory {
   private final Random random;
 
   /** Separate, because the number of its draws depends on how soon the workers recover. */
-  private final Random traffic;
+  private final Traffic traffic;
 
-  private final List<Fault> deck = new ArrayList<>();
+  private final ScriptedFaults scripts;
 
   SeededHistory(Simulation simulation, long seed) {
     this.simulation = simulation;
     this.random = new Random(seed);
-    this.traffic = new Random(seed);
+    this.traffic = new Traffic(simulation, seed);
+    this.scripts = new ScriptedFaults(simulation, traffic);
   }
 
-  /** Plays until the time has passed, and each fault has led an episode. */
-  void play(Duration length) {
-    simulation.start(false);
-    simulation.start(false);
+  /** Lets each fault lead an episode, and repeats that until the time has passed. */
+  void play(List<Fault> faults, Duration length) {
+    note(simulation.setup.toString());
+    startMissingWorkers();
     awaitRecovery();
-    for (int episodes = 0;
-        episodes < Fault.values().length || simulation.elapsed().compareTo(length) < 0;
-        episodes++) {
-      if (deck.isEmpty()) {
-        Collections.addAll(deck, Fault.values());
-        Collections.shuffle(deck, random);
-      }
-      playEpisode(deck.remove(0));
+    do {
+      faults.forEach(this::playEpisode);
+    } while (simulation.elapsed().compareTo(length) < 0);
+  }
+
+  private void startMissingWorkers() {
+    while (simulation.workers.size() < simulation.setup.workers()) {
+      simulation.start(false);
     }
   }
 
   private void playEpisode(Fault first) {
-    List<Fault> others =
-        Stream.of(Fault.values())
-            .filter(fault -> fault != first && !fault.deploys() && fault != Fault.BROKEN_MESSAGES)
-            .toList();
+    List<Fault> others = Fault.OVERLAPPING.stream().filter(fault -> fault != first).toList();
     Fault second = others.get(random.nextInt(others.size()));
     List<String> verdicts = simulation.database.query(VERDICTS);
     long returns = simulation.count(LogEvent.WORKER_RETURNED);
@@ -91,7 +98,7 @@ final class SeededHistory {
       Runnable endSecond = begin(second);
       boolean nests = first.deploys() || random.nextBoolean();
       (nests ? endSecond : endFirst).run();
-      passWithTraffic(random.nextInt(20));
+      traffic.pass(random.nextInt(20));
       (nests ? endFirst : endSecond).run();
     } else {
       endFirst.run();
@@ -137,7 +144,7 @@ final class SeededHistory {
           case DATABASE_DOWN -> switchOn(simulation.database::setDown);
           case DATABASE_READ_ONLY -> switchOn(simulation.database::setReadOnly);
           case SERVICE_DOWN -> switchOn(on -> simulation.isServiceDown = on);
-          case BROKER_DOWN -> switchOn(on -> simulation.isBrokerDown = on);
+          case BROKER_DOWN -> switchOn(simulation::setBrokerDown);
           case PAUSE -> switchOn(simulation::setPaused);
           case FREEZE, SHORT_FREEZE -> switchOn(worker::setFrozen);
           case STOP -> {
@@ -150,13 +157,43 @@ final class SeededHistory {
           }
           case BAD_RELEASE -> deployBadRelease();
           case BROKEN_MESSAGES -> sendBrokenMessages();
+          case KILL -> {
+            traffic.send(8);
+            simulation.send("killed", 0, 5);
+            simulation.step();
+            worker.kill();
+            simulation.stop(worker);
+            yield this::startMissingWorkers;
+          }
+          case LARGE_SLOW_MESSAGES -> scripts.sendLargeSlowMessages();
+          case SHORT_PAUSES -> scripts.pauseBriefly();
+          case RESTARTS_IN_OUTAGE -> scripts.restartAndPauseInOutage();
+          case SERVICE_RETURNS_FOR_ONE -> scripts.restoreServiceOnlyFor(worker);
+          case SERVICE_DOWN_FOR_ONE -> scripts.failServiceOf(worker);
+          case DATABASE_DOWN_FOR_ONE -> scripts.failDatabaseOf(worker);
         };
-    passWithTraffic(
+    traffic.pass(
         switch (fault) {
-          case DATABASE_DOWN, DATABASE_READ_ONLY, SERVICE_DOWN -> 15 + random.nextInt(500);
+          case DATABASE_DOWN, DATABASE_READ_ONLY, SERVICE_DOWN -> 15 + random.nextInt(300);
           case SHORT_FREEZE -> 9;
-          case BROKEN_MESSAGES -> 0;
-          case BROKER_DOWN, PAUSE, FREEZE, STOP, PAUSE_ENDS_IN_START, BAD_RELEASE ->
+          case BROKEN_MESSAGES,
+              SHORT_PAUSES,
+              RESTARTS_IN_OUTAGE,
+              SERVICE_RETURNS_FOR_ONE,
+              SERVICE_DOWN_FOR_ONE ->
+              0;
+          case KILL ->
+              simulation.setup.mode() == Mode.PUSH
+                  ? (int) MemoryPushClient.CHANNEL_TIMEOUT.toSeconds()
+                  : 15;
+          case BROKER_DOWN,
+              PAUSE,
+              FREEZE,
+              STOP,
+              PAUSE_ENDS_IN_START,
+              BAD_RELEASE,
+              LARGE_SLOW_MESSAGES,
+              DATABASE_DOWN_FOR_ONE ->
               15 + random.nextInt(60);
         });
     return () -> {
@@ -183,13 +220,13 @@ final class SeededHistory {
   private Runnable deployBadRelease() {
     List.copyOf(simulation.workers).forEach(simulation::stop);
     SimulatedWorker bad = simulation.start(true);
-    IntStream.range(0, GROUPS).forEach(group -> simulation.send("order-" + group));
+    IntStream.range(0, Traffic.GROUPS).forEach(group -> simulation.send("order-" + group));
     awaitThat(
         () -> assertThat(bad.isReady()).as("the bad release is ready").isFalse(), simulation::step);
     simulation.start(false);
     return () -> {
       simulation.stop(bad);
-      simulation.start(false);
+      startMissingWorkers();
     };
   }
 
@@ -203,23 +240,6 @@ final class SeededHistory {
     }
     simulation.pass(Duration.ofSeconds(10));
     return () -> {};
-  }
-
-  private void passWithTraffic(int seconds) {
-    for (int second = 0; second < seconds; second++) {
-      if (second % 5 == 0) {
-        sendOne();
-      }
-      simulation.step();
-    }
-  }
-
-  private void sendOne() {
-    String group = "order-" + traffic.nextInt(GROUPS);
-    String id = simulation.send(group);
-    if (traffic.nextInt(10) == 0) {
-      simulation.resend(group, id);
-    }
   }
 
   /** Checks the recovery, and G4: the broken groups stay parked, and delay no other. */
@@ -244,7 +264,7 @@ final class SeededHistory {
               .isEmpty();
         },
         () -> {
-          sendOne();
+          traffic.send(1);
           simulation.step();
         });
     note("recovered; at most " + simulation.broker.mostDeliveries() + " deliveries so far");

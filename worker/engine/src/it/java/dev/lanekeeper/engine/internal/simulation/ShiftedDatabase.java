@@ -15,15 +15,15 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
-import javax.sql.DataSource;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /**
  * A real PostgreSQL database whose {@code current_timestamp} the test moves forward, and which it
- * can stop or make read-only. Its pool never waits, because a real one would do so in real time.
+ * can stop or make read-only. Its pools never wait, because a real one would do so in real time.
  * Thread-safe.
  */
 final class ShiftedDatabase implements AutoCloseable {
@@ -46,8 +46,7 @@ final class ShiftedDatabase implements AutoCloseable {
 
   private final String url;
   private final ClosedPort nowhere = new ClosedPort();
-  private final Set<Connection> open = ConcurrentHashMap.newKeySet();
-  private final Deque<Connection> idle = new ConcurrentLinkedDeque<>();
+  private final List<Pool> pools = new CopyOnWriteArrayList<>();
   private boolean isDown;
 
   ShiftedDatabase(Path folder) throws IOException {
@@ -80,53 +79,83 @@ final class ShiftedDatabase implements AutoCloseable {
     return direct.select(sql).mapTo(String.class).list();
   }
 
-  DataSource pool() {
-    return new PGSimpleDataSource() {
-      @Override
-      public Connection getConnection() throws SQLException {
-        Connection connection = idle.poll();
-        return lend(connection == null || connection.isClosed() ? connect() : connection);
+  /** Returns the number of sessions that wait for a lock. */
+  int lockWaiters() {
+    return query(
+            "select pid from pg_stat_activity where datname = current_database() and wait_event_type = 'Lock'")
+        .size();
+  }
+
+  Pool pool() {
+    Pool pool = new Pool();
+    pools.add(pool);
+    return pool;
+  }
+
+  /** The connections of one worker. */
+  final class Pool extends PGSimpleDataSource {
+    private final Set<Connection> open = ConcurrentHashMap.newKeySet();
+    private final Deque<Connection> idle = new ConcurrentLinkedDeque<>();
+    private boolean isCutOff;
+
+    /** Sets whether the database is down for this worker alone. */
+    void setCutOff(boolean cutOff) {
+      synchronized (ShiftedDatabase.this) {
+        isCutOff = cutOff;
+        abort();
       }
-    };
-  }
+    }
 
-  /** Holds the lock, so that no connection of the earlier state survives a change. */
-  private synchronized Connection connect() throws SQLException {
-    Connection connection =
-        DriverManager.getConnection(
-            isDown ? "jdbc:postgresql://" + nowhere.address() + "/down" : url);
-    open.add(connection);
-    return connection;
-  }
+    @Override
+    public Connection getConnection() throws SQLException {
+      Connection connection = idle.poll();
+      return lend(connection == null || connection.isClosed() ? connect() : connection);
+    }
 
-  private Connection lend(Connection physical) {
-    AtomicBoolean isReturned = new AtomicBoolean();
-    return Proxies.proxy(
-        Connection.class,
-        (proxy, method, arguments) -> {
-          if (method.getName().equals("close")) {
-            if (!isReturned.getAndSet(true) && !physical.isClosed()) {
-              idle.push(physical);
+    /** Holds the lock, so that no connection of the earlier state survives a change. */
+    private Connection connect() throws SQLException {
+      synchronized (ShiftedDatabase.this) {
+        Connection connection =
+            DriverManager.getConnection(
+                isDown || isCutOff ? "jdbc:postgresql://" + nowhere.address() + "/down" : url);
+        open.add(connection);
+        return connection;
+      }
+    }
+
+    private Connection lend(Connection physical) {
+      AtomicBoolean isReturned = new AtomicBoolean();
+      return Proxies.proxy(
+          Connection.class,
+          (proxy, method, arguments) -> {
+            if (method.getName().equals("close")) {
+              if (!isReturned.getAndSet(true) && !physical.isClosed()) {
+                idle.push(physical);
+              }
+              return null;
             }
-            return null;
-          }
-          if (method.getName().equals("prepareStatement")) {
-            arguments[0] = ((String) arguments[0]).replace("current_timestamp", "shifted_now()");
-          }
-          return Proxies.call(physical, method, arguments);
-        });
+            if (method.getName().equals("prepareStatement")) {
+              arguments[0] = ((String) arguments[0]).replace("current_timestamp", "shifted_now()");
+            }
+            return Proxies.call(physical, method, arguments);
+          });
+    }
+
+    private void abort() {
+      idle.clear();
+      for (Connection connection : List.copyOf(open)) {
+        open.remove(connection);
+        try {
+          connection.abort(Runnable::run);
+        } catch (SQLException failure) {
+          throw new IllegalStateException(failure);
+        }
+      }
+    }
   }
 
   private void disconnect() {
-    idle.clear();
-    for (Connection connection : List.copyOf(open)) {
-      open.remove(connection);
-      try {
-        connection.abort(Runnable::run);
-      } catch (SQLException failure) {
-        throw new IllegalStateException(failure);
-      }
-    }
+    pools.forEach(Pool::abort);
   }
 
   @Override

@@ -5,13 +5,16 @@ import dev.lanekeeper.api.Message;
 import dev.lanekeeper.engine.ConsumerHealth;
 import dev.lanekeeper.engine.Lanekeeper;
 import dev.lanekeeper.engine.internal.consumer.SimulatedTransport;
-import dev.lanekeeper.engine.internal.receive.SimpleReceiver;
 import dev.lanekeeper.engine.internal.runtime.ApplicationHost;
 import dev.lanekeeper.engine.internal.runtime.EngineBuilder;
 import dev.lanekeeper.engine.internal.runtime.EngineRuntime;
+import dev.lanekeeper.engine.internal.store.consumer.Mode;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
 import org.apache.rocketmq.client.apis.ClientConfiguration;
 import org.jdbi.v3.core.Handle;
 
@@ -25,31 +28,39 @@ final class SimulatedWorker {
 
   final int number;
   final Lanekeeper engine;
+  final ShiftedDatabase.Pool pool;
+  final MemoryClient client;
+  volatile boolean isServiceDown;
   private final Simulation simulation;
   private final SteppedTime time;
-  private final MemoryClient client;
   private final boolean isBadRelease;
-  private boolean isFrozen;
+  private final Map<CountDownLatch, Long> slowHandlers = new ConcurrentHashMap<>();
+  private volatile boolean isKilled;
+  private volatile boolean isFrozen;
   private int pollingSeconds;
 
   /** Creates a worker that is not started. */
-  SimulatedWorker(
-      Simulation simulation, int number, boolean isBadRelease, Map<String, String> settings) {
+  SimulatedWorker(Simulation simulation, int number, boolean isBadRelease) {
     this.simulation = simulation;
     this.number = number;
     this.isBadRelease = isBadRelease;
     this.time = new SteppedTime(simulation::nanoTime);
     this.client =
-        new MemoryClient(simulation.broker, () -> !simulation.isBrokerDown, simulation::nanoTime);
-    var connection = new SimpleReceiver.Connection(client.consumer(), 1, simulation.broker::queues);
+        new MemoryClient(
+            simulation.broker, () -> !simulation.isBrokerDown && !isKilled, simulation::nanoTime);
+    this.pool = simulation.database.pool();
+    Mode mode = simulation.setup.mode();
     Lanekeeper.Builder builder =
-        new EngineBuilder(new ApplicationHost(simulation.database.pool()))
-            .simulating(time, new SimulatedTransport(() -> connection))
+        new EngineBuilder(new ApplicationHost(pool))
+            .simulating(
+                time,
+                new SimulatedTransport(mode, Setup.RECEIVE_BYTES, client::simple, client::push))
+            .set("mode", mode.label())
             .broker(ClientConfiguration.newBuilder().setEndpoints("127.0.0.1:1").build())
             .set("preflight", "off")
             .set("dedup-key", "key")
             .set("db-pool-size", 8);
-    settings.forEach(builder::set);
+    simulation.setup.settings().forEach(builder::set);
     this.engine =
         builder
             .consumer(
@@ -57,28 +68,54 @@ final class SimulatedWorker {
             .build();
   }
 
-  private Optional<String> handle(Message message, Handle handle) {
+  private Optional<String> handle(Message message, Handle handle) throws InterruptedException {
     handle.execute(
         "insert into done (message_group, id, worker) values (?, ?, ?)",
         message.messageGroup(),
         message.dedupKey().id(),
         number);
-    if (simulation.isServiceDown) {
+    if (simulation.isServiceDown || isServiceDown) {
       throw new EnvironmentException("the service is down");
     }
     if (isBadRelease || message.messageGroup().startsWith(BROKEN)) {
       throw new IllegalStateException("the handler fails");
     }
+    work(Duration.ofSeconds(message.json().decimal("/seconds").longValue()));
     return Optional.empty();
+  }
+
+  private void work(Duration duration) throws InterruptedException {
+    if (!duration.isZero()) {
+      CountDownLatch done = new CountDownLatch(1);
+      slowHandlers.put(done, simulation.nanoTime() + duration.toNanos());
+      done.await();
+    }
+  }
+
+  /** Cuts the worker off, so that its stop has no effect on database and broker. */
+  void kill() {
+    isKilled = true;
+    pool.setCutOff(true);
+    client.kill();
   }
 
   /** Freezes the worker between its transactions: it gets no tick and no answer. */
   void setFrozen(boolean frozen) {
     isFrozen = frozen;
+    if (frozen) {
+      client.countCrash();
+    }
   }
 
   /** Runs the worker's timers, and returns the receive calls that the broker may answer now. */
   List<MemoryClient.Poll> step() {
+    slowHandlers.forEach(
+        (done, endsAt) -> {
+          if (isFrozen || isKilled || endsAt <= simulation.nanoTime()) {
+            slowHandlers.remove(done);
+            done.countDown();
+          }
+        });
     if (isFrozen) {
       return List.of();
     }

@@ -1,5 +1,6 @@
 package dev.lanekeeper.engine.internal.simulation;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Logger;
@@ -14,6 +15,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -35,11 +37,11 @@ import org.slf4j.LoggerFactory;
 final class Simulation implements AutoCloseable {
   static final String GROUP = "simulation";
 
-  private static final int QUEUES = 4;
-  private static final int STOCK_RETRIES = 16;
   private static final Duration STEP = Duration.ofSeconds(1);
 
   /** A thread that waits for a row lock looks busy, and only a later step may free it. */
+  private static final int LOOKS_BETWEEN_LOCK_CHECKS = 100;
+
   private static final Duration MAX_REAL_STEP = Duration.ofSeconds(2);
 
   private static final String STORED =
@@ -49,7 +51,8 @@ final class Simulation implements AutoCloseable {
       union select event_id from deferred_message where event_id in (<ids>)
       """;
 
-  final MemoryBroker broker = new MemoryBroker(QUEUES, STOCK_RETRIES, this::nanoTime);
+  final Setup setup;
+  final MemoryBroker broker;
   final ShiftedDatabase database;
   final List<SimulatedWorker> workers = new ArrayList<>();
   volatile boolean isBrokerDown;
@@ -57,14 +60,15 @@ final class Simulation implements AutoCloseable {
 
   private final AtomicLong now = new AtomicLong();
   private final Map<String, List<String>> sent = new TreeMap<>();
-  private final Map<String, String> settings;
+  private final Map<String, String> bodies = new HashMap<>();
   private final Random pollOrder = new Random(0);
   private final Logger eventLog = (Logger) LoggerFactory.getLogger("dev.lanekeeper.events");
   private final ListAppender<ILoggingEvent> events = new ListAppender<>();
   private int startedWorkers;
 
-  private Simulation(Path folder, Map<String, String> settings) throws IOException {
-    this.settings = settings;
+  private Simulation(Path folder, Setup setup) throws IOException {
+    this.setup = setup;
+    this.broker = new MemoryBroker(setup.queues(), setup.retries(), this::nanoTime);
     this.database = new ShiftedDatabase(folder);
     database.direct.execute(
         "create table done (number serial, message_group text, id text, worker int)");
@@ -72,10 +76,9 @@ final class Simulation implements AutoCloseable {
     eventLog.addAppender(events);
   }
 
-  /** Runs a script on a new consumer group whose workers have these settings. */
-  static void run(Path folder, Map<String, String> settings, Consumer<Simulation> script)
-      throws Exception {
-    Simulation simulation = new Simulation(folder, settings);
+  /** Runs a script on a new consumer group with this setup. */
+  static void run(Path folder, Setup setup, Consumer<Simulation> script) throws Exception {
+    Simulation simulation = new Simulation(folder, setup);
     FutureTask<Boolean> task =
         new FutureTask<>(
             () -> {
@@ -106,7 +109,7 @@ final class Simulation implements AutoCloseable {
   }
 
   SimulatedWorker start(boolean isBadRelease) {
-    SimulatedWorker worker = new SimulatedWorker(this, ++startedWorkers, isBadRelease, settings);
+    SimulatedWorker worker = new SimulatedWorker(this, ++startedWorkers, isBadRelease);
     worker.engine.start();
     workers.add(worker);
     return worker;
@@ -115,7 +118,15 @@ final class Simulation implements AutoCloseable {
   void stop(SimulatedWorker worker) {
     worker.setFrozen(false);
     stepDuring(worker.engine::stop);
+    worker.pool.setCutOff(true);
     workers.remove(worker);
+  }
+
+  void setBrokerDown(boolean isDown) {
+    isBrokerDown = isDown;
+    if (isDown) {
+      workers.forEach(worker -> worker.client.countCrash());
+    }
   }
 
   /** Lets time pass until a blocking action has ended. */
@@ -139,18 +150,24 @@ final class Simulation implements AutoCloseable {
 
   /** Sends the next event of a group, and returns its id. */
   String send(String group) {
+    return send(group, 0, 0);
+  }
+
+  /** Sends an event with a body of about this size, for which the handler needs this time. */
+  String send(String group, int bytes, int seconds) {
     List<String> ids = sent.computeIfAbsent(group, added -> new ArrayList<>());
     String id = group + "#" + ids.size();
     ids.add(id);
-    if (settings.containsKey("tags")) {
-      broker.send(group, "filtered", MemoryBroker.UNWANTED, Instant.now().plus(elapsed()));
+    bodies.put(id, "{\"seconds\": " + seconds + " ".repeat(bytes) + "}");
+    if (setup.settings().containsKey("tags")) {
+      broker.send(group, "filtered", MemoryBroker.UNWANTED, "{}", Instant.now().plus(elapsed()));
     }
     resend(group, id);
     return id;
   }
 
   void resend(String group, String id) {
-    broker.send(group, id, "wanted", Instant.now().plus(elapsed()));
+    broker.send(group, id, "wanted", requireNonNull(bodies.get(id)), Instant.now().plus(elapsed()));
   }
 
   void pass(Duration time) {
@@ -159,7 +176,7 @@ final class Simulation implements AutoCloseable {
     }
   }
 
-  /** Lets a second pass, and checks G3 and G5. */
+  /** Lets a second pass, and checks G3, G5 and the budget of deliveries. */
   void step() {
     now.addAndGet(STEP.toNanos());
     database.shiftBy(elapsed());
@@ -170,6 +187,9 @@ final class Simulation implements AutoCloseable {
     awaitIdleThreads();
 
     assertThat(broker.deadLetters()).as("messages that have used up their deliveries").isEmpty();
+    assertThat(broker.mostDeliveries())
+        .as("deliveries of one message, apart from crashes")
+        .isLessThanOrEqualTo(broker.maxDeliveries() / 2);
     Set<String> acknowledged = broker.takeAcknowledged();
     if (!acknowledged.isEmpty()) {
       assertThat(
@@ -185,17 +205,21 @@ final class Simulation implements AutoCloseable {
   }
 
   /** Looks several times, because a thread that was just woken still counts as waiting. */
-  private static void awaitIdleThreads() {
+  private void awaitIdleThreads() {
     Deadline deadline = Deadline.after(MAX_REAL_STEP, System::nanoTime);
-    Thread[] threads = new Thread[512];
+    Thread[] threads = new Thread[2048];
     int idleLooks = 0;
-    while (idleLooks < 3 && !deadline.remaining().isZero()) {
+    int lockWaiters = 0;
+    for (int look = 1; idleLooks < 3 && !deadline.remaining().isZero(); look++) {
+      if (look % LOOKS_BETWEEN_LOCK_CHECKS == 0) {
+        lockWaiters = database.lockWaiters();
+      }
       LockSupport.parkNanos(200_000);
       long busy =
           Arrays.stream(threads, 0, Thread.enumerate(threads))
               .filter(thread -> thread.getState() == Thread.State.RUNNABLE)
               .count();
-      idleLooks = busy > 1 ? 0 : idleLooks + 1;
+      idleLooks = busy > 1 + lockWaiters ? 0 : idleLooks + 1;
     }
   }
 

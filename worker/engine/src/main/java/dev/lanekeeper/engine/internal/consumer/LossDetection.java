@@ -9,7 +9,6 @@ import dev.lanekeeper.engine.internal.admin.QueueState;
 import dev.lanekeeper.engine.internal.doctor.NewDatabaseWarning;
 import dev.lanekeeper.engine.internal.gate.Gate;
 import dev.lanekeeper.engine.internal.gate.Hindrance;
-import dev.lanekeeper.engine.internal.lane.LaneScheduler;
 import dev.lanekeeper.engine.internal.message.QueueOffset;
 import dev.lanekeeper.engine.internal.operate.AutomaticRewind;
 import dev.lanekeeper.engine.internal.restore.LossGuard;
@@ -24,6 +23,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.jdbi.v3.core.Jdbi;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,7 +37,10 @@ final class LossDetection {
   private final Optional<AutomaticRewind> rewind;
   private final Gate gate;
 
-  LossDetection(ConsumerContext context, Pipeline pipeline, LaneScheduler lanes) {
+  /**
+   * @param isDrained whether the worker is halted, and has no message that it could still commit
+   */
+  LossDetection(ConsumerContext context, Pipeline pipeline, BooleanSupplier isDrained) {
     ConsumerSettings settings = context.settings();
     ConsumerEvents events = context.monitoring().consumerEvents;
     Jdbi jdbi = context.database().jdbi();
@@ -60,7 +63,7 @@ final class LossDetection {
         new LossWatch(
             jdbi,
             guard,
-            () -> lanes.isHalted() && lanes.lanes() == 0,
+            isDrained,
             context.hasNewsOrTurn(),
             () ->
                 context

@@ -8,6 +8,7 @@ import dev.lanekeeper.common.Listeners;
 import dev.lanekeeper.common.broker.BrokerConnection;
 import dev.lanekeeper.common.broker.ClientStart;
 import dev.lanekeeper.common.jdbc.SqlDatabase;
+import dev.lanekeeper.engine.internal.gate.Hindrance;
 import dev.lanekeeper.engine.internal.lane.LaneScheduler;
 import dev.lanekeeper.engine.internal.message.BodyLimits;
 import dev.lanekeeper.engine.internal.message.Decoder;
@@ -87,8 +88,7 @@ final class Receiving {
         new Recovery(
             context.gate(),
             monitoring.processingBreaker,
-            receiver::keepsMessages,
-            () -> lanes.busy() > 0,
+            () -> lanes.busy() > 0 || receiver.awaitsRedelivery(),
             () -> probe(database, pipeline.processing()),
             time ->
                 database
@@ -136,6 +136,7 @@ final class Receiving {
         BodyLimits.received(context.engine().consumerCount()),
         new PositionReporter(filter, guard),
         lanes,
+        context.gate(),
         context::nanoTime,
         events,
         traces,
@@ -178,7 +179,9 @@ final class Receiving {
   }
 
   private boolean hasUnorderedWork() {
-    return context.gate().state().receives()
+    // Also while the worker keeps a batch, which may be waiting for these messages.
+    return context.gate().state().processes()
+        && !context.gate().has(Hindrance.EARLIER_RULES)
         && (context.member().has(Kind.UNORDERED) || order.storedCount() > 0);
   }
 }

@@ -4,7 +4,6 @@ import static dev.lanekeeper.engine.internal.consumer.Task.SECOND;
 import static dev.lanekeeper.engine.internal.consumer.Task.background;
 import static dev.lanekeeper.engine.internal.consumer.Task.urgent;
 
-import dev.lanekeeper.engine.internal.gate.Hindrance;
 import dev.lanekeeper.engine.internal.lane.LaneScheduler;
 import dev.lanekeeper.engine.internal.operate.request.AutomaticRedrives;
 import dev.lanekeeper.engine.internal.operate.request.RecoveryRedrives;
@@ -83,9 +82,14 @@ final class StoredWork {
     return List.of(
         urgent("requests", SECOND.dividedBy(5), () -> requests.poll(actions))
             .onlyIf(() -> member.has(Kind.REQUEST) && requests.mayRun()),
-        urgent("deferred messages", SECOND, this::continueDeferred)
+        urgent("deferred messages", SECOND, lanes::continueDeferred)
             .onlyIf(this::hasDeferredWork)
             .atStop(this::releaseClaims),
+        urgent("messages for other workers", SECOND, this::offerDeferred)
+            .always()
+            .interruptible()
+            .onlyIf(
+                () -> context.gate().state().yieldsToPeers() && !processing.deferrals().isEmpty()),
         background(
                 "held messages",
                 SECOND,
@@ -145,11 +149,14 @@ final class StoredWork {
         || processing.deferrals().backlog().hasOlderWorker();
   }
 
-  private void continueDeferred() {
-    lanes.continueDeferred();
-    if (context.gate().has(Hindrance.STANDBY) && lanes.lanes() == 0) {
+  /**
+   * Frees the deferred groups. The new totals let a kept batch follow as other workers make room.
+   */
+  private void offerDeferred() {
+    if (lanes.lanes() == 0) {
       releaseClaims();
     }
+    processing.deferrals().refresh();
   }
 
   private void releaseClaims() {

@@ -68,7 +68,8 @@ public interface Transport {
     public Receiver receiver(
         ConsumerContext context, Receiver.Parts parts, Supplier<PullClient.Parts> pulling) {
       return mode == Mode.PUSH
-          ? new PushReceiver(parts, context.engine().host().stopsWhenIdle())
+          ? new PushReceiver(
+              parts, context.scheduler().timer(), context.engine().host().stopsWhenIdle())
           : new SimpleReceiver(parts, context.scheduler().timer());
     }
   }

@@ -133,7 +133,7 @@ public final class WorkerRuntime {
     this.processing = pipeline.processing();
     this.membership = new Membership(context, pipeline);
     this.lanes = lanes(context, processing, membership.peers);
-    this.losses = new LossDetection(context, pipeline, lanes);
+    this.losses = new LossDetection(context, pipeline, this::isDrained);
     this.receiving = new Receiving(context, pipeline, lanes, membership, losses.guard);
     this.stored = new StoredWork(context, pipeline, lanes);
     this.checks = new HealthChecks(context, pipeline, lanes, losses);
@@ -182,13 +182,17 @@ public final class WorkerRuntime {
         .toList();
   }
 
+  private boolean isDrained() {
+    return lanes.isHalted() && lanes.lanes() == 0 && !receiver().hasMessagesNearLimit();
+  }
+
   private Heartbeat.Status status() {
     GateState state = gate.state(); // First, because a pause stops what is counted.
     // A rewind waits until paused workers are not busy.
-    int disconnecting = state.isPaused() && receiving.receiver.hasUnstoredOffsets() ? 1 : 0;
+    boolean isFinishing = receiver().hasUnstoredOffsets() || receiver().hasMessagesNearLimit();
+    int finishing = state.isPaused() && isFinishing ? 1 : 0;
     int busy = lanes.busy() + Math.max(stored.requests.running(), housekeeping.runningInPause());
-    return new Heartbeat.Status(
-        state.has(Hindrance.PAUSED), busy + disconnecting, checks.report.get());
+    return new Heartbeat.Status(state.has(Hindrance.PAUSED), busy + finishing, checks.report.get());
   }
 
   private static MeterRegistry tagged(MeterRegistry target, Tags tags) {

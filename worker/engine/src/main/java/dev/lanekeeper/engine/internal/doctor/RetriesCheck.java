@@ -1,5 +1,6 @@
 package dev.lanekeeper.engine.internal.doctor;
 
+import dev.lanekeeper.common.broker.DeliveryBudget;
 import dev.lanekeeper.common.broker.GroupSettings;
 import dev.lanekeeper.common.broker.Mqadmin;
 import dev.lanekeeper.common.broker.ProbeResult;
@@ -58,12 +59,23 @@ record RetriesCheck(BrokerResponses responses, CheckContext context) implements 
           remedy);
     }
     if (retries < SUFFICIENT_RETRIES) {
-      return warning(
-          what,
-          "each crash uses one, and a pause or an outage a few. After the last one, the proxy"
-              + " moves the message to the dead-letter queue, without notice and out of order",
-          remedy);
+      return warning(what, budget(retries + 1), remedy);
     }
     return ok(String.format(Locale.ROOT, "%d", retries));
+  }
+
+  private static String budget(int limit) {
+    int used = DeliveryBudget.of(limit).deliveries();
+    String text =
+        String.format(
+            Locale.ROOT,
+            "workers use up to %d of a message's %d deliveries, which leaves %d for crashes. After the last one, the proxy"
+                + " moves the message to the dead-letter queue, without notice and out of order",
+            used,
+            limit,
+            limit - used);
+    return used < DeliveryBudget.of(DeliveryBudget.STOCK_LIMIT).deliveries()
+        ? text + ". With so few, a worker that loses its database soon keeps its queues blocked"
+        : text;
   }
 }

@@ -4,6 +4,7 @@ import static dev.lanekeeper.engine.internal.gate.Hindrance.AWAITING_TRIAL;
 import static dev.lanekeeper.engine.internal.gate.Hindrance.BROKER_OUTAGE;
 import static dev.lanekeeper.engine.internal.gate.Hindrance.EARLIER_RULES;
 import static dev.lanekeeper.engine.internal.gate.Hindrance.FAILING_SINCE_START;
+import static dev.lanekeeper.engine.internal.gate.Hindrance.KEEPING;
 import static dev.lanekeeper.engine.internal.gate.Hindrance.LOST_COMMITS;
 import static dev.lanekeeper.engine.internal.gate.Hindrance.NOT_ADMITTED;
 import static dev.lanekeeper.engine.internal.gate.Hindrance.PAUSED;
@@ -29,7 +30,20 @@ public record GateState(Set<Hindrance> hindrances) {
 
   /** Returns whether the consumer asks the broker for messages. */
   public boolean receives() {
-    return processes() && !has(EARLIER_RULES);
+    return processes() && !has(EARLIER_RULES) && !has(KEEPING);
+  }
+
+  /** Returns whether the consumer leaves its messages to others, because it cannot apply them. */
+  public boolean yieldsToPeers() {
+    return !isPaused() && (has(STANDBY) || has(AWAITING_TRIAL));
+  }
+
+  /**
+   * Returns whether the offsets may be rewound, so that a message in memory could overtake earlier
+   * ones.
+   */
+  public boolean allowsRewind() {
+    return isPaused() || has(LOST_COMMITS);
   }
 
   /** Returns whether handlers may start. */

@@ -27,5 +27,7 @@ public enum Hindrance {
   /** The database or a service of the handler fails. */
   PROCESSING_OUTAGE,
   /** The consumer has returned its messages during such an outage, and waits for its next trial. */
-  AWAITING_TRIAL
+  AWAITING_TRIAL,
+  /** The consumer has a batch that it can neither process, store nor return to the broker. */
+  KEEPING
 }

@@ -3,6 +3,7 @@ package dev.lanekeeper.engine.internal.lane;
 import dev.lanekeeper.engine.internal.message.RawMessage;
 import dev.lanekeeper.engine.internal.process.BatchLimits;
 import dev.lanekeeper.engine.internal.process.CrashDetection;
+import dev.lanekeeper.engine.internal.process.Deferrals;
 import dev.lanekeeper.engine.internal.process.Processing;
 import dev.lanekeeper.engine.internal.store.GroupKey;
 import dev.lanekeeper.engine.internal.store.deferred.DeferredGroup;
@@ -134,6 +135,18 @@ public final class LaneScheduler {
       task.outcome().thenAccept(outcome -> crashDetection.ended(raw, outcome));
     }
     return task;
+  }
+
+  /**
+   * Defers messages without giving them a lane, and returns whether they may be acknowledged. All
+   * earlier messages of their queue must be durable.
+   *
+   * @param exceedsLimits whether to store them even if too many messages are deferred
+   */
+  public boolean deferForAnyWorker(List<RawMessage> messages, boolean exceedsLimits) {
+    return processing
+        .deferrals()
+        .storeUnclaimed(messages, exceedsLimits ? Deferrals.UNLIMITED : settings.maxDeferred());
   }
 
   /**

@@ -20,6 +20,7 @@ import dev.lanekeeper.engine.internal.store.held.HeldMessages;
 import dev.lanekeeper.engine.internal.store.inbox.Inbox;
 import dev.lanekeeper.engine.internal.store.inbox.KnownMessage;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +49,9 @@ public final class Deferrals {
    * one message group.
    */
   private static final int MAX_FULL_GROUPS = 20;
+
+  /** Lifts the limits of the message group and of the consumer group. */
+  public static final int UNLIMITED = -1;
 
   private static final long MAX_TOTAL_BYTES = 1L << 30;
   private static final int PAGE_MESSAGES = 32;
@@ -90,19 +94,24 @@ public final class Deferrals {
    * @return whether the messages are committed, and may be acknowledged
    */
   public boolean store(List<Request> requests, int maxPerGroup) {
+    return store(requests, maxPerGroup, true);
+  }
+
+  private boolean store(List<Request> requests, int maxPerGroup, boolean isClaimed) {
     GroupKey first = requests.get(0).message().key();
     if (backlog.hasOlderWorker()) {
       return refuse(
           first,
           "a worker of an older version ran within the last hour and has not stopped cleanly");
     }
-    if (totalMessages.get() >= (long) MAX_FULL_GROUPS * maxPerGroup
-        || totalBytes.get() >= MAX_TOTAL_BYTES) {
+    if (maxPerGroup != UNLIMITED
+        && (totalMessages.get() >= (long) MAX_FULL_GROUPS * maxPerGroup
+            || totalBytes.get() >= MAX_TOTAL_BYTES)) {
       return refuse(first, "the consumer group has reached the total limit; see --max-deferred");
     }
     try {
       if (!MessageTransaction.call(
-          jdbi, transaction -> insert(transaction.handle(), requests, maxPerGroup))) {
+          jdbi, transaction -> insert(transaction.handle(), requests, maxPerGroup, isClaimed))) {
         return false;
       }
     } catch (RuntimeException failure) {
@@ -119,16 +128,36 @@ public final class Deferrals {
     return true;
   }
 
-  private boolean insert(Handle handle, List<Request> requests, int maxPerGroup) {
+  /**
+   * Stores messages that this worker cannot process, so that any worker can claim them.
+   *
+   * @param maxPerGroup the limit of a group, or {@link #UNLIMITED}
+   * @return whether the messages are committed, and may be acknowledged
+   */
+  public boolean storeUnclaimed(List<RawMessage> received, int maxPerGroup) {
+    List<Request> requests = new ArrayList<>();
+    for (RawMessage message : received) {
+      RawMessage raw = decoder.grouped(message);
+      GroupKey key = new GroupKey(claims.consumerGroup(), raw.topic(), raw.messageGroup());
+      requests.add(
+          new Request(Envelope.of(key, raw, MessageLease.unlimited(), false), Duration.ZERO));
+    }
+    return store(requests, maxPerGroup, false);
+  }
+
+  private boolean insert(
+      Handle handle, List<Request> requests, int maxPerGroup, boolean isClaimed) {
     List<GroupKey> keys = requests.stream().map(it -> it.message().key()).distinct().toList();
     Map<String, DeferredMessages.Extent> extents = messages.extents(handle, keys);
     for (GroupKey key : keys) {
       DeferredMessages.Extent extent = extents.get(key.name());
-      if (extent != null && extent.messages() >= maxPerGroup) {
+      if (extent != null && maxPerGroup != UNLIMITED && extent.messages() >= maxPerGroup) {
         return refuse(key, "the group has reached --max-deferred");
       }
     }
-    claims.add(handle, keys);
+    if (isClaimed) {
+      claims.add(handle, keys);
+    }
     List<DeferredCopy> copies =
         messages.add(
             handle, claims.consumerGroup(), requests.stream().map(this::toMessage).toList());

@@ -3,7 +3,6 @@ package dev.lanekeeper.engine.internal.receive;
 import static java.util.Objects.requireNonNull;
 
 import dev.lanekeeper.common.broker.ClientFailure;
-import dev.lanekeeper.common.broker.Lease;
 import dev.lanekeeper.engine.internal.trace.DeliveryTrace;
 import io.github.resilience4j.core.IntervalFunction;
 import io.opentelemetry.api.trace.Span;
@@ -11,23 +10,15 @@ import java.time.Duration;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
-import org.apache.rocketmq.client.apis.message.MessageView;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * Acknowledges messages or returns them to the broker, and reports each result once. If a call to
- * the broker fails, the message is redelivered when its lease (invisible time) ends. Thread-safe.
+ * Acknowledges messages, and reports each result once. If a call to the broker fails, the message
+ * is redelivered when its lease (invisible time) ends. Thread-safe.
  */
 final class Acknowledger {
 
-  private static final Logger log = LoggerFactory.getLogger(Acknowledger.class);
-  static final String HANDED_BACK = "handed_back";
   private static final int MAX_ATTEMPTS = 4;
   private static final IntervalFunction BACKOFF =
       IntervalFunction.ofExponentialRandomBackoff(Duration.ofMillis(200), 3, Duration.ofSeconds(3));
@@ -40,7 +31,7 @@ final class Acknowledger {
   /**
    * Creates an acknowledger.
    *
-   * @param isDisconnecting whether the worker is pausing or stopping, which closes a push consumer
+   * @param isDisconnecting whether the worker is stopping, which closes a push consumer
    */
   Acknowledger(
       BrokerCalls calls, Sleeper sleeper, BooleanSupplier isDisconnecting, ReceiveEvents events) {
@@ -59,7 +50,7 @@ final class Acknowledger {
         deliveries.stream().map(delivery -> delivery.trace().startSettleSpan()).toList();
     IdentityHashMap<Delivery, CompletableFuture<Void>> responses = new IdentityHashMap<>();
     try {
-      awaitAll(deliveries.stream().map(Delivery::release).toList());
+      calls.awaitAll(deliveries.stream().map(Delivery::release).toList());
       List<Delivery> pending = deliveries;
       for (int attempt = 1; !pending.isEmpty(); attempt++) {
         if (attempt > 1) {
@@ -106,7 +97,7 @@ final class Acknowledger {
     for (int i = 0; i < sent.size(); i++) {
       responses.put(deliveries.get(i), sent.get(i));
     }
-    awaitAll(sent);
+    calls.awaitAll(sent);
     return deliveries.stream().filter(delivery -> !succeeded(responses.get(delivery))).toList();
   }
 
@@ -123,62 +114,7 @@ final class Acknowledger {
     events.acknowledged(result);
   }
 
-  /**
-   * Returns messages to the broker for redelivery after the delay. No handler starts on them
-   * afterwards.
-   */
-  void handBack(List<Delivery> deliveries, Duration delay) throws InterruptedException {
-    awaitAll(deliveries.stream().map(delivery -> handBack(delivery, delay)).toList());
-  }
-
-  /** Returns messages to the broker that were never submitted to a lane. */
-  void handBackUnsubmitted(List<MessageView> messages, Duration delay) throws InterruptedException {
-    messages.forEach(message -> events.handedBack());
-    awaitAll(messages.stream().map(message -> sendHandBack(message, delay)).toList());
-  }
-
-  private CompletableFuture<?> handBack(Delivery delivery, Duration delay) {
-    Span span = delivery.trace().startSettleSpan();
-    boolean hadLease = delivery.hasLease();
-    delivery.lease().ifPresent(Lease::end);
-    if (!hadLease) {
-      DeliveryTrace.settled(span, Acknowledgement.LATE.label());
-      events.leaseLost();
-      return CompletableFuture.completedFuture(true);
-    }
-    events.handedBack();
-    long limit = calls.limit().toMillis();
-    return delivery
-        .release()
-        .thenApply(released -> true)
-        .completeOnTimeout(false, limit / 2, TimeUnit.MILLISECONDS)
-        .thenCompose(released -> sendHandBack(delivery.view(), delay))
-        .orTimeout(limit, TimeUnit.MILLISECONDS)
-        .whenComplete(
-            (done, failure) ->
-                DeliveryTrace.settled(
-                    span, failure == null ? HANDED_BACK : Acknowledgement.REFUSED.label()));
-  }
-
-  private CompletableFuture<Void> sendHandBack(MessageView message, Duration delay) {
-    events.idleTimer().queueMayBeLocked(delay);
-    return calls
-        .handBack(message, delay)
-        .copy()
-        .orTimeout(calls.limit().toMillis(), TimeUnit.MILLISECONDS)
-        .whenComplete((done, failure) -> events.idleTimer().handBackEnded(failure == null));
-  }
-
   private static boolean succeeded(@Nullable CompletableFuture<Void> response) {
     return response != null && response.isDone() && !response.isCompletedExceptionally();
-  }
-
-  private void awaitAll(List<? extends CompletableFuture<?>> futures) throws InterruptedException {
-    try {
-      CompletableFuture.allOf(futures.toArray(CompletableFuture<?>[]::new))
-          .get(calls.limit().toMillis(), TimeUnit.MILLISECONDS);
-    } catch (ExecutionException | TimeoutException failure) {
-      log.debug("a call to the broker failed", failure);
-    }
   }
 }

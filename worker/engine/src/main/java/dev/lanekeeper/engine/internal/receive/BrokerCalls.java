@@ -6,10 +6,15 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.apache.rocketmq.client.apis.consumer.SimpleConsumer;
 import org.apache.rocketmq.client.apis.message.MessageView;
 import org.apache.rocketmq.client.java.impl.ClientImpl;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Acknowledges received messages or returns them to the broker, in both simple and push mode. The
@@ -18,6 +23,7 @@ import org.apache.rocketmq.client.java.impl.ClientImpl;
  */
 final class BrokerCalls {
 
+  private static final Logger log = LoggerFactory.getLogger(BrokerCalls.class);
   private static final Duration MARGIN = Duration.ofSeconds(2);
 
   private final DeliveryCalls client;
@@ -93,6 +99,16 @@ final class BrokerCalls {
       return call.get();
     } catch (RuntimeException refused) {
       return CompletableFuture.failedFuture(refused);
+    }
+  }
+
+  /** Waits until calls have succeeded or failed, at most for the {@link #limit}. */
+  void awaitAll(List<? extends CompletableFuture<?>> futures) throws InterruptedException {
+    try {
+      CompletableFuture.allOf(futures.toArray(CompletableFuture<?>[]::new))
+          .get(limit.toMillis(), TimeUnit.MILLISECONDS);
+    } catch (ExecutionException | TimeoutException failure) {
+      log.debug("a call to the broker failed", failure);
     }
   }
 

@@ -21,6 +21,11 @@ record Delivery(MessageView view, RawMessage raw, Optional<Lease> lease, Deliver
     return new DeliveredMessage(raw, this::hasLease, trace);
   }
 
+  /** Returns this delivery of a refused message with the body of its complete copy. */
+  Delivery withBodyOf(MessageView complete) {
+    return new Delivery(view, MessageViews.raw(complete), lease, trace);
+  }
+
   boolean hasLease() {
     return lease.isEmpty() || lease.get().isValid();
   }

@@ -1,16 +1,26 @@
 package dev.lanekeeper.engine.internal.receive;
 
 import dev.lanekeeper.common.broker.DeliveryCalls;
+import dev.lanekeeper.engine.internal.store.queue.QueueKey;
 import java.util.List;
+import java.util.Set;
 import org.apache.rocketmq.client.apis.message.MessageView;
 
 /** Decides which received messages go to the lanes. Implementations are thread-safe. */
 public interface DeliveryFilter {
   /**
    * Returns the messages of a batch that the receiver must process and acknowledge. The filter has
-   * already acknowledged the others or returned them to the broker. May wait for the database.
+   * already stored and acknowledged the others. May wait for the database.
    */
   List<MessageView> admit(List<MessageView> batch, DeliveryCalls calls) throws InterruptedException;
+
+  /**
+   * Returns the queues whose messages would overtake earlier ones, and must be neither processed
+   * nor deferred yet. May wait for the database.
+   */
+  default Set<QueueKey> outOfTurn(List<MessageView> admitted) {
+    return Set.of();
+  }
 
   /** Called before a message that {@link #admit} returned is acknowledged. */
   default void settled(MessageView message) {}

@@ -1,10 +1,8 @@
 package dev.lanekeeper.engine.internal.receive;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.lanekeeper.common.broker.Lease;
-import dev.lanekeeper.common.broker.ReceiptHandle;
 import dev.lanekeeper.common.broker.ReceiveBudget;
+import dev.lanekeeper.engine.internal.lane.DeliveredMessage;
 import dev.lanekeeper.engine.internal.lane.Submission;
 import dev.lanekeeper.engine.internal.message.RawMessage;
 import dev.lanekeeper.engine.internal.store.queue.QueueKey;
@@ -15,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -24,14 +23,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
-import java.util.stream.Collectors;
+import java.util.function.IntSupplier;
 import org.apache.rocketmq.client.apis.message.MessageView;
 
 /**
- * Submits received messages to the lanes, and then acknowledges them or returns them to the broker,
- * in both simple and push mode. A queue with unfinished messages gets its own thread, so it blocks
- * nothing else. The broker delivers one batch of a queue at a time, which bounds the threads. The
- * {@link ReceiveBudget} bounds the memory. Thread-safe.
+ * Submits received messages to the lanes, and then acknowledges them or passes them to {@link
+ * Returns}, in both simple and push mode. A queue with unfinished messages gets its own thread, so
+ * it blocks nothing else. The broker delivers one batch of a queue at a time, which bounds the
+ * threads. The {@link ReceiveBudget} bounds the memory. Thread-safe.
  *
  * <p>Messages finish in any order, but are acknowledged in the order of receipt. Otherwise, if the
  * broker had lost its lock on the queue, acknowledging a later message would move the offset past
@@ -58,8 +57,8 @@ final class Dispatcher {
             return thread;
           });
   private final AtomicInteger running = new AtomicInteger();
-  private final DeliveryBudget deliveryBudget;
-  private final Duration longPoll;
+  private final AtomicInteger batchesNearLimit = new AtomicInteger();
+  private final Returns returns;
   private final BrokerCalls calls;
   private final ReceiveBudget budget;
   private final Acknowledger acknowledger;
@@ -77,11 +76,10 @@ final class Dispatcher {
       BrokerCalls calls,
       ReceiveBudget budget,
       Function<MessageView, Optional<Lease>> leases,
-      DeliveryBudget deliveryBudget,
+      IntSupplier maxDeliveries,
+      ReceiveSwitch receiving,
       Duration longPoll,
       Receiver.Parts parts) {
-    this.deliveryBudget = deliveryBudget;
-    this.longPoll = longPoll;
     this.calls = calls;
     this.budget = budget;
     this.leases = leases;
@@ -90,8 +88,9 @@ final class Dispatcher {
         new Acknowledger(
             calls,
             time -> TimeUnit.NANOSECONDS.sleep(time.toNanos()),
-            parts.lanes()::isHalted,
+            receiving::isStopped,
             parts.events());
+    this.returns = new Returns(calls, acknowledger, maxDeliveries, receiving, longPoll, parts);
   }
 
   /**
@@ -106,13 +105,11 @@ final class Dispatcher {
    * @return whether all messages are acknowledged or returned
    */
   boolean dispatch(List<MessageView> received, Instant requestedAt) throws InterruptedException {
-    CompletableFuture<Void> completed = CompletableFuture.completedFuture(null);
-    Runnable onCompleted = deliveryBudget.received(received);
+    CompletableFuture<Void> completed;
     running.incrementAndGet(); // Finding the groups of large messages can take seconds.
     try {
-      completed = submitByQueue(received, requestedAt);
+      completed = submit(byQueue(received, requestedAt));
     } finally {
-      var unused = completed.thenRun(onCompleted);
       finished();
     }
     while (true) {
@@ -129,33 +126,29 @@ final class Dispatcher {
     }
   }
 
-  private CompletableFuture<Void> submitByQueue(List<MessageView> received, Instant requestedAt)
+  /** Divides the messages that the filter admits by queue, and starts their leases. */
+  private List<QueueBatch> byQueue(List<MessageView> received, Instant requestedAt)
       throws InterruptedException {
+    List<MessageView> admitted = calls.admit(received);
+    if (admitted.size() < received.size()) {
+      budget.release(received.stream().filter(view -> !admitted.contains(view)).toList());
+    }
     Map<Optional<QueueKey>, List<Delivery>> queues = new LinkedHashMap<>();
-    for (MessageView view : admit(received)) {
+    for (MessageView view : admitted) {
       RawMessage raw = MessageViews.raw(view);
       queues
-          .computeIfAbsent(ReceiptHandle.of(view).map(QueueKey::of), queue -> new ArrayList<>())
+          .computeIfAbsent(MessageViews.queue(view), queue -> new ArrayList<>())
           .add(
               new Delivery(
                   view, raw, leases.apply(view), parts.traces().received(raw, requestedAt)));
     }
-    return submit(List.copyOf(queues.values()));
-  }
-
-  /**
-   * Returns the messages that may be processed, and releases the others from the budget. Messages
-   * that the budget has refused have no body, and go back to the broker.
-   */
-  private List<MessageView> admit(List<MessageView> received) throws InterruptedException {
-    Map<Boolean, List<MessageView>> byRefusal =
-        received.stream().collect(Collectors.partitioningBy(budget::isRefused));
-    acknowledger.handBackUnsubmitted(requireNonNull(byRefusal.get(true)), DeliveryBudget.MIN_DELAY);
-    List<MessageView> admitted = calls.admit(requireNonNull(byRefusal.get(false)));
-    if (admitted.size() < received.size()) {
-      budget.release(received.stream().filter(view -> !admitted.contains(view)).toList());
-    }
-    return admitted;
+    Set<QueueKey> outOfTurn = parts.filter().outOfTurn(admitted);
+    List<QueueBatch> batches = new ArrayList<>();
+    queues.forEach(
+        (queue, messages) ->
+            batches.add(
+                new QueueBatch(messages, queue.filter(outOfTurn::contains).isEmpty(), budget)));
+    return batches;
   }
 
   /** Calls {@link #dispatch} in another thread. The result completes when that call returns. */
@@ -172,9 +165,9 @@ final class Dispatcher {
   void handBackLate(List<MessageView> received) {
     start(
         () -> {
-          List<MessageView> admitted = admit(received);
-          acknowledger.handBackUnsubmitted(admitted, redeliveryDelay(admitted));
-          budget.release(admitted);
+          for (QueueBatch batch : byQueue(received, parts.traces().now())) {
+            settle(batch, () -> returns.handBack(batch, ReturnReason.UNPROCESSED));
+          }
         });
   }
 
@@ -182,30 +175,32 @@ final class Dispatcher {
    * Submits the messages of each queue. The queues that finish quickly are acknowledged in one
    * request, and each of the others gets its own thread.
    */
-  private CompletableFuture<Void> submit(List<List<Delivery>> queues) {
+  private CompletableFuture<Void> submit(List<QueueBatch> batches) {
+    List<CompletableFuture<Void>> settled = new ArrayList<>();
+    List<QueueBatch> ready = new ArrayList<>();
+    for (QueueBatch batch : batches) {
+      batch
+          .obstacle(parts.lanes().isHalted())
+          .ifPresentOrElse(
+              reason -> settled.add(settle(batch, () -> returns.handBack(batch, reason))),
+              () -> ready.add(batch));
+    }
     List<Submission> submissions =
-        parts
-            .lanes()
-            .submitAll(
-                queues.stream()
-                    .map(queue -> queue.stream().map(Delivery::forLane).toList())
-                    .toList());
+        parts.lanes().submitAll(ready.stream().map(Dispatcher::forLanes).toList());
     if (submissions.size() > 1) {
       awaitQuickMessages(submissions);
     }
-    List<CompletableFuture<Void>> settled = new ArrayList<>();
     List<Delivery> finished = new ArrayList<>();
-    for (int i = 0; i < queues.size(); i++) {
-      List<Delivery> deliveries = queues.get(i);
+    for (int i = 0; i < ready.size(); i++) {
+      QueueBatch batch = ready.get(i);
       Submission submission = submissions.get(i);
-      if (submission.durableCount() == deliveries.size()) {
-        finished.addAll(deliveries);
+      if (submission.durableCount() == batch.size()) {
+        finished.addAll(batch.release(batch.remove(batch.size())));
       } else {
-        settled.add(start(() -> acknowledgeOrHandBack(deliveries, submission)));
+        settled.add(settle(batch, () -> acknowledgeOrHandBack(batch, submission)));
       }
     }
     if (!finished.isEmpty()) {
-      budget.release(finished.stream().map(Delivery::view).toList());
       settled.add(start(() -> acknowledger.acknowledge(finished)));
     }
     return CompletableFuture.allOf(settled.toArray(CompletableFuture<?>[]::new));
@@ -219,35 +214,56 @@ final class Dispatcher {
     }
   }
 
-  private void acknowledgeOrHandBack(List<Delivery> deliveries, Submission submission)
-      throws InterruptedException {
-    List<MessageView> views = deliveries.stream().map(Delivery::view).toList();
-    int acknowledged = 0;
-    try {
-      for (boolean ended = false; !ended; ) {
-        ended = submission.await(ACKNOWLEDGE_INTERVAL);
-        if (ended) {
-          // Release the bytes first, because the acknowledgement makes the queue deliver again.
-          budget.release(views);
-        }
-        List<Delivery> durable = deliveries.subList(acknowledged, submission.durableCount());
-        acknowledged += durable.size();
-        acknowledger.acknowledge(durable);
-      }
-    } catch (InterruptedException stopped) {
-      if (acknowledged < deliveries.size()) {
-        interruptedBatch = true;
-      }
-    }
-    acknowledger.handBack(
-        deliveries.subList(acknowledged, deliveries.size()),
-        redeliveryDelay(views.subList(acknowledged, views.size())));
+  private static List<DeliveredMessage> forLanes(QueueBatch batch) {
+    return batch.accepted().stream().map(Delivery::forLane).toList();
   }
 
-  private Duration redeliveryDelay(List<MessageView> batch) {
-    return parts.lanes().isHalted()
-        ? deliveryBudget.returnWhenHalted(batch, longPoll)
-        : DeliveryBudget.MIN_DELAY;
+  /** Gives a batch its own thread until it is empty. A kept batch enters its lanes again. */
+  private CompletableFuture<Void> settle(QueueBatch batch, Task firstStep) {
+    int nearLimit = returns.isNearLimit(batch) ? 1 : 0;
+    batchesNearLimit.addAndGet(nearLimit);
+    return start(
+        () -> {
+          try {
+            firstStep.run();
+            while (!batch.isEmpty()) {
+              acknowledgeOrHandBack(batch, parts.lanes().submit(forLanes(batch)));
+            }
+          } catch (InterruptedException stopped) {
+            if (!batch.isEmpty()) {
+              interruptedBatch = true;
+              returns.handBack(batch, ReturnReason.UNPROCESSED);
+            }
+          } finally {
+            batchesNearLimit.addAndGet(-nearLimit);
+          }
+        });
+  }
+
+  private void acknowledgeOrHandBack(QueueBatch batch, Submission submission)
+      throws InterruptedException {
+    List<Delivery> acknowledged = new ArrayList<>();
+    for (boolean ended = false; !ended; ) {
+      ended = submission.await(ACKNOWLEDGE_INTERVAL);
+      List<Delivery> durable = batch.remove(submission.durableCount() - acknowledged.size());
+      acknowledged.addAll(durable);
+      if (ended) {
+        batch.release(acknowledged);
+      }
+      acknowledger.acknowledge(durable);
+    }
+    if (!batch.isEmpty()) {
+      returns.handBack(
+          batch, batch.obstacle(parts.lanes().isHalted()).orElse(ReturnReason.UNPROCESSED));
+    }
+  }
+
+  boolean hasMessagesNearLimit() {
+    return batchesNearLimit.get() > 0;
+  }
+
+  boolean awaitsRedelivery() {
+    return returns.awaitsRedelivery();
   }
 
   private interface Task {

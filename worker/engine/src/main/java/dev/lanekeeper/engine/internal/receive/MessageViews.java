@@ -4,6 +4,7 @@ import dev.lanekeeper.common.broker.ReceiptHandle;
 import dev.lanekeeper.engine.internal.message.QueueGroup;
 import dev.lanekeeper.engine.internal.message.QueueOffset;
 import dev.lanekeeper.engine.internal.message.RawMessage;
+import dev.lanekeeper.engine.internal.store.queue.QueueKey;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.HashMap;
@@ -43,6 +44,11 @@ final class MessageViews {
     return ReceiptHandle.of(view)
         .filter(handle -> handle.ordered() && !handle.fromRetryTopic())
         .map(QueueOffset::of);
+  }
+
+  /** Returns the message's queue, or empty if its receipt handle has an unknown format. */
+  static Optional<QueueKey> queue(MessageView view) {
+    return ReceiptHandle.of(view).map(QueueKey::of);
   }
 
   private static String queueGroup(MessageView view) {

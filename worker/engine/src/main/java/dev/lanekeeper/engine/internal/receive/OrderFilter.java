@@ -8,7 +8,6 @@ import dev.lanekeeper.engine.internal.receive.order.QueueOrder;
 import dev.lanekeeper.engine.internal.store.queue.QueueKey;
 import dev.lanekeeper.engine.internal.store.queue.UnorderedMessages.Entry;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -16,7 +15,6 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.rocketmq.client.apis.ClientException;
 import org.apache.rocketmq.client.apis.message.MessageView;
@@ -27,14 +25,13 @@ import org.slf4j.LoggerFactory;
  * Checks that the broker made each delivery in ordered (FIFO) mode. An unordered delivery is stored
  * in the database and acknowledged. It is never returned to the broker, which would move it to a
  * retry topic that ordered receive calls do not read. An ordered delivery that would overtake
- * stored messages is returned for a later redelivery, which keeps its queue locked. Thread-safe.
+ * stored messages is out of turn. Thread-safe.
  */
 public final class OrderFilter implements DeliveryFilter {
   private static final Logger log = LoggerFactory.getLogger(OrderFilter.class);
-  private static final int MAX_POSTPONE_SECONDS = 30;
+
   private static final int MAX_ACKNOWLEDGE_ATTEMPTS = 3;
   private static final Duration CALL_TIMEOUT = Duration.ofSeconds(5);
-  private static final Duration TURN_INTERVAL = Duration.ofSeconds(1);
 
   private final QueueOrder order;
   private final BooleanSupplier isHalted;
@@ -74,8 +71,7 @@ public final class OrderFilter implements DeliveryFilter {
     if (batch.isEmpty()) {
       return batch;
     }
-    List<ReceiptHandle> handles =
-        batch.stream().flatMap(view -> ReceiptHandle.of(view).stream()).toList();
+    List<ReceiptHandle> handles = handles(batch);
     if (handles.size() < batch.size()) {
       if (!unknownFormatLogged.getAndSet(true)) {
         log.warn(
@@ -89,65 +85,21 @@ public final class OrderFilter implements DeliveryFilter {
       return List.of();
     }
     hadOrderedDelivery = true;
-    Set<QueueKey> postponed = order.admit(handles);
-    if (!postponed.isEmpty() && !DeliveryBudget.mayPostpone(batch)) {
-      postponed = awaitTurn(batch, handles, calls);
-    }
-    List<MessageView> admitted = new ArrayList<>();
-    List<CompletableFuture<Void>> returned = new ArrayList<>();
-    for (int i = 0; i < batch.size(); i++) {
-      if (postponed.contains(QueueKey.of(handles.get(i)))) {
-        returned.add(postpone(batch.get(i), calls));
-      } else {
-        admitted.add(batch.get(i));
-      }
-    }
-    if (!awaitAll(returned)) {
-      events.idleTimer().queueMayBeLocked(invisibleTime);
-    }
-    return admitted;
+    return batch;
   }
 
-  /** Keeps a batch until it is in turn. Returns the queues that are not if the lanes halt first. */
-  private Set<QueueKey> awaitTurn(
-      List<MessageView> batch, List<ReceiptHandle> handles, DeliveryCalls calls)
-      throws InterruptedException {
-    List<Lease> leases =
-        calls.hasRenewedLeases()
-            ? List.of()
-            : batch.stream().map(message -> lease(message, calls)).toList();
-    try {
-      Set<QueueKey> postponed;
-      do {
-        Sleeper.on(timer).sleep(TURN_INTERVAL);
-        postponed = order.admit(handles);
-      } while (!postponed.isEmpty()
-          && !isHalted.getAsBoolean()
-          && leases.stream().allMatch(Lease::isValid));
-      // Another worker may have a batch whose lease has expired.
-      return leases.stream().allMatch(Lease::isValid)
-          ? postponed
-          : handles.stream().map(QueueKey::of).collect(Collectors.toSet());
-    } finally {
-      awaitAll(leases.stream().map(Lease::release).toList());
-    }
+  @Override
+  public Set<QueueKey> outOfTurn(List<MessageView> admitted) {
+    return order.admit(handles(admitted));
+  }
+
+  private static List<ReceiptHandle> handles(List<MessageView> batch) {
+    return batch.stream().flatMap(view -> ReceiptHandle.of(view).stream()).toList();
   }
 
   @Override
   public void settled(MessageView message) {
     ReceiptHandle.of(message).filter(ReceiptHandle::ordered).ifPresent(order::settled);
-  }
-
-  /**
-   * Hands a message back to the broker for a delayed redelivery. The delay grows with each
-   * delivery, because each uses up one of the consumer group's retries.
-   */
-  private CompletableFuture<Void> postpone(MessageView message, DeliveryCalls calls) {
-    Duration delay =
-        Duration.ofSeconds(Math.min(message.getDeliveryAttempt(), MAX_POSTPONE_SECONDS));
-    events.handedBack();
-    events.idleTimer().queueMayBeLocked(delay);
-    return calls.handBack(message, delay);
   }
 
   private void store(List<MessageView> batch, List<ReceiptHandle> handles, DeliveryCalls calls)

@@ -2,6 +2,7 @@ package dev.lanekeeper.engine.internal.receive;
 
 import dev.lanekeeper.common.broker.DeliveryCalls;
 import dev.lanekeeper.engine.internal.restore.LossGuard;
+import dev.lanekeeper.engine.internal.store.queue.QueueKey;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
@@ -19,15 +20,21 @@ public record PositionReporter(DeliveryFilter filter, LossGuard guard) implement
   @Override
   public List<MessageView> admit(List<MessageView> batch, DeliveryCalls calls)
       throws InterruptedException {
-    List<MessageView> admitted = filter.admit(batch, calls);
+    return filter.admit(batch, calls);
+  }
+
+  @Override
+  public Set<QueueKey> outOfTurn(List<MessageView> admitted) {
+    Set<QueueKey> outOfTurn = filter.outOfTurn(admitted);
     Set<String> queues = new HashSet<>();
     for (MessageView message : admitted) {
       MessageViews.queueOffset(message)
           .filter(offset -> queues.add(offset.queue()))
+          .filter(offset -> MessageViews.queue(message).filter(outOfTurn::contains).isEmpty())
           .ifPresent(
               first -> guard.delivered(first, Instant.ofEpochMilli(message.getBornTimestamp())));
     }
-    return admitted;
+    return outOfTurn;
   }
 
   @Override

@@ -227,7 +227,7 @@ public final class PullDispatcher {
   private void reportReturned(DeliveredMessage delivery) {
     Span span = delivery.trace().startSettleSpan();
     if (delivery.hasLease().getAsBoolean()) {
-      DeliveryTrace.settled(span, Acknowledger.HANDED_BACK);
+      DeliveryTrace.settled(span, Returns.HANDED_BACK);
       parts.events().handedBack();
     } else {
       DeliveryTrace.settled(span, Acknowledgement.LATE.label());

@@ -1,21 +1,24 @@
 package dev.lanekeeper.engine.internal.receive;
 
+import dev.lanekeeper.common.broker.PushClient;
 import dev.lanekeeper.common.broker.ReceiveBudget;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.BiFunction;
 import org.apache.rocketmq.client.apis.message.MessageView;
+import org.apache.rocketmq.client.java.impl.ClientImpl;
 import org.apache.rocketmq.client.java.impl.consumer.OrderedPushConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The receiver for push mode. One PushConsumer receives from all assigned queues, and the RocketMQ
- * proxy extends each message's lease (invisible time). Pausing closes the PushConsumer.
- * Thread-safe; one thread pauses and resumes.
+ * proxy extends each message's lease (invisible time). It stays connected during a pause, so that
+ * the worker can keep a batch. Thread-safe; one thread pauses and resumes.
  */
 public final class PushReceiver implements Receiver {
-
   /**
    * How long the proxy keeps a receive call open while there are no messages (ops/rocketmq.md,
    * "Long polls"). The client's own timeout for the call is longer.
@@ -25,37 +28,27 @@ public final class PushReceiver implements Receiver {
   private static final Duration MAX_ANSWER_TIME = Duration.ofHours(1);
 
   private final Parts parts;
-  private final Optional<Duration> longPoll;
-
-  private final DeliveryBudget deliveries;
+  private final Duration longPoll;
+  private final BiFunction<ReceiveBudget, PushClient.Listener, PushClient> clients;
   private final ClientWatchdog watchdog;
+  private final ReceiveSwitch receiving;
   private final BackgroundCloser closer = new BackgroundCloser();
-  private boolean stopping;
-  private @Nullable Client current;
+  private volatile @Nullable Connection connection;
 
-  /** One PushConsumer and its listener. Resuming after a pause creates a new one. */
-  private final class Client implements OrderedPushConsumer.Listener {
-    private final OrderedPushConsumer consumer;
+  /** The PushConsumer and its listener. */
+  private final class Connection implements PushClient.Listener, AutoCloseable {
+    private final PushClient client;
     private final Dispatcher dispatcher;
-    private volatile boolean closing;
 
-    Client() {
-      ReceiveSettings settings = parts.settings();
+    Connection() {
       ReceiveBudget budget = new ReceiveBudget(parts.maxBytes());
-      consumer =
-          new OrderedPushConsumer(
-              parts.client(),
-              settings.consumerGroup(),
-              settings.topic(),
-              settings.filter(),
-              longPoll,
-              settings.batch(),
-              budget,
-              this);
+      client = clients.apply(budget, this);
       BrokerCalls calls =
           new BrokerCalls(
-              consumer,
-              Optional.of(new BatchAcknowledger(consumer, settings.consumerGroup())),
+              client,
+              client instanceof ClientImpl impl
+                  ? Optional.of(new BatchAcknowledger(impl, parts.settings().consumerGroup()))
+                  : Optional.empty(),
               parts.filter(),
               parts.client().getRequestTimeout());
       dispatcher =
@@ -63,33 +56,36 @@ public final class PushReceiver implements Receiver {
               calls,
               budget,
               view -> Optional.empty(),
-              deliveries,
-              longPoll.orElse(LONG_POLL),
+              client::maxDeliveries,
+              receiving,
+              longPoll,
               parts);
     }
 
     @Override
-    public void receiveStarted() {
-      if (!closing) {
-        watchdog.receiveStarted();
+    public boolean startReceive() {
+      boolean starts = receiving.startCall();
+      if (starts) {
         parts.events().receiveStarted();
       }
+      return starts;
     }
 
     @Override
     public CompletableFuture<Void> received(List<MessageView> batch) {
-      if (closing) {
+      receiving.callEnded(true);
+      if (receiving.isStopped()) {
         dispatcher.handBackLate(batch);
         return CompletableFuture.completedFuture(null);
       }
-      watchdog.receiveEnded();
       parts.events().received(batch.size());
       return dispatcher.dispatchAsync(batch);
     }
 
     @Override
     public void receiveFailed(Throwable cause) {
-      if (!closing) {
+      receiving.callEnded(false);
+      if (receiving.state() == ReceiveSwitch.State.RECEIVING) {
         parts.events().receiveFailed(cause);
       }
     }
@@ -97,6 +93,12 @@ public final class PushReceiver implements Receiver {
     @Override
     public void awaitAnswers() {
       dispatcher.awaitIdle(MAX_ANSWER_TIME);
+    }
+
+    @Override
+    public void close() {
+      client.close();
+      dispatcher.close(Duration.ZERO);
     }
   }
 
@@ -106,93 +108,97 @@ public final class PushReceiver implements Receiver {
    * @param shortPolls whether to shorten long polls to {@link SimpleReceiver#LONG_POLL}, so that
    *     the worker notices sooner that no messages are left
    */
-  public PushReceiver(Parts parts, boolean shortPolls) {
+  public PushReceiver(Parts parts, ScheduledExecutorService timer, boolean shortPolls) {
+    this(
+        parts,
+        timer,
+        shortPolls ? SimpleReceiver.LONG_POLL : LONG_POLL,
+        (budget, listener) ->
+            new OrderedPushConsumer(
+                parts.client(),
+                parts.settings().consumerGroup(),
+                parts.settings().topic(),
+                parts.settings().filter(),
+                shortPolls ? Optional.of(SimpleReceiver.LONG_POLL) : Optional.empty(),
+                parts.settings().batch(),
+                budget,
+                listener));
+  }
+
+  /** Creates a receiver whose client comes from the given function. */
+  public PushReceiver(
+      Parts parts,
+      ScheduledExecutorService timer,
+      Duration longPoll,
+      BiFunction<ReceiveBudget, PushClient.Listener, PushClient> clients) {
     this.parts = parts;
-    this.longPoll = shortPolls ? Optional.of(SimpleReceiver.LONG_POLL) : Optional.empty();
-    this.deliveries = new DeliveryBudget(parts.nanoTime());
+    this.longPoll = longPoll;
+    this.clients = clients;
     this.watchdog = new ClientWatchdog(parts.nanoTime());
+    this.receiving = new ReceiveSwitch(watchdog, timer);
   }
 
   @Override
   public void start() {
-    use(build());
+    use(
+        parts
+            .start()
+            .start(
+                () -> {
+                  Connection built = new Connection();
+                  built.client.connect();
+                  return built;
+                }));
   }
 
-  private Client build() {
-    return parts
-        .start()
-        .start(
-            () -> {
-              Client client = new Client();
-              client.consumer.connect();
-              return client;
-            });
-  }
-
-  /** Makes the given client the current one, or closes it if the worker is stopping. */
-  private synchronized void use(Client built) {
-    watchdog.receiveEnded();
-    if (stopping) {
-      close(built);
+  private synchronized void use(Connection built) {
+    if (receiving.isStopped()) {
+      closer.add(built);
     } else {
-      current = built;
+      connection = built;
     }
   }
 
   @Override
-  public synchronized boolean isReceiving() {
-    return (current == null || current.dispatcher.isIdle())
+  public boolean isReceiving() {
+    return (connection == null || connection.dispatcher.isIdle())
         && watchdog.silentFor().compareTo(parts.settings().watchdog()) < 0;
   }
 
   @Override
-  public boolean keepsMessages() {
-    return deliveries.keepsMessages();
+  public boolean hasMessagesNearLimit() {
+    return connection != null && connection.dispatcher.hasMessagesNearLimit();
   }
 
   @Override
-  public synchronized void pause() {
-    if (current != null && !stopping) {
-      close(current);
-      current = null;
-      watchdog.receiveEnded();
-    }
+  public boolean awaitsRedelivery() {
+    return connection != null && connection.dispatcher.awaitsRedelivery();
   }
 
-  private void close(Client replaced) {
-    replaced.closing = true;
-    closer.add(
-        () -> {
-          replaced.consumer.close();
-          replaced.dispatcher.close(Duration.ZERO);
-        });
+  @Override
+  public void pause() {
+    receiving.pause();
   }
 
   @Override
   public void resume() {
-    if (!isStopping()) {
-      use(build());
+    if (connection == null && !receiving.isStopped()) {
+      start();
     }
-  }
-
-  private synchronized boolean isStopping() {
-    return stopping;
+    receiving.resume();
   }
 
   @Override
   public synchronized void stopReceiving() {
-    stopping = true;
-    if (current != null) {
-      close(current);
+    receiving.stop();
+    if (connection != null) {
+      closer.add(connection);
     }
   }
 
   @Override
   public boolean close(Duration work, Duration disconnectTimeout) {
-    Client last;
-    synchronized (this) {
-      last = current;
-    }
+    Connection last = connection;
     long start = parts.nanoTime().getAsLong();
     if (last != null) {
       last.dispatcher.awaitIdle(work);

@@ -3,6 +3,7 @@ package dev.lanekeeper.engine.internal.receive;
 import dev.lanekeeper.common.Listeners;
 import dev.lanekeeper.engine.internal.fault.FaultPoints;
 import dev.lanekeeper.engine.internal.fault.Step;
+import dev.lanekeeper.engine.internal.message.RawMessage;
 import dev.lanekeeper.engine.internal.process.failure.CircuitBreaker;
 import java.time.Duration;
 
@@ -56,6 +57,10 @@ public record ReceiveEvents(
   public void handedBack() {
     idleTimer.queueMayBeLocked(Duration.ZERO);
     listeners.notifyListeners(ReceiveListener::handedBack);
+  }
+
+  void keeping(RawMessage first, ReturnReason reason) {
+    listeners.notifyListeners(listener -> listener.keeping(first, reason));
   }
 
   public void leaseLost() {

@@ -1,5 +1,7 @@
 package dev.lanekeeper.engine.internal.receive;
 
+import dev.lanekeeper.engine.internal.message.RawMessage;
+
 /** Observes the worker's calls to the broker. Implementations are thread-safe. */
 public interface ReceiveListener {
   /** Called before each receive call. */
@@ -24,6 +26,9 @@ public interface ReceiveListener {
 
   /** Called when an unfinished message was returned to the broker. */
   default void handedBack() {}
+
+  /** Called when the worker begins to keep a batch, with its first message. */
+  default void keeping(RawMessage first, ReturnReason reason) {}
 
   default void receiveFailed(Throwable failure) {}
 }

@@ -29,7 +29,6 @@ final class ReceiveLoop implements Runnable {
   private final Duration receiveTimeout;
   private final Dispatcher dispatcher;
   private final ReceiveSwitch receiving;
-  private final ClientWatchdog watchdog;
   private final Receiver.Parts parts;
   private final ReceiveSize receiveSize;
   private int consecutiveFailures;
@@ -42,7 +41,6 @@ final class ReceiveLoop implements Runnable {
       Duration receiveTimeout,
       Dispatcher dispatcher,
       ReceiveSwitch receiving,
-      ClientWatchdog watchdog,
       Receiver.Parts parts) {
     this.index = index;
     this.activeLoops = activeLoops;
@@ -50,7 +48,6 @@ final class ReceiveLoop implements Runnable {
     this.receiveTimeout = receiveTimeout;
     this.dispatcher = dispatcher;
     this.receiving = receiving;
-    this.watchdog = watchdog;
     this.parts = parts;
     this.receiveSize = new ReceiveSize(parts.settings().batch());
   }
@@ -59,10 +56,10 @@ final class ReceiveLoop implements Runnable {
   public void run() {
     try {
       while (receiving.awaitRunning()) {
-        if (index < activeLoops.getAsInt()) {
-          receiveAndDispatch();
-        } else {
+        if (index >= activeLoops.getAsInt()) {
           receiving.sleep(INACTIVE_INTERVAL);
+        } else if (receiving.startCall()) {
+          receiveAndDispatch();
         }
       }
     } catch (InterruptedException stopped) {
@@ -82,7 +79,6 @@ final class ReceiveLoop implements Runnable {
   }
 
   private List<MessageView> receive() throws InterruptedException {
-    watchdog.receiveStarted();
     parts.events().receiveStarted();
     int size = receiveSize.next(parts.lanes().demand() / activeLoops.getAsInt());
     List<MessageView> batch;
@@ -93,13 +89,14 @@ final class ReceiveLoop implements Runnable {
               receiveTimeout,
               dispatcher::handBackLate);
     } catch (ClientException | RuntimeException failure) {
+      receiving.callEnded(false);
       consecutiveFailures++;
       parts.events().receiveFailed(failure);
       receiving.sleep(Duration.ofMillis(BACKOFF.apply(consecutiveFailures)));
       return List.of();
     }
     consecutiveFailures = 0;
-    watchdog.receiveEnded();
+    receiving.callEnded(true);
     parts.events().received(batch.size());
     return batch;
   }

@@ -5,12 +5,24 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** Pauses, resumes and stops the receive loops. Thread-safe. */
+/** Pauses, resumes and stops the receive calls of a receiver. Thread-safe. */
 final class ReceiveSwitch {
+  enum State {
+    RECEIVING,
+    /**
+     * No call starts, but the open ones cannot be cancelled. They get the messages that this worker
+     * returns.
+     */
+    DRAINING,
+    /** No call starts, and none is open. */
+    DRAINED
+  }
+
   private final ClientWatchdog watchdog;
   private final ScheduledExecutorService timer;
   private volatile boolean stopped;
   private boolean paused;
+  private int openCalls;
 
   /**
    * Creates the switch.
@@ -29,6 +41,30 @@ final class ReceiveSwitch {
       wait();
     }
     return !isStopped();
+  }
+
+  synchronized State state() {
+    if (!paused && !stopped) {
+      return State.RECEIVING;
+    }
+    return openCalls > 0 ? State.DRAINING : State.DRAINED;
+  }
+
+  /** Returns whether a receive call may start. If so, it is open until {@link #callEnded}. */
+  synchronized boolean startCall() {
+    if (state() != State.RECEIVING) {
+      return false;
+    }
+    openCalls++;
+    watchdog.receiveStarted();
+    return true;
+  }
+
+  synchronized void callEnded(boolean isAnswered) {
+    openCalls--;
+    if (isAnswered) {
+      watchdog.receiveEnded();
+    }
   }
 
   synchronized void pause() {
@@ -51,7 +87,7 @@ final class ReceiveSwitch {
     return stopped;
   }
 
-  /** Waits before the next receive, unless receiving is stopped. */
+  /** Waits for the given time, unless receiving is stopped. */
   synchronized void sleep(Duration limit) throws InterruptedException {
     if (isStopped()) {
       return;

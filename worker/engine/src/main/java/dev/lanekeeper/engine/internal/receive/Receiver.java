@@ -1,6 +1,7 @@
 package dev.lanekeeper.engine.internal.receive;
 
 import dev.lanekeeper.common.broker.ClientStart;
+import dev.lanekeeper.engine.internal.gate.Gate;
 import dev.lanekeeper.engine.internal.lane.LaneScheduler;
 import dev.lanekeeper.engine.internal.trace.MessageTraces;
 import java.time.Duration;
@@ -28,6 +29,7 @@ public interface Receiver {
       long maxBytes,
       DeliveryFilter filter,
       LaneScheduler lanes,
+      Gate gate,
       LongSupplier nanoTime,
       ReceiveEvents events,
       MessageTraces traces,
@@ -57,8 +59,16 @@ public interface Receiver {
     return false;
   }
 
-  /** Returns whether the receiver has messages that an outage must not return to the broker. */
-  default boolean keepsMessages() {
+  /**
+   * Returns whether the receiver has messages that it would store or keep instead of returning
+   * them.
+   */
+  default boolean hasMessagesNearLimit() {
+    return false;
+  }
+
+  /** Returns whether the broker still hides a message that the receiver has returned. */
+  default boolean awaitsRedelivery() {
     return false;
   }
 

@@ -17,10 +17,10 @@ import org.slf4j.LoggerFactory;
  * thread runs this task at short intervals.
  *
  * <p>After a failure, the worker {@linkplain Hindrance#AWAITING_TRIAL awaits a trial}: its messages
- * return to the broker, where a healthy worker can take them, and the database is probed with
- * growing delays. When the probe succeeds, the trial begins. A committed result ends the outage,
- * and a failure ends the trial. A worker with messages that have {@linkplain DeliveryBudget few
- * deliveries to spare} keeps them instead, and its lanes retry them until the outage ends.
+ * return to the broker or stay deferred, where a healthy worker can take them, and the database is
+ * probed with growing delays. When the probe succeeds, the trial begins. A committed result ends
+ * the outage, and a failure ends the trial. A trial delays the messages that it takes, so trials
+ * become rare while other workers apply messages.
  *
  * <p>A trial can be quiet: no attempt runs for a few seconds, or the maximum trial time passes
  * without a failure. An outage of the database then ends if the probe succeeds. An outage of a
@@ -40,14 +40,17 @@ public final class Recovery implements Runnable {
       IntervalFunction.ofExponentialRandomBackoff(
           Duration.ofMillis(500), 2, 0.5, Duration.ofSeconds(10));
 
+  private static final IntervalFunction LONE_FAILURE_BACKOFF =
+      IntervalFunction.ofExponentialBackoff(Duration.ofSeconds(30), 2, Duration.ofMinutes(1));
+
   private final Gate gate;
   private final CircuitBreaker settling;
-  private final BooleanSupplier keepsMessages;
   private final BooleanSupplier isBusy;
   private final Runnable probe;
   private final Predicate<Duration> hasAppliedWithin;
   private final LongSupplier nanoTime;
   private int probes;
+  private int loneFailures;
   private long nextProbe;
   private long trialBegan;
   private long quietSince;
@@ -56,22 +59,19 @@ public final class Recovery implements Runnable {
   /**
    * Creates the task.
    *
-   * @param keepsMessages whether the worker has messages that must not return to the broker
-   * @param isBusy whether an attempt is running
+   * @param isBusy whether an attempt is running, or a returned message has yet to come back
    * @param probe throws while the database is unavailable
    * @param hasAppliedWithin whether any worker has applied a message within the given time
    */
   public Recovery(
       Gate gate,
       CircuitBreaker settling,
-      BooleanSupplier keepsMessages,
       BooleanSupplier isBusy,
       Runnable probe,
       Predicate<Duration> hasAppliedWithin,
       LongSupplier nanoTime) {
     this.gate = gate;
     this.settling = settling;
-    this.keepsMessages = keepsMessages;
     this.isBusy = isBusy;
     this.probe = probe;
     this.hasAppliedWithin = hasAppliedWithin;
@@ -84,15 +84,31 @@ public final class Recovery implements Runnable {
     long now = nanoTime.getAsLong();
     if (!state.has(Hindrance.PROCESSING_OUTAGE)) {
       probes = 0;
+      loneFailures = 0;
     } else if (state.has(Hindrance.AWAITING_TRIAL)) {
       probeIfDue(state, now);
     } else if (settling.failures() == seenFailures) {
       watchTrial(state, now);
-    } else if (keepsMessages.getAsBoolean()) {
-      beginTrial();
+
     } else if (settling.hold()) {
       gate.set(Hindrance.AWAITING_TRIAL, true);
-      waitForNextProbe();
+      if (hasFailedAlone(now)) {
+        nextProbe = now + Duration.ofMillis(LONE_FAILURE_BACKOFF.apply(++loneFailures)).toNanos();
+      } else {
+        waitForNextProbe();
+      }
+    }
+  }
+
+  /** Returns whether a service has failed in this trial, while another worker applied messages. */
+  private boolean hasFailedAlone(long now) {
+    try {
+      return probes > 0
+          && settling.sinceServiceFailure().isPresent()
+          && hasAppliedWithin.test(Duration.ofNanos(now - trialBegan));
+    } catch (RuntimeException unavailable) {
+      log.debug("cannot tell whether other workers apply messages", unavailable);
+      return false;
     }
   }
 
@@ -124,7 +140,7 @@ public final class Recovery implements Runnable {
   }
 
   private void watchTrial(GateState state, long now) {
-    if (isBusy.getAsBoolean() || keepsMessages.getAsBoolean()) {
+    if (isBusy.getAsBoolean()) {
       quietSince = now;
     }
     if (!state.isPaused()

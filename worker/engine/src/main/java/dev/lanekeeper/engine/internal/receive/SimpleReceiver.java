@@ -37,14 +37,14 @@ public final class SimpleReceiver implements Receiver {
   private final Function<ReceiveBudget, Connection> connector;
   private final ExecutorService threads;
   private final ReceiveBudget budget;
-  private final DeliveryBudget deliveries;
   private final ClientWatchdog watchdog;
   private final ReceiveSwitch receiving;
   private volatile @Nullable Dispatcher dispatcher;
   private volatile @Nullable SimpleConsumer consumer;
 
-  /** A connected client, and the size of its topic. */
-  public record Connection(SimpleConsumer consumer, int brokers, IntSupplier queues) {}
+  /** A connected client, the size of its topic, and its consumer group's limit. */
+  public record Connection(
+      SimpleConsumer consumer, int brokers, IntSupplier queues, IntSupplier maxDeliveries) {}
 
   public SimpleReceiver(Parts parts, ScheduledExecutorService timer) {
     this(parts, timer, budget -> connectToProxy(parts, budget));
@@ -58,7 +58,6 @@ public final class SimpleReceiver implements Receiver {
     this.timer = timer;
 
     this.budget = new ReceiveBudget(parts.maxBytes());
-    this.deliveries = new DeliveryBudget(parts.nanoTime());
     this.watchdog = new ClientWatchdog(parts.nanoTime());
     this.receiving = new ReceiveSwitch(watchdog, timer);
     AtomicInteger number = new AtomicInteger();
@@ -74,11 +73,7 @@ public final class SimpleReceiver implements Receiver {
       BoundedClose.close(built.consumer(), CLOSE_TIMEOUT);
       return;
     }
-    start(
-        built.consumer(),
-        Math.max(parts.settings().loops(), built.brokers()),
-        built.queues(),
-        LONG_POLL);
+    start(built, Math.max(parts.settings().loops(), built.brokers()), LONG_POLL);
   }
 
   /**
@@ -86,14 +81,21 @@ public final class SimpleReceiver implements Receiver {
    * receive calls would only wait at the broker. The broker serves waiting calls oldest first, so
    * they would take batches from idle workers even while this worker is busy.
    */
-  void start(SimpleConsumer connected, int loops, IntSupplier queues, Duration longPoll) {
-    IntSupplier activeLoops = () -> Math.max(1, Math.min(loops, queues.getAsInt()));
+  void start(Connection connection, int loops, Duration longPoll) {
+    SimpleConsumer connected = connection.consumer();
+    IntSupplier activeLoops = () -> Math.max(1, Math.min(loops, connection.queues().getAsInt()));
     BrokerCalls calls =
         BrokerCalls.of(connected, parts.filter(), parts.client().getRequestTimeout());
     consumer = connected;
     dispatcher =
         new Dispatcher(
-            calls, budget, view -> Optional.of(lease(calls, view)), deliveries, longPoll, parts);
+            calls,
+            budget,
+            view -> Optional.of(lease(calls, view)),
+            connection.maxDeliveries(),
+            receiving,
+            longPoll,
+            parts);
     for (int i = 0; i < loops; i++) {
       threads.execute(
           new ReceiveLoop(
@@ -103,7 +105,6 @@ public final class SimpleReceiver implements Receiver {
               longPoll.plus(calls.limit()),
               dispatcher,
               receiving,
-              watchdog,
               parts));
     }
     threads.shutdown();
@@ -132,7 +133,7 @@ public final class SimpleReceiver implements Receiver {
                         parts.settings().filter(),
                         LONG_POLL,
                         budget));
-    return new Connection(client, client.brokerCount(), client::queueCount);
+    return new Connection(client, client.brokerCount(), client::queueCount, client::maxDeliveries);
   }
 
   @Override
@@ -142,8 +143,13 @@ public final class SimpleReceiver implements Receiver {
   }
 
   @Override
-  public boolean keepsMessages() {
-    return deliveries.keepsMessages();
+  public boolean hasMessagesNearLimit() {
+    return dispatcher != null && dispatcher.hasMessagesNearLimit();
+  }
+
+  @Override
+  public boolean awaitsRedelivery() {
+    return dispatcher != null && dispatcher.awaitsRedelivery();
   }
 
   @Override

@@ -8,8 +8,10 @@ import dev.lanekeeper.engine.internal.admin.BlockedQueues;
 import dev.lanekeeper.engine.internal.admin.DeadLetterWatch;
 import dev.lanekeeper.engine.internal.admin.QueueState;
 import dev.lanekeeper.engine.internal.message.ErrorText;
+import dev.lanekeeper.engine.internal.message.RawMessage;
 import dev.lanekeeper.engine.internal.receive.Acknowledgement;
 import dev.lanekeeper.engine.internal.receive.ReceiveListener;
+import dev.lanekeeper.engine.internal.receive.ReturnReason;
 import dev.lanekeeper.engine.internal.receive.order.OrderListener;
 import dev.lanekeeper.engine.internal.store.queue.QueueKey;
 import dev.lanekeeper.engine.internal.store.queue.UnorderedMessages.Entry;
@@ -37,6 +39,7 @@ public final class BrokerEvents implements ReceiveListener, OrderListener, Block
   private final LogThrottle receiveFailures;
   private final LogThrottle unorderedDeliveries;
   private final LogThrottle storeFailures;
+  private final LogThrottle keptBatches;
 
   /**
    * Registers the metrics.
@@ -63,6 +66,7 @@ public final class BrokerEvents implements ReceiveListener, OrderListener, Block
     this.receiveFailures = new LogThrottle(nanoTime);
     this.unorderedDeliveries = new LogThrottle(nanoTime);
     this.storeFailures = new LogThrottle(nanoTime);
+    this.keptBatches = new LogThrottle(nanoTime);
     Metric.RECEIVE_IDLE.gauge(registry, () -> activity.sinceReceive() / 1e9);
   }
 
@@ -128,6 +132,24 @@ public final class BrokerEvents implements ReceiveListener, OrderListener, Block
   @Override
   public void handedBack() {
     counters.count(Metric.HANDED_BACK);
+  }
+
+  @Override
+  public void keeping(RawMessage first, ReturnReason reason) {
+    if (keptBatches.isDue()) {
+      LogEvent.KEEPING
+          .line()
+          .log(
+              "keeping the batch of {} in its delivery {}, because {}. This worker receives no more until it can"
+                  + " process or store the batch: see worker/docs/failures.md#deliveries-are-a-budget",
+              first,
+              first.deliveryAttempt(),
+              switch (reason) {
+                case UNPROCESSED -> "processing is interrupted";
+                case NO_MEMORY -> "other messages fill the memory";
+                case OUT_OF_TURN -> "earlier messages of its queue may be waiting in the database";
+              });
+    }
   }
 
   @Override

@@ -28,6 +28,11 @@ public record HealthReport(
     HandlerWatchdog handlers,
     SharingAdvice advice)
     implements Supplier<WorkerHealth> {
+  private static final Condition KEEPING =
+      new Condition(
+          Condition.Kind.BLOCKED_QUEUES,
+          "A worker keeps messages, and receives no more",
+          "They have few deliveries left, and cannot be processed or stored now. The worker's log has the reason.");
 
   @Override
   public WorkerHealth get() {
@@ -41,6 +46,9 @@ public record HealthReport(
       }
       if (!missing.isEmpty()) {
         conditions.add(missingBrokers(missing));
+      }
+      if (gate.has(Hindrance.KEEPING)) {
+        conditions.add(KEEPING);
       }
       backlog
           .map(BacklogWatch::blockedQueues)

@@ -111,6 +111,9 @@ public enum LogEvent {
       Level.ERROR, "an unordered delivery cannot be stored yet; at most once a minute"),
   ORDER_LOST(
       Level.ERROR, "the order of `queue` cannot be restored, so the consumer group is paused"),
+  KEEPING(
+      Level.WARN,
+      "the worker keeps a batch that has few deliveries left, and receives no more; at most once a minute"),
   BROKER_DEAD_LETTERS(
       Level.ERROR, "RocketMQ has moved messages to `%DLQ%GROUP`, where no worker reads them"),
   BROKER_MISSING(Level.ERROR, "`broker` has served the topic before, and has left its route"),

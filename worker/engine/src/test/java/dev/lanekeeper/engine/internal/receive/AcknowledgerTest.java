@@ -17,7 +17,7 @@ import org.apache.rocketmq.client.java.message.MessageViewImpl;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Acknowledgements and returns of a message, during and after its lease. */
+/** Acknowledgements of a message, during and after its lease. */
 class AcknowledgerTest {
   private static final Duration LEASE_DURATION = Duration.ofSeconds(30);
   private static final String EXTENSION = " " + LEASE_DURATION;
@@ -103,25 +103,6 @@ class AcknowledgerTest {
 
     assertThat(consumer.calls()).hasSize(extensions + 1);
     assertThat(count("lanekeeper.acknowledgements", "refused")).isEqualTo(1);
-  }
-
-  @Test
-  void handedBackMessageBecomesVisibleImmediately() throws InterruptedException {
-    acknowledger.handBack(List.of(delivery), DeliveryBudget.MIN_DELAY);
-    timer.advance(LEASE_DURATION);
-
-    assertThat(consumer.calls()).containsExactly("change handle-0 PT0.01S");
-    assertThat(registry.get("lanekeeper.handed.back").counter().count()).isEqualTo(1);
-  }
-
-  @Test
-  void messageWhoseLeaseIsLostIsNotHandedBack() throws InterruptedException {
-    timer.advanceWithoutRunningTasks(LEASE_DURATION);
-    acknowledger.handBack(List.of(delivery), DeliveryBudget.MIN_DELAY);
-
-    assertThat(consumer.calls()).isEmpty();
-    assertThat(registry.get("lanekeeper.handed.back").counter().count()).isZero();
-    assertThat(registry.get("lanekeeper.leases.lost").counter().count()).isEqualTo(1);
   }
 
   @Test

@@ -176,7 +176,7 @@ class ReceiveLoopTest {
     }
     AtomicInteger queues = new AtomicInteger(2);
 
-    receiver.start(consumer, 4, queues::get, TIMEOUT);
+    receiver.start(consumer.connection(queues::get), 4, TIMEOUT);
     await().during(Duration.ofMillis(300)).until(() -> consumer.unusedUnanswered() == 3);
 
     queues.set(8);
@@ -205,7 +205,7 @@ class ReceiveLoopTest {
   void pendingAcknowledgementIsCountedOnAbort() throws Exception {
     consumer.holdsAcknowledges(true);
     consumer.delivers(views(sequenced("B", 1)));
-    receiver.start(consumer, 1, () -> 1, Duration.ZERO);
+    receiver.start(consumer.connection(() -> 1), 1, Duration.ZERO);
     await().atMost(TIMEOUT).until(() -> consumer.calls().size() == 1);
     assertThat(abort()).as("its message is settled").isFalse();
 
@@ -279,7 +279,7 @@ class ReceiveLoopTest {
   @Test
   void abortOfAnIdleLoopReportsNoUnfinishedMessage() throws Exception {
     unanswered.add(consumer.leavesUnanswered());
-    receiver.start(consumer, 1, () -> 1, Duration.ZERO);
+    receiver.start(consumer.connection(() -> 1), 1, Duration.ZERO);
     assertThat(abort()).isFalse();
   }
 
@@ -340,7 +340,7 @@ class ReceiveLoopTest {
   }
 
   private void start() throws InterruptedException {
-    receiver.start(consumer, 1, () -> 1, Duration.ZERO);
+    receiver.start(consumer.connection(() -> 1), 1, Duration.ZERO);
     assertThat(handlerStarted.await(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();
   }
 

@@ -52,8 +52,8 @@ class RecoveryTest {
   private final FakeReceiver receiver = new FakeReceiver();
   private long now;
   private final Gate gate = new Gate();
-  private boolean keepsMessages;
   private boolean databaseDown;
+  private boolean awaitsRedelivery;
   private int probes;
   private boolean anotherWorkerApplies;
   private final CircuitBreaker settling =
@@ -63,8 +63,7 @@ class RecoveryTest {
       new Recovery(
           gate,
           settling,
-          () -> keepsMessages,
-          () -> lanes.busy() > 0,
+          () -> lanes.busy() > 0 || awaitsRedelivery,
           this::probe,
           time -> anotherWorkerApplies,
           () -> now);
@@ -191,15 +190,17 @@ class RecoveryTest {
   }
 
   @Test
-  void messagesWithoutSpareDeliveriesAreKeptUntilOneSucceeds() {
-    keepsMessages = true;
-    openBreaker();
-    for (int retry = 0; retry < 20; retry++) {
-      runFor(Duration.ofSeconds(30), lanes::isHalted);
-      assertThat(lanes.isHalted()).isFalse();
-      assertThat(settling.isOpen()).isTrue();
-      settling.failed(new IllegalStateException("away"));
-    }
+  void trialsBecomeRareWhileAnotherWorkerApplies() {
+    failServiceUntilPaused();
+    runFor(Duration.ofSeconds(15), () -> receiver.open);
+    awaitsRedelivery = true;
+    anotherWorkerApplies = true;
+    failServiceUntilPaused();
+
+    runFor(Duration.ofSeconds(29));
+    assertThat(receiver.open).isFalse();
+    runFor(Duration.ofSeconds(2));
+    assertThat(receiver.open).isTrue();
   }
 
   @Test

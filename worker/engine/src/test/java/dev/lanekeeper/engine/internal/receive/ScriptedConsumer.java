@@ -1,5 +1,6 @@
 package dev.lanekeeper.engine.internal.receive;
 
+import dev.lanekeeper.common.broker.DeliveryBudget;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -8,6 +9,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.IntSupplier;
 import org.apache.rocketmq.client.apis.ClientException;
 import org.apache.rocketmq.client.apis.consumer.FilterExpression;
 import org.apache.rocketmq.client.apis.consumer.SimpleConsumer;
@@ -32,6 +34,11 @@ final class ScriptedConsumer implements SimpleConsumer {
   private Runnable onChange = () -> {};
 
   private record PendingExtension(MessageViewImpl view, CompletableFuture<Void> answer) {}
+
+  /** Returns this consumer as the client of a topic, in a consumer group with stock retries. */
+  SimpleReceiver.Connection connection(IntSupplier queues) {
+    return new SimpleReceiver.Connection(this, 1, queues, () -> DeliveryBudget.STOCK_LIMIT);
+  }
 
   /** Queues the result of the next receive call. */
   synchronized void delivers(List<MessageView> views) {

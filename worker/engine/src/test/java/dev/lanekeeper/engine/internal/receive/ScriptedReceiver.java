@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.apache.rocketmq.client.apis.ClientConfiguration;
 import org.apache.rocketmq.client.apis.consumer.FilterExpression;
 
@@ -41,22 +42,40 @@ final class ScriptedReceiver {
       MessageTraces traces,
       Consumer<Throwable> onFatal) {
     return new SimpleReceiver(
-        new Receiver.Parts(
-            ClientConfiguration.newBuilder()
-                .setEndpoints(ENDPOINT)
-                .setRequestTimeout(Duration.ZERO)
-                .build(),
-            new ClientStart(
-                Endpoints.parse(ENDPOINT), false, false, "test", Optional.empty(), LEASE),
-            new ReceiveSettings(
-                "test", "test", FilterExpression.SUB_ALL, 1, OptionalInt.of(2), LEASE, LEASE),
-            Long.MAX_VALUE,
-            (batch, unused) -> batch,
+        parts(
             lanes,
+            new Gate(),
+            (batch, unused) -> batch,
             timer::nanoTime,
-            events(listeners),
+            listeners,
             traces,
             onFatal),
         timer);
+  }
+
+  static Receiver.Parts parts(
+      LaneScheduler lanes,
+      Gate gate,
+      DeliveryFilter filter,
+      LongSupplier nanoTime,
+      Listeners<ReceiveListener> listeners,
+      MessageTraces traces,
+      Consumer<Throwable> onFatal) {
+    return new Receiver.Parts(
+        ClientConfiguration.newBuilder()
+            .setEndpoints(ENDPOINT)
+            .setRequestTimeout(Duration.ZERO)
+            .build(),
+        new ClientStart(Endpoints.parse(ENDPOINT), false, false, "test", Optional.empty(), LEASE),
+        new ReceiveSettings(
+            "test", "test", FilterExpression.SUB_ALL, 1, OptionalInt.of(2), LEASE, LEASE),
+        Long.MAX_VALUE,
+        filter,
+        lanes,
+        gate,
+        nanoTime,
+        events(listeners),
+        traces,
+        onFatal);
   }
 }

@@ -231,7 +231,7 @@ class TraceTest {
         });
     consumer.delivers(List.of(TestViews.view(message)));
     SimpleReceiver receiver = receiver(messageTraces);
-    receiver.start(consumer, 1, () -> 1, Duration.ZERO);
+    receiver.start(consumer.connection(() -> 1), 1, Duration.ZERO);
     await().atMost(TIMEOUT).until(() -> consumer.calls().contains("acknowledge handle-0"));
     receiver.stopReceiving();
     assertThat(receiver.close(TIMEOUT, TIMEOUT)).isTrue();

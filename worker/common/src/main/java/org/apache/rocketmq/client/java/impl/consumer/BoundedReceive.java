@@ -1,12 +1,10 @@
 package org.apache.rocketmq.client.java.impl.consumer;
 
 import apache.rocketmq.v2.Code;
-import apache.rocketmq.v2.Encoding;
 import apache.rocketmq.v2.Message;
 import apache.rocketmq.v2.ReceiveMessageRequest;
 import apache.rocketmq.v2.ReceiveMessageResponse;
 import apache.rocketmq.v2.Status;
-import dev.lanekeeper.common.broker.ReceiptHandle;
 import dev.lanekeeper.common.broker.ReceiveBudget;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,7 +12,6 @@ import java.util.List;
 import net.javacrumbs.futureconverter.java8guava.FutureConverter;
 import org.apache.rocketmq.client.java.exception.StatusChecker;
 import org.apache.rocketmq.client.java.impl.ClientImpl;
-import org.apache.rocketmq.client.java.message.MessageViewImpl;
 import org.apache.rocketmq.client.java.route.Endpoints;
 import org.apache.rocketmq.client.java.route.MessageQueueImpl;
 import org.apache.rocketmq.client.java.rpc.RpcFuture;
@@ -86,57 +83,8 @@ final class BoundedReceive {
           }
           StatusChecker.check(status, call);
           return Futures.immediateFuture(
-              new ReceiveMessageResult(endpoints, decode(messages, queue)));
+              new ReceiveMessageResult(endpoints, budget.decode(messages, queue)));
         },
         Runnable::run);
-  }
-
-  /**
-   * Decodes messages until the budget is exhausted, and refuses all later ones, which must not
-   * overtake a refused message. Decodes one response at a time, because the size of a body is
-   * unknown before.
-   */
-  private synchronized List<MessageViewImpl> decode(
-      List<Message> messages, MessageQueueImpl queue) {
-    boolean refusing = false;
-    List<MessageViewImpl> views = new ArrayList<>();
-    try {
-      for (Message message : messages) {
-        refusing |= budget.isExhausted();
-        if (refusing && mayBeReturned(message)) {
-          MessageViewImpl view = MessageViewImpl.fromProtobuf(withoutBody(message), queue);
-          budget.refuse(view);
-          views.add(view);
-        } else {
-          MessageViewImpl view = MessageViewImpl.fromProtobuf(message, queue);
-          if (views.isEmpty()) {
-            budget.lowerEstimate();
-          }
-          budget.accept(view);
-          views.add(view);
-        }
-      }
-      return views;
-    } catch (RuntimeException | Error failure) {
-      budget.release(views);
-      throw failure;
-    }
-  }
-
-  /** Returns false for an unordered delivery, which the broker would move to the retry topic. */
-  private static boolean mayBeReturned(Message message) {
-    return ReceiptHandle.parse(message.getSystemProperties().getReceiptHandle())
-        .map(ReceiptHandle::ordered)
-        .orElse(true);
-  }
-
-  private static Message withoutBody(Message message) {
-    return message.toBuilder()
-        .clearBody()
-        .setSystemProperties(
-            message.getSystemProperties().toBuilder()
-                .clearBodyDigest()
-                .setBodyEncoding(Encoding.IDENTITY))
-        .build();
   }
 }

@@ -8,8 +8,8 @@ import apache.rocketmq.v2.Status;
 import dev.lanekeeper.common.broker.AnnouncedAddress;
 import dev.lanekeeper.common.broker.ClientCalls;
 import dev.lanekeeper.common.broker.ClientFailure;
-import dev.lanekeeper.common.broker.DeliveryCalls;
 import dev.lanekeeper.common.broker.ProxyChannels;
+import dev.lanekeeper.common.broker.PushClient;
 import dev.lanekeeper.common.broker.ReceiveBudget;
 import java.time.Duration;
 import java.util.List;
@@ -41,7 +41,7 @@ import org.jspecify.annotations.NullMarked;
  * message, and its retries and dead-letter queue would break the order. Thread-safe.
  */
 @NullMarked
-public final class OrderedPushConsumer extends PushConsumerImpl implements DeliveryCalls {
+public final class OrderedPushConsumer extends PushConsumerImpl implements PushClient {
   // The default cache limits of PushConsumerBuilder.
   private static final int MAX_CACHED_MESSAGES = 4096;
   private static final int MAX_CACHED_BYTES = 64 << 20;
@@ -49,30 +49,16 @@ public final class OrderedPushConsumer extends PushConsumerImpl implements Deliv
   private static final Executor RETRY_EXECUTOR =
       CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS);
 
-  /** Accepts the received batches, and observes the calls to the RocketMQ proxy. */
-  public interface Listener {
-    void receiveStarted();
-
-    void receiveFailed(Throwable cause);
-
-    /**
-     * Accepts a received batch, and must not block. The next receive call for the same queue starts
-     * after the returned future has completed.
-     */
-    CompletableFuture<Void> received(List<MessageView> batch);
-
-    /**
-     * Waits until all received messages have been acknowledged or returned to the broker. A client
-     * that is shutting down stays connected until this method returns.
-     */
-    void awaitAnswers();
-  }
+  /** A paused queue gets empty results, because the client replaces one whose call never ends. */
+  private static final Executor PAUSE_EXECUTOR =
+      CompletableFuture.delayedExecutor(250, TimeUnit.MILLISECONDS, Runnable::run);
 
   private final AnnouncedAddress announced = new AnnouncedAddress();
   private final BoundedReceive receive;
   private final Map<MessageQueueImpl, Long> batchCounts = new ConcurrentHashMap<>();
-  private final Listener listener;
+  private final PushClient.Listener listener;
   private final PushSubscriptionSettings settings;
+  private volatile int maxDeliveries;
 
   /**
    * Creates a consumer that is not connected.
@@ -89,7 +75,7 @@ public final class OrderedPushConsumer extends PushConsumerImpl implements Deliv
       Optional<Duration> longPoll,
       OptionalInt batchSize,
       ReceiveBudget budget,
-      Listener listener) {
+      PushClient.Listener listener) {
     super(
         configuration,
         group,
@@ -107,6 +93,12 @@ public final class OrderedPushConsumer extends PushConsumerImpl implements Deliv
           @Override
           public Settings toProtobuf() {
             return OrderedSubscription.addTo(super.toProtobuf());
+          }
+
+          @Override
+          public void sync(Settings reported) {
+            super.sync(reported);
+            maxDeliveries = reported.getBackoffPolicy().getMaxAttempts();
           }
 
           // Ignore the FIFO flag that the proxy reports. The client reads the flag only once, and
@@ -128,10 +120,7 @@ public final class OrderedPushConsumer extends PushConsumerImpl implements Deliv
         };
   }
 
-  /**
-   * Connects and starts to receive. Throws the same exceptions as {@code
-   * PushConsumerBuilder.build()}.
-   */
+  @Override
   public void connect() {
     ProxyChannels.start(this, announced);
   }
@@ -159,7 +148,11 @@ public final class OrderedPushConsumer extends PushConsumerImpl implements Deliv
   @Override
   protected ListenableFuture<ReceiveMessageResult> receiveMessage(
       ReceiveMessageRequest request, MessageQueueImpl queue, Duration longPoll) {
-    listener.receiveStarted();
+    if (!listener.startReceive()) {
+      return Futures.submit(
+          () -> new ReceiveMessageResult(queue.getBroker().getEndpoints(), List.of()),
+          PAUSE_EXECUTOR);
+    }
     // The broker treats a receive call with a known attempt id as a retry, and returns the previous
     // batch again. The client changes its attempt id only after a non-empty result, which it never
     // sees, because dispatch() passes all messages to the listener instead. Append the batch count,
@@ -231,8 +224,8 @@ public final class OrderedPushConsumer extends PushConsumerImpl implements Deliv
   }
 
   @Override
-  public boolean hasRenewedLeases() {
-    return true;
+  public int maxDeliveries() {
+    return maxDeliveries;
   }
 
   private static <R> CompletableFuture<Void> checked(

@@ -28,6 +28,7 @@ public final class OrderedSimpleConsumer extends SimpleConsumerImpl {
   private final AnnouncedAddress announced = new AnnouncedAddress();
   private final BoundedReceive receive;
   private final SimpleSubscriptionSettings settings;
+  private volatile int maxDeliveries;
 
   private OrderedSimpleConsumer(
       ClientConfiguration configuration,
@@ -50,6 +51,12 @@ public final class OrderedSimpleConsumer extends SimpleConsumerImpl {
           @Override
           public Settings toProtobuf() {
             return OrderedSubscription.addTo(super.toProtobuf());
+          }
+
+          @Override
+          public void sync(Settings reported) {
+            super.sync(reported);
+            maxDeliveries = reported.getBackoffPolicy().getMaxAttempts();
           }
         };
   }
@@ -91,6 +98,11 @@ public final class OrderedSimpleConsumer extends SimpleConsumerImpl {
    */
   public int brokerCount() {
     return brokers.brokerCount();
+  }
+
+  /** Returns how often the proxy delivers a message; zero until it has reported that. */
+  public int maxDeliveries() {
+    return maxDeliveries;
   }
 
   /** Returns the number of readable queues in the topic's current route. */

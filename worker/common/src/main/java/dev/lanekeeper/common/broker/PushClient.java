@@ -1,0 +1,44 @@
+package dev.lanekeeper.common.broker;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.apache.rocketmq.client.apis.message.MessageView;
+
+/**
+ * A consumer that keeps one receive call open for each queue of a topic. Any call can get messages
+ * of any queue. The proxy extends their leases, until the client changes one itself. Thread-safe.
+ */
+public interface PushClient extends DeliveryCalls, AutoCloseable {
+  /** Accepts the received batches, and observes the calls to the RocketMQ proxy. */
+  interface Listener {
+    /** Returns whether a receive call may start. If not, the client asks again shortly. */
+    boolean startReceive();
+
+    void receiveFailed(Throwable cause);
+
+    /**
+     * Accepts a received batch, and must not block. The next receive call for the same queue starts
+     * after the returned future has completed.
+     */
+    CompletableFuture<Void> received(List<MessageView> batch);
+
+    /**
+     * Waits until all received messages have been acknowledged or returned to the broker. A client
+     * that is shutting down stays connected until this method returns.
+     */
+    void awaitAnswers();
+  }
+
+  /**
+   * Connects and starts to receive. Throws the same exceptions as {@code
+   * PushConsumerBuilder.build()}.
+   */
+  void connect();
+
+  /** Returns how often the proxy delivers a message; zero until it has reported that. */
+  int maxDeliveries();
+
+  /** Waits for the open receive calls, which can still get messages, and disconnects. */
+  @Override
+  void close();
+}
