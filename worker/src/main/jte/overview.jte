@@ -94,7 +94,7 @@
             <td data-label="Process">${worker.identity().processId()}</td>
             <td data-label="Version">${worker.identity().version()}</td>
             <td data-label="Handler">${worker.handler().label()}</td>
-            <td data-label="State">@template.state(label = worker.isAlive() ? worker.state().label() : "lost")
+            <td data-label="State">@template.state(label = worker.stateLabel())
               @if(worker.isAlive())
                 @for(Condition condition : worker.health().map(health -> health.conditions()).orElse(List.of()))<small>${condition.summary()}</small>@endfor
               @endif</td>

@@ -93,7 +93,7 @@ public final class StepsHandler implements HandlerProvider, MessageHandler {
       case "interrupt" -> Thread.currentThread().interrupt();
       case "throw" -> throw new IllegalStateException("the step failed");
       case "service" -> {
-        if (!Files.exists(Path.of(rest))) {
+        if (!Files.exists(Path.of(rest.replace("-PID", "-" + ProcessHandle.current().pid())))) {
           throw new EnvironmentException("the service is down");
         }
       }

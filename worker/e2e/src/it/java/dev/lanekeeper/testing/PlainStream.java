@@ -51,6 +51,11 @@ public final class PlainStream implements AutoCloseable {
     return programs.workerProcess(workerJar, database, withHandler(options));
   }
 
+  /** Starts the same worker as a process with further variables. */
+  public JavaProcess workerProcess(Map<String, String> variables, String... options) {
+    return programs.with(variables).workerProcess(database, withHandler(options));
+  }
+
   private String[] withHandler(String... options) {
     Stream<String> handler =
         Stream.of("--handlers-path=" + handlerJar, "--handler=steps", "--dedup-key=key");

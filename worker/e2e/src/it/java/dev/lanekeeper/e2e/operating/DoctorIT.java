@@ -149,7 +149,8 @@ class DoctorIT {
 
     DoctorReport usual = doctor(broker, TOPIC, "doctor-16", "--max-attempts", "3");
     assertThat(usual.exitCode()).as(usual.text()).isZero();
-    usual.assertFinding("warning", "retryMaxTimes", "retryMaxTimes 16", "-r 10000");
+    usual.assertFinding(
+        "warning", "retryMaxTimes", "retryMaxTimes 16", "up to 8 of a message's 17", "-r 10000");
   }
 
   @Test

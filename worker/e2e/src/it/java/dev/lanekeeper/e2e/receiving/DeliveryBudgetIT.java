@@ -24,7 +24,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.apache.rocketmq.client.apis.consumer.FilterExpression;
 import org.apache.rocketmq.client.apis.consumer.SimpleConsumer;
@@ -32,6 +34,7 @@ import org.apache.rocketmq.client.apis.message.MessageView;
 import org.apache.rocketmq.client.java.impl.consumer.OrderedSimpleConsumer;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -62,8 +65,13 @@ class DeliveryBudgetIT {
     this.broker = (LocalTestBroker) broker;
     this.service = folder.resolve("service");
     this.database = new LedgerDatabase(DatabaseProduct.POSTGRESQL, folder);
-    this.stream = new PlainStream(folder, broker, name, 4, database);
+    this.stream = new PlainStream(folder, broker, name, 32, database);
     broker.createGroup(name, STOCK_RETRIES);
+  }
+
+  @AfterEach
+  void noMessageHasUsedMoreThanHalfOfItsDeliveries() {
+    assertThat(database.query("select event_id from inbox where delivery_attempt > 8")).isEmpty();
   }
 
   @Tag("long")
@@ -95,24 +103,65 @@ class DeliveryBudgetIT {
     }
   }
 
-  /** The simulation has only simple mode. */
+  @Tag("long")
   @Test
-  void pushWorkerKeepsMessagesThatAnOutageHasReturnedTwice() throws Exception {
-    send(8, "service " + service);
+  void largeSlowMessagesThatTheMemoryRefusesAreApplied() throws Exception {
     try (RunningProgram worker =
-            stream.worker(
-                "--mode=push",
-                "--defer-after=off",
-                "--outage-threshold=200ms",
-                "--backoff-max=200ms");
-        HealthWatch health = HealthWatch.of(worker)) {
-      // Each trial of a worker that returns its messages has only a few attempts on each.
-      await().atMost(TIMEOUT).until(() -> health.metric("lanekeeper_attempts_total") > 8 * 80);
-      assertThat(health.metric("lanekeeper_received_total")).isLessThanOrEqualTo(8 * 8);
-      assertThat(health.isReady()).isFalse();
-      Files.createFile(service);
+        stream.workerProcess(Map.of("_JAVA_OPTIONS", "-Xmx256m"), "--mode=push")) {
+      send(1, "finish");
+      stream.awaitApplied();
+
+      send(6, "sleep 25000\nfinish " + "x".repeat(3_000_000));
+
       stream.awaitApplied();
     }
+  }
+
+  @Tag("long")
+  @ParameterizedTest
+  @ValueSource(strings = {"--mode=simple", "--mode=push"})
+  void workerWhoseServiceReturnsAppliesTheMessagesOfTheSickOne(String mode) throws Exception {
+    try (JavaProcess healthy = stream.workerProcess(Jars.worker(), mode, JavaProcess.JSON_LOG);
+        JavaProcess sick = stream.workerProcess(Jars.worker(), mode, JavaProcess.JSON_LOG)) {
+      sendFor(Duration.ofSeconds(90), "service " + service + "-PID");
+      sick.awaitEvent(TIMEOUT, LogEvent.OUTAGE_BEGAN);
+
+      Files.createFile(Path.of(service + "-" + healthy.pid()));
+
+      stream.awaitApplied();
+    }
+  }
+
+  @Tag("long")
+  @Test
+  void shortPausesOfAPushWorkerCostNoMessage() throws Exception {
+    try (RunningProgram worker = stream.workerProcess(Jars.worker(), "--mode=push")) {
+      send(1, "finish");
+      stream.awaitApplied();
+
+      for (int pause = 0; pause < 3; pause++) {
+        operate("pause", "--reason=test");
+        sendFor(Duration.ofSeconds(2), "finish");
+        operate("resume");
+        sendFor(Duration.ofSeconds(5), "finish");
+      }
+
+      stream.awaitApplied();
+    }
+  }
+
+  /** Sends five messages a second. */
+  private void sendFor(Duration time, String steps) {
+    AtomicInteger sent = new AtomicInteger();
+    await()
+        .pollInSameThread()
+        .pollInterval(Duration.ofMillis(200))
+        .forever()
+        .until(
+            () -> {
+              stream.send("order-" + sent.get() % 48, steps);
+              return sent.incrementAndGet() == 5 * time.toSeconds();
+            });
   }
 
   @Incident("rocketmq-has-dead-lettered-messages")
@@ -132,19 +181,19 @@ class DeliveryBudgetIT {
     }
     stream.send("A", "finish");
     useUpDeliveries();
+    stream.send("A", "finish");
 
     try (RunningProgram worker = stream.worker(nameServer, option);
         HealthWatch health = HealthWatch.of(worker)) {
       worker.awaitLog(TIMEOUT, "%DLQ%" + name + " has 1 message, the first of them sent at");
       assertThat(health.metric("lanekeeper_broker_dead_letters{")).isOne();
-      if (findsGaps) {
-        worker.awaitLog(TIMEOUT, "look for them in %DLQ%" + name);
-      }
-      assertThat(stream.pending()).isOne();
+      worker.awaitLog(
+          TIMEOUT, findsGaps ? "look for them in %DLQ%" + name : "%DLQ%" + name + " has grown");
+      assertThat(stream.pending()).as("the dead letter and its successor").isEqualTo(2);
 
       operate("pause", "--reason=dead letters");
       operate("rewind", "--to=" + before, nameServer, "--reason=dead letters");
-      operate("resume");
+      operate("resume", "--offsets-reset");
       stream.awaitApplied();
       broker.storeOffset(name, "%DLQ%" + name, 1);
       await().atMost(TIMEOUT).until(() -> health.metric("lanekeeper_broker_dead_letters{") == 0);

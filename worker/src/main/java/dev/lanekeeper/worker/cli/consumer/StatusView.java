@@ -159,7 +159,7 @@ final class StatusView {
           worker.identity().processId(),
           worker.identity().version(),
           worker.identity().mode(),
-          state(worker),
+          worker.stateLabel(),
           worker.running(),
           worker.startedAt(),
           worker.heartbeatAt(),
@@ -176,10 +176,6 @@ final class StatusView {
         + pause.until().map(until -> ", until " + until).orElse("")
         + ": "
         + pause.reason();
-  }
-
-  private static String state(WorkerRow worker) {
-    return worker.isAlive() ? worker.state().label() : "lost";
   }
 
   ObjectNode json() {
@@ -229,7 +225,7 @@ final class StatusView {
       row.put("process", worker.identity().processId());
       row.put("version", worker.identity().version());
       row.put("mode", worker.identity().mode());
-      row.put("state", state(worker));
+      row.put("state", worker.stateLabel());
       row.put("running", worker.running());
       row.put("started", worker.startedAt().toString());
       row.put("last_heartbeat", worker.heartbeatAt().toString());

@@ -118,7 +118,7 @@ final class MemoryClient {
     private final CompletableFuture<Optional<ReceiveBudget.Reservation>> reservation;
     private final ReceiveBudget budget;
     private final Duration invisibleTime;
-    private final long endsAt;
+    final long endsAt;
 
     Poll(ReceiveBudget budget, int max, Duration invisibleTime, Duration longPoll) {
       this.budget = budget;

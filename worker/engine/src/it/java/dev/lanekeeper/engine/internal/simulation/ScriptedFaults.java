@@ -3,6 +3,7 @@ package dev.lanekeeper.engine.internal.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -25,9 +26,9 @@ record ScriptedFaults(Simulation simulation, Traffic traffic) {
 
   /** Each pause ends long before the calls that were open at its start. */
   Runnable pauseBriefly() {
-    for (int second = 0; second < 16; second++) {
-      if (second % 2 == 0) {
-        simulation.setPaused(second % 4 == 0);
+    for (int second = 0; second < 24; second++) {
+      if (second % 12 == 0 || second % 12 == 2) {
+        simulation.setPaused(second % 12 == 0);
       }
       traffic.send(5);
       simulation.step();
@@ -59,9 +60,15 @@ record ScriptedFaults(Simulation simulation, Traffic traffic) {
     return () -> simulation.workers.forEach(worker -> worker.isServiceDown = false);
   }
 
+  /** The sick worker is alone at first, so that it defers many groups. */
   Runnable failServiceOf(SimulatedWorker sick) {
     sick.isServiceDown = true;
+    List<SimulatedWorker> others =
+        simulation.workers.stream().filter(worker -> !worker.equals(sick)).toList();
+    others.forEach(worker -> worker.setFrozen(true));
     sendToManyGroups();
+    traffic.pass(30);
+    others.forEach(worker -> worker.setFrozen(false));
     assertProgress();
     return () -> sick.isServiceDown = false;
   }

@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -183,6 +184,7 @@ final class Simulation implements AutoCloseable {
     List<MemoryClient.Poll> polls = new ArrayList<>();
     workers.forEach(worker -> polls.addAll(worker.step()));
     Collections.shuffle(polls, pollOrder);
+    polls.sort(Comparator.comparingLong(poll -> poll.endsAt)); // The oldest call comes first.
     polls.forEach(MemoryClient.Poll::answer);
     awaitIdleThreads();
 

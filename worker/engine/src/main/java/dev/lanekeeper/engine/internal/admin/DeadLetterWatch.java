@@ -5,9 +5,11 @@ import dev.lanekeeper.common.output.CountText;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -91,6 +93,40 @@ public final class DeadLetterWatch implements Runnable {
     return first < end
         ? List.of(new Letters(end - first, offsets.bornAt(connection, QUEUE, first)))
         : List.of();
+  }
+
+  /** Returns the offset after the last dead letter of each broker; none if they cannot be asked. */
+  public Map<String, Long> endOffsets() {
+    try {
+      return brokers
+          .request(
+              (broker, queues, connection) ->
+                  List.of(Map.entry(broker, Math.max(0, offsets.end(connection, QUEUE)))))
+          .stream()
+          .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    } catch (IOException | RuntimeException unavailable) {
+      log.debug("cannot read {}", offsets.topic(), unavailable);
+      return Map.of();
+    }
+  }
+
+  /** Returns when the earliest of the dead letters at these offsets was sent, if a broker tells. */
+  public Optional<Instant> sentAt(Map<String, Long> letters) {
+    try {
+      return brokers
+          .request(
+              (broker, queues, connection) -> {
+                Long offset = letters.get(broker);
+                return offset == null
+                    ? List.<Instant>of()
+                    : offsets.bornAt(connection, QUEUE, offset).stream().toList();
+              })
+          .stream()
+          .min(Instant::compareTo);
+    } catch (IOException | RuntimeException unavailable) {
+      log.debug("cannot read {}", offsets.topic(), unavailable);
+      return Optional.empty();
+    }
   }
 
   /** Returns the number of dead letters; empty before the first reading. */

@@ -9,7 +9,6 @@ import dev.lanekeeper.common.broker.TopicRoute;
 import dev.lanekeeper.engine.internal.admin.BacklogReader;
 import dev.lanekeeper.engine.internal.admin.BacklogWatch;
 import dev.lanekeeper.engine.internal.admin.BlockedQueues;
-import dev.lanekeeper.engine.internal.admin.DeadLetterWatch;
 import dev.lanekeeper.engine.internal.gate.Hindrance;
 import dev.lanekeeper.engine.internal.lane.LaneScheduler;
 import dev.lanekeeper.engine.internal.process.FailureRun;
@@ -26,7 +25,6 @@ import dev.lanekeeper.engine.internal.telemetry.Health;
 import dev.lanekeeper.engine.internal.telemetry.HealthReport;
 import dev.lanekeeper.engine.internal.telemetry.ProcessEvents;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
@@ -39,7 +37,6 @@ final class HealthChecks {
   private final ConsumerContext context;
   private final Processing processing;
   private final LaneScheduler lanes;
-  private final Optional<DeadLetterWatch> deadLetters;
 
   HealthChecks(
       ConsumerContext context, Pipeline pipeline, LaneScheduler lanes, LossDetection losses) {
@@ -66,16 +63,6 @@ final class HealthChecks {
             context.nameServers().map(servers -> backlog(servers, brokers, losses, isHalted)),
             processing.watchdog(),
             monitoring.advice);
-    String group = context.definition().consumerGroup();
-    this.deadLetters =
-        context
-            .nameServers()
-            .filter(servers -> context.settings().mode().countsDeliveries())
-            .map(
-                servers ->
-                    new DeadLetterWatch(
-                        servers, context.topic(), group, monitoring.brokerEvents::deadLetters));
-    deadLetters.ifPresent(watch -> monitoring.brokerEvents.registerDeadLetterGauge(watch, group));
     ProcessEvents.registerGauges(monitoring.registry, processing, lanes::lanes, lanes::busy);
   }
 
@@ -132,8 +119,7 @@ final class HealthChecks {
         background(
                 "the backlog",
                 BacklogWatch.POLL_INTERVAL,
-                () -> report.backlog().ifPresent(Runnable::run),
-                () -> deadLetters.ifPresent(Runnable::run))
+                () -> report.backlog().ifPresent(Runnable::run))
             .always()
             .interruptible());
   }

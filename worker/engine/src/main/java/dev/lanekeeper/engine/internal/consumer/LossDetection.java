@@ -4,6 +4,8 @@ import static dev.lanekeeper.engine.internal.consumer.Task.SECOND;
 import static dev.lanekeeper.engine.internal.consumer.Task.background;
 
 import dev.lanekeeper.common.broker.NameServers;
+import dev.lanekeeper.engine.internal.admin.BacklogWatch;
+import dev.lanekeeper.engine.internal.admin.DeadLetterWatch;
 import dev.lanekeeper.engine.internal.admin.OffsetReset;
 import dev.lanekeeper.engine.internal.admin.QueueState;
 import dev.lanekeeper.engine.internal.doctor.NewDatabaseWarning;
@@ -11,12 +13,14 @@ import dev.lanekeeper.engine.internal.gate.Gate;
 import dev.lanekeeper.engine.internal.gate.Hindrance;
 import dev.lanekeeper.engine.internal.message.QueueOffset;
 import dev.lanekeeper.engine.internal.operate.AutomaticRewind;
+import dev.lanekeeper.engine.internal.restore.DeadLetterGaps;
 import dev.lanekeeper.engine.internal.restore.LossGuard;
 import dev.lanekeeper.engine.internal.restore.LossSettings;
 import dev.lanekeeper.engine.internal.restore.LossWatch;
 import dev.lanekeeper.engine.internal.restore.OnLostCommits;
 import dev.lanekeeper.engine.internal.settings.ConsumerSettings;
 import dev.lanekeeper.engine.internal.store.retention.Retention;
+import dev.lanekeeper.engine.internal.telemetry.BrokerEvents;
 import dev.lanekeeper.engine.internal.telemetry.ConsumerEvents;
 import java.io.IOException;
 import java.time.Instant;
@@ -32,10 +36,17 @@ import org.slf4j.LoggerFactory;
 final class LossDetection {
   private static final Logger log = LoggerFactory.getLogger(LossDetection.class);
 
+  /** An idle consumer looks for new dead letters at most once in so many intervals. */
+  private static final int IDLE_ROUNDS = 5;
+
   final LossGuard guard;
   final LossWatch watch;
   private final Optional<AutomaticRewind> rewind;
   private final Gate gate;
+  private final Optional<DeadLetterWatch> deadLetters;
+  private final Optional<DeadLetterGaps> deadLetterGaps;
+  private final BooleanSupplier hasNews;
+  private final boolean isFiltered;
 
   /**
    * @param isDrained whether the worker is halted, and has no message that it could still commit
@@ -77,13 +88,39 @@ final class LossDetection {
             .nameServers()
             .filter(servers -> settings.onLostCommits() == OnLostCommits.REWIND)
             .map(servers -> new AutomaticRewind(jdbi, servers, rules, events));
+    String group = context.definition().consumerGroup();
+    BrokerEvents brokerEvents = context.monitoring().brokerEvents;
+    this.deadLetters =
+        context
+            .nameServers()
+            .filter(servers -> settings.mode().countsDeliveries())
+            .map(
+                servers ->
+                    new DeadLetterWatch(
+                        servers, context.topic(), group, brokerEvents::deadLetters));
+    deadLetters.ifPresent(letters -> brokerEvents.registerDeadLetterGauge(letters, group));
+    this.deadLetterGaps =
+        deadLetters.map(
+            letters -> new DeadLetterGaps(jdbi, guard, letters::endOffsets, letters::sentAt));
+    this.hasNews = context.hasNewsOrTurn(IDLE_ROUNDS);
+    this.isFiltered = rules.isFiltered();
     if (context.engine().transactions().isPresent()) {
       guard.installIn(pipeline.handlerJdbi());
     }
   }
 
+  /** Looks for losses before the worker receives their successors. */
+  void start() {
+    watch.start();
+    try {
+      deadLetterGaps.filter(gaps -> isFiltered).ifPresent(Runnable::run);
+    } catch (RuntimeException unavailable) {
+      log.debug("cannot look for dead letters yet", unavailable);
+    }
+  }
+
   /**
-   * A loss pauses the consumer group, so these always run. The next worker can write the last
+   * A loss pauses the consumer group, so its tasks always run. The next worker can write the last
    * checkpoints too.
    */
   List<Task> tasks() {
@@ -91,6 +128,18 @@ final class LossDetection {
         background("lost commits", LossWatch.POLL_INTERVAL, watch)
             .always()
             .atStop(watch::finish, SECOND),
+        background(
+                "the dead-letter topic",
+                BacklogWatch.POLL_INTERVAL,
+                () -> deadLetters.ifPresent(Runnable::run))
+            .always()
+            .interruptible(),
+        background(
+                "new dead letters",
+                DeadLetterGaps.POLL_INTERVAL,
+                () -> deadLetterGaps.ifPresent(Runnable::run))
+            .interruptible()
+            .onlyIf(hasNews),
         background("a rewind", SECOND, () -> rewind.ifPresent(Runnable::run))
             .always()
             .onlyIf(() -> gate.has(Hindrance.LOST_COMMITS)));

@@ -206,7 +206,7 @@ public final class WorkerRuntime {
       return;
     }
     started = true;
-    losses.watch.start();
+    losses.start();
     membership.join();
     processing.deferrals().refresh();
     receiving.start();
@@ -363,17 +363,13 @@ public final class WorkerRuntime {
     if (fatalError.isDone()) {
       return State.FAILED;
     }
-    if (isStopping()) {
-      return stopped ? State.STOPPED : State.STOPPING;
-    }
-    GateState state = gate.state();
-    if (state.has(Hindrance.STARTING)) {
-      return State.STARTING;
-    }
-    if (state.reportsOutage()) {
-      return State.OUTAGE;
-    }
-    return state.isPaused() ? State.PAUSED : State.RECEIVING;
+    return switch (gate.state().phase()) {
+      case STOPPING -> stopped ? State.STOPPED : State.STOPPING;
+      case STARTING -> State.STARTING;
+      case PAUSED -> State.PAUSED;
+      case OUTAGE -> State.OUTAGE;
+      case FAILING, RECEIVING -> State.RECEIVING;
+    };
   }
 
   /**

@@ -3,6 +3,7 @@ package dev.lanekeeper.engine.internal.gate;
 import static dev.lanekeeper.engine.internal.gate.Hindrance.AWAITING_TRIAL;
 import static dev.lanekeeper.engine.internal.gate.Hindrance.BROKER_OUTAGE;
 import static dev.lanekeeper.engine.internal.gate.Hindrance.EARLIER_RULES;
+import static dev.lanekeeper.engine.internal.gate.Hindrance.FAILING;
 import static dev.lanekeeper.engine.internal.gate.Hindrance.FAILING_SINCE_START;
 import static dev.lanekeeper.engine.internal.gate.Hindrance.KEEPING;
 import static dev.lanekeeper.engine.internal.gate.Hindrance.LOST_COMMITS;
@@ -26,6 +27,20 @@ public record GateState(Set<Hindrance> hindrances) {
 
   public boolean has(Hindrance hindrance) {
     return hindrances.contains(hindrance);
+  }
+
+  /** Returns the state that the most important hindrance gives. Nothing else ranks them. */
+  public Phase phase() {
+    if (!isRunning()) {
+      return has(STOPPING) ? Phase.STOPPING : Phase.STARTING;
+    }
+    if (isPaused()) {
+      return Phase.PAUSED;
+    }
+    if (reportsOutage()) {
+      return Phase.OUTAGE;
+    }
+    return has(FAILING) ? Phase.FAILING : Phase.RECEIVING;
   }
 
   /** Returns whether the consumer asks the broker for messages. */
@@ -63,7 +78,7 @@ public record GateState(Set<Hindrance> hindrances) {
 
   /** Returns whether an outage is reported. During a pause, a server may be down on purpose. */
   public boolean reports(Hindrance outage) {
-    return has(outage) && !has(PAUSED);
+    return has(outage) && !isPaused();
   }
 
   public boolean reportsOutage() {

@@ -65,7 +65,7 @@ final class Audit {
    * must be redelivered. That time comes from a producer's clock, which may be ahead of the
    * broker's.
    */
-  private static final Duration RESET_MARGIN = Duration.ofMinutes(1);
+  static final Duration RESET_MARGIN = Duration.ofMinutes(1);
 
   /**
    * The margin after a reset that has not gone back far enough, as with a clock in the wrong zone.

@@ -6,6 +6,7 @@ import dev.lanekeeper.engine.internal.store.consumer.CommitLosses;
 import dev.lanekeeper.engine.internal.store.consumer.ConsumerListener;
 import dev.lanekeeper.engine.internal.store.consumer.ConsumerPause;
 import dev.lanekeeper.engine.internal.store.consumer.ConsumerPauses;
+import dev.lanekeeper.engine.internal.store.consumer.LossCause;
 import dev.lanekeeper.engine.internal.store.queue.QueuePositions;
 import java.time.Duration;
 import java.util.Map;
@@ -30,6 +31,8 @@ public final class LossWatch implements Runnable {
   public static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
   private static final String RUNBOOK = "; see ops/README.md#the-database-was-restored";
+  private static final String DEAD_LETTER_RUNBOOK =
+      "; see ops/README.md#rocketmq-has-dead-lettered-messages";
 
   /** The name that is recorded as the author of the pause and of an automatic rewind. */
   public static final String AUTHOR = ConsumerPause.WORKERS;
@@ -212,7 +215,8 @@ public final class LossWatch implements Runnable {
           handle,
           settings.consumerGroup(),
           AUTHOR,
-          loss.cause().clause() + RUNBOOK,
+          loss.cause().clause()
+              + (loss.cause() == LossCause.DEAD_LETTERS ? DEAD_LETTER_RUNBOOK : RUNBOOK),
           Optional.empty());
     }
   }

@@ -13,9 +13,11 @@ public enum OnLostCommits {
   /**
    * Returns whether workers try a rewind by themselves. Pull mode shares its consumer group with
    * the listener that it has replaced, and a rewind would repeat what that listener has applied
-   * since.
+   * since. A rewind to the checkpoints may not reach a dead letter.
    */
   public boolean rewinds(LossCause cause, Mode mode) {
-    return this == REWIND && (cause.isCertain() || !mode.ownsQueues());
+    return this == REWIND
+        && cause != LossCause.DEAD_LETTERS
+        && (cause.isCertain() || !mode.ownsQueues());
   }
 }

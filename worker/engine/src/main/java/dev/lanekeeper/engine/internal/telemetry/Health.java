@@ -4,6 +4,7 @@ import dev.lanekeeper.api.internal.JsonTrees;
 import dev.lanekeeper.engine.internal.gate.Gate;
 import dev.lanekeeper.engine.internal.gate.GateState;
 import dev.lanekeeper.engine.internal.gate.Hindrance;
+import dev.lanekeeper.engine.internal.gate.Phase;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
@@ -61,8 +62,8 @@ public final class Health {
 
   /** Returns whether the worker accepts new messages. */
   public boolean isTakingMessages() {
-    GateState state = gate.state();
-    return state.isRunning() && !state.reportsOutage() && !state.isPaused();
+    Phase phase = gate.state().phase();
+    return phase == Phase.RECEIVING || phase == Phase.FAILING;
   }
 
   /** Records whether the number of stuck handler threads requires a restart of the worker. */
@@ -79,23 +80,11 @@ public final class Health {
         || (!needsRestart && nanoTime.getAsLong() - lastBeat.get() < LIVENESS_TIMEOUT.toNanos());
   }
 
-  private static String status(GateState state) {
-    if (!state.isRunning()) {
-      return state.has(Hindrance.STOPPING) ? "stopping" : "starting";
-    }
-    if (state.isPaused()) {
-      return "paused";
-    }
-    return state.reportsOutage()
-        ? "outage"
-        : state.has(Hindrance.FAILING) ? "failing" : "receiving";
-  }
-
   /** Returns the details of the state as JSON. */
   public String json() {
     GateState state = gate.state();
     ObjectNode detail = JsonNodeFactory.instance.objectNode();
-    detail.put("status", status(state));
+    detail.put("status", state.phase().label());
     detail.put("alive", isAlive());
     detail.put("started", isStarted());
     detail.put("ready", state.isReady());

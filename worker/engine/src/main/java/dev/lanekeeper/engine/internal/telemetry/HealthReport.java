@@ -3,6 +3,7 @@ package dev.lanekeeper.engine.internal.telemetry;
 import dev.lanekeeper.engine.internal.admin.BacklogWatch;
 import dev.lanekeeper.engine.internal.gate.Gate;
 import dev.lanekeeper.engine.internal.gate.Hindrance;
+import dev.lanekeeper.engine.internal.gate.Phase;
 import dev.lanekeeper.engine.internal.message.RawMessage;
 import dev.lanekeeper.engine.internal.process.HandlerWatchdog;
 import dev.lanekeeper.engine.internal.process.failure.CircuitBreaker;
@@ -40,7 +41,7 @@ public record HealthReport(
     List<String> missing = brokers.missing();
     // Report no outages while the consumer group is paused, because the broker or a service may be
     // down on purpose.
-    if (!gate.has(Hindrance.PAUSED)) {
+    if (gate.state().phase() != Phase.PAUSED) {
       for (CircuitBreaker.Side side : CircuitBreaker.Side.values()) {
         outages.cause(side).map(cause -> outage(side, cause)).ifPresent(conditions::add);
       }

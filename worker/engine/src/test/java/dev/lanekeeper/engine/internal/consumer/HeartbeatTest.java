@@ -9,6 +9,7 @@ import dev.lanekeeper.engine.internal.store.consumer.Condition;
 import dev.lanekeeper.engine.internal.store.consumer.ConsumerRules;
 import dev.lanekeeper.engine.internal.store.consumer.Rule;
 import dev.lanekeeper.engine.internal.store.consumer.WorkerHealth;
+import dev.lanekeeper.engine.internal.store.consumer.WorkerRow;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.testing.EachDatabase;
 import dev.lanekeeper.testing.TestDatabases;
@@ -48,6 +49,9 @@ class HeartbeatTest {
     heartbeat.run(worker.status());
     assertThat(consumers.status("shop").conditions()).containsExactly(outage);
     assertThat(consumers.status("shop").backlog()).hasValue(7);
+    assertThat(consumers.status("shop").workers())
+        .map(WorkerRow::stateLabel)
+        .containsExactly("outage");
 
     worker.health = WorkerHealth.GOOD;
     heartbeat.run(worker.status());

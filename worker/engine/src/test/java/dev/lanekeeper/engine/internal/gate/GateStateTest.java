@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class GateStateTest {
@@ -41,5 +42,18 @@ class GateStateTest {
     assertThat(gate.state().receives()).isFalse();
     gate.set(Hindrance.STANDBY, false);
     assertThat(gate.state().receives()).isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "STOPPING, STARTING, STOPPING",
+    "STARTING, PAUSED, STARTING",
+    "PAUSED, BROKER_OUTAGE, PAUSED",
+    "NOT_ADMITTED, PROCESSING_OUTAGE, PAUSED",
+    "PROCESSING_OUTAGE, FAILING, OUTAGE",
+    "FAILING, STANDBY, FAILING"
+  })
+  void moreImportantHindranceGivesThePhase(Hindrance first, Hindrance second, Phase phase) {
+    assertThat(new GateState(Set.of(first, second)).phase()).isEqualTo(phase);
   }
 }

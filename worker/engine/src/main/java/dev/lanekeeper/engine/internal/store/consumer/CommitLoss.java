@@ -35,6 +35,12 @@ public record CommitLoss(
 
   /** Returns one line that tells an operator how the loss can be resolved. */
   public String remedy() {
+    if (cause == LossCause.DEAD_LETTERS) {
+      return "run 'worker.jar rewind --to "
+          + resetTo
+          + "', or with an earlier time if the workers were behind, then 'resume --offsets-reset'."
+          + " 'resume --accept-loss' continues without the messages. See ops/README.md#rocketmq-has-dead-lettered-messages";
+    }
     if (cause == LossCause.EXPIRED) {
       return "run 'worker.jar rewind --to-restore' for the remaining messages, then 'resume --accept-loss'."
           + " Send the expired ones again from their source. See ops/README.md#the-database-was-restored";

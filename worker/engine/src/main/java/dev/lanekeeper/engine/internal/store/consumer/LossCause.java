@@ -16,6 +16,11 @@ public enum LossCause {
       "Messages have expired at the broker",
       "The broker has deleted them, so a rewind cannot repeat them"),
 
+  /** The proxy has dead-lettered messages, and the checkpoints may have passed their gap. */
+  DEAD_LETTERS(
+      "Messages have used up their deliveries",
+      "The proxy has moved them to the dead-letter topic, and delivers their successors"),
+
   /** The database knows no other worker that could have acknowledged the missing messages. */
   SKIPPED(
       "Messages were skipped at the broker",
@@ -54,7 +59,7 @@ public enum LossCause {
    * Returns whether the cause is proven. Otherwise another consumer may have applied the messages.
    */
   public boolean isCertain() {
-    return this == RESTORE || this == EXPIRED;
+    return this == RESTORE || this == EXPIRED || this == DEAD_LETTERS;
   }
 
   /** Returns a short sentence without a final period. */

@@ -1,8 +1,14 @@
 package dev.lanekeeper.engine.internal.store.consumer;
 
+import dev.lanekeeper.engine.internal.gate.GateState;
+import dev.lanekeeper.engine.internal.gate.Hindrance;
 import java.time.Instant;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The state of a worker at its last heartbeat. Immutable.
@@ -19,6 +25,14 @@ public record WorkerRow(
     Instant heartbeatAt,
     boolean isAlive,
     Optional<WorkerHealth> health) {
+  private static final Map<Condition.Kind, Hindrance> HINDRANCES =
+      Map.of(
+          Condition.Kind.BROKER_OUTAGE,
+          Hindrance.BROKER_OUTAGE,
+          Condition.Kind.PROCESSING_OUTAGE,
+          Hindrance.PROCESSING_OUTAGE,
+          Condition.Kind.FAILING,
+          Hindrance.FAILING);
 
   /** Returns the worker's handlers, as far as it reports them. */
   public HandlerBuild handler() {
@@ -51,5 +65,22 @@ public record WorkerRow(
     public boolean pulls() {
       return mode.equals(Mode.PULL.label());
     }
+  }
+
+  /** Returns what the worker's own health showed at its last heartbeat, or "lost". */
+  public String stateLabel() {
+    if (!isAlive) {
+      return WorkerState.LOST.label();
+    }
+    Set<Hindrance> reported = EnumSet.noneOf(Hindrance.class);
+    if (state == WorkerState.PAUSED) {
+      reported.add(Hindrance.PAUSED);
+    }
+    health.stream()
+        .flatMap(known -> known.conditions().stream())
+        .map(condition -> HINDRANCES.get(condition.kind()))
+        .filter(Objects::nonNull)
+        .forEach(reported::add);
+    return new GateState(reported).phase().label();
   }
 }
