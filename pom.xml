@@ -1065,6 +1065,20 @@
                 </oldVersion>
               </configuration>
             </execution>
+            <execution>
+              <id>compatible-with-0.7.0</id>
+              <phase>verify</phase>
+              <goals>
+                <goal>cmp</goal>
+              </goals>
+              <configuration>
+                <oldVersion>
+                  <file>
+                    <path>${project.basedir}/released/${project.artifactId}-51fe8120.jar</path>
+                  </file>
+                </oldVersion>
+              </configuration>
+            </execution>
           </executions>
           <configuration>
             <oldVersion>

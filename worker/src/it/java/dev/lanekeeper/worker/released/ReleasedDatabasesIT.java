@@ -136,7 +136,8 @@ class ReleasedDatabasesIT {
             ReleasedDatabase.SCHEMA_23,
             ReleasedDatabase.SCHEMA_25,
             ReleasedDatabase.SCHEMA_28,
-            ReleasedDatabase.SCHEMA_30)
+            ReleasedDatabase.SCHEMA_30,
+            ReleasedDatabase.VERSION_0_7)
         .flatMap(
             version ->
                 Stream.of(DatabaseProduct.values()).map(product -> Arguments.of(version, product)));

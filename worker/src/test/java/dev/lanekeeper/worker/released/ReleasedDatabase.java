@@ -32,6 +32,7 @@ record ReleasedDatabase(String commit) {
   static final ReleasedDatabase SCHEMA_25 = new ReleasedDatabase("b59f7783");
   static final ReleasedDatabase SCHEMA_28 = new ReleasedDatabase("05ed42e0");
   static final ReleasedDatabase SCHEMA_30 = new ReleasedDatabase("a6df6088");
+  static final ReleasedDatabase VERSION_0_7 = new ReleasedDatabase("51fe8120");
 
   /** Returns the URL of a new copy, which no later version has opened yet. */
   String copy(DatabaseProduct product, Path folder) throws IOException, SQLException {

@@ -65,7 +65,7 @@ public abstract class ReleasedCommandsContract {
 
   /** The build checks that today's page is current, so it stands for the program. */
   @ParameterizedTest
-  @ValueSource(strings = {"6cab21a5", "b59f7783", "05ed42e0", "a6df6088"})
+  @ValueSource(strings = {"6cab21a5", "b59f7783", "05ed42e0", "a6df6088", "51fe8120"})
   protected void everyNameInTheReleasedReferenceIsStillThere(String commit) throws IOException {
     try (InputStream page =
         requireNonNull(getClass().getResourceAsStream("/released/" + commit + "/reference.txt"))) {

@@ -39,7 +39,9 @@ class ReleasedDeferredMessagesIT {
     "05ed42e0, POSTGRESQL",
     "05ed42e0, MARIADB",
     "a6df6088, POSTGRESQL",
-    "a6df6088, MARIADB"
+    "a6df6088, MARIADB",
+    "51fe8120, POSTGRESQL",
+    "51fe8120, MARIADB"
   })
   void newWorkerAppliesThemOnceAndInOrder(
       String commit, DatabaseProduct product, TestBroker broker, @TempDir Path folder)
