@@ -15,6 +15,7 @@ import java.util.stream.StreamSupport;
 import org.apache.rocketmq.client.apis.ClientConfiguration;
 import org.apache.rocketmq.client.apis.ClientConfigurationBuilder;
 import org.apache.rocketmq.client.apis.StaticSessionCredentialsProvider;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.bind.BindResult;
@@ -101,9 +102,8 @@ final class LanekeeperProperties {
   }
 
   /**
-   * Returns whether a value is empty, and must not hide that of another source. Compose passes
-   * unset variables that way. A file can still clear an inherited value, for which there is no
-   * other notation.
+   * Returns whether a variable is empty, or a placeholder resolves to nothing. Compose passes unset
+   * variables that way, so they must not hide the value of another source.
    */
   private static boolean isUnset(
       ConfigurationPropertySource source,
@@ -114,16 +114,42 @@ final class LanekeeperProperties {
     if (property == null) {
       return false;
     }
-    boolean clears =
-        property.getValue().toString().isEmpty()
-            && !(source.getUnderlyingSource() instanceof SystemEnvironmentPropertySource)
-            && (CONSUMERS.isAncestorOf(name) || INHERITING_NAMES.contains(name));
-    return !clears
-        && String.valueOf(placeholders.resolvePlaceholders(property.getValue())).isBlank();
+    boolean isMissing =
+        isBlank(property)
+            ? source.getUnderlyingSource() instanceof SystemEnvironmentPropertySource
+            : String.valueOf(placeholders.resolvePlaceholders(property.getValue())).isBlank();
+    // Spring refuses a list with a gap.
+    return isMissing
+        && nextElement(source, name).map(next -> isUnset(source, next, placeholders)).orElse(true);
+  }
+
+  private static boolean isBlank(@Nullable ConfigurationProperty property) {
+    return property != null && property.getValue().toString().isBlank();
+  }
+
+  private static Optional<ConfigurationPropertyName> nextElement(
+      ConfigurationPropertySource source, ConfigurationPropertyName name) {
+    if (!name.isNumericIndex(name.getNumberOfElements() - 1)) {
+      return Optional.empty();
+    }
+    long index = Long.parseLong(name.getLastElement(ConfigurationPropertyName.Form.ORIGINAL));
+    return Optional.of(name.getParent().append("[" + (index + 1) + "]"))
+        .filter(next -> source.getConfigurationProperty(next) != null);
+  }
+
+  /**
+   * Returns whether a file has reset a setting to its default. Where the setting would otherwise be
+   * inherited, the empty text is its value.
+   */
+  private static boolean isReset(ConfigurationPropertyName name, Object value) {
+    return value.toString().isBlank()
+        && !CONSUMERS.isAncestorOf(name)
+        && !INHERITING_NAMES.contains(name);
   }
 
   <T> Optional<T> find(String name, Class<T> type) {
-    return Optional.ofNullable(binder.bind(PREFIX + name, type).orElse(null));
+    return Optional.ofNullable(binder.bind(PREFIX + name, type).orElse(null))
+        .filter(value -> !isReset(ROOT.append(name), value));
   }
 
   List<String> list(String name) {
@@ -197,7 +223,7 @@ final class LanekeeperProperties {
   ClientConfiguration broker(List<String> roles) {
     String endpoints = find("endpoints", String.class).orElse("127.0.0.1:8081");
     Optional<String> role = roles.stream().findFirst();
-    Optional<String> caFile = find("tls-ca", String.class).filter(file -> !file.isBlank());
+    Optional<String> caFile = find("tls-ca", String.class);
     boolean tls =
         find("tls", Boolean.class)
             .or(() -> caFile.map(file -> true))
@@ -301,8 +327,10 @@ final class LanekeeperProperties {
               : binder
                   .bind(name, Bindable.listOf(String.class))
                   .map(values -> String.join(",", values));
-      text.map(value -> NAMES_WITH_OFF.contains(setting) && value.equals("false") ? "off" : value)
-          .ifBound(value -> target.set(setting, value, spelling(name)));
+      if (text.isBound() && !isReset(name, text.get())) {
+        boolean isOff = NAMES_WITH_OFF.contains(setting) && text.get().equals("false");
+        target.set(setting, isOff ? "off" : text.get(), spelling(name));
+      }
     }
     // Pass unknown property names to the engine too. It reports them, and suggests the most
     // similar valid names.
@@ -323,6 +351,7 @@ final class LanekeeperProperties {
           && isApplicationSource.apply(source)) {
         names.stream()
             .filter(scope::isAncestorOf)
+            .filter(name -> !isBlank(source.getConfigurationProperty(name))) // An empty section.
             .filter(
                 name ->
                     known.stream().noneMatch(each -> each.equals(name) || each.isAncestorOf(name)))
