@@ -151,6 +151,47 @@
         </plugins>
       </build>
     </profile>
+    <profile>
+      <id>ci</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <!-- Versions that applications bring; see MariaDbDriver. -->
+              <execution>
+                <id>drivers</id>
+                <phase>process-test-resources</phase>
+                <goals>
+                  <goal>copy</goal>
+                </goals>
+                <configuration>
+                  <outputDirectory>${project.build.directory}/drivers</outputDirectory>
+                  <artifactItems>
+                    <artifactItem>
+                      <groupId>org.mariadb.jdbc</groupId>
+                      <artifactId>mariadb-java-client</artifactId>
+                      <version>2.5.4</version>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>org.mariadb.jdbc</groupId>
+                      <artifactId>mariadb-java-client</artifactId>
+                      <version>3.5.4</version>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>org.mariadb.jdbc</groupId>
+                      <artifactId>mariadb-java-client</artifactId>
+                      <version>4.0.0</version>
+                    </artifactItem>
+                  </artifactItems>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- Repeats the tests of processing on the connections that users' set-ups provide. -->
     <profile>
       <id>long</id>

@@ -90,7 +90,7 @@ public final class MySqlServer implements AutoCloseable {
    * @param driver {@code mysql} or {@code mariadb}
    */
   public String url(String driver, String database) {
-    return "jdbc:" + driver + "://127.0.0.1:" + port + "/" + database + "?user=root";
+    return "jdbc:" + driver + "://127.0.0.1:" + port + "/" + database + MariaDbProcess.LOGIN;
   }
 
   @Override

@@ -7,18 +7,17 @@ import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.common.jdbc.PlainStatements;
 import dev.lanekeeper.engine.internal.message.Decoder;
 import dev.lanekeeper.engine.internal.message.KeyRules;
+import dev.lanekeeper.testing.MariaDbDriver;
 import dev.lanekeeper.testing.Messages;
-import dev.lanekeeper.testing.OldMariaDbDriver;
 import dev.lanekeeper.testing.TestDatabases;
 import dev.lanekeeper.testing.TestDelivery;
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The search ends when a handler has committed, because further calls would repeat its changes. */
 class CulpritSearchIT {
@@ -33,11 +32,11 @@ class CulpritSearchIT {
    * The calls get the whole batch, its first half, and its third quarter. Only the second succeeds.
    */
   @ParameterizedTest
-  @ValueSource(ints = {1, 2, 3})
-  void noCallFollowsACommit(int committingCall) throws SQLException {
+  @CsvSource({"3.5.4, 1", "3.5.4, 2", "3.5.4, 3", "2.5.4, 3", "4.0.0, 3"})
+  void noCallFollowsACommit(String version, int committingCall) throws Exception {
     AtomicInteger calls = new AtomicInteger();
-    try (Connection connection =
-        DriverManager.getConnection(TestDatabases.newUrl(DatabaseProduct.MARIADB))) {
+    try (MariaDbDriver driver = new MariaDbDriver(version);
+        Connection connection = driver.connect(TestDatabases.newUrl(DatabaseProduct.MARIADB))) {
       PlainStatements.execute(connection, "create table done (number int)");
       connection.setAutoCommit(false);
       run(connection, () -> {}); // The first failure turns the search on.
@@ -66,7 +65,6 @@ class CulpritSearchIT {
             throw new IllegalStateException("poison");
           }
         };
-    assertThatThrownBy(() -> search.call(OldMariaDbDriver.imitate(connection), batch, handler))
-        .hasMessage("poison");
+    assertThatThrownBy(() -> search.call(connection, batch, handler)).hasMessage("poison");
   }
 }

@@ -90,7 +90,7 @@ final class CulpritSearch {
 
   /**
    * Undoes a call, and throws if the handler has ended the transaction. Outside a transaction,
-   * MariaDB's driver before 3.5.5 ignores the rollback, so only the release shows that.
+   * MariaDB's driver from 3.0 to 3.5.4 ignores the rollback, so only the release shows that.
    */
   private static void rollBack(Connection connection, Savepoint savepoint) throws SQLException {
     connection.rollback(savepoint);

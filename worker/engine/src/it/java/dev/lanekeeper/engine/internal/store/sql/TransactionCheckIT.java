@@ -4,21 +4,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.common.jdbc.Proxies;
+import dev.lanekeeper.common.jdbc.SqlDatabase;
 import dev.lanekeeper.engine.internal.message.Decoder;
 import dev.lanekeeper.engine.internal.message.KeyRules;
+import dev.lanekeeper.engine.internal.process.transaction.TrialTransaction;
+import dev.lanekeeper.engine.internal.settings.ConsumerSettings;
 import dev.lanekeeper.engine.internal.store.IncomingMessage;
 import dev.lanekeeper.testing.ApplicationPool;
+import dev.lanekeeper.testing.MariaDbDriver;
 import dev.lanekeeper.testing.Messages;
-import dev.lanekeeper.testing.OldMariaDbDriver;
 import dev.lanekeeper.testing.TestDatabases;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
-import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -46,11 +51,17 @@ class TransactionCheckIT {
     }
   }
 
-  @Test
-  void savepointRevealsARollbackWithAnOldMariaDbDriver() throws SQLException {
-    try (Connection connection =
-            DriverManager.getConnection(TestDatabases.newUrl(DatabaseProduct.MARIADB));
-        Handle handle = Jdbi.open(OldMariaDbDriver.imitate(connection))) {
+  @ParameterizedTest
+  @ValueSource(strings = {"2.5.4", "3.5.4", "4.0.0"})
+  void trialAtTheStartPassesAndARollbackIsRevealedWithMariaDbsDriver(
+      String version, @TempDir Path folder) throws Exception {
+    String url = TestDatabases.newMigratedUrl(DatabaseProduct.MARIADB, folder);
+    try (MariaDbDriver driver = new MariaDbDriver(version);
+        Handle handle = Jdbi.open(driver.dataSource(url))) {
+      SqlDatabase database =
+          SqlDatabase.borrowing(driver.dataSource(url), new ConsumerSettings(Map.of()).session());
+      TrialTransaction.run(database, Optional.empty(), "points", "shop");
+
       TransactionCheck.Mark mark = TransactionCheck.SAVEPOINT.mark(handle.begin(), MESSAGE);
       handle.execute("rollback");
 

@@ -13,8 +13,8 @@ import java.util.regex.Pattern;
  * its transaction, so a failed release reveals a handler's commit or rollback. Stateless.
  */
 public final class Savepoints {
-  private static final Pattern BEFORE_3_5_5 =
-      Pattern.compile("([12]|3\\.[0-4]|3\\.5\\.[0-4])\\b.*");
+  private static final Pattern FROM_3_0_TO_3_5_4 =
+      Pattern.compile("(3\\.[0-4]|3\\.5\\.[0-4])\\b.*");
 
   private Savepoints() {}
 
@@ -34,12 +34,13 @@ public final class Savepoints {
   }
 
   /**
-   * MySQL's driver before 8.2 ignores every release, and MariaDB's before 3.5.5 those outside a
-   * transaction.
+   * MySQL's driver before 8.2 ignores every release, and MariaDB's from 3.0 to 3.5.4 those outside
+   * a transaction. Its version 2 must release a savepoint itself, because it may add a number to
+   * the name.
    */
   private static boolean mayIgnoreRelease(DatabaseMetaData driver) throws SQLException {
     if (driver.getDriverName().startsWith("MariaDB")) {
-      return BEFORE_3_5_5.matcher(driver.getDriverVersion()).matches();
+      return FROM_3_0_TO_3_5_4.matcher(driver.getDriverVersion()).matches();
     }
     int major = driver.getDriverMajorVersion();
     return driver.getDriverName().startsWith("MySQL")
