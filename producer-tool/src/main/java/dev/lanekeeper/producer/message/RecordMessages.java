@@ -3,13 +3,12 @@ package dev.lanekeeper.producer.message;
 import dev.lanekeeper.api.MessageAttributes;
 import dev.lanekeeper.api.ledger.OrderSource;
 import dev.lanekeeper.common.send.EventMessage;
+import dev.lanekeeper.common.send.ExportKey;
 import dev.lanekeeper.ledger.FileRecord;
 import dev.lanekeeper.ledger.GenericRecord;
 import dev.lanekeeper.ledger.LedgerRecord;
 import io.cloudevents.core.builder.CloudEventBuilder;
 import java.net.URI;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 
 /**
  * Converts records to messages, as CloudEvents 1.0 in binary mode. Stateless.
@@ -80,7 +79,7 @@ public final class RecordMessages {
         record.messageGroup(),
         sequence,
         record.type(),
-        URLEncoder.encode(record.id(), StandardCharsets.UTF_8),
+        ExportKey.of(record.id()),
         record.body());
   }
 }

@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param hasUnsortedKeys whether the dedup key's id consists of several RocketMQ keys in the
  *     producer's order. The inbox may then contain the same event under an id that lists these keys
  *     in a different order
+ * @param alias the dedup key that the same event has if it comes from another producer
  * @param comparesContent whether a known dedup key with other content is a conflict, and not a
  *     duplicate
  * @param problem why the message cannot be decoded
@@ -26,6 +27,7 @@ public record DecodedMessage(
     SequenceRule sequenceRule,
     boolean isIgnored,
     boolean hasUnsortedKeys,
+    Optional<KeyAlias> alias,
     boolean comparesContent,
     Optional<UndecodableMessageException> problem) {
 

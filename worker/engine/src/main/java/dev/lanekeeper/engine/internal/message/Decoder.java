@@ -201,6 +201,9 @@ public final class Decoder {
         rules.sequenceRule(),
         rules.ignoredTypes().contains(type),
         hasUnsortedKeys,
+        rules
+            .dedupKey()
+            .flatMap(rule -> readOr(() -> KeyAlias.of(raw, rule, dedupKey), Optional.empty())),
         rules.comparesContent(),
         Optional.empty());
   }
@@ -231,6 +234,7 @@ public final class Decoder {
         rules.sequenceRule(),
         false,
         false,
+        Optional.empty(),
         rules.comparesContent(),
         Optional.of(problem));
   }

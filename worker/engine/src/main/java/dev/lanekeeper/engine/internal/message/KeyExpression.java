@@ -68,6 +68,18 @@ public final class KeyExpression {
         : this;
   }
 
+  /** Returns a copy that reads the given RocketMQ keys instead of a message's own. */
+  KeyExpression assumingKeys(String keys) {
+    String value = readsKeysAsSent() ? keys : MessageKeys.sorted(keys);
+    MessageField assumed = new MessageField(MessageField.KEYS.name(), raw -> value);
+    return new KeyExpression(
+        option, fields.stream().map(field -> field.isKeys() ? assumed : field).toList());
+  }
+
+  boolean readsKeys() {
+    return fields.stream().anyMatch(MessageField::isKeys);
+  }
+
   boolean readsKeysAsSent() {
     return fields.contains(MessageField.KEYS_AS_SENT);
   }

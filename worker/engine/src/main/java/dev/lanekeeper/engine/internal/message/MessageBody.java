@@ -70,7 +70,12 @@ public final class MessageBody {
   String fingerprint(@Nullable String contentType) {
     Optional<String> json =
         CanonicalJson.isJsonType(contentType) ? jsonFingerprint() : Optional.empty();
-    return json.orElseGet(() -> Fingerprint.of(null, bytes).hex());
+    return json.orElseGet(this::bytesFingerprint);
+  }
+
+  /** Returns the fingerprint that the body has without a JSON content type. */
+  public String bytesFingerprint() {
+    return Fingerprint.of(null, bytes).hex();
   }
 
   /** Returns the fingerprint of the canonical JSON form, or empty if the body has no such form. */

@@ -48,6 +48,10 @@ record MessageField(String name, Function<RawMessage, @Nullable String> reader) 
     return Optional.ofNullable(reader.apply(raw)).filter(text -> !text.isBlank());
   }
 
+  boolean isKeys() {
+    return name.equals(KEYS.name);
+  }
+
   boolean isInBody() {
     return name.startsWith(JSON);
   }

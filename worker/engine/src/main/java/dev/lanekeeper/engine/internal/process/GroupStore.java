@@ -202,7 +202,7 @@ public final class GroupStore {
     }
     IncomingMessage message = inboxBody.of(batch.get(0).message());
     return fastPath.tryRecord(handle, message, batch.get(0).number())
-        && !INBOX.hasOtherKeyOrder(handle, message);
+        && INBOX.findUnderOtherKeys(handle, List.of(message)).isEmpty();
   }
 
   /**
@@ -240,7 +240,7 @@ public final class GroupStore {
             .filter(it -> !it.isAtFault() && !known.containsKey(it.message().message().dedupKey()))
             .filter(
                 it -> rules.advanceIfNext(locked.get(it.key().name()), it.message()).isPresent())
-            .filter(it -> !INBOX.hasOtherKeyOrder(handle, it.message()))
+            .filter(isKnownUnderOtherKey(handle, upcoming).negate())
             .toList());
   }
 
@@ -254,13 +254,19 @@ public final class GroupStore {
     Optional<Map<DedupKey, KnownMessage>> known = batchInbox.addMissing(handle, messages);
     if (known.isEmpty()
         || !advanceGroups(handle, batch, locked, known.get())
-        || markAtFault(
-            batch,
-            it -> it.duplicate().isEmpty() && INBOX.hasOtherKeyOrder(handle, it.message()))) {
+        || markAtFault(batch, isKnownUnderOtherKey(handle, batch))) {
       return false;
     }
     settleDuplicates(handle, batch.stream().filter(it -> it.duplicate().isPresent()).toList());
     return true;
+  }
+
+  /** Looks up the messages that are not marked as duplicates, and returns a test for them. */
+  private static Predicate<Attempt> isKnownUnderOtherKey(Handle handle, List<Attempt> batch) {
+    List<IncomingMessage> messages =
+        batch.stream().filter(it -> it.duplicate().isEmpty()).map(Attempt::message).toList();
+    Map<DedupKey, KnownMessage> known = INBOX.findUnderOtherKeys(handle, messages);
+    return it -> known.containsKey(it.message().message().dedupKey());
   }
 
   private static boolean isBlocked(MessageGroup group) {

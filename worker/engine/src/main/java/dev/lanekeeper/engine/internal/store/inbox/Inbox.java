@@ -2,6 +2,7 @@ package dev.lanekeeper.engine.internal.store.inbox;
 
 import dev.lanekeeper.api.DedupKey;
 import dev.lanekeeper.api.Message;
+import dev.lanekeeper.engine.internal.message.KeyAlias;
 import dev.lanekeeper.engine.internal.store.Columns;
 import dev.lanekeeper.engine.internal.store.GroupKey;
 import dev.lanekeeper.engine.internal.store.IncomingMessage;
@@ -14,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jdbi.v3.core.Handle;
 
@@ -136,17 +138,11 @@ public final class Inbox {
         .findOne();
   }
 
-  /**
-   * Finds the row of a message. If the event id consists of several RocketMQ keys, a row whose id
-   * has the same keys in a different order matches too.
-   */
+  /** Finds the row of a message, also {@linkplain #findUnderOtherKeys under another key}. */
   public Optional<KnownMessage> find(Handle handle, IncomingMessage incoming) {
     Message message = incoming.message();
     return find(handle, message.consumerGroup(), message.dedupKey())
-        .or(
-            () ->
-                KeyOrderSearch.find(handle, incoming)
-                    .flatMap(other -> find(handle, message.consumerGroup(), other)));
+        .or(() -> findUnderOtherKeys(handle, List.of(incoming)).values().stream().findAny());
   }
 
   public Optional<KnownMessage> findBySequence(Handle handle, GroupKey key, long sequence) {
@@ -177,8 +173,15 @@ public final class Inbox {
    * written.
    */
   public Map<DedupKey, KnownMessage> findAll(Handle handle, List<IncomingMessage> messages) {
+    return findAll(handle, messages, it -> Optional.of(it.message().dedupKey()));
+  }
+
+  private Map<DedupKey, KnownMessage> findAll(
+      Handle handle,
+      List<IncomingMessage> messages,
+      Function<IncomingMessage, Optional<DedupKey>> keyOf) {
     Map<DedupKey, Long> attemptIds = new HashMap<>();
-    messages.forEach(it -> attemptIds.put(it.message().dedupKey(), it.attemptId()));
+    messages.forEach(it -> keyOf.apply(it).ifPresent(key -> attemptIds.put(key, it.attemptId())));
     Map<DedupKey, KnownMessage> known = new HashMap<>();
     attemptIds.keySet().stream()
         .collect(Collectors.groupingBy(DedupKey::source))
@@ -202,11 +205,28 @@ public final class Inbox {
   }
 
   /**
-   * Returns whether the inbox has the message under an id with the same RocketMQ keys in another
-   * order. The caller holds the lock on the group's row.
+   * Finds the rows that have the events of messages under their {@link KeyAlias}, or under the same
+   * RocketMQ keys in another order. Runs no query for messages that can have neither. The caller
+   * holds the locks on the groups' rows.
+   *
+   * @return the rows by the messages' own dedup keys
    */
-  public boolean hasOtherKeyOrder(Handle handle, IncomingMessage incoming) {
-    return KeyOrderSearch.find(handle, incoming).isPresent();
+  public Map<DedupKey, KnownMessage> findUnderOtherKeys(
+      Handle handle, List<IncomingMessage> messages) {
+    Map<DedupKey, KnownMessage> byAlias = findAll(handle, messages, Inbox::aliasOf);
+    Map<DedupKey, KnownMessage> found = new HashMap<>();
+    for (IncomingMessage incoming : messages) {
+      Message message = incoming.message();
+      KeyOrderSearch.find(handle, incoming)
+          .flatMap(other -> find(handle, message.consumerGroup(), other))
+          .or(() -> aliasOf(incoming).map(byAlias::get).filter(row -> row.hasAliasOf(incoming)))
+          .ifPresent(row -> found.put(message.dedupKey(), row));
+    }
+    return found;
+  }
+
+  private static Optional<DedupKey> aliasOf(IncomingMessage message) {
+    return message.decoded().alias().map(KeyAlias::dedupKey);
   }
 
   /**

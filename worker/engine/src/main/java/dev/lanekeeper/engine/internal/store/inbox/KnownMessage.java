@@ -1,6 +1,7 @@
 package dev.lanekeeper.engine.internal.store.inbox;
 
 import dev.lanekeeper.api.DedupKey;
+import dev.lanekeeper.engine.internal.message.KeyAlias;
 import dev.lanekeeper.engine.internal.message.MessageBody;
 import dev.lanekeeper.engine.internal.message.MessageKeys;
 import dev.lanekeeper.engine.internal.message.RawMessage;
@@ -107,9 +108,34 @@ public record KnownMessage(
   private boolean hasKeyOf(IncomingMessage incoming) {
     DedupKey other = incoming.message().dedupKey();
     return dedupKey.equals(other)
+        || hasAliasOf(incoming)
         || (incoming.decoded().hasUnsortedKeys()
             && dedupKey.source().equals(other.source())
             && MessageKeys.sorted(dedupKey.id()).equals(MessageKeys.sorted(other.id())));
+  }
+
+  /**
+   * Returns whether this message has the alias of the incoming one, and can come from the producer
+   * that would send it. Two ids of one producer are two events, however they are spelled.
+   */
+  boolean hasAliasOf(IncomingMessage incoming) {
+    Optional<KeyAlias> alias = incoming.decoded().alias();
+    if (alias.isEmpty() || !alias.get().dedupKey().equals(dedupKey)) {
+      return false;
+    }
+    return switch (alias.get().kind()) {
+      case PLAIN -> true;
+      case ENCODED -> !wasHashedAsBytes();
+      case AMBIGUOUS -> wasHashedAsBytes() || hasContentOf(incoming);
+    };
+  }
+
+  /** Returns true only if the message had no JSON content type, which the producer tool sets. */
+  private boolean wasHashedAsBytes() {
+    Optional<String> json = jsonFingerprint.get();
+    return !json.equals(Optional.of(fingerprint))
+        && body.map(stored -> stored.bytesFingerprint().equals(fingerprint))
+            .orElse(json.isPresent());
   }
 
   private boolean hasContentOf(IncomingMessage incoming) {
@@ -117,9 +143,10 @@ public record KnownMessage(
         && (fingerprint.equals(incoming.fingerprint()) || hasJsonOf(incoming));
   }
 
+  /** Compares canonical forms. With a JSON content type, the fingerprint itself is canonical. */
   private boolean hasJsonOf(IncomingMessage incoming) {
-    Optional<String> other = incoming.decoded().jsonFingerprint();
-    return other.isPresent() && other.equals(jsonFingerprint.get());
+    String other = incoming.decoded().jsonFingerprint().orElseGet(incoming::fingerprint);
+    return fingerprint.equals(other) || jsonFingerprint.get().equals(Optional.of(other));
   }
 
   private boolean hasTypeOf(IncomingMessage incoming) {
