@@ -2,7 +2,10 @@ package dev.lanekeeper.producer.journal;
 
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Where a run sends its messages. An unknown part is empty, and matches every value: receipts up to
@@ -14,6 +17,8 @@ import java.util.Optional;
 public record Destination(String endpoints, String topic, boolean isDryRun) {
   /** The destination of a command that only reads files. */
   public static final Destination NONE = new Destination("", "", true);
+
+  private static final Pattern LOOPBACK = Pattern.compile("^(localhost|\\[::1]):");
 
   /** Returns why the receipt of an earlier run proves nothing about this destination. */
   Optional<String> conflictWith(Destination earlier) {
@@ -40,7 +45,9 @@ public record Destination(String endpoints, String topic, boolean isDryRun) {
   }
 
   private List<String> addresses() {
-    return List.of(endpoints.split("/", 2)[0].split(";", -1));
+    return Stream.of(endpoints.split("/", 2)[0].toLowerCase(Locale.ROOT).split(";", -1))
+        .map(address -> LOOPBACK.matcher(address).replaceFirst("127.0.0.1:"))
+        .toList();
   }
 
   private String namespace() {

@@ -98,6 +98,18 @@ class ForeignReceiptsTest {
         .contains("line 2: skipped");
   }
 
+  @ParameterizedTest
+  @CsvSource({"127.0.0.1:8081, localhost:8081", "Proxy:8081, proxy:8081"})
+  void otherSpellingOfAnAddressSkipsRecords(String earlier, String now) throws IOException {
+    Path receipts = ledgers.send(ledger);
+    Files.writeString(receipts, Files.readString(receipts).replace("e:1", earlier));
+
+    ToolRun run =
+        ToolRun.run("replay", "--dry-run", "--endpoints", now, "--continue-from", receipts, ledger);
+
+    assertThat(run.out()).contains("line 2: skipped");
+  }
+
   @Test
   void oldReceiptsFitEveryDestination() throws IOException {
     Path receipts = ledgers.send(ledger);
