@@ -65,7 +65,7 @@ final class CrossRecordCheck implements AutoCloseable {
     OrderCheck order(SortedRecords.Row row) {
       // Build the array of orders on first use, because most checks never need it.
       if (byNumber.length == 0) {
-        byNumber = new OrderCheck[orders.size()];
+        byNumber = new OrderCheck[orders.stream().mapToInt(OrderCheck::number).max().orElse(0) + 1];
         orders.forEach(order -> byNumber[order.number()] = order);
       }
       return byNumber[row.order()];

@@ -19,6 +19,9 @@ import tools.jackson.databind.JsonNode;
 record FieldTime(String field, String text, TimeGuess guess) {
   private static final Pattern TIME_OF_DAY = Pattern.compile("\\d\\d?:\\d\\d.{0,16}");
 
+  /** An earlier year, as in 0001-01-01, stands for an unknown time. */
+  private static final int MIN_YEAR = 1900;
+
   /** Returns a ledger record's {@code occurred_at}, or all times in a record of other data. */
   static List<FieldTime> allOf(FileRecord record, TimeRules rules) {
     if (record instanceof GenericRecord generic) {
@@ -26,6 +29,7 @@ record FieldTime(String field, String text, TimeGuess guess) {
     }
     return LedgerRecord.of(record)
         .occurredAt()
+        .filter(time -> time.getYear() >= MIN_YEAR)
         .map(time -> List.of(ofLedger(time.toInstant())))
         .orElse(List.of());
   }

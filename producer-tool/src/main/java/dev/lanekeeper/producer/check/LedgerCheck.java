@@ -1,6 +1,7 @@
 package dev.lanekeeper.producer.check;
 
 import dev.lanekeeper.api.ledger.LedgerOperation;
+import dev.lanekeeper.common.send.ExportKey;
 import dev.lanekeeper.common.send.MessageLimits;
 import dev.lanekeeper.ledger.FileRecord;
 import dev.lanekeeper.ledger.GenericRecord;
@@ -29,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LedgerCheck {
   private static final int MAX_REPORTED_PROBLEMS = 20;
+  private static final String AMBIGUOUS_IDS = "ambiguous ids";
 
   private final ReadingRules rules;
   private final Sequencer sequencer;
@@ -36,6 +38,10 @@ public final class LedgerCheck {
   private final Notes notes = new Notes();
   private final List<UnreadFile> unreadFiles = new ArrayList<>();
   private final Map<String, OrderCheck> orders = new HashMap<>();
+
+  /** The numbers of the groups whose first record was skipped as a repeat. */
+  private final Map<String, Integer> repeatedGroups = new HashMap<>();
+
   private final List<String> problems = new ArrayList<>();
   private final Map<String, InvalidOrders.FirstError> firstErrors = new HashMap<>();
   private final Consumer<String> listener;
@@ -95,7 +101,7 @@ public final class LedgerCheck {
       // Skip them if a general problem, such as a reversed file, already prevents sending: they
       // would only add follow-up errors. Always run them with --whole-orders.
       boolean lifecycles = wholeOrders || !check.hasUnattributedProblem;
-      check.fileOrder.finish().forEach(check::reportUnattributed);
+      check.fileOrder.problems().forEach(check::reportUnattributed);
       crossCheck.forEachProblem(check.orders.values(), lifecycles, check::report);
       crossCheck.forEachOverlap(
           check.orders.values(),
@@ -117,6 +123,7 @@ public final class LedgerCheck {
         Stream.concat(
                 check.unreadFiles.stream().map(UnreadFile::toString), check.notes.lines().stream())
             .toList(),
+        check.notes.line(AMBIGUOUS_IDS),
         check.unreadFiles,
         check.notes.hasExportSpellings(),
         check.notes.changedReadings());
@@ -165,11 +172,12 @@ public final class LedgerCheck {
         parsed -> {
           check(index, parsed, crossCheck);
           if (parsed instanceof ParsedRecord.Valid valid) {
-            timeOrder.add(valid.record());
+            timeOrder.add(numberOf(valid.record().messageGroup()), valid.record());
           }
           return true;
         });
     timeOrder.finish().ifPresent(this::reportUnattributed);
+    fileOrder.endFile();
     if (records + repeats + problemCount == before) {
       reportUnattributed(file.name() + ": no records");
     }
@@ -199,7 +207,7 @@ public final class LedgerCheck {
 
   private void check(int file, Position position, FileRecord record, CrossRecordCheck crossCheck) {
     records++;
-    fileOrder.add(position, record);
+
     String group = record.messageGroup();
     long sequence = sequencer.sequenceOf(record);
     LargestBody body = new LargestBody(position, RecordMessages.body(record, sequence).length);
@@ -215,6 +223,7 @@ public final class LedgerCheck {
               MessageLimits.MAX_BODY_BYTES));
     }
     OrderCheck order = orders.computeIfAbsent(group, id -> startOrder(position, record));
+    fileOrder.add(order, position, record);
     Optional<String> problem = order.checkNext(record, sequence);
     if (problem.isPresent()) {
       report(position + ": " + problem.get());
@@ -226,6 +235,7 @@ public final class LedgerCheck {
     RecordLocation location = new RecordLocation(file, position, order, sequence);
     if (record instanceof GenericRecord generic) {
       crossCheck.addId(generic, location);
+      warnIfAmbiguous(position, generic.id());
     } else if (wholeOrders || record.sequence().isEmpty()) {
       crossCheck.addToLifecycles(LedgerRecord.of(record), location);
     }
@@ -268,7 +278,20 @@ public final class LedgerCheck {
     } else if (confirmed > 0) {
       rules.earlier().otherEndpoints(group).ifPresent(other -> warnOfOtherAddress(position, other));
     }
-    return new OrderCheck(group, orders.size(), record.sequence().isPresent(), confirmed);
+    int number = repeatedGroups.getOrDefault(group, unusedNumber());
+    return new OrderCheck(group, number, record.sequence().isPresent(), confirmed);
+  }
+
+  /** Returns the number of a group whose record has been checked or skipped. */
+  private int numberOf(String group) {
+    OrderCheck order = orders.get(group);
+    return order == null
+        ? repeatedGroups.computeIfAbsent(group, first -> unusedNumber())
+        : order.number();
+  }
+
+  private int unusedNumber() {
+    return orders.size() + repeatedGroups.size();
   }
 
   /**
@@ -290,6 +313,18 @@ public final class LedgerCheck {
                   "records of '%s' are numbered from 1; if earlier files contain its first ones,"
                       + " add --continue-from RECEIPTS",
                   record.messageGroup()));
+    }
+  }
+
+  private void warnIfAmbiguous(Position position, String id) {
+    if (ExportKey.isAmbiguous(id)) {
+      notes.addWarning(
+          position,
+          AMBIGUOUS_IDS,
+          () ->
+              "id '"
+                  + id
+                  + "' has a space or looks URL-encoded, so a worker with --dedup-key key may not recognize an event that an application has sent too; leave such events out of the file, unless the worker's key is a json: field");
     }
   }
 

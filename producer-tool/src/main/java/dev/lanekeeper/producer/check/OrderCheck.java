@@ -17,7 +17,7 @@ final class OrderCheck {
   private boolean mayRepeat;
 
   /**
-   * @param number the index of this order among all orders
+   * @param number a small number that no other order has
    * @param numbered whether the first record has a sequence number, in which case all records must
    *     have one
    * @param confirmed the order's last sequence number that earlier runs have sent, or 0

@@ -8,11 +8,10 @@ import dev.lanekeeper.ledger.Position;
 import dev.lanekeeper.ledger.TimeRules;
 import dev.lanekeeper.producer.read.ReadingRules;
 import java.nio.file.Path;
-import java.util.HashSet;
+import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Detects a file that begins with its newest record and has no sequence numbers, so that its
@@ -39,7 +38,7 @@ final class TimeOrderCheck {
   private final boolean reversed;
   private final boolean isDisabled;
   private final Map<String, TimeTrend> trends = new LinkedHashMap<>();
-  private final Set<String> createdOrders = new HashSet<>();
+  private final BitSet createdOrders = new BitSet();
   private long records;
   private boolean accepted;
 
@@ -51,19 +50,17 @@ final class TimeOrderCheck {
     this.isDisabled = rules.newestFirst().isPresent() && !reversed;
   }
 
-  /** Examines the next record, in the order of sending. */
-  void add(FileRecord record) {
+  /** Examines the next record, in the order of sending, with the number of its group. */
+  void add(int group, FileRecord record) {
     if (isDisabled || (accepted && records >= SAMPLE_SIZE) || record.sequence().isPresent()) {
       return;
     }
     if (record instanceof LedgerRecord ledger) {
-      addLedgerRecord(ledger);
+      addLedgerRecord(group, ledger);
     }
     for (FieldTime time : FieldTime.allOf(record, timeRules)) {
       if (trends.size() < MAX_FIELDS || trends.containsKey(time.field())) {
-        trends
-            .computeIfAbsent(time.field(), name -> new TimeTrend(name, timeRules))
-            .add(record.messageGroup(), time.text(), time.guess());
+        trends.computeIfAbsent(time.field(), TimeTrend::new).add(group, time);
       }
     }
     records++;
@@ -77,11 +74,11 @@ final class TimeOrderCheck {
             .allMatch(TimeTrend::hasRisen);
   }
 
-  private void addLedgerRecord(LedgerRecord record) {
+  private void addLedgerRecord(int group, LedgerRecord record) {
     // A record that follows its order's create operation proves that the oldest record is first.
-    accepted |= createdOrders.contains(record.orderId());
+    accepted |= createdOrders.get(group);
     if (record.operation() == LedgerOperation.CREATE) {
-      createdOrders.add(record.orderId());
+      createdOrders.set(group);
     }
   }
 

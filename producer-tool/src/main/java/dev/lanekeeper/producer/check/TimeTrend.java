@@ -1,13 +1,9 @@
 package dev.lanekeeper.producer.check;
 
-import dev.lanekeeper.ledger.TimeGuess;
-import dev.lanekeeper.ledger.TimeRules;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -23,28 +19,40 @@ final class TimeTrend {
           "(?i:time|date|datum|zeit|fecha|epoch|created|updated|modified|occurred|booked|posted)"
               + "(?!.*(?i:id|by|amount)$)|(^|[/_ -])(?i:at|on|ts|dt|t|day|when)($|_.?s$)|[a-z](At|Ts)$|时间|日期|日時");
 
+  /** The number of groups whose last text is kept, to be quoted in a message. */
+  private static final int MAX_TEXTS = 1000;
+
   private final String field;
-  private final TimeRules rules;
-  private final Map<String, String> lastValueByGroup = new HashMap<>();
-  private final Interpretation dayFirst = new Interpretation();
-  private final Interpretation monthFirst = new Interpretation();
+  private final GroupTimes lastTimes = new GroupTimes();
+  private final Map<Integer, String> lastTexts = new HashMap<>();
+  private final Interpretation dayFirst = new Interpretation(DateOrder.DAY_FIRST);
+  private final Interpretation monthFirst = new Interpretation(DateOrder.MONTH_FIRST);
   private boolean certain;
 
   /** The trend under one interpretation of the dates. */
-  private static final class Interpretation {
+  private final class Interpretation {
+    private final DateOrder order;
     private boolean ruledOut;
     private long rises;
     private long falls;
     private @Nullable String firstFall;
 
-    void compare(
-        @Nullable Instant previous, @Nullable Instant current, Supplier<String> description) {
-      if (previous != null && current != null) {
-        if (current.isAfter(previous)) {
-          rises++;
-        } else if (current.isBefore(previous) && falls++ == 0) {
-          firstFall = description.get();
-        }
+    Interpretation(DateOrder order) {
+      this.order = order;
+    }
+
+    void compare(int group, FieldTime time) {
+      long previous = lastTimes.get(group, order);
+      long current = order.read(time.guess());
+      ruledOut |= current == GroupTimes.NONE;
+      if (ruledOut || previous == GroupTimes.NONE) {
+        return;
+      }
+      if (current > previous) {
+        rises++;
+      } else if (current < previous && falls++ == 0) {
+        String from = lastTexts.getOrDefault(group, "a later time");
+        firstFall = "'" + field + "' goes from " + from.strip() + " back to " + time.text().strip();
       }
     }
 
@@ -53,9 +61,8 @@ final class TimeTrend {
     }
   }
 
-  TimeTrend(String field, TimeRules rules) {
+  TimeTrend(String field) {
     this.field = field;
-    this.rules = rules;
     this.certain = isTimeName(field);
   }
 
@@ -63,18 +70,13 @@ final class TimeTrend {
     return TIME_NAME.matcher(field).find();
   }
 
-  void add(String group, String value, TimeGuess time) {
-    certain |= time.certain();
-    dayFirst.ruledOut |= time.dayFirst() == null;
-    monthFirst.ruledOut |= time.monthFirst() == null;
-    String previousValue = lastValueByGroup.put(group, value);
-    if (previousValue != null) {
-      // A ledger's time can lie outside the years that are guessed.
-      TimeGuess previous = TimeGuess.of(previousValue, rules).orElse(time);
-      Supplier<String> description =
-          () -> "'" + field + "' goes from " + previousValue.strip() + " back to " + value.strip();
-      dayFirst.compare(previous.dayFirst(), time.dayFirst(), description);
-      monthFirst.compare(previous.monthFirst(), time.monthFirst(), description);
+  void add(int group, FieldTime time) {
+    certain |= time.guess().certain();
+    dayFirst.compare(group, time);
+    monthFirst.compare(group, time);
+    lastTimes.set(group, order -> order.read(time.guess()));
+    if (lastTexts.size() < MAX_TEXTS || lastTexts.containsKey(group)) {
+      lastTexts.put(group, time.text());
     }
   }
 

@@ -121,6 +121,8 @@ final class ReplayCommand extends ProgramCommand implements ValidatingCommand {
       print(ReplaySummary.ofDryRun(check));
       return (check.isClean() ? ExitCode.OK : ExitCode.DATA).code();
     }
+    check.ambiguousIds().ifPresent(note -> err().println("warning: " + note));
+    err().flush();
     ClientStart start = ClientStart.ofProducer(broker, sendOptions.topic());
     SendSettings settings =
         SendSettings.of(check.files(), checkOptions.areWholeOrders(), onError.toString())

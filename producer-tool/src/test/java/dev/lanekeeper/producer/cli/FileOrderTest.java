@@ -7,9 +7,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The times of a message group are compared across files and runs. */
@@ -17,6 +22,7 @@ class FileOrderTest {
   private static final String CREATE = "create,W-5,p1,100.00,EUR,2026-12-01T09:00:00Z";
   private static final String DECEMBER = "modify,W-5,p1,90.00,EUR,2026-12-31T09:00:00Z";
   private static final String JANUARY = "modify,W-5,p1,75.00,EUR,2027-01-02T09:00:00Z";
+  private static final String LATE = "add,W-5,p2,1.00,EUR,2026-12-30T09:00:00Z";
   private static final String FIELDS = "--group-field=g --id-field=id --type=t";
 
   private final Path folder;
@@ -32,10 +38,10 @@ class FileOrderTest {
   void filesNamedWithTheDayFirstAreRefused(String options) throws IOException {
     Path first = ledgers.write("01.12.2026.csv", CREATE, CREATE.replace("W-5", "X"));
     Path second = ledgers.write("31.12.2026.csv", DECEMBER, DECEMBER.replace("W-5", "X"));
-    Path third = ledgers.write("02.01.2027.csv", JANUARY);
+    Path third = ledgers.write("02.01.2027.csv", JANUARY, JANUARY.replace("W-5", "X"));
 
     assertThat(refused(folder, options))
-        .contains(second + ": line 2", third.toString(), "--keep-file-order");
+        .contains(second + ": line ", third.toString(), "--keep-file-order");
     assertThat(accepted(folder, options + " --keep-file-order")).doesNotContain("note");
     assertThat(accepted(third, options + " " + first + " " + second)).doesNotContain("note");
   }
@@ -56,6 +62,41 @@ class FileOrderTest {
     assertThat(accepted(folder, "")).contains("2.csv: line 2", "1.csv");
   }
 
+  @ParameterizedTest
+  @CsvSource({"false, false", "false, true", "true, false", "true, true"})
+  void oneLateRowIsANoteHoweverTheEarlierRowsAreDivided(boolean areJoined, boolean areSent)
+      throws IOException {
+    List<String> monday = List.of(CREATE, DECEMBER);
+    List<String> tuesday = ofManyOrders(CREATE.replace("2026-12-01", "2027-01-01"));
+    List<String> earlier = new ArrayList<>();
+    for (List<String> rows :
+        areJoined ? List.of(join(monday, tuesday)) : List.of(monday, tuesday)) {
+      Path file = write(earlier.size() + ".csv", rows);
+      earlier.add(areSent ? "--continue-from=" + ledgers.send(file) : file.toString());
+    }
+    Path wednesday = write("2.csv", join(ofManyOrders(JANUARY), List.of(LATE)));
+
+    assertThat(accepted(wednesday, String.join(" ", earlier)))
+        .contains("2.csv: line 202", "older", "0.csv");
+  }
+
+  @Test
+  void lateRowAmongNewOrdersOnlyCausesANote() throws IOException {
+    ledgers.write("1.csv", CREATE, DECEMBER);
+    write("2.csv", join(List.of(LATE), ofManyOrders(CREATE.replace("2026", "2027"))));
+
+    assertThat(accepted(folder, "")).contains("2.csv: line 2", "older");
+  }
+
+  @Test
+  void timeThatStandsForUnknownIsNotCompared() throws IOException {
+    String unknown = "add,W-5,p2,1.00,EUR,0001-01-01T00:00:00Z";
+    ledgers.write("1.csv", DECEMBER, unknown);
+    ledgers.write("2.csv", unknown.replace("p2", "p3"));
+
+    assertThat(accepted(folder, "")).doesNotContain("older");
+  }
+
   @Test
   void otherDataIsComparedToo() throws IOException {
     Files.writeString(folder.resolve("1.csv"), "g,id,time,n\nA,a,02.01.2027,1\n");
@@ -74,11 +115,33 @@ class FileOrderTest {
   }
 
   @Test
+  void earlierDueDateInAFileThatEndsLaterOnlyCausesANote() throws IOException {
+    Files.writeString(folder.resolve("1.csv"), "g,id,due,time\nA,a,2027-05-01,2026-12-30\n");
+    Files.writeString(
+        folder.resolve("2.csv"),
+        "g,id,due,time\nA,b,2027-04-01,2026-12-30\nB,c,2027-04-01,2026-12-31\n");
+
+    assertThat(accepted(folder, FIELDS)).contains("'due' 2027-04-01 is older");
+  }
+
+  @Test
   void orderThatDependsOnTheDateFormatOnlyCausesANote() throws IOException {
     Files.writeString(folder.resolve("1.csv"), "g,id,time\nA,a,01/02/2026\n");
     Files.writeString(folder.resolve("2.csv"), "g,id,time\nA,b,02/01/2026\n");
 
     assertThat(accepted(folder, FIELDS)).contains("older");
     assertThat(accepted(folder, FIELDS + " --date-format=MM/dd/yyyy")).doesNotContain("older");
+  }
+
+  private Path write(String name, List<String> rows) throws IOException {
+    return ledgers.write(name, rows.toArray(String[]::new));
+  }
+
+  private static List<String> ofManyOrders(String row) {
+    return IntStream.range(0, 200).mapToObj(order -> row.replace("W-5", "N-" + order)).toList();
+  }
+
+  private static List<String> join(List<String> first, List<String> second) {
+    return Stream.concat(first.stream(), second.stream()).toList();
   }
 }

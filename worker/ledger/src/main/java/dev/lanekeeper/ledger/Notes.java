@@ -4,6 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
@@ -87,6 +88,11 @@ public final class Notes {
   /** Returns all notes, each with its file and line. */
   public List<String> lines() {
     return notesByKind.values().stream().map(Note::line).toList();
+  }
+
+  /** Returns the note of one kind, with its file and line. */
+  public Optional<String> line(String kind) {
+    return Optional.ofNullable(notesByKind.get(kind)).map(Note::line);
   }
 
   /** Returns only the notes about unusual spellings. */

@@ -47,6 +47,42 @@ class LedgerMemoryIT {
                 + " of one of them\n");
   }
 
+  @Test
+  void twoFilesWithFourColumnsOfTimesNeedLittleForEachGroup() throws Exception {
+    validateTwoDays(40_000, "-Xmx32m");
+  }
+
+  @Test
+  @Tag("long")
+  void tenTimesAsManyGroupsNeedAsLittleForEach() throws Exception {
+    validateTwoDays(400_000, "-Xmx140m");
+  }
+
+  private void validateTwoDays(int groups, String heap) throws Exception {
+    Path days = Files.createDirectory(folder.resolve("days"));
+    for (int day = 1; day <= 2; day++) {
+      String times = (",2026-12-0" + day + "T08:00:00Z").repeat(4);
+      try (BufferedWriter writer = Files.newBufferedWriter(days.resolve(day + ".csv"))) {
+        writer.write("customer,id,created,updated,booked,posted\n");
+        for (int group = 0; group < groups; group++) {
+          writer.write("c-" + group + "," + day + "-" + group + times + "\n");
+        }
+      }
+    }
+
+    JarProcess.Result run =
+        new JarProcess(folder)
+            .run(
+                List.of(heap),
+                "validate",
+                "--group-field=customer",
+                "--id-field=id",
+                "--type=t",
+                days.toString());
+
+    assertThat(run.out() + run.err()).contains(groups + " groups, no problem");
+  }
+
   /** Takes a minute or more for each gigabyte. */
   @Test
   @Tag("long")
