@@ -128,6 +128,19 @@ public final class SqlFailures {
   }
 
   /**
+   * Returns whether a connection to PostgreSQL still refers to a type that was dropped. The server
+   * does not translate this error, and has no state for it but {@code internal_error}.
+   */
+  public static boolean isStaleType(Throwable failure) {
+    return Causes.of(failure).stream()
+        .anyMatch(
+            cause ->
+                cause instanceof SQLException sql
+                    && "XX000".equals(sql.getSQLState())
+                    && String.valueOf(sql.getMessage()).contains("cache lookup failed for type"));
+  }
+
+  /**
    * Returns whether a pool timed out because all its connections were in use. HikariCP throws the
    * same exception if it cannot connect, but then with a cause.
    */

@@ -1,6 +1,7 @@
 package dev.lanekeeper.engine.internal.process.transaction;
 
 import dev.lanekeeper.common.jdbc.GuardedConnection;
+import dev.lanekeeper.common.jdbc.SqlFailures;
 import dev.lanekeeper.common.jdbc.Wrappers;
 import dev.lanekeeper.common.settings.Passwords;
 import dev.lanekeeper.engine.internal.message.ErrorText;
@@ -173,6 +174,9 @@ public final class MessageTransaction {
       }
       return result;
     } catch (Throwable failure) {
+      if (SqlFailures.isStaleType(failure)) {
+        discardConnection();
+      }
 
       try {
         rollBack();
@@ -215,6 +219,18 @@ public final class MessageTransaction {
           Passwords.masked(ErrorText.brief(failure)));
     }
     restoreAutoCommit();
+  }
+
+  /**
+   * Closes the driver's connection, which would remember a dropped type for good. The rollback then
+   * fails, so the pool replaces the connection.
+   */
+  private void discardConnection() {
+    try {
+      Wrappers.physical(connection).close();
+    } catch (SQLException failure) {
+      log.debug("a connection with a stale type did not close cleanly", failure);
+    }
   }
 
   private void rollBack() {

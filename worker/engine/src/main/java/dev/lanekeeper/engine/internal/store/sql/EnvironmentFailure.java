@@ -6,7 +6,7 @@ public enum EnvironmentFailure {
   UNAVAILABLE,
   /** Another transaction held a lock. */
   CONTENTION,
-  /** A table was altered after the connection had prepared the statement. */
+  /** A table was altered, or a type replaced, after the connection had prepared the statement. */
   TABLE_CHANGED,
   /** The statement or the transaction exceeded a timeout, or was cancelled. */
   TIMEOUT

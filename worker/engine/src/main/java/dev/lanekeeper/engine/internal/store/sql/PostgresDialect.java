@@ -3,6 +3,7 @@ package dev.lanekeeper.engine.internal.store.sql;
 import static java.util.stream.Collectors.joining;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.common.jdbc.SqlFailures;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -176,6 +177,10 @@ final class PostgresDialect implements Dialect {
           Optional.of(EnvironmentFailure.TIMEOUT);
       case "0A000" -> // feature_not_supported
           isStalePlan(failure) ? Optional.of(EnvironmentFailure.TABLE_CHANGED) : Optional.empty();
+      case "XX000" -> // internal_error
+          SqlFailures.isStaleType(failure)
+              ? Optional.of(EnvironmentFailure.TABLE_CHANGED)
+              : Optional.empty();
       default ->
           isServerFailure(failure) ? Optional.of(EnvironmentFailure.UNAVAILABLE) : Optional.empty();
     };
