@@ -1,5 +1,8 @@
 package dev.lanekeeper.worker;
 
+import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.target;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -8,6 +11,7 @@ import com.tngtech.archunit.core.domain.JavaMethod;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.lang.ArchRule;
 import dev.lanekeeper.testing.ProductClasses;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -59,6 +63,13 @@ class LibraryTest {
           "Processing.deferrals",
           "Processing.watchdog",
           "TimeSource.nanoTime");
+
+  @ArchTest
+  static final ArchRule processorLoadOfTheJvmIsLeftToTheApplication =
+      noClasses()
+          .should()
+          .accessTargetWhere(target(nameMatching("get(System|Process)?CpuLoad")))
+          .because("each call ends the period that all callers in the JVM measure");
 
   @ArchTest
   static void sqlOnMessageTablesIsInAStorePackage(JavaClasses unused) {

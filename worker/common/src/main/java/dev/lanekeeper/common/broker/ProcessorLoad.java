@@ -1,51 +1,47 @@
 package dev.lanekeeper.common.broker;
 
-import com.sun.management.OperatingSystemMXBean;
-import java.lang.management.ManagementFactory;
+import dev.lanekeeper.common.broker.ProcessorCounters.Usage;
+import java.nio.file.Path;
 import java.time.Duration;
-import java.util.function.DoubleSupplier;
+import java.util.List;
 import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
 
 /**
  * Finds out whether the processors of the machine or container are saturated. Measures only when it
  * is asked, and at most once a second. Thread-safe.
  */
 public final class ProcessorLoad {
+  /** The sampler that all consumers share, as they share the processors. */
+  public static final ProcessorLoad SYSTEM =
+      new ProcessorLoad(new ProcessorCounters(Path.of("/")), System::nanoTime);
+
   private static final double SATURATION = 0.85;
   private static final Duration SAMPLE_INTERVAL = Duration.ofSeconds(1);
 
-  private final DoubleSupplier load;
+  private final ProcessorCounters counters;
   private final LongSupplier nanoTime;
-  private long nextSample;
+  private long sampledAt;
+  private List<Usage> sample;
   private boolean isSaturated;
 
-  /** Creates an instance that reads the load, from 0 to 1, from the given function. */
-  ProcessorLoad(DoubleSupplier load, LongSupplier nanoTime) {
-    this.load = load;
+  ProcessorLoad(ProcessorCounters counters, LongSupplier nanoTime) {
+    this.counters = counters;
     this.nanoTime = nanoTime;
-    this.nextSample = nanoTime.getAsLong();
+    this.sampledAt = nanoTime.getAsLong();
+    this.sample = counters.read(sampledAt);
   }
 
-  /** Returns the load of this system. It is never saturated if the runtime cannot measure it. */
-  public static ProcessorLoad ofSystem(LongSupplier nanoTime) {
-    return new ProcessorLoad(ProcessorLoad::systemLoad, nanoTime);
-  }
-
-  private static double systemLoad() {
-    try {
-      return ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getCpuLoad();
-    } catch (RuntimeException | LinkageError | InternalError unavailable) {
-      // A reduced runtime lacks jdk.management, and some JDKs cannot read newer control groups.
-      return 0;
-    }
-  }
-
-  /** Returns whether nearly all processor time was used before the last sample. */
+  /** Returns whether nearly all processor time was used between the last two samples. */
   public synchronized boolean isSaturated() {
     long now = nanoTime.getAsLong();
-    if (now - nextSample >= 0) {
-      nextSample = now + SAMPLE_INTERVAL.toNanos();
-      isSaturated = load.getAsDouble() >= SATURATION;
+    if (now - sampledAt >= SAMPLE_INTERVAL.toNanos()) {
+      List<Usage> earlier = sample;
+      sample = counters.read(now);
+      sampledAt = now;
+      isSaturated =
+          IntStream.range(0, sample.size())
+              .anyMatch(i -> sample.get(i).shareSince(earlier.get(i)) >= SATURATION);
     }
     return isSaturated;
   }

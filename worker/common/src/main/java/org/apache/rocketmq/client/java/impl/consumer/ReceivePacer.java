@@ -32,12 +32,10 @@ final class ReceivePacer {
   private final Map<String, ReceiveLinger> lingers = new ConcurrentHashMap<>();
   private final LongSupplier nanoTime;
   private final EmptyReceiveBackoff backoff;
-  private final ProcessorLoad processors;
 
   ReceivePacer(LongSupplier nanoTime) {
     this.nanoTime = nanoTime;
     this.backoff = new EmptyReceiveBackoff(nanoTime);
-    this.processors = ProcessorLoad.ofSystem(nanoTime);
   }
 
   /** Returns a future that completes when a call for the queue may start. */
@@ -55,7 +53,7 @@ final class ReceivePacer {
                     CompletableFuture.delayedExecutor(
                             delay.toNanos(), TimeUnit.NANOSECONDS, Runnable::run)
                         .execute(task),
-                processors::isSaturated));
+                ProcessorLoad.SYSTEM::isSaturated));
   }
 
   /**
