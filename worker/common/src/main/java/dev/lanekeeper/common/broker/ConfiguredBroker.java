@@ -10,23 +10,18 @@ import org.apache.rocketmq.client.apis.ClientConfigurationBuilder;
 /** The connection that a {@link ClientConfiguration} describes. Immutable. */
 record ConfiguredBroker(Endpoints endpoints, ClientConfiguration clientConfiguration)
     implements BrokerConnection {
-  /**
-   * The oldest supported version of the RocketMQ client. Lanekeeper's consumers extend internal
-   * classes of this version.
-   */
-  private static final String MIN_CLIENT_VERSION = "5.2.2";
-
+  /** Refuses a client that is older than the tested one, and so lacks methods that we call. */
   static void requireSupportedClient(String version) {
     if (version.matches("\\d+\\.\\d+\\.\\d+.*")
         && ModuleDescriptor.Version.parse(version)
-                .compareTo(ModuleDescriptor.Version.parse(MIN_CLIENT_VERSION))
+                .compareTo(ModuleDescriptor.Version.parse(ClientOverrides.TESTED_VERSION))
             < 0) {
       throw new ProgramException(
           ExitCode.CONFIGURATION,
           "rocketmq-client-java "
               + version
               + " is on the class path; declare version "
-              + MIN_CLIENT_VERSION
+              + ClientOverrides.TESTED_VERSION
               + " in the application's dependency management");
     }
   }

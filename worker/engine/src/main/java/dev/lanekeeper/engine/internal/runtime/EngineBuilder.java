@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.broker.BrokerConnection;
+import dev.lanekeeper.common.broker.ClientOverrides;
 import dev.lanekeeper.common.settings.Problems;
 import dev.lanekeeper.common.settings.Suggestion;
 import dev.lanekeeper.common.tracing.MessageSpans;
@@ -171,6 +172,9 @@ public final class EngineBuilder extends ConfigurationScope<Lanekeeper.Builder>
     validate(broker.map(BrokerConnection::requestTimeout).orElse(Duration.ZERO));
     Optional<BrokerConnection> relayBroker =
         ApiFailures.call(spelling, () -> relayClient.map(BrokerConnection::of)).or(() -> broker);
+    if (relayBroker.isPresent() && usesProxy()) {
+      ApiFailures.run(spelling, ClientOverrides::verify);
+    }
     Map<Host, SharedPool> pools = new HashMap<>();
     SharedRuntime shared = new SharedRuntime(time);
     BiFunction<Host, Optional<TransactionProvider>, EngineContext> context =
@@ -209,6 +213,11 @@ public final class EngineBuilder extends ConfigurationScope<Lanekeeper.Builder>
     return deliversLocally
         ? Optional.of(ClientConfiguration.newBuilder().setEndpoints(NO_BROKER).build())
         : client;
+  }
+
+  private boolean usesProxy() {
+    boolean sends = relayTopics.isPresent() && settings(entries).mode().usesProxy();
+    return !deliversLocally && (sends || !consumers.stream().allMatch(this::pulls));
   }
 
   private Host hostOf(ConsumerScope consumer) {
