@@ -117,6 +117,21 @@ class LogEventTest {
   }
 
   @Test
+  void groupIsLoggedOnceEachTimeThatItFills() {
+    GroupKey group = new GroupKey("tests", "test", "A");
+    log.groupFull(group);
+    log.settled(sequenced("B", 1), 1, new Outcome.Applied(false));
+    log.settled(sequenced("A", 1), 0, new Outcome.Duplicate(Optional.empty()));
+    log.groupFull(group);
+    assertThat(written.list).hasSize(1);
+
+    log.settled(sequenced("A", 1), 1, new Outcome.Applied(false));
+    log.groupFull(group);
+
+    assertThat(written.list).hasSize(2);
+  }
+
+  @Test
   void equalStackTracesAreLoggedOnce() {
     for (String group : List.of("A", "B")) {
       String error = ErrorText.of(new IllegalStateException(group, new IOException("disk full")));

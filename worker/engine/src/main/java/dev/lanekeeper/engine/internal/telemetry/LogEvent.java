@@ -60,7 +60,7 @@ public enum LogEvent {
       "the state of a group changed from `state_before` to `state`; a warning for `parked`"),
   GROUP_FULL(
       Level.ERROR,
-      "a group holds as many messages as `--max-held` allows; logged once for each group"),
+      "a group holds as many messages as `--max-held` allows; logged each time that it fills"),
   DEFERRAL_REFUSED(
       Level.WARN,
       "messages block their queue because they cannot be deferred; logged at most once a minute"),

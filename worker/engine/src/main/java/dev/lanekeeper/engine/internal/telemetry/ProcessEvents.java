@@ -76,7 +76,7 @@ public final class ProcessEvents implements ProcessListener {
   private final LogThrottle connectionLostLimiter;
   private final LogThrottle lockWaitLimiter;
   private final LogThrottle refusalLimiter;
-  private final Set<GroupKey> loggedFullGroups = ConcurrentHashMap.newKeySet();
+  private final Set<String> loggedFullGroups = ConcurrentHashMap.newKeySet();
   private volatile boolean hasAppliedByQueue;
   private volatile boolean hasAppliedByGroup;
 
@@ -160,6 +160,9 @@ public final class ProcessEvents implements ProcessListener {
     Duration age = Duration.between(raw.bornAt(), Instant.now());
     lagMillis.set(Math.max(0, age.toMillis()));
     endToEndTime.record(age.isNegative() ? Duration.ZERO : age);
+    if (!(outcome instanceof Outcome.Duplicate)) { // A full group settles duplicates too.
+      loggedFullGroups.remove(raw.messageGroup());
+    }
     logUnusual(raw, outcome);
     if (outcome instanceof Outcome.Applied) {
       logMixedGroups(raw);
@@ -261,6 +264,8 @@ public final class ProcessEvents implements ProcessListener {
   public void groupChanged(GroupKey key, GroupState from, GroupState to, Optional<String> reason) {
     if (to == GroupState.PARKED) {
       parkings.count(Reason.ofLabel(reason.orElse(Reason.BEHIND.label())));
+    } else {
+      loggedFullGroups.remove(key.name());
     }
     group(LogEvent.GROUP_CHANGED.line(to == GroupState.PARKED ? Level.WARN : Level.INFO), key)
         .addKeyValue("state_before", from.label())
@@ -278,7 +283,7 @@ public final class ProcessEvents implements ProcessListener {
   @Override
   public void groupFull(GroupKey key) {
     counters.count(Metric.GROUP_FULL);
-    if (loggedFullGroups.add(key)) {
+    if (loggedFullGroups.add(key.name())) {
       group(LogEvent.GROUP_FULL.line(), key)
           .log(
               settingNames.apply(
