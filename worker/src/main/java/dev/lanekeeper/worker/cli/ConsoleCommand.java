@@ -163,11 +163,6 @@ final class ConsoleCommand extends ConsumerGroupCommand {
           throw failure.get();
         }
       }
-    } catch (IllegalStateException bindFailure) {
-      throw new ProgramException(
-          ExitCode.UNAVAILABLE,
-          "cannot listen on " + host + ":" + port + "; choose another port with --http-port",
-          bindFailure);
     }
     return ExitCode.OK.code();
   }

@@ -1,5 +1,7 @@
 package dev.lanekeeper.worker.console;
 
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.broker.Endpoints;
 import dev.lanekeeper.engine.internal.operate.CommandHints;
 import dev.lanekeeper.engine.internal.operate.NotPossibleException;
@@ -45,7 +47,7 @@ public final class Console implements AutoCloseable {
    * @param commands builds the shell commands that pages suggest to operators
    * @param clients creates the client that submits the redrives and replays of a consumer group;
    *     empty if the console is read-only. The console closes the clients
-   * @throws IllegalStateException if the address cannot be bound
+   * @throws ProgramException if the address cannot be bound
    */
   public Console(
       ConsoleSettings settings,
@@ -79,7 +81,14 @@ public final class Console implements AutoCloseable {
     } catch (JavalinBindException bindFailure) {
       queries.shutdownNow();
       quickQueries.shutdownNow();
-      throw new IllegalStateException(bindFailure.getMessage(), bindFailure);
+      throw new ProgramException(
+          ExitCode.UNAVAILABLE,
+          "cannot listen on "
+              + settings.host()
+              + ":"
+              + settings.port()
+              + "; choose another port with --http-port",
+          bindFailure);
     }
   }
 

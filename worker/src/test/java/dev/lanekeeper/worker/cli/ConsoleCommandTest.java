@@ -1,0 +1,56 @@
+package dev.lanekeeper.worker.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.engine.internal.process.OnExhausted;
+import dev.lanekeeper.engine.internal.store.group.FirstSequence;
+import dev.lanekeeper.program.Program;
+import dev.lanekeeper.testing.ProcessingFixture;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+class ConsoleCommandTest {
+  @AutoClose
+  private final ProcessingFixture fixture =
+      new ProcessingFixture(DatabaseProduct.H2, OnExhausted.PARK, FirstSequence.ONE);
+
+  @Test
+  void occupiedPortIsNamed() throws IOException {
+    try (ServerSocket other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      CommandRun run =
+          CommandRun.onDatabase(fixture, "console", "--http-port=" + other.getLocalPort());
+
+      assertThat(run.exitCode()).isEqualTo(69);
+      assertThat(run.err()).contains("cannot listen", ":" + other.getLocalPort(), "--http-port");
+    }
+  }
+
+  @Test
+  void otherFailureIsNotBlamedOnThePort() {
+    StringWriter err = new StringWriter();
+    PrintWriter broken =
+        new PrintWriter(new StringWriter()) {
+          @Override
+          public void println(String line) {
+            throw new IllegalStateException("the output is broken");
+          }
+        };
+
+    new Program(Map.of(), broken, new PrintWriter(err))
+        .run(
+            WorkerCommand.commandLine((message, handle) -> Optional.empty()),
+            "console",
+            "--http-port=0",
+            "--db=" + fixture.url());
+
+    assertThat(err.toString()).contains("the output is broken").doesNotContain("cannot listen");
+  }
+}
