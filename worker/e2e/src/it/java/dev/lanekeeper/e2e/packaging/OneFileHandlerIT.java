@@ -39,6 +39,9 @@ class OneFileHandlerIT {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final Path SAMPLE = Checkout.ROOT.resolve("worker/samples/one-file/Shop.java");
 
+  /** How many threads may come and go with the work of the moment. */
+  private static final int THREADS_ON_DEMAND = 16;
+
   private static final Path HANDLERS = Jars.testClasses().resolve("handlers");
 
   private final String name = "one-file-" + UUID.randomUUID();
@@ -235,10 +238,23 @@ class OneFileHandlerIT {
   @Test
   void threadsDoNotGrowWithTheCoresOfTheHost() throws Exception {
     assumeThat(Path.of("/proc/self/task")).exists();
-    IntStream.range(0, 200).forEach(i -> sender.sendPlain("c-7", "p-" + i, "{\"amount\": 1}"));
+
+    long onSmallHost = threadsAfter60Messages(8);
+
+    assertThat(threadsAfter60Messages(192)).isLessThanOrEqualTo(onSmallHost + THREADS_ON_DEMAND);
+  }
+
+  private long threadsAfter60Messages(int cores) throws Exception {
+    String customer = "c-" + cores;
+    IntStream.range(0, 60)
+        .forEach(i -> sender.sendPlain(customer, cores + "-" + i, "{\"amount\": 1}"));
+    String total = "select total from sales where customer = '" + customer + "'";
     try (JavaProcess worker =
         programs
-            .with(Map.of("JDK_JAVA_OPTIONS", "-XX:ActiveProcessorCount=192"))
+            .with(
+                Map.of(
+                    "JDK_JAVA_OPTIONS",
+                    "-XX:ActiveProcessorCount=" + cores + " -XX:CICompilerCount=2"))
             .workerProcess(
                 database,
                 "--handler=" + SAMPLE,
@@ -246,10 +262,13 @@ class OneFileHandlerIT {
                 "--receive-batch=1",
                 JavaProcess.JSON_LOG)) {
       worker.awaitEvent(TIMEOUT, LogEvent.RECEIVING);
-      await().atMost(TIMEOUT).until(() -> totals().equals(List.of("200.00")));
+      await().atMost(TIMEOUT).until(() -> database.query(total).contains("60.00"));
 
       try (Stream<Path> threads = Files.list(Path.of("/proc/" + worker.pid() + "/task"))) {
-        assertThat(threads.count()).isLessThan(192);
+        return threads.count();
+      } finally {
+        worker.terminate();
+        worker.await(TIMEOUT);
       }
     }
   }

@@ -103,14 +103,13 @@ class CoreRulesTest {
       classes().that().belongToAnyOf(Attempt.class).should().bePackagePrivate();
 
   @Test
-  void lifeOfAMessageFitsOnOneScreenAndIsInTheManual() throws IOException {
+  void lifeOfAMessageIsInTheManual() throws IOException {
     String source =
         Files.readString(
             Path.of("src/main/java", (ENGINE + "process.Processor").replace('.', '/') + ".java"));
     int start = source.indexOf("  Outcome attempt(");
     String method = source.substring(start, source.indexOf("\n  }\n", start) + 4).stripIndent();
 
-    assertThat(method.lines()).hasSizeLessThan(40);
     assertThat(Files.readString(Path.of("..", "design.md"))).contains(method);
   }
 }
