@@ -11,7 +11,8 @@
   <name>Lanekeeper end-to-end tests</name>
   <description>The tests that start brokers, workers, producers and services. Not published.</description>
   <properties>
-    <lanekeeper.image.rocketmq>apache/rocketmq:${rocketmq.server.version}</lanekeeper.image.rocketmq>
+    <!-- We know of no image of a later server. -->
+    <lanekeeper.image.rocketmq>apache/rocketmq:5.5.0</lanekeeper.image.rocketmq>
     <test.parallelism>5</test.parallelism>
     <jar.skipIfEmpty>true</jar.skipIfEmpty>
     <maven.install.skip>true</maven.install.skip>

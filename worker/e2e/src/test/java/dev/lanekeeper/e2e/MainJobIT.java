@@ -1,20 +1,24 @@
 package dev.lanekeeper.e2e;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.testing.BrokerExtension;
 import dev.lanekeeper.testing.ContainerTestBroker;
 import dev.lanekeeper.testing.TestBroker;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.testcontainers.DockerClientFactory;
 
 /** The main job on the packaged jars, in simple and in push mode. */
 @ExtendWith(BrokerExtension.class)
@@ -34,15 +38,18 @@ class MainJobIT {
   }
 
   @Test
-  @EnabledIf(value = "hasDocker", disabledReason = "no Docker engine")
   void packagedProgramsApplyALedgerOnApachesImage() throws InterruptedException {
+    ContainerTestBroker.reasonToSkip().ifPresent(MainJobIT::skip);
     try (TestBroker image = ContainerTestBroker.start()) {
       MainJob.applyTwice(folder, "simple", DatabaseProduct.H2, Map.of(), image);
       MainJob.applyTwice(folder, "push", DatabaseProduct.POSTGRESQL, Map.of(), image);
     }
   }
 
-  static boolean hasDocker() {
-    return DockerClientFactory.instance().isDockerAvailable();
+  /** Writes past {@code System.err}, which Maven redirects to a file, so that the user sees why. */
+  private static void skip(String reason) {
+    new PrintStream(new FileOutputStream(FileDescriptor.err), true, UTF_8)
+        .println("The main job on Apache's image is skipped: " + reason);
+    Assumptions.abort(reason);
   }
 }

@@ -1,17 +1,17 @@
 package dev.lanekeeper.testing;
 
+import java.util.Optional;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
-import org.testcontainers.DockerClientFactory;
 
 /**
  * Injects the broker selected by {@code -Dlanekeeper.broker}: {@code local} or {@code
- * testcontainers}. The latter skips the tests if Docker is unavailable. All test classes of a JVM
- * share one broker, whose description is printed.
+ * testcontainers}. The latter skips the tests if Docker or the image is unavailable. All test
+ * classes of a JVM share one broker, whose description is printed.
  */
 public final class BrokerExtension
     implements BeforeAllCallback, ExecutionCondition, ParameterResolver {
@@ -19,13 +19,11 @@ public final class BrokerExtension
 
   @Override
   public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
-    boolean possible =
-        !KIND.equals("testcontainers") || DockerClientFactory.instance().isDockerAvailable();
-    return possible
-        ? ConditionEvaluationResult.enabled("broker: " + KIND)
-        : ConditionEvaluationResult.disabled(
-            "no Docker engine, so RocketMQ cannot run in a container; the same tests ran on the"
-                + " local broker");
+    Optional<String> reason =
+        KIND.equals("testcontainers") ? ContainerTestBroker.reasonToSkip() : Optional.empty();
+    return reason
+        .map(ConditionEvaluationResult::disabled)
+        .orElse(ConditionEvaluationResult.enabled("broker: " + KIND));
   }
 
   @Override

@@ -2,15 +2,23 @@ package dev.lanekeeper.testing;
 
 import static java.util.Objects.requireNonNull;
 
+import com.github.dockerjava.api.exception.DockerClientException;
+import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.model.ExposedPort;
 import com.github.dockerjava.api.model.PortBinding;
 import com.github.dockerjava.api.model.Ports;
+import dev.lanekeeper.common.Causes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.testcontainers.DockerClientFactory;
 import org.testcontainers.containers.Container;
+import org.testcontainers.containers.ContainerFetchException;
 import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.containers.wait.strategy.Wait;
+import org.testcontainers.images.RemoteDockerImage;
 import org.testcontainers.images.builder.Transferable;
 import org.testcontainers.utility.DockerImageName;
 
@@ -49,15 +57,45 @@ public final class ContainerTestBroker implements TestBroker {
     this.port = port;
   }
 
+  /** Pulls the image once, and returns why this machine cannot run it, if it cannot. */
+  public static Optional<String> reasonToSkip() {
+    return Pull.PROBLEM;
+  }
+
+  private static final class Pull {
+    static final Optional<String> PROBLEM = pull();
+
+    private static Optional<String> pull() {
+      try {
+        // This can pull too, because Testcontainers has an image of its own.
+        if (!DockerClientFactory.instance().isDockerAvailable()) {
+          return Optional.of("no Docker engine");
+        }
+        new RemoteDockerImage(image()).get();
+        return Optional.empty();
+      } catch (ContainerFetchException | DockerException | DockerClientException failure) {
+        List<Throwable> causes = Causes.of(failure);
+        return Optional.of(
+            "Docker cannot pull the images for "
+                + image()
+                + ": "
+                + causes.get(causes.size() - 1).getMessage());
+      }
+    }
+  }
+
+  private static DockerImageName image() {
+    return DockerImageName.parse(requireNonNull(System.getProperty("lanekeeper.image.rocketmq")));
+  }
+
   public static ContainerTestBroker start() {
     int port = Tool.freePort();
-    String image = requireNonNull(System.getProperty("lanekeeper.image.rocketmq"));
     String proxy =
         "{\"rocketMQClusterName\":\"DefaultCluster\",\"grpcServerPort\":"
             + port
             + ",\"channelExpiredTimeout\":20000,\"localServeAddr\":\"127.0.0.1\"}";
     GenericContainer<?> container =
-        new GenericContainer<>(DockerImageName.parse(image))
+        new GenericContainer<>(image())
             .withEnv("JAVA_OPT_EXT", "-Xms512m -Xmx512m -Xmn256m")
             .withExposedPorts(port)
             .withCreateContainerCmdModifier(
