@@ -57,7 +57,7 @@
     <!-- The version that rocketmq-spring 2.3 brings, so that an application keeps its own. -->
     <rocketmq.classic-client.version>5.3.2</rocketmq.classic-client.version>
     <netty.version>4.1.142.Final</netty.version>
-    <rocketmq.server.version>5.5.0</rocketmq.server.version>
+    <rocketmq.server.version>5.5.1</rocketmq.server.version>
     <jackson.version>3.3.1</jackson.version>
     <!-- The libraries' version. From 3.2 on, the starter cannot use Jackson 3 for payloads on Spring Boot 3.5. -->
     <jackson.libraries.version>3.1.10</jackson.libraries.version>

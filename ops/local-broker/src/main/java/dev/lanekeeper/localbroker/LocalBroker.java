@@ -32,7 +32,7 @@ import picocli.CommandLine.Option;
     exitCodeOnInvalidInput = ExitStatus.USAGE,
     exitCodeOnExecutionException = ExitStatus.BUG,
     description = {
-      "RocketMQ 5.5.0 in one process: NameServer, broker and proxy, on 127.0.0.1 only.",
+      "RocketMQ 5.5.1 in one process: NameServer, broker and proxy, on 127.0.0.1 only.",
       "For development, demos and tests; never for production: one copy of every message, no"
           + " replication, no access control except with --credentials-file."
     })
