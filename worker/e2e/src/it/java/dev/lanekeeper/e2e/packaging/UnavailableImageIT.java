@@ -9,6 +9,7 @@ import dev.lanekeeper.testing.ContainerTestBroker;
 import dev.lanekeeper.testing.JavaProcess;
 import dev.lanekeeper.testing.ProgramResult;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -34,7 +35,8 @@ class UnavailableImageIT {
 
   @Test
   void refusedPullIsAReasonToSkip(@TempDir Path folder) throws Exception {
-    HttpServer docker = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    HttpServer docker =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     docker.createContext("/", UnavailableImageIT::respond);
     docker.start();
     try (JavaProcess test =
