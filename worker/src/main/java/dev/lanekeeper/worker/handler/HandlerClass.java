@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Provides a handler that has no provider of its own, by calling its constructor. Not thread-safe.
@@ -88,7 +89,14 @@ final class HandlerClass implements HandlerProvider {
           "it needs a constructor without parameters or with only HandlerSettings, or a HandlerProvider",
           missing);
     } catch (InvocationTargetException | ExceptionInInitializerError thrown) {
-      throw new IllegalStateException(String.valueOf(thrown.getCause()), thrown);
+      throw new IllegalStateException(describe(thrown.getCause()), thrown);
     }
+  }
+
+  /** Describes a constructor's failure. The error of a setting is clear without its class. */
+  private static String describe(@Nullable Throwable failure) {
+    return failure != null && failure.getClass() == IllegalArgumentException.class
+        ? HandlerCandidate.reason(failure)
+        : String.valueOf(failure);
   }
 }

@@ -82,7 +82,8 @@ class WalletDeploymentIT {
   private static void assertCreatesTheHandler(Map<String, String> environment) {
     assertThat(check(environment)).isEqualTo("the settings are valid\n");
     environment.remove("LANEKEEPER_APP_SIGNING_KEY_FILE");
-    assertThat(check(environment)).contains("wallet.jar", "app.signing-key is missing");
+    assertThat(check(environment))
+        .contains("wallet.jar", "created: the setting app.signing-key is missing");
   }
 
   private static String check(Map<String, String> environment) {
