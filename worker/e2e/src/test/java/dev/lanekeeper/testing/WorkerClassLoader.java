@@ -22,6 +22,7 @@ final class WorkerClassLoader extends URLClassLoader {
           "ch.qos.logback.",
           "org.h2.",
           "com.zaxxer.",
+          "com.alibaba.fastjson", // It binds generated code to the loader of its first caller.
           "org.apache.rocketmq.");
   private static final String CLIENT_LIBRARIES = "org.apache.rocketmq.shaded.";
   private static final Deque<WorkerClassLoader> UNUSED = new ConcurrentLinkedDeque<>();
