@@ -3,6 +3,7 @@ package dev.lanekeeper.engine;
 import dev.lanekeeper.api.EffectHandler;
 import dev.lanekeeper.api.IdempotencyKey;
 import dev.lanekeeper.api.Message;
+import dev.lanekeeper.engine.internal.process.ListenerHandler;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -16,7 +17,7 @@ import java.util.Optional;
  * Implement only {@link #handle(Message)}, in a thread-safe way.
  */
 @FunctionalInterface
-public interface NonTransactionalHandler extends EffectHandler {
+public interface NonTransactionalHandler extends EffectHandler, ListenerHandler {
 
   /**
    * Handles the next message of its group. Exceptions act as in a transactional handler, but roll

@@ -25,7 +25,7 @@ import dev.lanekeeper.engine.internal.process.effect.OnUnknownEffect;
 import dev.lanekeeper.engine.internal.process.failure.CircuitBreaker;
 import dev.lanekeeper.engine.internal.process.failure.FailureClassifier;
 import dev.lanekeeper.engine.internal.process.failure.RetryPolicy;
-import dev.lanekeeper.engine.internal.process.transaction.ProvidedTransaction;
+import dev.lanekeeper.engine.internal.runtime.ProvidedTransaction;
 import dev.lanekeeper.engine.internal.store.GroupKey;
 import dev.lanekeeper.engine.internal.store.consumer.ConsumerRules;
 import dev.lanekeeper.engine.internal.store.group.FirstSequence;

@@ -16,13 +16,18 @@ import dev.lanekeeper.common.send.QueueSelector;
 import dev.lanekeeper.common.tracing.MessageSpans;
 import dev.lanekeeper.engine.internal.admin.ClusterReader;
 import dev.lanekeeper.engine.internal.receive.PullClient;
+import dev.lanekeeper.engine.internal.receive.PullDispatcher;
+import dev.lanekeeper.engine.internal.receive.ReceiveEvents;
 import dev.lanekeeper.engine.internal.receive.Receiver;
+import dev.lanekeeper.engine.internal.schedule.Scheduler;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
 import java.lang.reflect.Field;
 import java.time.Duration;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLException;
 import org.apache.rocketmq.client.ClientConfig;
@@ -39,8 +44,19 @@ public final class ClassicClient implements PullClient, ClassicSenders {
   private static final Duration ROUTE_INTERVAL = Duration.ofSeconds(10);
 
   @Override
-  public Receiver receiver(Receiver.Parts parts, Parts pulling) {
-    return new PullReceiver(parts, pulling);
+  public Receiver receiver(
+      PullClient.Settings settings,
+      PullDispatcher dispatcher,
+      ReceiveEvents events,
+      Supplier<Set<String>> gone,
+      Scheduler scheduler,
+      Consumer<Throwable> onFatal) {
+    return new PullReceiver(
+        settings,
+        () -> new OrderedConsumer(settings, dispatcher, gone, scheduler, onFatal),
+        dispatcher,
+        events,
+        scheduler.time()::nanoTime);
   }
 
   @Override

@@ -5,13 +5,14 @@ import static java.util.Objects.requireNonNull;
 import dev.lanekeeper.common.broker.ClassifiedException;
 import dev.lanekeeper.common.broker.ClientFailure;
 import dev.lanekeeper.common.broker.NameServers;
-import dev.lanekeeper.engine.internal.receive.Receiver;
+import dev.lanekeeper.engine.internal.receive.PullClient;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import org.apache.rocketmq.client.apis.consumer.FilterExpression;
 import org.apache.rocketmq.client.apis.consumer.FilterExpressionType;
 import org.apache.rocketmq.client.consumer.AllocateMessageQueueStrategy;
@@ -64,19 +65,21 @@ final class GroupClient implements AutoCloseable {
    *
    * @param onChange is called when the group's members or the topic's queues may have changed
    */
-  GroupClient(NameServers nameServers, Receiver.Parts parts, String workerId, Runnable onChange) {
+  GroupClient(PullClient.Settings settings, LongSupplier nanoTime, Runnable onChange) {
+    NameServers nameServers = settings.nameServers();
+    String workerId = settings.self();
     this.workerId = workerId;
     this.nameServers = nameServers;
-    this.topic = nameServers.qualify(parts.settings().topic());
+    this.topic = nameServers.qualify(settings.receiving().topic());
     this.responses =
         new ResponseWatch(
-            new RequestSigner(nameServers), parts.client().getRequestTimeout(), parts.nanoTime());
+            new RequestSigner(nameServers), settings.client().getRequestTimeout(), nanoTime);
     this.consumer =
         new DefaultMQPushConsumer(
-            nameServers.qualify(parts.settings().consumerGroup()),
+            nameServers.qualify(settings.receiving().consumerGroup()),
             responses,
             new NoQueues(onChange));
-    ClassicClient.configure(consumer, nameServers, parts.client(), parts.settings().topic());
+    ClassicClient.configure(consumer, nameServers, settings.client(), settings.receiving().topic());
     consumer.setInstanceName(consumer.getInstanceName() + ClientIds.suffix(workerId));
     consumer.setConsumeFromWhere(ConsumeFromWhere.CONSUME_FROM_FIRST_OFFSET);
     // If the client fails to decompress a body, it silently skips the rest of the response.

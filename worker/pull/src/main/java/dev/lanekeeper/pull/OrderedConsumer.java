@@ -2,7 +2,6 @@ package dev.lanekeeper.pull;
 
 import dev.lanekeeper.engine.internal.receive.PullClient;
 import dev.lanekeeper.engine.internal.receive.PullDispatcher;
-import dev.lanekeeper.engine.internal.receive.Receiver;
 import dev.lanekeeper.engine.internal.schedule.Scheduler;
 import dev.lanekeeper.engine.internal.schedule.Threads;
 import java.io.IOException;
@@ -19,7 +18,10 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.rocketmq.client.exception.MQBrokerException;
@@ -48,54 +50,75 @@ final class OrderedConsumer implements AutoCloseable {
   private final Map<MessageQueue, QueueLock> locks = new ConcurrentHashMap<>();
   private final List<Scheduler.Job> jobs = new CopyOnWriteArrayList<>();
   private final Object lockRequests = new Object();
-  private final Receiver.Parts parts;
+  private final PullClient.Settings settings;
   private final PullDispatcher dispatcher;
+  private final Supplier<Set<String>> gone;
+  private final Scheduler scheduler;
+  private final Consumer<Throwable> onFatal;
   private final GroupClient client;
-  private final PullClient.Parts pulling;
+  private final LongSupplier nanoTime;
   private final OtherConsumers others;
   private final ExecutorService threads;
-  private final QueueReader.Context readers;
+  private final BookmarkFailures failures;
+  private final PendingOffsets offsets;
   private volatile Optional<Set<MessageQueue>> allocated = Optional.empty();
   private volatile List<String> members = List.of();
   private volatile boolean isStopping;
   private volatile boolean isAbandoned;
   private boolean hasReportedRefusal;
 
-  OrderedConsumer(Receiver.Parts parts, PullClient.Parts pulling) {
-    this.pulling = pulling;
-    this.parts = parts;
-    this.dispatcher = pulling.dispatcher();
-    this.client =
-        new GroupClient(
-            pulling.nameServers(),
-            parts,
-            pulling.self(),
-            () -> jobs.forEach(Scheduler.Job::request));
-    this.others = new OtherConsumers(client, dispatcher::sawConcurrentListener, parts.nanoTime());
-    this.threads = new Threads("pull-").onDemand(parts.settings().topic());
-    BookmarkFailures failures = new BookmarkFailures(parts.nanoTime());
-    this.readers =
-        new QueueReader.Context(
-            parts,
-            dispatcher,
-            new PendingOffsets(dispatcher.history(), failures),
-            failures,
-            threads,
-            pulling.scheduler()::executeSoon,
-            () -> parts.maxBytes() / Math.max(1, allocated.map(Set::size).orElse(1)));
+  OrderedConsumer(
+      PullClient.Settings settings,
+      PullDispatcher dispatcher,
+      Supplier<Set<String>> gone,
+      Scheduler scheduler,
+      Consumer<Throwable> onFatal) {
+    this.settings = settings;
+    this.dispatcher = dispatcher;
+    this.gone = gone;
+    this.scheduler = scheduler;
+    this.onFatal = onFatal;
+    this.nanoTime = scheduler.time()::nanoTime;
+    this.client = new GroupClient(settings, nanoTime, () -> jobs.forEach(Scheduler.Job::request));
+    this.others = new OtherConsumers(client, dispatcher::sawConcurrentListener, nanoTime);
+    this.threads = new Threads("pull-").onDemand(settings.receiving().topic());
+    this.failures = new BookmarkFailures(nanoTime);
+    this.offsets = new PendingOffsets(dispatcher.history(), failures);
+  }
+
+  private QueueLock read(BrokerQueue queue, long requestedAt) {
+    LongSupplier maxBytes =
+        () -> settings.maxBytes() / Math.max(1, allocated.map(Set::size).orElse(1));
+    return new QueueLock(
+        queue,
+        isLocked ->
+            new QueueReader(
+                queue,
+                isLocked,
+                settings.receiving(),
+                dispatcher,
+                offsets,
+                failures,
+                threads,
+                scheduler::executeSoon,
+                maxBytes,
+                onFatal),
+        offsets,
+        settings.receiving().invisibleTime(),
+        nanoTime,
+        requestedAt);
   }
 
   /** Connects, and begins to receive in the background; see {@link GroupClient#start}. */
   void start() {
-    client.start(pulling.subscriptions());
+    client.start(settings.subscriptions());
     repeat(this::rebalance);
-    repeat(readers.offsets()::store);
-    if (parts.lanes().runsListener()) {
-      RetryReader retries = new RetryReader(client, pulling, parts.settings().topic());
+    repeat(offsets::store);
+    if (dispatcher.runsListener()) {
+      RetryReader retries = new RetryReader(client, settings, dispatcher);
       jobs.add(
-          pulling
-              .scheduler()
-              .repeat(false, retries::interval, () -> run(() -> retries.read(this::readsRetries))));
+          scheduler.repeat(
+              false, retries::interval, () -> run(() -> retries.read(this::readsRetries))));
     }
   }
 
@@ -115,7 +138,7 @@ final class OrderedConsumer implements AutoCloseable {
   }
 
   private void repeat(Action action) {
-    jobs.add(pulling.scheduler().repeat(true, this::interval, () -> run(action)));
+    jobs.add(scheduler.repeat(true, this::interval, () -> run(action)));
   }
 
   private Duration interval() {
@@ -128,7 +151,7 @@ final class OrderedConsumer implements AutoCloseable {
     } catch (InterruptedException closed) {
       Thread.currentThread().interrupt();
     } catch (Throwable failure) {
-      parts.onFatal().accept(failure);
+      onFatal.accept(failure);
     }
   }
 
@@ -165,7 +188,7 @@ final class OrderedConsumer implements AutoCloseable {
     Set<MessageQueue> notHeld = new HashSet<>(queues);
     notHeld.removeAll(held);
     return new QueueAllocation(
-            parts.settings().topic(), queues, members, others.among(members, notHeld), gone())
+            settings.receiving().topic(), queues, members, others.among(members, notHeld), gone())
         .of(client.id(), held);
   }
 
@@ -174,13 +197,13 @@ final class OrderedConsumer implements AutoCloseable {
    * them.
    */
   private Set<String> gone() {
-    return members.isEmpty() || dispatcher.hasOtherConsumers() ? Set.of() : pulling.gone().get();
+    return members.isEmpty() || dispatcher.hasOtherConsumers() ? Set.of() : gone.get();
   }
 
   /** Returns whether the broker lists this worker, but not the given one. */
   boolean isDisconnected(String workerId) {
     List<String> connected = members.stream().flatMap(id -> ClientIds.worker(id).stream()).toList();
-    return connected.contains(pulling.self()) && !connected.contains(workerId);
+    return connected.contains(settings.self()) && !connected.contains(workerId);
   }
 
   private Set<MessageQueue> lockedQueues(Predicate<QueueLock> condition) {
@@ -197,7 +220,7 @@ final class OrderedConsumer implements AutoCloseable {
     for (String worker : missing.isEmpty() ? Set.<String>of() : gone()) {
       unlockFor(worker, broker, missing);
     }
-    long requestedAt = parts.nanoTime().getAsLong();
+    long requestedAt = nanoTime.getAsLong();
     Set<MessageQueue> granted = client.lock(broker, queues);
     for (MessageQueue queue : queues) {
       QueueLock lock = locks.get(queue);
@@ -233,13 +256,13 @@ final class OrderedConsumer implements AutoCloseable {
 
   private synchronized void read(MessageQueue queue, long requestedAt) {
     if (!isStopping) {
-      locks.put(queue, new QueueLock(readers, new BrokerQueue(client, queue), requestedAt));
+      locks.put(queue, read(new BrokerQueue(client, queue), requestedAt));
     }
   }
 
   private void unlock(Set<MessageQueue> queues) throws InterruptedException {
     queues.stream().map(locks::remove).filter(Objects::nonNull).forEach(QueueLock::end);
-    atEachBroker(queues, (broker, part) -> client.unlock(broker, part, pulling.self()));
+    atEachBroker(queues, (broker, part) -> client.unlock(broker, part, settings.self()));
   }
 
   private interface BrokerAction {
@@ -267,7 +290,7 @@ final class OrderedConsumer implements AutoCloseable {
 
   /** Returns the current problem with the brokers or the bookmarks, if there is one. */
   Optional<String> problem() {
-    return client.problem().or(readers.failures()::problem);
+    return client.problem().or(failures::problem);
   }
 
   /** Starts no further batch, but keeps the queues locked. Does not block. */
@@ -290,7 +313,7 @@ final class OrderedConsumer implements AutoCloseable {
 
   /** Other workers take the end of the connection for the end of all listener calls. */
   private boolean isCalling() {
-    return parts.lanes().runsListener() && parts.lanes().busy() > 0;
+    return dispatcher.runsListener() && dispatcher.isBusy();
   }
 
   /** Waits for the current batches, stores the offsets, releases the queues and disconnects. */
@@ -322,7 +345,7 @@ final class OrderedConsumer implements AutoCloseable {
       threads
           .submit(
               () -> {
-                readers.offsets().store();
+                offsets.store();
                 return true;
               })
           .get(LAST_OFFSETS_WAIT.toMillis(), TimeUnit.MILLISECONDS);

@@ -3,6 +3,7 @@ package dev.lanekeeper.pull;
 import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.engine.internal.receive.PullClient;
+import dev.lanekeeper.engine.internal.receive.PullDispatcher;
 import dev.lanekeeper.engine.internal.receive.ReceiveEvents;
 import dev.lanekeeper.engine.internal.receive.Receiver;
 import java.io.IOException;
@@ -10,6 +11,8 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,27 +27,38 @@ final class PullReceiver implements Receiver {
   /** The time that the client may need for its first pull from a queue that it has locked. */
   private static final Duration FIRST_PULL_DELAY = Duration.ofSeconds(2);
 
-  private final Parts parts;
-  private final PullClient.Parts pulling;
+  private final PullClient.Settings settings;
+  private final Supplier<OrderedConsumer> consumers;
+  private final PullDispatcher dispatcher;
+  private final ReceiveEvents events;
+  private final LongSupplier nanoTime;
   private final Set<OrderedConsumer> closing = new HashSet<>();
   private @Nullable OrderedConsumer current;
   private boolean stopping;
   private long checkedAt;
 
-  PullReceiver(Parts parts, PullClient.Parts pulling) {
-    this.parts = parts;
-    this.pulling = pulling;
-    this.checkedAt = parts.nanoTime().getAsLong();
+  PullReceiver(
+      PullClient.Settings settings,
+      Supplier<OrderedConsumer> consumers,
+      PullDispatcher dispatcher,
+      ReceiveEvents events,
+      LongSupplier nanoTime) {
+    this.settings = settings;
+    this.consumers = consumers;
+    this.dispatcher = dispatcher;
+    this.events = events;
+    this.nanoTime = nanoTime;
+    this.checkedAt = nanoTime.getAsLong();
   }
 
   @Override
   public void start() {
-    use(ClassicClient.connect(pulling.nameServers(), parts.start(), this::connect));
+    use(ClassicClient.connect(settings.nameServers(), settings.start(), this::connect));
   }
 
   private OrderedConsumer connect() {
 
-    OrderedConsumer consumer = new OrderedConsumer(parts, pulling);
+    OrderedConsumer consumer = consumers.get();
     consumer.start();
     return consumer;
   }
@@ -58,12 +72,11 @@ final class PullReceiver implements Receiver {
 
   @Override
   public synchronized void checkConnection() {
-    long now = parts.nanoTime().getAsLong();
+    long now = nanoTime.getAsLong();
     if (current == null || now - checkedAt < CHECK_INTERVAL.toNanos()) {
       return;
     }
     checkedAt = now;
-    ReceiveEvents events = parts.events();
     if (!current.isCaughtUp()) {
       events.idleTimer().queueMayBeLocked(FIRST_PULL_DELAY);
     }
@@ -121,7 +134,7 @@ final class PullReceiver implements Receiver {
    */
   private synchronized void finishClosing() {
     closing.forEach(OrderedConsumer::abandon);
-    awaitClosed(parts.client().getRequestTimeout());
+    awaitClosed(settings.client().getRequestTimeout());
     if (!closing.isEmpty()) {
       throw new ProgramException(
           ExitCode.UNAVAILABLE, "the previous client has not disconnected yet");
@@ -147,7 +160,7 @@ final class PullReceiver implements Receiver {
 
   @Override
   public boolean hasOtherConsumers() {
-    return pulling.dispatcher().hasOtherConsumers();
+    return dispatcher.hasOtherConsumers();
   }
 
   @Override
@@ -168,11 +181,11 @@ final class PullReceiver implements Receiver {
   }
 
   private synchronized void awaitClosed(Duration limit) {
-    long deadline = parts.nanoTime().getAsLong() + limit.toNanos();
+    long deadline = nanoTime.getAsLong() + limit.toNanos();
     try {
       for (long left = limit.toNanos();
           !closing.isEmpty() && left > 0;
-          left = deadline - parts.nanoTime().getAsLong()) {
+          left = deadline - nanoTime.getAsLong()) {
         TimeUnit.NANOSECONDS.timedWait(this, left);
       }
     } catch (InterruptedException interrupted) {

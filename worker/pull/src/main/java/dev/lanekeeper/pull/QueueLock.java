@@ -3,6 +3,8 @@ package dev.lanekeeper.pull;
 import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.concurrent.Future;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
@@ -26,15 +28,22 @@ final class QueueLock {
   /**
    * Starts to read a queue.
    *
+   * @param readers creates the reader, given whether the lock is valid
    * @param requestedAt when the lock was requested
    */
-  QueueLock(QueueReader.Context context, BrokerQueue queue, long requestedAt) {
+  QueueLock(
+      BrokerQueue queue,
+      Function<BooleanSupplier, QueueReader> readers,
+      PendingOffsets offsets,
+      Duration lockTime,
+      LongSupplier nanoTime,
+      long requestedAt) {
     this.queue = queue;
-    this.offsets = context.offsets();
-    this.nanoTime = context.parts().nanoTime();
-    this.validNanos = context.parts().settings().invisibleTime().toNanos() / 2;
+    this.offsets = offsets;
+    this.nanoTime = nanoTime;
+    this.validNanos = lockTime.toNanos() / 2;
     this.renewedAt = requestedAt;
-    this.reader = new QueueReader(context, queue, this::isValid);
+    this.reader = readers.apply(this::isValid);
     this.reading = reader.start();
   }
 

@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.lanekeeper.engine.internal.message.RawMessage;
 import dev.lanekeeper.engine.internal.process.CrashDetection;
 import dev.lanekeeper.engine.internal.receive.PullDispatcher;
-import dev.lanekeeper.engine.internal.receive.Receiver;
+import dev.lanekeeper.engine.internal.receive.ReceiveSettings;
 import dev.lanekeeper.engine.internal.restore.Bookmark;
 import dev.lanekeeper.engine.internal.store.consumer.Mode;
 import dev.lanekeeper.engine.internal.store.queue.QueueKey;
@@ -28,6 +28,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.apache.rocketmq.common.message.MessageExt;
 import org.jspecify.annotations.Nullable;
@@ -45,23 +46,14 @@ final class QueueReader {
   private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
   private static final Duration REDELIVERY_DELAY = Duration.ofMillis(250);
 
-  /**
-   * What the readers of a consumer share.
-   *
-   * @param threads reads and dispatches messages
-   * @param routine continues after a long poll without messages, which is not urgent
-   * @param maxBytes returns a queue's limit on the bodies of one batch
-   */
-  record Context(
-      Receiver.Parts parts,
-      PullDispatcher dispatcher,
-      PendingOffsets offsets,
-      BookmarkFailures failures,
-      ExecutorService threads,
-      Executor routine,
-      LongSupplier maxBytes) {}
-
-  private final Context context;
+  private final ReceiveSettings settings;
+  private final PullDispatcher dispatcher;
+  private final PendingOffsets offsets;
+  private final BookmarkFailures failures;
+  private final ExecutorService threads;
+  private final Executor routine;
+  private final LongSupplier maxBytes;
+  private final Consumer<Throwable> onFatal;
   private final BrokerQueue queue;
   private final QueueCursor cursor;
   private final BooleanSupplier isLocked;
@@ -74,17 +66,40 @@ final class QueueReader {
   /** The position after the last durable message; null until it is read from the broker. */
   private @Nullable Position position;
 
-  QueueReader(Context context, BrokerQueue queue, BooleanSupplier isLocked) {
-    this.context = context;
+  /**
+   * Creates a reader that is not started.
+   *
+   * @param threads reads and dispatches messages
+   * @param routine continues after a long poll without messages, which is not urgent
+   * @param maxBytes returns the limit on the bodies of one batch
+   */
+  QueueReader(
+      BrokerQueue queue,
+      BooleanSupplier isLocked,
+      ReceiveSettings settings,
+      PullDispatcher dispatcher,
+      PendingOffsets offsets,
+      BookmarkFailures failures,
+      ExecutorService threads,
+      Executor routine,
+      LongSupplier maxBytes,
+      Consumer<Throwable> onFatal) {
+    this.settings = settings;
+    this.dispatcher = dispatcher;
+    this.offsets = offsets;
+    this.failures = failures;
+    this.threads = threads;
+    this.routine = routine;
+    this.maxBytes = maxBytes;
+    this.onFatal = onFatal;
     this.queue = queue;
-    this.cursor =
-        new QueueCursor(context.parts().settings().topic(), queue, context.dispatcher().history());
+    this.cursor = new QueueCursor(settings.topic(), queue, dispatcher.history());
     this.isLocked = isLocked;
   }
 
   /** Starts to read, and returns the end of that. */
   Future<?> start() {
-    continueOn(context.threads(), /* isVerified= */ false);
+    continueOn(threads, /* isVerified= */ false);
     return ended;
   }
 
@@ -103,13 +118,13 @@ final class QueueReader {
       }
       isCaughtUp = false;
       if (!stopped.await(RETRY_DELAY.toMillis(), TimeUnit.MILLISECONDS)) {
-        continueOn(context.threads(), /* isVerified= */ false);
+        continueOn(threads, /* isVerified= */ false);
         return;
       }
     } catch (InterruptedException abandoned) {
       log.debug("stopped waiting for the messages of {}", queue.name());
     } catch (Throwable failure) {
-      context.parts().onFatal().accept(failure);
+      onFatal.accept(failure);
     }
     ended.complete(true);
   }
@@ -126,10 +141,7 @@ final class QueueReader {
             queue
                 .beginPull(requireNonNull(position).offset(), batchSize())
                 .thenAccept(
-                    isEmpty ->
-                        continueOn(
-                            isEmpty ? context.routine() : context.threads(),
-                            /* isVerified= */ true));
+                    isEmpty -> continueOn(isEmpty ? routine : threads, /* isVerified= */ true));
         return true;
       }
     } catch (BrokerQueue.OffsetResetException reset) {
@@ -146,14 +158,14 @@ final class QueueReader {
     try {
       if (position == null) {
         // A listener finds the claims of others when it takes its own.
-        followsSlowCall = !context.parts().lanes().runsListener() && cursor.history().hasSlowCall();
+        followsSlowCall = !dispatcher.runsListener() && cursor.history().hasSlowCall();
         position = new Position(queue.storedOffset(), cursor.history().bookmark(queue.name()));
       }
       return isLocked.getAsBoolean()
-          ? Optional.of(cursor.locate(position, () -> context.offsets().withdraw(queue)))
+          ? Optional.of(cursor.locate(position, () -> offsets.withdraw(queue)))
           : Optional.empty();
     } catch (RuntimeException failure) {
-      context.failures().add(failure);
+      failures.add(failure);
       return Optional.empty();
     }
   }
@@ -165,8 +177,7 @@ final class QueueReader {
       isCaughtUp &= page.messages().isEmpty();
       Position end = page.end();
       // At the end of the queue, reading later gives a larger batch.
-      Future<QueueCursor.Page> ahead =
-          page.hasMore() ? context.threads().submit(() -> read(end)) : null;
+      Future<QueueCursor.Page> ahead = page.hasMore() ? threads.submit(() -> read(end)) : null;
       if (!dispatch(page.messages())) {
         return false;
       }
@@ -180,11 +191,11 @@ final class QueueReader {
   }
 
   private QueueCursor.Page read(Position start) throws IOException, InterruptedException {
-    return cursor.read(start, batchSize(), context.maxBytes().getAsLong());
+    return cursor.read(start, batchSize(), maxBytes.getAsLong());
   }
 
   private int batchSize() {
-    return context.parts().settings().batch().orElse(Mode.PULL.defaultBatch());
+    return settings.batch().orElse(Mode.PULL.defaultBatch());
   }
 
   private static QueueCursor.Page resultOf(Future<QueueCursor.Page> page)
@@ -206,8 +217,7 @@ final class QueueReader {
   private boolean dispatch(List<MessageExt> messages) throws InterruptedException {
     Deque<MessageExt> rest = new ArrayDeque<>(messages);
     while (!rest.isEmpty() && stopped.getCount() > 0) {
-      if (!isLocked.getAsBoolean()
-          || !context.dispatcher().dispatch(new Progress(rest), decompress(rest))) {
+      if (!isLocked.getAsBoolean() || !dispatcher.dispatch(new Progress(rest), decompress(rest))) {
         stopped.await(REDELIVERY_DELAY.toMillis(), TimeUnit.MILLISECONDS);
       }
     }
@@ -217,7 +227,7 @@ final class QueueReader {
   /** Converts as many leading messages as fit into the queue's share of memory. */
   private List<RawMessage> decompress(Collection<MessageExt> messages) {
     List<RawMessage> part = new ArrayList<>();
-    long free = context.maxBytes().getAsLong();
+    long free = maxBytes.getAsLong();
     for (Iterator<MessageExt> rest = messages.iterator(); rest.hasNext() && free >= 0; ) {
       RawMessage raw = PulledMessages.raw(cursor.topic(), rest.next());
       free -= raw.body().length;
@@ -260,7 +270,7 @@ final class QueueReader {
         last = rest.removeFirst();
       } while (last.getQueueOffset() + 1 < offset);
       QueueReader.this.advanceTo(Position.after(last));
-      if (context.dispatcher().hasOtherConsumers()) {
+      if (dispatcher.hasOtherConsumers()) {
         storeAtOnce(offset);
       }
     }
@@ -268,11 +278,9 @@ final class QueueReader {
 
   private void advanceTo(Position next) {
     position = next;
-    context.offsets().add(queue, next);
-    context
-        .dispatcher()
-        .continuesAt(
-            queue.at(next.offset()), next.previous().map(Bookmark::storedAt).orElse(Instant.EPOCH));
+    offsets.add(queue, next);
+    dispatcher.continuesAt(
+        queue.at(next.offset()), next.previous().map(Bookmark::storedAt).orElse(Instant.EPOCH));
   }
 
   /** Another consumer has no inbox, so it would repeat every message after the stored offset. */

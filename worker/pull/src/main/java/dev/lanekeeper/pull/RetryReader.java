@@ -3,6 +3,7 @@ package dev.lanekeeper.pull;
 import dev.lanekeeper.common.output.CountText;
 import dev.lanekeeper.engine.internal.message.RawMessage;
 import dev.lanekeeper.engine.internal.receive.PullClient;
+import dev.lanekeeper.engine.internal.receive.PullDispatcher;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashSet;
@@ -29,7 +30,8 @@ final class RetryReader {
   private static final int PAGE_SIZE = 32;
 
   private final GroupClient client;
-  private final PullClient.Parts pulling;
+  private final PullClient.Settings settings;
+  private final PullDispatcher dispatcher;
   private final String topic;
   private final Set<String> reportedTopics = new HashSet<>();
   private volatile boolean hasBacklog;
@@ -37,10 +39,11 @@ final class RetryReader {
   /**
    * @param topic the topic's name without a namespace
    */
-  RetryReader(GroupClient client, PullClient.Parts pulling, String topic) {
+  RetryReader(GroupClient client, PullClient.Settings settings, PullDispatcher dispatcher) {
     this.client = client;
-    this.pulling = pulling;
-    this.topic = topic;
+    this.settings = settings;
+    this.dispatcher = dispatcher;
+    this.topic = settings.receiving().topic();
   }
 
   /** Returns the time until the next {@link #read}. */
@@ -72,7 +75,7 @@ final class RetryReader {
       page = queue.readUnfiltered(page.getMinOffset(), PAGE_SIZE);
     }
     if (page.getMaxOffset() > 0) {
-      pulling.dispatcher().sawConcurrentListener();
+      dispatcher.sawConcurrentListener();
     }
     List<MessageExt> found = page.getMsgFoundList();
     if (found.isEmpty() || !isSubscribed(found.get(0))) {
@@ -84,7 +87,7 @@ final class RetryReader {
             .takeWhile(message -> isOf(topic, message))
             .map(message -> PulledMessages.raw(topic, message).withQueueOffset(Optional.empty()))
             .toList();
-    int durable = own.isEmpty() ? 0 : pulling.dispatcher().dispatchRetries(own, isOwner);
+    int durable = own.isEmpty() ? 0 : dispatcher.dispatchRetries(own, isOwner);
     if (durable > 0) {
       queue.storeOffset(found.get(durable - 1).getQueueOffset() + 1);
       log.info(
@@ -96,7 +99,7 @@ final class RetryReader {
 
   private boolean isSubscribed(MessageExt message) {
     boolean isSubscribed =
-        pulling.subscriptions().keySet().stream().anyMatch(name -> isOf(name, message));
+        settings.subscriptions().keySet().stream().anyMatch(name -> isOf(name, message));
     if (!isSubscribed && reportedTopics.add(originOf(message))) {
       log.warn(
           "the retry topic of consumer group {} is blocked by a message of topic {}; add a listener for that topic",
@@ -108,7 +111,7 @@ final class RetryReader {
 
   private boolean isOf(String name, MessageExt message) {
     return originOf(message).equals(name)
-        || originOf(message).equals(pulling.nameServers().qualify(name));
+        || originOf(message).equals(settings.nameServers().qualify(name));
   }
 
   private static String originOf(MessageExt message) {

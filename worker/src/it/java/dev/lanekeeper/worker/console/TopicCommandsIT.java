@@ -72,8 +72,7 @@ class TopicCommandsIT {
   }
 
   private static void park(EngineConsumer consumer, List<String> groups) {
-    var processor =
-        consumer.pipeline(UnaryOperator.identity(), Listeners.of()).processing().processor();
+    var processor = consumer.processing(UnaryOperator.identity(), Listeners.of()).processor();
     for (String group : groups) {
       byte[] body = "finish".getBytes(UTF_8);
       RawMessage raw =

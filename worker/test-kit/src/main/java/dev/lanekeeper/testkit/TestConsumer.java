@@ -72,8 +72,7 @@ public final class TestConsumer {
             }
           }
         };
-    this.processing =
-        consumer.pipeline(this::withInjectedFailure, Listeners.of(listener)).processing();
+    this.processing = consumer.processing(this::withInjectedFailure, Listeners.of(listener));
   }
 
   /**

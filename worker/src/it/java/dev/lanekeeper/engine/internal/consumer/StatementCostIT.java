@@ -124,13 +124,13 @@ class StatementCostIT {
             new ExaminedRows(TestDatabases.newUrl(DatabaseProduct.POSTGRESQL));
         Lanekeeper keeper = engine(examined.database())) {
       WorkerRuntime worker = ((EngineConsumer) keeper.consumer("tests")).prepare();
-      examined.observe(worker.context.database());
+      examined.observe(worker.database());
       for (int first = 0; first < ROWS; first += BATCH / 2) { // Half of each batch are duplicates.
         List<Envelope> batch =
             IntStream.range(first, first + BATCH)
                 .mapToObj(order -> TestDelivery.first().envelope(sequenced("order-" + order, 1)))
                 .toList();
-        assertThat(worker.processing.processor().process(batch, HandlerSlot.NONE))
+        assertThat(worker.processing().processor().process(batch, HandlerSlot.NONE))
             .isNotInstanceOf(Outcome.Split.class);
       }
       assertThat(examined.take())
@@ -227,13 +227,13 @@ class StatementCostIT {
     try (Lanekeeper keeper = engine(database)) {
       EngineConsumer consumer = (EngineConsumer) keeper.consumer("tests");
       WorkerRuntime worker = consumer.prepare();
-      examined.observe(worker.context.database());
-      worker.context.shared().polling().setSqlLogger(examined);
+      examined.observe(worker.database());
+      worker.shared.polling().setSqlLogger(examined);
       worker.losses.watch.start();
       examined.take();
 
       worker.membership.join();
-      worker.context.shared().leave(worker.context.member());
+      worker.shared.leave(worker.member());
       process(worker);
       List<Runnable> tasks = worker.tasks().stream().map(worker.housekeeping::add).toList();
       tasks.forEach(Runnable::run);
@@ -241,9 +241,7 @@ class StatementCostIT {
       database
           .reading()
           .useHandle(
-              handle ->
-                  PendingWork.find(
-                      handle, List.of("tests"), List.of(worker.context.member().id())));
+              handle -> PendingWork.find(handle, List.of("tests"), List.of(worker.member().id())));
       worker.losses.watch.finish();
       database
           .jdbi()
@@ -292,7 +290,7 @@ class StatementCostIT {
             List.of(sequenced("parked" + round, 1)))) {
       List<Envelope> envelopes =
           batch.stream().map(raw -> TestDelivery.first().envelope(raw)).toList();
-      assertThat(worker.processing.processor().process(envelopes, HandlerSlot.NONE))
+      assertThat(worker.processing().processor().process(envelopes, HandlerSlot.NONE))
           .isNotInstanceOfAny(Outcome.TryAgain.class, Outcome.Split.class);
     }
   }

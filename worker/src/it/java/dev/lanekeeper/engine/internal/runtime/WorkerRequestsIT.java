@@ -8,7 +8,7 @@ import static org.awaitility.Awaitility.await;
 import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.api.UnknownOutcomeException;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
-import dev.lanekeeper.engine.internal.operate.WorkerSettings;
+import dev.lanekeeper.engine.internal.consumer.WorkerSettings;
 import dev.lanekeeper.engine.internal.operate.request.Requests;
 import dev.lanekeeper.engine.internal.process.OnExhausted;
 import dev.lanekeeper.engine.internal.process.effect.OnUnknownEffect;

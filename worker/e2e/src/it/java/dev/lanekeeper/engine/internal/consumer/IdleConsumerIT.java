@@ -67,12 +67,12 @@ class IdleConsumerIT {
                 .build()) {
       keeper.migrate();
       EngineConsumer consumer = (EngineConsumer) keeper.consumer("idle");
-      ConsumerContext context = consumer.prepare().context;
+      WorkerRuntime runtime = consumer.prepare();
       List.of(
-              context.database().jdbi(),
-              context.database().reading(),
-              context.shared().polling(),
-              context.shared().reserved())
+              runtime.database().jdbi(),
+              runtime.database().reading(),
+              runtime.shared.polling(),
+              runtime.shared.reserved())
           .forEach(this::record);
       keeper.start();
       await().atMost(TIMEOUT).until(() -> consumer.health().parkedGroups() == PARKED.size());
@@ -116,7 +116,7 @@ class IdleConsumerIT {
 
   private static void assertOneIdentity(EngineConsumer consumer) {
     assertThat(query(consumer, "select id from worker union select holder from purge_turn"))
-        .containsExactly(consumer.prepare().context.member().id());
+        .containsExactly(consumer.prepare().member().id());
   }
 
   private Optional<String> handle(Message message, Handle handle) {

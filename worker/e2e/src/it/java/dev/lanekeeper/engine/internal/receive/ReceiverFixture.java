@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import dev.lanekeeper.common.Listeners;
 import dev.lanekeeper.common.broker.ClientStart;
 import dev.lanekeeper.common.broker.Endpoints;
+import dev.lanekeeper.common.broker.ReceiveBudget;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.engine.internal.fault.FaultPoints;
 import dev.lanekeeper.engine.internal.gate.Gate;
@@ -101,6 +102,10 @@ final class ReceiverFixture implements AutoCloseable {
           timer,
           System::nanoTime,
           fatal::add);
+  private final ReceiveEvents events =
+      new ReceiveEvents(
+          outage, new IdleTimer(INVISIBLE_TIME, this::nanoTime), FaultPoints.NONE, listeners);
+  private final ReceiveBudget budget = new ReceiveBudget(BodyLimits.received(1));
   private final FaultProxy proxy;
   private final String name;
   private final ClientConfiguration client;
@@ -129,39 +134,51 @@ final class ReceiverFixture implements AutoCloseable {
   }
 
   Receiver simple() {
-    return new SimpleReceiver(parts(OptionalInt.of(1)), timer);
+    ReceiveSettings settings = settings(OptionalInt.of(1));
+    return new SimpleReceiver(
+        SimpleReceiver.proxyConnector(client, start, settings),
+        budget,
+        timer,
+        settings,
+        dispatchers(),
+        events,
+        this::nanoTime,
+        fatal::add);
   }
 
   Receiver push() {
-    return new PushReceiver(parts(OptionalInt.empty()), timer, false);
+    ReceiveSettings settings = settings(OptionalInt.empty());
+    return new PushReceiver(
+        PushReceiver.proxyClients(client, settings, Optional.empty()),
+        PushReceiver.LONG_POLL,
+        timer,
+        start,
+        budget,
+        settings,
+        dispatchers(),
+        events,
+        this::nanoTime);
   }
 
-  private Receiver.Parts parts(OptionalInt batch) {
-    ReceiveSettings settings =
-        new ReceiveSettings(
-            name, name, FilterExpression.SUB_ALL, LOOPS, batch, INVISIBLE_TIME, WATCHDOG);
+  private ReceiveSettings settings(OptionalInt batch) {
+    return new ReceiveSettings(
+        name, name, FilterExpression.SUB_ALL, LOOPS, batch, INVISIBLE_TIME, WATCHDOG);
+  }
+
+  private DispatcherFactory dispatchers() {
     QueueOrder order =
         new QueueOrder(
-            processing.database(),
-            settings.consumerGroup(),
-            settings.topic(),
-            TestEvents.broker(registry, this::nanoTime));
-    ReceiveEvents events =
-        new ReceiveEvents(
-            outage, new IdleTimer(INVISIBLE_TIME, this::nanoTime), FaultPoints.NONE, listeners);
+            processing.database(), name, name, TestEvents.broker(registry, this::nanoTime));
     OrderFilter filter =
         new OrderFilter(order, lanes::isHalted, INVISIBLE_TIME, timer, this::nanoTime, events);
-    return new Receiver.Parts(
-        client,
-        start,
-        settings,
-        BodyLimits.received(1),
+    return new DispatcherFactory(
+        REQUEST_TIMEOUT,
         filter,
         lanes,
         new Gate(),
-        this::nanoTime,
         events,
         MessageTraces.OFF,
+        this::nanoTime,
         fatal::add);
   }
 

@@ -9,7 +9,6 @@ import dev.lanekeeper.common.relay.JdbcOutbox;
 import dev.lanekeeper.engine.internal.message.RawMessage;
 import dev.lanekeeper.engine.internal.process.OnExhausted;
 import dev.lanekeeper.engine.internal.settings.ConsumerSettings;
-import dev.lanekeeper.engine.internal.settings.DoctorSettings;
 import dev.lanekeeper.engine.internal.settings.EngineSetting;
 import dev.lanekeeper.engine.internal.store.group.FirstSequence;
 import dev.lanekeeper.testing.Messages;

@@ -4,7 +4,6 @@ import dev.lanekeeper.api.EnvironmentException;
 import dev.lanekeeper.api.Message;
 import dev.lanekeeper.engine.ConsumerHealth;
 import dev.lanekeeper.engine.Lanekeeper;
-import dev.lanekeeper.engine.internal.consumer.SimulatedTransport;
 import dev.lanekeeper.engine.internal.runtime.ApplicationHost;
 import dev.lanekeeper.engine.internal.runtime.EngineBuilder;
 import dev.lanekeeper.engine.internal.runtime.EngineRuntime;

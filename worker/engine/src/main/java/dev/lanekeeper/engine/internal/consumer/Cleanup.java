@@ -4,6 +4,8 @@ import static dev.lanekeeper.engine.internal.consumer.Task.background;
 
 import dev.lanekeeper.common.jdbc.SqlDatabase;
 import dev.lanekeeper.engine.internal.lane.LaneScheduler;
+import dev.lanekeeper.engine.internal.schedule.TimeSource;
+import dev.lanekeeper.engine.internal.shared.Member;
 import dev.lanekeeper.engine.internal.store.retention.Batches;
 import dev.lanekeeper.engine.internal.store.retention.Purge;
 import dev.lanekeeper.engine.internal.store.sql.Dialect;
@@ -21,9 +23,14 @@ final class Cleanup {
 
   private Cleanup() {}
 
-  static List<Task> tasks(ConsumerContext context, LaneScheduler lanes) {
-    SqlDatabase database = context.database();
-    ConsumerEvents events = context.monitoring().consumerEvents;
+  static List<Task> tasks(
+      ConsumerDefinition consumer,
+      Member member,
+      SqlDatabase database,
+      LaneScheduler lanes,
+      ConsumerEvents events,
+      Routine routine,
+      TimeSource time) {
     Runnable measureInbox =
         () ->
             events.setInboxBytes(
@@ -34,26 +41,29 @@ final class Cleanup {
     List<Task> tasks = new ArrayList<>();
     tasks.add(
         background("statistics of the inbox", STATISTICS_INTERVAL, measureInbox)
-            .onlyIf(context.hasNewsOrTurn()));
-    Batches batches = Batches.sharing(context.connections(), lanes::runAsHandler);
-    context
+            .onlyIf(routine.isDue()));
+    Batches batches = Batches.sharing(consumer.connections(database), lanes::runAsHandler);
+    consumer
         .settings()
         .retention()
         .map(
             retention ->
                 new Purge(
                     database.jdbi(),
-                    context.name(),
-                    context.member().id(),
+                    member.consumerGroup(),
+                    member.id(),
                     retention,
                     batches,
-                    context::nanoTime))
-        .ifPresent(purge -> tasks.addAll(purging(purge, events, context::hasNewsOrTurn)));
+                    time::nanoTime))
+        .ifPresent(purge -> tasks.addAll(purging(purge, events, routine::isDue)));
     return tasks;
   }
 
-  /** Returns the tasks of a purge. Once a pass has begun, it does not wait for turns. */
-  static List<Task> purging(Purge purge, ConsumerEvents events, Supplier<BooleanSupplier> turns) {
+  /**
+   * Returns the tasks of a purge. Once a pass has begun, it continues while the consumer is idle.
+   */
+  static List<Task> purging(
+      Purge purge, ConsumerEvents events, Supplier<BooleanSupplier> conditions) {
     return Stream.of(
             background(
                 "statistics of old rows",
@@ -62,8 +72,8 @@ final class Cleanup {
             new Task("old rows", false, purge::interval, () -> events.purged(purge.next())))
         .map(
             task -> {
-              BooleanSupplier isTurn = turns.get();
-              return task.onlyIf(() -> isTurn.getAsBoolean() || purge.hasWork());
+              BooleanSupplier isDue = conditions.get();
+              return task.onlyIf(() -> isDue.getAsBoolean() || purge.hasWork());
             })
         .toList();
   }

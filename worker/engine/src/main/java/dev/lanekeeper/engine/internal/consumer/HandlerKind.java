@@ -1,11 +1,9 @@
 package dev.lanekeeper.engine.internal.consumer;
 
 import dev.lanekeeper.api.MessageHandler;
-import dev.lanekeeper.engine.NonTransactionalHandler;
-import dev.lanekeeper.engine.TransactionProvider;
+import dev.lanekeeper.engine.internal.process.ListenerHandler;
 import dev.lanekeeper.engine.internal.settings.ConsumerSettings;
 import dev.lanekeeper.engine.internal.settings.EngineSetting;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Whether a handler runs in the engine's transactions, and what follows from that. */
@@ -22,11 +20,6 @@ public enum HandlerKind {
     @Override
     public ConsumerSettings forPool(ConsumerSettings settings) {
       return settings.without(EngineSetting.CONCURRENCY);
-    }
-
-    @Override
-    public Optional<TransactionProvider> transactions(Optional<TransactionProvider> given) {
-      return Optional.empty();
     }
 
     @Override
@@ -52,7 +45,7 @@ public enum HandlerKind {
   };
 
   public static HandlerKind of(@Nullable MessageHandler handler) {
-    return handler instanceof NonTransactionalHandler ? LISTENER : TRANSACTIONAL;
+    return handler instanceof ListenerHandler ? LISTENER : TRANSACTIONAL;
   }
 
   public ConsumerSettings withDefaults(ConsumerSettings given) {
@@ -62,11 +55,6 @@ public enum HandlerKind {
   /** Returns the settings with a concurrency only if each call holds a connection of the engine. */
   public ConsumerSettings forPool(ConsumerSettings settings) {
     return settings;
-  }
-
-  /** Returns the provider of the transactions in which messages are recorded. */
-  public Optional<TransactionProvider> transactions(Optional<TransactionProvider> given) {
-    return given;
   }
 
   public int parallelCalls(int concurrency, int connections) {

@@ -11,6 +11,7 @@ import dev.lanekeeper.engine.internal.store.group.GroupQueries;
 import dev.lanekeeper.engine.internal.telemetry.LogEvent;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import org.jdbi.v3.core.Jdbi;
 import org.jdbi.v3.core.JdbiException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,7 +22,8 @@ import org.slf4j.LoggerFactory;
  * finished, unless only workers will continue. Thread-safe.
  */
 record Handover(
-    ConsumerContext context,
+    String name,
+    Jdbi reading,
     Heartbeat heartbeat,
     LaneScheduler lanes,
     Deferrals deferrals,
@@ -51,7 +53,7 @@ record Handover(
   /** Warns of the messages that stay in the database. Call this after the stop is recorded. */
   void reportRest() {
     long deferred = deferrals.refresh().messages();
-    long held = new GroupQueries(context.database().reading(), context.name()).counts().held();
+    long held = new GroupQueries(reading, name).counts().held();
     if (deferred + held > 0 && mayListenerFollow()) {
       LogEvent.MESSAGES_LEFT
           .line()
@@ -60,7 +62,7 @@ record Handover(
               "consumer group {} stops with {} and {} in the database. Only a worker applies them, and any other listener overtakes them."
                   + " Before you go back to such a listener, start a worker, resolve the parked groups, and wait until lanekeeper_deferred is 0;"
                   + " see worker/docs/pull-mode.md#go-back-to-the-listener",
-              context.name(),
+              name,
               CountText.of(deferred, "deferred message"),
               CountText.of(held, "held message"));
     }
@@ -68,11 +70,7 @@ record Handover(
 
   private boolean mayListenerFollow() {
     return receiver.hasOtherConsumers()
-        || context
-            .database()
-            .reading()
-            .withHandle(handle -> new WorkerRows().list(handle, context.name()))
-            .stream()
+        || reading.withHandle(handle -> new WorkerRows().list(handle, name)).stream()
             .noneMatch(worker -> worker.isAlive() && worker.state() == WorkerState.RECEIVING);
   }
 }

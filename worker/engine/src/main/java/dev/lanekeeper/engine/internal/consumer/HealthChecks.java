@@ -6,6 +6,7 @@ import static dev.lanekeeper.engine.internal.consumer.Task.urgent;
 
 import dev.lanekeeper.common.broker.NameServers;
 import dev.lanekeeper.common.broker.TopicRoute;
+import dev.lanekeeper.common.jdbc.SqlDatabase;
 import dev.lanekeeper.engine.internal.admin.BacklogReader;
 import dev.lanekeeper.engine.internal.admin.BacklogWatch;
 import dev.lanekeeper.engine.internal.admin.BlockedQueues;
@@ -15,7 +16,9 @@ import dev.lanekeeper.engine.internal.process.FailureRun;
 import dev.lanekeeper.engine.internal.process.HandlerWatchdog;
 import dev.lanekeeper.engine.internal.process.Processing;
 import dev.lanekeeper.engine.internal.receive.ReceiveSettings;
+import dev.lanekeeper.engine.internal.schedule.TimeSource;
 import dev.lanekeeper.engine.internal.settings.EngineSetting;
+import dev.lanekeeper.engine.internal.shared.Member;
 import dev.lanekeeper.engine.internal.store.consumer.BrokerWatch;
 import dev.lanekeeper.engine.internal.store.consumer.PendingWork.Kind;
 import dev.lanekeeper.engine.internal.store.group.GroupCounts;
@@ -34,56 +37,75 @@ import java.util.function.Supplier;
 final class HealthChecks {
   final Health health;
   final HealthReport report;
-  private final ConsumerContext context;
+  private final ConsumerDefinition consumer;
+  private final Member member;
+  private final Routine routine;
+  private final TimeSource time;
   private final Processing processing;
   private final LaneScheduler lanes;
 
   HealthChecks(
-      ConsumerContext context, Pipeline pipeline, LaneScheduler lanes, LossDetection losses) {
-    Monitoring monitoring = context.monitoring();
-    this.context = context;
-    this.processing = pipeline.processing();
+      ConsumerDefinition consumer,
+      Member member,
+      SqlDatabase database,
+      Processing processing,
+      LaneScheduler lanes,
+      LossDetection losses,
+      Monitoring monitoring,
+      Routine routine,
+      TimeSource time) {
+    this.consumer = consumer;
+    this.member = member;
+    this.routine = routine;
+    this.time = time;
+    this.processing = processing;
     this.lanes = lanes;
     this.health = monitoring.health;
     var brokers =
         new BrokerWatch(
-            context.database().jdbi(),
-            context.name(),
-            context.topic(),
-            () -> context.engine().route(context.definition()).flatMap(TopicRoute::brokersOf),
+            database.jdbi(),
+            member.consumerGroup(),
+            consumer.topic(),
+            () -> consumer.route().flatMap(TopicRoute::brokersOf),
             monitoring.consumerEvents);
-    BooleanSupplier isHalted = () -> !context.gate().state().expectsMessages();
+    BooleanSupplier isHalted = () -> !member.gate().state().expectsMessages();
     this.report =
         new HealthReport(
             monitoring.outages,
             new FailureReport(
-                processing.failureRun(), health, ProcessInfo.host(), pipeline.rules()),
-            context.gate(),
+                processing.failureRun(), health, ProcessInfo.host(), processing.rules()),
+            member.gate(),
             brokers,
-            context.nameServers().map(servers -> backlog(servers, brokers, losses, isHalted)),
+            consumer
+                .nameServers()
+                .map(
+                    servers ->
+                        backlog(servers, brokers, losses, isHalted, monitoring.brokerEvents)),
             processing.watchdog(),
             monitoring.advice);
     ProcessEvents.registerGauges(monitoring.registry, processing, lanes::lanes, lanes::busy);
   }
 
   private BacklogWatch backlog(
-      NameServers servers, BrokerWatch brokers, LossDetection losses, BooleanSupplier isHalted) {
-    ReceiveSettings settings = context.receiveSettings();
-    BrokerEvents events = context.monitoring().brokerEvents;
-    var queues = new BlockedQueues(settings.invisibleTime(), context::nanoTime, events);
+      NameServers servers,
+      BrokerWatch brokers,
+      LossDetection losses,
+      BooleanSupplier isHalted,
+      BrokerEvents events) {
+    ReceiveSettings settings = consumer.receiveSettings();
+    var queues = new BlockedQueues(settings.invisibleTime(), time::nanoTime, events);
     var watch =
         new BacklogWatch(
             new BacklogReader(
                 servers,
                 settings.topic(),
                 settings.consumerGroup(),
-                context.settings().mode().ownsQueues()
-                    && context.definition().kind() == HandlerKind.LISTENER),
+                consumer.settings().mode().ownsQueues() && consumer.kind() == HandlerKind.LISTENER),
             queues,
             isHalted,
             (states, start) -> {
               // A receiver that owns its queues reports their offsets after it has verified them.
-              if (!context.settings().mode().ownsQueues() && !isHalted.getAsBoolean()) {
+              if (!consumer.settings().mode().ownsQueues() && !isHalted.getAsBoolean()) {
                 losses.acknowledged(states, start);
               }
             });
@@ -94,11 +116,11 @@ final class HealthChecks {
 
   List<Task> tasks(Supplier<GroupCounts> counts, Standby standby) {
     var limits =
-        HandlerWatchdog.Limits.of(context.settings().duration(EngineSetting.HANDLER_TIMEOUT));
+        HandlerWatchdog.Limits.of(consumer.settings().duration(EngineSetting.HANDLER_TIMEOUT));
     Runnable evaluateFailures =
-        () -> processing.failureRun().evaluate(context.nanoTime(), counts.get().recoverable() > 0);
+        () -> processing.failureRun().evaluate(time.nanoTime(), counts.get().recoverable() > 0);
     BrokerWatch brokers = report.brokers();
-    BooleanSupplier hasNews = context.hasNews();
+    BooleanSupplier hasNews = routine.hasNews();
     return List.of(
         urgent("hanging handlers", SECOND, () -> processing.watchdog().check(limits)).always(),
         urgent("liveness", SECOND, this::checkLiveness).always(),
@@ -111,8 +133,7 @@ final class HealthChecks {
                 standby)
             .atStop(evaluateFailures, SECOND),
         background("known brokers", SECOND.multipliedBy(2), brokers::update)
-            .onlyIf(
-                () -> context.member().has(Kind.MISSING_BROKER) || brokers.needsUpdate(hasNews)),
+            .onlyIf(() -> member.has(Kind.MISSING_BROKER) || brokers.needsUpdate(hasNews)),
         background("the route", BrokerWatch.ROUTE_INTERVAL, brokers::readRoute)
             .always()
             .interruptible(),
@@ -127,8 +148,8 @@ final class HealthChecks {
   private void gateFailures() {
     FailureRun run = processing.failureRun();
     boolean isFailing = run.isFailing();
-    context.gate().set(Hindrance.FAILING, isFailing);
-    context.gate().set(Hindrance.FAILING_SINCE_START, isFailing && !run.hasApplied());
+    member.gate().set(Hindrance.FAILING, isFailing);
+    member.gate().set(Hindrance.FAILING_SINCE_START, isFailing && !run.hasApplied());
   }
 
   private void checkLiveness() {

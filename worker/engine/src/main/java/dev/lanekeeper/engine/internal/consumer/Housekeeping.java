@@ -59,9 +59,13 @@ final class Housekeeping {
     return runner;
   }
 
-  /** Returns how many tasks are still running although the worker is paused. */
-  int runningInPause() {
-    return gate.state().isPaused() ? running.get() : 0;
+  /**
+   * Returns how much work the tasks have started, or how many still run although the worker is
+   * paused.
+   */
+  int running() {
+    int started = runners.stream().mapToInt(runner -> runner.task.startedWork.getAsInt()).sum();
+    return Math.max(started, gate.state().isPaused() ? running.get() : 0);
   }
 
   /**

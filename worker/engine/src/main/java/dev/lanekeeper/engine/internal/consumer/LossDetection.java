@@ -4,21 +4,19 @@ import static dev.lanekeeper.engine.internal.consumer.Task.SECOND;
 import static dev.lanekeeper.engine.internal.consumer.Task.background;
 
 import dev.lanekeeper.common.broker.NameServers;
+import dev.lanekeeper.common.jdbc.SqlDatabase;
 import dev.lanekeeper.engine.internal.admin.BacklogWatch;
 import dev.lanekeeper.engine.internal.admin.DeadLetterWatch;
 import dev.lanekeeper.engine.internal.admin.OffsetReset;
 import dev.lanekeeper.engine.internal.admin.QueueState;
-import dev.lanekeeper.engine.internal.doctor.NewDatabaseWarning;
-import dev.lanekeeper.engine.internal.gate.Gate;
-import dev.lanekeeper.engine.internal.gate.Hindrance;
 import dev.lanekeeper.engine.internal.message.QueueOffset;
-import dev.lanekeeper.engine.internal.operate.AutomaticRewind;
 import dev.lanekeeper.engine.internal.restore.DeadLetterGaps;
 import dev.lanekeeper.engine.internal.restore.LossGuard;
 import dev.lanekeeper.engine.internal.restore.LossSettings;
 import dev.lanekeeper.engine.internal.restore.LossWatch;
-import dev.lanekeeper.engine.internal.restore.OnLostCommits;
+import dev.lanekeeper.engine.internal.schedule.TimeSource;
 import dev.lanekeeper.engine.internal.settings.ConsumerSettings;
+import dev.lanekeeper.engine.internal.shared.Member;
 import dev.lanekeeper.engine.internal.store.retention.Retention;
 import dev.lanekeeper.engine.internal.telemetry.BrokerEvents;
 import dev.lanekeeper.engine.internal.telemetry.ConsumerEvents;
@@ -32,7 +30,7 @@ import org.jdbi.v3.core.Jdbi;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Detects that the database has lost commits of a consumer, and rewinds if it may. Thread-safe. */
+/** Detects that the database has lost commits of a consumer. Thread-safe. */
 final class LossDetection {
   private static final Logger log = LoggerFactory.getLogger(LossDetection.class);
 
@@ -41,8 +39,7 @@ final class LossDetection {
 
   final LossGuard guard;
   final LossWatch watch;
-  private final Optional<AutomaticRewind> rewind;
-  private final Gate gate;
+  private final boolean isEmbedded;
   private final Optional<DeadLetterWatch> deadLetters;
   private final Optional<DeadLetterGaps> deadLetterGaps;
   private final BooleanSupplier hasNews;
@@ -51,61 +48,64 @@ final class LossDetection {
   /**
    * @param isDrained whether the worker is halted, and has no message that it could still commit
    */
-  LossDetection(ConsumerContext context, Pipeline pipeline, BooleanSupplier isDrained) {
-    ConsumerSettings settings = context.settings();
-    ConsumerEvents events = context.monitoring().consumerEvents;
-    Jdbi jdbi = context.database().jdbi();
+  LossDetection(
+      ConsumerDefinition consumer,
+      Member member,
+      SqlDatabase database,
+      Jdbi handlerJdbi,
+      BooleanSupplier isDrained,
+      Monitoring monitoring,
+      Routine routine,
+      TimeSource time) {
+    ConsumerSettings settings = consumer.settings();
+    ConsumerEvents events = monitoring.consumerEvents;
+    Jdbi jdbi = database.jdbi();
     var rules =
         new LossSettings(
-            context.name(),
-            context.topic(),
-            context.member().id(),
+            member.consumerGroup(),
+            consumer.topic(),
+            member.id(),
             settings.mode(),
             !settings.filterRule().isEmpty(),
             settings.retention().map(Retention::inbox));
-    this.gate = context.gate();
+    this.isEmbedded = database.isEmbedded();
     this.guard =
         new LossGuard(
             rules,
-            context.gate(),
-            context::nanoTime,
-            NewDatabaseWarning.of(context.database(), context.name(), context.topic()));
+            member.gate(),
+            time::nanoTime,
+            NewDatabaseWarning.of(database, member.consumerGroup(), consumer.topic()));
     this.watch =
         new LossWatch(
             jdbi,
             guard,
             isDrained,
-            context.hasNewsOrTurn(),
+            routine.isDue(),
             () ->
-                context
+                consumer
                     .nameServers()
-                    .map(servers -> firstOffsets(servers, context.definition()))
+                    .map(servers -> firstOffsets(servers, consumer))
                     .orElse(Map.of()),
             events,
-            context::nanoTime);
-    this.rewind =
-        context
-            .nameServers()
-            .filter(servers -> settings.onLostCommits() == OnLostCommits.REWIND)
-            .map(servers -> new AutomaticRewind(jdbi, servers, rules, events));
-    String group = context.definition().consumerGroup();
-    BrokerEvents brokerEvents = context.monitoring().brokerEvents;
+            time::nanoTime);
+    String group = consumer.consumerGroup();
+    BrokerEvents brokerEvents = monitoring.brokerEvents;
     this.deadLetters =
-        context
+        consumer
             .nameServers()
             .filter(servers -> settings.mode().countsDeliveries())
             .map(
                 servers ->
                     new DeadLetterWatch(
-                        servers, context.topic(), group, brokerEvents::deadLetters));
+                        servers, consumer.topic(), group, brokerEvents::deadLetters));
     deadLetters.ifPresent(letters -> brokerEvents.registerDeadLetterGauge(letters, group));
     this.deadLetterGaps =
         deadLetters.map(
             letters -> new DeadLetterGaps(jdbi, guard, letters::endOffsets, letters::sentAt));
-    this.hasNews = context.hasNewsOrTurn(IDLE_ROUNDS);
+    this.hasNews = routine.isDue(IDLE_ROUNDS);
     this.isFiltered = rules.isFiltered();
-    if (context.engine().transactions().isPresent()) {
-      guard.installIn(pipeline.handlerJdbi());
+    if (!handlerJdbi.equals(jdbi)) {
+      guard.installIn(handlerJdbi);
     }
   }
 
@@ -124,6 +124,12 @@ final class LossDetection {
    * checkpoints too.
    */
   List<Task> tasks() {
+    Task gaps =
+        background(
+                "new dead letters",
+                DeadLetterGaps.POLL_INTERVAL,
+                () -> deadLetterGaps.ifPresent(Runnable::run))
+            .onlyIf(hasNews);
     return List.of(
         background("lost commits", LossWatch.POLL_INTERVAL, watch)
             .always()
@@ -134,15 +140,8 @@ final class LossDetection {
                 () -> deadLetters.ifPresent(Runnable::run))
             .always()
             .interruptible(),
-        background(
-                "new dead letters",
-                DeadLetterGaps.POLL_INTERVAL,
-                () -> deadLetterGaps.ifPresent(Runnable::run))
-            .interruptible()
-            .onlyIf(hasNews),
-        background("a rewind", SECOND, () -> rewind.ifPresent(Runnable::run))
-            .always()
-            .onlyIf(() -> gate.has(Hindrance.LOST_COMMITS)));
+        // An interrupt would close the file of an embedded database.
+        isEmbedded ? gaps : gaps.interruptible());
   }
 
   /**

@@ -4,15 +4,20 @@ import static dev.lanekeeper.engine.internal.consumer.Task.SECOND;
 import static dev.lanekeeper.engine.internal.consumer.Task.urgent;
 
 import dev.lanekeeper.api.EnvironmentException;
+import dev.lanekeeper.common.jdbc.SqlDatabase;
 import dev.lanekeeper.engine.internal.gate.Gate;
 import dev.lanekeeper.engine.internal.gate.Hindrance;
-import dev.lanekeeper.engine.internal.operate.WorkerSettings;
+import dev.lanekeeper.engine.internal.process.Processing;
 import dev.lanekeeper.engine.internal.process.effect.ClaimRenewals;
 import dev.lanekeeper.engine.internal.receive.PauseWatch;
+import dev.lanekeeper.engine.internal.schedule.TimeSource;
 import dev.lanekeeper.engine.internal.settings.EngineSetting;
 import dev.lanekeeper.engine.internal.shared.Member;
+import dev.lanekeeper.engine.internal.shared.SharedDatabase;
 import dev.lanekeeper.engine.internal.store.consumer.Admission;
 import dev.lanekeeper.engine.internal.store.consumer.ConsumerPauses;
+import dev.lanekeeper.engine.internal.store.consumer.ConsumerRules;
+import dev.lanekeeper.engine.internal.store.consumer.HandlerBuild;
 import dev.lanekeeper.engine.internal.store.consumer.PendingWork.Kind;
 import dev.lanekeeper.engine.internal.store.consumer.WorkerHealth;
 import dev.lanekeeper.engine.internal.store.consumer.WorkerRow;
@@ -21,6 +26,7 @@ import dev.lanekeeper.engine.internal.store.consumer.WorkerSite;
 import dev.lanekeeper.engine.internal.telemetry.ConsumerEvents;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jdbi.v3.core.Jdbi;
 
@@ -34,21 +40,30 @@ final class Membership {
   final PeerWatch peers;
   final Standby standby;
   final PauseWatch pause;
-  private final ConsumerContext context;
-  private final Pipeline pipeline;
+  private final ConsumerDefinition consumer;
+  private final SqlDatabase database;
+  private final SharedDatabase shared;
+  private final Processing processing;
   private final Member member;
   private final Gate gate;
 
-  Membership(ConsumerContext context, Pipeline pipeline) {
-    String name = context.name();
-    Jdbi jdbi = context.database().jdbi();
-    Jdbi polling = context.shared().polling();
-    ConsumerDefinition consumer = context.definition();
-    ConsumerEvents events = context.monitoring().consumerEvents;
+  Membership(
+      ConsumerDefinition consumer,
+      Member member,
+      SqlDatabase database,
+      SharedDatabase shared,
+      Processing processing,
+      ConsumerRules keyRules,
+      Optional<HandlerBuild> build,
+      ConsumerEvents events,
+      TimeSource time) {
+    String name = member.consumerGroup();
+    Jdbi jdbi = database.jdbi();
+    Jdbi polling = shared.polling();
     var identity =
         new WorkerRow.Identity(
             name,
-            context.topic(),
+            consumer.topic(),
             ProcessInfo.host(),
             ProcessHandle.current().pid(),
             ProcessInfo.version(),
@@ -56,19 +71,18 @@ final class Membership {
             consumer.handlerNames());
     Runnable preparation =
         () -> {
-          WorkerRules.record(jdbi, name, pipeline.keyRules(), consumer.spelling());
-          pipeline.processing().waiting().regroupParkedQueues();
+          WorkerRules.record(jdbi, name, keyRules, consumer.spelling());
+          processing.waiting().regroupParkedQueues();
         };
     WorkerSite site =
         WorkerSite.of(
-            context.database(),
-            context.engine().requireBroker(),
-            context.settings().mode(),
-            context.nameServers());
-    this.context = context;
-    this.pipeline = pipeline;
-    this.member = context.member();
-    this.gate = context.gate();
+            database, consumer.requireBroker(), consumer.settings().mode(), consumer.nameServers());
+    this.consumer = consumer;
+    this.database = database;
+    this.shared = shared;
+    this.processing = processing;
+    this.member = member;
+    this.gate = member.gate();
     this.pause =
         new PauseWatch(
             () -> polling.withHandle(handle -> new ConsumerPauses().current(handle, name)),
@@ -76,37 +90,30 @@ final class Membership {
             gate);
     var admission =
         new Admission(
-            identity,
-            pipeline.keyRules(),
-            site,
-            context.engine().host().handlerBuild(context.topic()),
-            consumer.spelling(),
-            preparation,
-            events,
-            gate);
-    this.heartbeat = new Heartbeat(jdbi, context.shared().reserved(), member, identity, admission);
+            identity, keyRules, site, build, consumer.spelling(), preparation, events, gate);
+    this.heartbeat = new Heartbeat(jdbi, shared.reserved(), member, identity, admission);
     this.peers =
         new PeerWatch(
             jdbi,
             member,
             heartbeat,
-            context.settings().duration(EngineSetting.CAUTIOUS_START),
-            context::nanoTime);
+            consumer.settings().duration(EngineSetting.CAUTIOUS_START),
+            time::nanoTime);
     this.standby =
         new Standby(
-            pipeline.processing().failureRun(),
+            processing.failureRun(),
             () -> polling.withHandle(handle -> new WorkerRows().others(handle, name, member.id())),
             gate,
-            context::nanoTime);
+            time::nanoTime);
   }
 
   /** Registers the worker, and throws if that fails. */
   void join() {
-    new WorkerSettings(context.database().jdbi(), context.name())
-        .record(context.definition().handlerNames(), pipeline.rules().onUnknownEffect());
+    new WorkerSettings(database.jdbi(), member.consumerGroup())
+        .record(consumer.handlerNames(), processing.rules().onUnknownEffect());
     pause.run();
     heartbeat.start(new Heartbeat.Status(gate.has(Hindrance.PAUSED), 0, WorkerHealth.GOOD));
-    context.shared().join(member);
+    shared.join(member);
     peers.check(worker -> false);
   }
 
@@ -118,7 +125,7 @@ final class Membership {
         urgent(
                 "claims of calls",
                 ClaimRenewals.INTERVAL,
-                () -> pipeline.processing().renewals().renew(context.shared().reserved()))
+                () -> processing.renewals().renew(shared.reserved()))
             .always(),
         urgent("heartbeats", SECOND.dividedBy(2), this::requireHeartbeats),
         urgent(
@@ -134,7 +141,7 @@ final class Membership {
             .always()
             .atStop(
                 () -> {
-                  pipeline.processing().pendingWrites().flush();
+                  processing.pendingWrites().flush();
                   heartbeat.end();
                   receiving.handover.ifPresent(Handover::reportRest);
                 }));
@@ -145,7 +152,7 @@ final class Membership {
    * replica, and waits for a lock or a pool are no outage.
    */
   void requireHeartbeats() {
-    if (!context.database().isEmbedded() && !member.isSteadyFor(Duration.ZERO)) {
+    if (!database.isEmbedded() && !member.isSteadyFor(Duration.ZERO)) {
       throw new EnvironmentException(
           "the database accepts no heartbeat: it is unavailable, read-only or locked");
     }

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -11,8 +12,8 @@ import java.util.function.Supplier;
  * default a task is skipped during a pause or an outage, and its database failures can open the
  * circuit breaker. Configure it before it starts.
  */
-final class Task {
-  static final Duration SECOND = Duration.ofSeconds(1);
+public final class Task {
+  public static final Duration SECOND = Duration.ofSeconds(1);
 
   /** The subject of the work, such as "deferred messages", for log lines. */
   final String name;
@@ -23,6 +24,7 @@ final class Task {
   final Supplier<Duration> interval;
   final List<Runnable> steps;
   BooleanSupplier condition = () -> true;
+  IntSupplier startedWork = () -> 0;
   boolean runsAlways;
   boolean isInterruptible;
   Optional<Runnable> lastStep = Optional.empty();
@@ -41,23 +43,29 @@ final class Task {
     this.steps = List.of(steps);
   }
 
-  static Task urgent(String name, Duration interval, Runnable... steps) {
+  public static Task urgent(String name, Duration interval, Runnable... steps) {
     return new Task(name, true, () -> interval, steps);
   }
 
-  static Task background(String name, Duration interval, Runnable... steps) {
+  public static Task background(String name, Duration interval, Runnable... steps) {
     return new Task(name, false, () -> interval, steps);
   }
 
   /** Skips the task while it has no work. The condition must not block. */
-  Task onlyIf(BooleanSupplier hasWork) {
+  public Task onlyIf(BooleanSupplier hasWork) {
     condition = hasWork;
     return this;
   }
 
   /** Runs the task during pauses and outages too. Its failures are only logged. */
-  Task always() {
+  public Task always() {
     runsAlways = true;
+    return this;
+  }
+
+  /** Makes a pause wait for the work that the task has started in other threads. */
+  public Task counting(IntSupplier running) {
+    startedWork = running;
     return this;
   }
 

@@ -2,31 +2,27 @@ package dev.lanekeeper.engine.internal.consumer;
 
 import dev.lanekeeper.common.broker.BrokerConnection;
 import dev.lanekeeper.common.broker.BrokerProbe;
-import dev.lanekeeper.common.broker.ClientStart;
 import dev.lanekeeper.common.broker.ProbeResult;
 import dev.lanekeeper.common.broker.TopicRoute;
-import dev.lanekeeper.common.relay.RelaySettings;
-import dev.lanekeeper.common.send.ClassicSenders;
-import dev.lanekeeper.common.send.MessageSender;
-import dev.lanekeeper.common.send.RocketMqSender;
-import dev.lanekeeper.common.tracing.MessageSpans;
 import dev.lanekeeper.engine.internal.admin.ClusterReader;
-import dev.lanekeeper.engine.internal.receive.LocalReceiver;
-import dev.lanekeeper.engine.internal.receive.PullClient;
-import dev.lanekeeper.engine.internal.receive.PushReceiver;
 import dev.lanekeeper.engine.internal.receive.Receiver;
 import dev.lanekeeper.engine.internal.receive.SimpleReceiver;
 import dev.lanekeeper.engine.internal.settings.ConsumerSettings;
 import dev.lanekeeper.engine.internal.store.consumer.Mode;
 import java.time.Clock;
 import java.util.Optional;
-import java.util.function.Supplier;
 
-/** How messages travel between this process and RocketMQ. Implementations are immutable. */
+/** How messages reach this process. Implementations are immutable. */
 public interface Transport {
-  static Transport of(ConsumerSettings settings) {
+  /**
+   * Returns the transport of a mode.
+   *
+   * @param shortPolls whether push mode shortens its long polls, so that the worker notices sooner
+   *     that no messages are left
+   */
+  static Transport of(ConsumerSettings settings, boolean shortPolls) {
     return switch (settings.mode()) {
-      case SIMPLE, PUSH -> new Proxy(settings.mode());
+      case SIMPLE, PUSH -> new Proxy(settings.mode(), shortPolls);
       case PULL -> new Classic(settings);
     };
   }
@@ -37,15 +33,11 @@ public interface Transport {
   /** Asks for the route of a topic; empty if there is no broker. */
   Optional<ProbeResult<TopicRoute>> route(BrokerConnection broker, String topic);
 
-  /** Connects a sender for the outbox. */
-  MessageSender sender(BrokerConnection broker, RelaySettings relay, MessageSpans spans);
-
   /** Creates a receiver that is not started. */
-  Receiver receiver(
-      ConsumerContext context, Receiver.Parts parts, Supplier<PullClient.Parts> pulling);
+  Receiver receiver(ReceiverFactory receivers);
 
   /** RocketMQ 5's client and a proxy. */
-  record Proxy(Mode mode) implements Transport {
+  record Proxy(Mode mode, boolean shortPolls) implements Transport {
     @Override
     public String label() {
       return mode.label();
@@ -59,18 +51,10 @@ public interface Transport {
     }
 
     @Override
-    public MessageSender sender(BrokerConnection broker, RelaySettings relay, MessageSpans spans) {
-      return RocketMqSender.start(
-          broker.clientConfiguration(), ClientStart.ofProducer(broker, relay.topic()), spans);
-    }
-
-    @Override
-    public Receiver receiver(
-        ConsumerContext context, Receiver.Parts parts, Supplier<PullClient.Parts> pulling) {
+    public Receiver receiver(ReceiverFactory receivers) {
       return mode == Mode.PUSH
-          ? new PushReceiver(
-              parts, context.scheduler().timer(), context.engine().host().stopsWhenIdle())
-          : new SimpleReceiver(parts, context.scheduler().timer());
+          ? receivers.push(shortPolls ? Optional.of(SimpleReceiver.LONG_POLL) : Optional.empty())
+          : receivers.simple();
     }
   }
 
@@ -89,24 +73,12 @@ public interface Transport {
     }
 
     @Override
-    public MessageSender sender(BrokerConnection broker, RelaySettings relay, MessageSpans spans) {
-      return ClassicSenders.load()
-          .sender(
-              settings.nameServers(broker).orElseThrow(),
-              broker.clientConfiguration(),
-              ClientStart.ofProducer(broker, relay.topic()),
-              relay.selector(),
-              spans);
-    }
-
-    @Override
-    public Receiver receiver(
-        ConsumerContext context, Receiver.Parts parts, Supplier<PullClient.Parts> pulling) {
-      return PullClient.load().receiver(parts, pulling.get());
+    public Receiver receiver(ReceiverFactory receivers) {
+      return receivers.pull();
     }
   }
 
-  /** No broker: the outbox delivers to the consumers of this process. */
+  /** No broker: this process delivers to its own consumers. */
   record Local() implements Transport {
     @Override
     public String label() {
@@ -119,15 +91,8 @@ public interface Transport {
     }
 
     @Override
-    public MessageSender sender(BrokerConnection broker, RelaySettings relay, MessageSpans spans) {
-      throw new IllegalStateException("local delivery sends to its consumers directly");
-    }
-
-    @Override
-    public Receiver receiver(
-        ConsumerContext context, Receiver.Parts parts, Supplier<PullClient.Parts> pulling) {
-      return new LocalReceiver(
-          parts, context.threads().onDemand("local"), Clock.systemUTC()::instant);
+    public Receiver receiver(ReceiverFactory receivers) {
+      return receivers.local(Clock.systemUTC()::instant);
     }
   }
 }

@@ -6,28 +6,40 @@ import dev.lanekeeper.common.StallDetector;
 import dev.lanekeeper.common.jdbc.SqlDatabase;
 import dev.lanekeeper.common.output.CountText;
 import dev.lanekeeper.common.output.DurationText;
-import dev.lanekeeper.engine.ConsumerHealth;
-import dev.lanekeeper.engine.ConsumerHealth.State;
+import dev.lanekeeper.common.tracing.MessageSpans;
 import dev.lanekeeper.engine.internal.fault.FaultPoints;
 import dev.lanekeeper.engine.internal.gate.Gate;
 import dev.lanekeeper.engine.internal.gate.GateState;
 import dev.lanekeeper.engine.internal.gate.Hindrance;
 import dev.lanekeeper.engine.internal.lane.LaneScheduler;
+import dev.lanekeeper.engine.internal.message.Decoder;
 import dev.lanekeeper.engine.internal.process.CrashDetection;
 import dev.lanekeeper.engine.internal.process.Processing;
+import dev.lanekeeper.engine.internal.process.SuspectSlot;
 import dev.lanekeeper.engine.internal.receive.Receiver;
+import dev.lanekeeper.engine.internal.restore.LossSettings;
+import dev.lanekeeper.engine.internal.restore.QueueHistory;
 import dev.lanekeeper.engine.internal.schedule.Deadline;
+import dev.lanekeeper.engine.internal.schedule.Scheduler;
 import dev.lanekeeper.engine.internal.schedule.Threads;
+import dev.lanekeeper.engine.internal.schedule.TimeSource;
 import dev.lanekeeper.engine.internal.settings.ConsumerSettings;
 import dev.lanekeeper.engine.internal.settings.DrainTime;
 import dev.lanekeeper.engine.internal.settings.PoolSizes;
+import dev.lanekeeper.engine.internal.shared.Host;
 import dev.lanekeeper.engine.internal.shared.Member;
+import dev.lanekeeper.engine.internal.shared.SharedDatabase;
+import dev.lanekeeper.engine.internal.shared.SharedPool;
+import dev.lanekeeper.engine.internal.shared.SharedRuntime;
+import dev.lanekeeper.engine.internal.store.consumer.ConsumerRules;
 import dev.lanekeeper.engine.internal.store.group.GroupCounts;
-import dev.lanekeeper.engine.internal.store.group.GroupState;
+import dev.lanekeeper.engine.internal.store.sql.Dialect;
+import dev.lanekeeper.engine.internal.telemetry.ConsumerEvents;
 import dev.lanekeeper.engine.internal.telemetry.HeadOfLine;
 import dev.lanekeeper.engine.internal.telemetry.Health;
 import dev.lanekeeper.engine.internal.telemetry.LogEvent;
 import dev.lanekeeper.engine.internal.telemetry.Summary;
+import dev.lanekeeper.engine.internal.trace.MessageTraces;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
@@ -35,9 +47,12 @@ import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.jdbi.v3.core.Jdbi;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,18 +65,29 @@ import org.slf4j.LoggerFactory;
 public final class WorkerRuntime {
   private static final Logger log = LoggerFactory.getLogger(WorkerRuntime.class);
 
-  final ConsumerContext context;
-  final Processing processing;
+  final SharedDatabase shared;
   final Membership membership;
   final LossDetection losses;
   final Housekeeping housekeeping;
-  private final Gate gate;
+  private final ConsumerDefinition consumer;
+  private final Member member;
+  private final SqlDatabase database;
+  private final TimeSource time;
+  private final Threads threads;
+  private final Monitoring monitoring;
+  private final Routine routine;
+  private final Processing processing;
+  private final List<Feature> features;
+  private final List<Task> tasks;
+  private final boolean isDedicated;
+  private final Consumer<Throwable> onFatal;
+  private final Gate gate = new Gate();
   private final LaneScheduler lanes;
   private final Receiving receiving;
   private final StoredWork stored;
   private final HealthChecks checks;
   private final DrainTime drainTime;
-  private final CompletableFuture<Throwable> fatalError;
+  private final CompletableFuture<Throwable> fatalError = new CompletableFuture<>();
   private boolean started;
   private boolean drained;
   private CompletableFuture<Boolean> halted = CompletableFuture.completedFuture(true);
@@ -71,115 +97,184 @@ public final class WorkerRuntime {
   /**
    * Creates a worker that is not started, and has written nothing.
    *
+   * @param consumer has all defaults that depend on the database
    * @param name the name under which the consumer's rows are stored
+   * @param handlerJdbi the source of the transactions in which the handler runs
+   * @param onFatal learns of an error that stops the worker
    */
-  public static WorkerRuntime create(
-      EngineContext engine,
+  public WorkerRuntime(
       ConsumerDefinition consumer,
       String name,
-      ConsumerSettings settings,
-      SqlDatabase database) {
-    boolean isAlone = engine.host().isDedicated() && engine.consumerCount() == 1;
-    CompletableFuture<Throwable> fatalError = new CompletableFuture<>();
-    Gate gate = new Gate();
-    var context =
-        new ConsumerContext(
-            engine,
+      SqlDatabase database,
+      Jdbi handlerJdbi,
+      Host host,
+      SharedPool pool,
+      SharedRuntime runtime,
+      MeterRegistry registry,
+      MessageSpans spans,
+      List<Feature> features,
+      Consumer<Throwable> onFatal) {
+    ConsumerSettings settings = consumer.settings();
+    Scheduler scheduler = runtime.scheduler();
+    FaultPoints faults = FaultPoints.ofThisProcess();
+    boolean isAlone = host.isDedicated() && consumer.consumerCount() == 1;
+    this.consumer = consumer;
+    this.database = database;
+    this.features = features;
+    this.onFatal = onFatal;
+    this.isDedicated = host.isDedicated();
+    this.time = runtime.time();
+    this.drainTime = settings.drainTime(consumer.requireBroker().requestTimeout());
+    this.shared = runtime.database(host, database);
+    this.member = new Member(name, database.sessionSettings().mark().newId(), gate, time::nanoTime);
+    this.threads = new Threads(isAlone ? "" : "lanekeeper-" + consumer.label() + "-");
+    this.monitoring =
+        new Monitoring(
             consumer,
-            settings,
-            database,
-            engine.shared().database(engine.host(), database),
-            new Member(name, database.sessionSettings().mark().newId(), gate, engine::nanoTime),
-            engine.shared().scheduler(),
-            new Threads(isAlone ? "" : "lanekeeper-" + consumer.label() + "-"),
-            new Monitoring(
-                consumer,
-                isAlone ? engine.registry() : tagged(engine.registry(), consumer.meterTags()),
-                gate,
-                engine::nanoTime),
-            FaultPoints.ofThisProcess(),
-            fatalError::complete);
+            isAlone ? registry : tagged(registry, consumer.meterTags()),
+            gate,
+            time::nanoTime);
+    this.routine = new Routine(monitoring.activity, member, shared);
+    this.housekeeping = new Housekeeping(scheduler, gate, monitoring.processingBreaker, this::fail);
     try {
-      WorkerRuntime worker = new WorkerRuntime(context, fatalError);
-      var unused = fatalError.thenAccept(worker::fail);
-      return worker;
+      ConsumerEvents events = monitoring.consumerEvents;
+      ConsumerRules rules =
+          WorkerRules.resolve(database.jdbi(), name, settings.consumerRules(), consumer.spelling());
+      var traces = new MessageTraces(spans, consumer.consumerGroup());
+      this.processing = processing(rules, handlerJdbi, traces, faults, runtime.suspects());
+      this.membership =
+          new Membership(
+              consumer,
+              member,
+              database,
+              shared,
+              processing,
+              rules,
+              host.handlerBuild(consumer.topic()),
+              events,
+              time);
+      this.lanes = lanes(pool, handlerJdbi, scheduler);
+      this.losses =
+          new LossDetection(
+              consumer, member, database, handlerJdbi, this::isDrained, monitoring, routine, time);
+      this.receiving = receiving(traces, faults, scheduler);
+      this.stored = new StoredWork(member, shared.polling(), processing, lanes, events, routine);
+      this.checks =
+          new HealthChecks(
+              consumer, member, database, processing, lanes, losses, monitoring, routine, time);
+      this.tasks = collectTasks();
     } catch (RuntimeException failure) {
-      release(context, Deadline.after(Duration.ZERO, context::nanoTime));
+      release(Deadline.after(Duration.ZERO, time::nanoTime));
       throw failure;
     }
   }
 
-  private WorkerRuntime(ConsumerContext context, CompletableFuture<Throwable> fatalError) {
-    Monitoring monitoring = context.monitoring();
-    Pipeline pipeline =
-        Pipeline.create(
-            context.engine(),
-            context.definition(),
-            context.name(),
-            context.definition().handler(),
-            context.settings(),
-            context.database(),
-            context.definition().kind().canShareTransactions()
-                ? Listeners.of(monitoring.processEvents, monitoring.advice)
-                : Listeners.of(monitoring.processEvents),
-            monitoring.processingBreaker,
-            context.faults(),
-            context.member().id());
-    this.context = context;
-    this.gate = context.gate();
-    this.fatalError = fatalError;
-    this.drainTime =
-        context.settings().drainTime(context.engine().requireBroker().requestTimeout());
-    this.processing = pipeline.processing();
-    this.membership = new Membership(context, pipeline);
-    this.lanes = lanes(context, processing, membership.peers);
-    this.losses = new LossDetection(context, pipeline, this::isDrained);
-    this.receiving = new Receiving(context, pipeline, lanes, membership, losses.guard);
-    this.stored = new StoredWork(context, pipeline, lanes);
-    this.checks = new HealthChecks(context, pipeline, lanes, losses);
-    this.housekeeping =
-        new Housekeeping(
-            context.scheduler(), gate, monitoring.processingBreaker, context.onFatal());
+  public Processing processing() {
+    return processing;
   }
 
-  private static LaneScheduler lanes(
-      ConsumerContext context, Processing processing, PeerWatch peers) {
-    ConsumerSettings settings = context.settings();
-    int batch = context.receiveSettings().batch().orElse(settings.mode().defaultBatch());
+  private Processing processing(
+      ConsumerRules rules,
+      Jdbi handlerJdbi,
+      MessageTraces traces,
+      FaultPoints faults,
+      SuspectSlot suspects) {
+    String name = member.consumerGroup();
+    return Processing.of(
+        database.jdbi(),
+        handlerJdbi,
+        Dialect.of(database.product()),
+        new Decoder(name, rules.keys()),
+        consumer.handler(),
+        consumer.settings().processing(name, consumer.handler(), rules.sequences()),
+        consumer.kind().canShareTransactions()
+            ? Listeners.of(monitoring.processEvents, monitoring.advice)
+            : Listeners.of(monitoring.processEvents),
+        monitoring.processingBreaker,
+        traces,
+        faults,
+        suspects,
+        member.id(),
+        time::nanoTime);
+  }
+
+  public LaneScheduler lanes() {
+    return lanes;
+  }
+
+  private LaneScheduler lanes(SharedPool pool, Jdbi handlerJdbi, Scheduler scheduler) {
+    ConsumerSettings settings = consumer.settings();
+    int batch = consumer.receiveSettings().batch().orElse(settings.mode().defaultBatch());
+    // A framework takes its connections itself, and an effect gives its own up during the call.
+    boolean keepsConnections =
+        !isDedicated
+            && handlerJdbi.equals(database.jdbi())
+            && !(consumer.handler() instanceof EffectHandler);
     return new LaneScheduler(
-        context.name(),
+        member.consumerGroup(),
         settings
-            .lanes(context.connections())
+            .lanes(consumer.connections(database))
             .with(
-                context.engine().pool().share(PoolSizes.of(settings)),
-                context.definition().kind().replacesHangingCalls(),
-                keepsConnections(context)),
+                pool.share(PoolSizes.of(settings)),
+                consumer.kind().replacesHangingCalls(),
+                keepsConnections),
         processing,
-        new CrashDetection(context::nanoTime, peers::crashed, batch),
-        context.threads().handlers(settings.concurrency()),
-        context.scheduler().timer(),
-        context::nanoTime,
-        context.onFatal());
+        new CrashDetection(time::nanoTime, membership.peers::crashed, batch),
+        threads.handlers(settings.concurrency()),
+        scheduler.timer(),
+        time::nanoTime,
+        this::fail);
   }
 
-  /** A framework takes its connections itself, and an effect gives its own up during the call. */
-  private static boolean keepsConnections(ConsumerContext context) {
-    return !context.engine().host().isDedicated()
-        && context.engine().transactions().isEmpty()
-        && !(context.definition().handler() instanceof EffectHandler);
+  private Receiving receiving(MessageTraces traces, FaultPoints faults, Scheduler scheduler) {
+    var history =
+        new QueueHistory(
+            database.jdbi(),
+            losses.guard,
+            processing.processor().decoder(),
+            monitoring.consumerEvents);
+    return new Receiving(
+        consumer,
+        member,
+        database,
+        processing,
+        lanes,
+        membership,
+        monitoring,
+        faults,
+        time,
+        (order, events) ->
+            new ReceiverFactory(
+                consumer,
+                member,
+                lanes,
+                order,
+                history,
+                membership.peers::gone,
+                events,
+                traces,
+                scheduler,
+                threads,
+                this::fail));
   }
 
   /** Returns the periodic tasks of all parts, in the order of their last steps. */
-  List<Task> tasks() {
+  private List<Task> collectTasks() {
     return Stream.of(
             checks.tasks(stored::counts, membership.standby),
             receiving.tasks(),
             losses.tasks(),
             stored.tasks(),
-            Cleanup.tasks(context, lanes),
+            features.stream().flatMap(feature -> feature.tasks(this).stream()).toList(),
+            Cleanup.tasks(
+                consumer, member, database, lanes, monitoring.consumerEvents, routine, time),
             membership.tasks(receiving, this::status))
         .flatMap(List::stream)
         .toList();
+  }
+
+  List<Task> tasks() {
+    return tasks;
   }
 
   private boolean isDrained() {
@@ -191,7 +286,7 @@ public final class WorkerRuntime {
     // A rewind waits until paused workers are not busy.
     boolean isFinishing = receiver().hasUnstoredOffsets() || receiver().hasMessagesNearLimit();
     int finishing = state.isPaused() && isFinishing ? 1 : 0;
-    int busy = lanes.busy() + Math.max(stored.requests.running(), housekeeping.runningInPause());
+    int busy = lanes.busy() + housekeeping.running();
     return new Heartbeat.Status(state.has(Hindrance.PAUSED), busy + finishing, checks.report.get());
   }
 
@@ -212,9 +307,9 @@ public final class WorkerRuntime {
     receiving.start();
     checks.health.beat();
     gate.set(Hindrance.STARTING, false);
-    context.monitoring().activity.receivingStarted();
+    monitoring.activity.receivingStarted();
     housekeeping.start(tasks());
-    if (!context.engine().host().isDedicated()) {
+    if (!isDedicated) {
       LogEvent.RECEIVING.line().log("receiving: {}", description());
     }
   }
@@ -223,12 +318,15 @@ public final class WorkerRuntime {
    * Reports a fatal error and stops the worker. Stopping needs a new thread, because it waits for
    * the calling thread.
    */
-  private void fail(Throwable error) {
+  public void fail(Throwable error) {
+    if (!fatalError.complete(error)) {
+      return;
+    }
     membership.heartbeat.markFailed();
     try {
-      context.engine().onFatal().accept(error);
+      onFatal.accept(error);
     } finally {
-      context.threads().named("stop").newThread(this::stop).start();
+      threads.named("stop").newThread(this::stop).start();
     }
   }
 
@@ -238,9 +336,8 @@ public final class WorkerRuntime {
    */
   public synchronized Deadline beginStop() {
     if (stopDeadline == null) {
-      stopDeadline = Deadline.after(drainTime.total(), context::nanoTime);
+      stopDeadline = Deadline.after(drainTime.total(), time::nanoTime);
       gate.set(Hindrance.STOPPING, true);
-      stored.requests.shutdown();
       receiving
           .handover
           .filter(handover -> started && !fatalError.isDone() && !lanes.isHalted())
@@ -254,11 +351,11 @@ public final class WorkerRuntime {
    */
   private void haltAfter(Handover handover) {
     Deadline deadline =
-        Deadline.after(drainTime.work().multipliedBy(3).dividedBy(4), context::nanoTime);
+        Deadline.after(drainTime.work().multipliedBy(3).dividedBy(4), time::nanoTime);
     receiving.receiver.holdQueues();
     halted =
         CompletableFuture.runAsync(
-                () -> handover.finishDeferred(deadline), context.threads().onDemand("handover"))
+                () -> handover.finishDeferred(deadline), threads.onDemand("handover"))
             .orTimeout(deadline.remaining().toNanos(), TimeUnit.NANOSECONDS)
             .handle(
                 (finished, failure) -> {
@@ -287,7 +384,7 @@ public final class WorkerRuntime {
       interrupted = true;
     } finally {
       housekeeping.abort();
-      release(context, deadline);
+      release(deadline);
       stopped = true;
       if (interrupted) {
         Thread.currentThread().interrupt();
@@ -297,8 +394,7 @@ public final class WorkerRuntime {
       LogEvent.CUT_OFF
           .line()
           .log(
-              context
-                  .definition()
+              consumer
                   .spelling()
                   .apply(
                       "some messages were not finished within --drain-timeout ({}): they are rolled back,"
@@ -317,11 +413,11 @@ public final class WorkerRuntime {
         receiving.receiver.close(deadline.remainingMinus(drainTime.disconnectTimeout()), half);
     finished &= lanes.awaitIdle(finished ? deadline.remainingMinus(half) : Duration.ZERO);
     if (checks.health.isStarted()) {
-      log.info(
-          "disconnected from the broker{}",
-          context.engine().host().isDedicated() ? "; closing the database" : "");
+      log.info("disconnected from the broker{}", isDedicated ? "; closing the database" : "");
     }
-    stored.requests.close(deadline.remainingMinus(quarter).dividedBy(2));
+    for (Feature feature : features) {
+      feature.stop(deadline.remainingMinus(quarter).dividedBy(2));
+    }
     housekeeping.stop(deadline.remainingMinus(quarter));
     if (processing.pendingWrites().size() > 0) {
       log.warn(
@@ -335,11 +431,11 @@ public final class WorkerRuntime {
    * Ends the worker's threads, and removes its gauges from the meter registry, so that a restarted
    * consumer can register new ones.
    */
-  private static void release(ConsumerContext context, Deadline deadline) {
-    context.shared().leave(context.member());
-    if (!context.engine().host().isDedicated()) {
-      context.threads().close(deadline);
-      MeterRegistry registry = context.monitoring().registry;
+  private void release(Deadline deadline) {
+    shared.leave(member);
+    if (!isDedicated) {
+      threads.close(deadline);
+      MeterRegistry registry = monitoring.registry;
       registry.getMeters().stream().filter(Gauge.class::isInstance).forEach(registry::remove);
     }
   }
@@ -348,28 +444,46 @@ public final class WorkerRuntime {
     return gate.has(Hindrance.STOPPING);
   }
 
-  public ConsumerHealth snapshot() {
-    GroupCounts counts = stored.counts();
-    return new HealthSnapshot(
-        state(),
-        !fatalError.isDone() && checks.health.isAlive(),
-        counts.groups().getOrDefault(GroupState.PARKED, 0L),
-        counts.held(),
-        counts.dead(),
-        membership.pause.problem());
+  public boolean hasStopped() {
+    return stopped;
   }
 
-  private State state() {
-    if (fatalError.isDone()) {
-      return State.FAILED;
-    }
-    return switch (gate.state().phase()) {
-      case STOPPING -> stopped ? State.STOPPED : State.STOPPING;
-      case STARTING -> State.STARTING;
-      case PAUSED -> State.PAUSED;
-      case OUTAGE -> State.OUTAGE;
-      case FAILING, RECEIVING -> State.RECEIVING;
-    };
+  public boolean hasFailed() {
+    return fatalError.isDone();
+  }
+
+  /** Returns the reason of a pause that no operator has asked for. */
+  public Optional<String> problem() {
+    return membership.pause.problem();
+  }
+
+  /** Returns the counts of blocked groups and stored messages, as last read from the database. */
+  public GroupCounts counts() {
+    return stored.counts();
+  }
+
+  public ConsumerDefinition definition() {
+    return consumer;
+  }
+
+  public Member member() {
+    return member;
+  }
+
+  public SqlDatabase database() {
+    return database;
+  }
+
+  public Routine routine() {
+    return routine;
+  }
+
+  public ConsumerEvents events() {
+    return monitoring.consumerEvents;
+  }
+
+  public LossSettings lossSettings() {
+    return losses.guard.settings();
   }
 
   /**
@@ -385,7 +499,7 @@ public final class WorkerRuntime {
         && receiving.order.storedCount() == 0
         && processing.deferrals().isEmpty()
         && gate.state().expectsMessages()
-        && context.monitoring().activity.sinceDelivery() > time.toNanos();
+        && monitoring.activity.sinceDelivery() > time.toNanos();
   }
 
   /** Returns the groups whose messages have waited longest, in memory or in the database. */
@@ -411,18 +525,19 @@ public final class WorkerRuntime {
   }
 
   public Summary summary() {
-    return context.monitoring().processEvents.summary();
+    return monitoring.processEvents.summary();
   }
 
   /** Describes the receive mode (simple or push), topic, consumer group and proxy for the log. */
   public String description() {
-    EngineContext engine = context.engine();
     return String.format(
         Locale.ROOT,
         "%s mode, topic %s, consumer group %s, %s",
-        context.definition().transport().label(),
-        context.topic(),
-        context.definition().consumerGroup(),
-        engine.deliversLocally() ? "no broker" : engine.requireBroker().endpoints());
+        consumer.transport().label(),
+        consumer.topic(),
+        consumer.consumerGroup(),
+        consumer.transport() instanceof Transport.Local
+            ? "no broker"
+            : consumer.requireBroker().endpoints());
   }
 }

@@ -2,7 +2,7 @@ package dev.lanekeeper.engine.internal.process;
 
 import dev.lanekeeper.engine.internal.process.failure.FailureClassifier;
 import dev.lanekeeper.engine.internal.process.failure.HandlerTimeoutException;
-import dev.lanekeeper.engine.internal.process.transaction.ProvidedTransaction;
+import dev.lanekeeper.engine.internal.process.transaction.LateVerification;
 import dev.lanekeeper.engine.internal.store.sql.Savepoints;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -43,7 +43,7 @@ final class CulpritSearch {
     boolean isWatched =
         watchedBatches.getAndUpdate(left -> Math.max(0, left - 1)) > 0
             && batch.size() >= MIN_MESSAGES
-            && !connection.isWrapperFor(ProvidedTransaction.class);
+            && !connection.isWrapperFor(LateVerification.class);
     Savepoint start = isWatched ? connection.setSavepoint(SAVEPOINT) : null;
     try {
       call.run(batch);

@@ -10,7 +10,6 @@ import dev.lanekeeper.api.RejectedMessageException;
 import dev.lanekeeper.api.TryAgainException;
 import dev.lanekeeper.api.UnknownOutcomeException;
 import dev.lanekeeper.common.Listeners;
-import dev.lanekeeper.engine.NonTransactionalHandler;
 import dev.lanekeeper.engine.internal.fault.FaultPoints;
 import dev.lanekeeper.engine.internal.fault.Step;
 import dev.lanekeeper.engine.internal.process.effect.ClaimRenewals;
@@ -144,7 +143,7 @@ record EffectCalls(
     attempt.markHandlerStarted();
     HandlerWatchdog.Call call =
         new HandlerWatchdog.Call(thread, Optional.of(duration), failure -> {});
-    if (handler instanceof NonTransactionalHandler) {
+    if (handler instanceof ListenerHandler) {
       // A listener that returns after its timeout has committed too, so it must not be called
       // again.
       watchdog.watch(attempt, call, () -> keep(attempt, resultOf(attempt, claim), duration));
@@ -260,7 +259,7 @@ record EffectCalls(
       didNotHappen = !mayHaveHappened && hadNoEffect(thrown);
     }
     // A handler with its own transactions has rolled back what it must not keep.
-    didNotHappen |= handler instanceof NonTransactionalHandler;
+    didNotHappen |= handler instanceof ListenerHandler;
     report(message, didNotHappen ? EffectOutcome.DID_NOT_HAPPEN : EffectOutcome.UNKNOWN);
     throw recordFailure(message, epoch, failure, didNotHappen);
   }
@@ -268,7 +267,7 @@ record EffectCalls(
   private Optional<String> callHandler(Message message, long epoch) throws Exception {
     EffectKey key = EffectKey.of(message);
     Callable<Optional<String>> call = () -> effectHandler().call(message, key.idempotencyKey());
-    return handler instanceof NonTransactionalHandler
+    return handler instanceof ListenerHandler
         ? renewals.during(key, epoch, claimDuration(message), call)
         : call.call();
   }
@@ -295,7 +294,7 @@ record EffectCalls(
     } catch (RuntimeException unavailable) {
       // The outcome stays unrecorded, and counts as unknown once the claim expires.
       failure.addSuppressed(unavailable);
-      if (handler instanceof NonTransactionalHandler) { // Its claims last for minutes.
+      if (handler instanceof ListenerHandler) { // Its claims last for minutes.
         pendingWrites.add(
             GroupKey.of(message),
             () -> MessageTransaction.run(jdbi, handle -> EFFECTS.markFailed(handle, key, epoch)));

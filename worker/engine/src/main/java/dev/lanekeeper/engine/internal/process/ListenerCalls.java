@@ -2,7 +2,6 @@ package dev.lanekeeper.engine.internal.process;
 
 import dev.lanekeeper.api.DedupKey;
 import dev.lanekeeper.api.Message;
-import dev.lanekeeper.engine.NonTransactionalHandler;
 import dev.lanekeeper.engine.internal.process.transaction.MessageTransaction;
 import dev.lanekeeper.engine.internal.store.effect.CallClaims;
 import dev.lanekeeper.engine.internal.store.queue.CommitGuard;
@@ -22,10 +21,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The fast path of a {@link NonTransactionalHandler}: one transaction, the <em>exchange</em>,
- * records the returned calls of many groups, and claims their next ones (ops/adr/0018). It takes
- * only messages that are new and next in an open group. The {@link Processor} handles all others,
- * and every failure. Thread-safe.
+ * The fast path of a {@link ListenerHandler}: one transaction, the <em>exchange</em>, records the
+ * returned calls of many groups, and claims their next ones (ops/adr/0018). It takes only messages
+ * that are new and next in an open group. The {@link Processor} handles all others, and every
+ * failure. Thread-safe.
  */
 public final class ListenerCalls {
   private static final Logger log = LoggerFactory.getLogger(ListenerCalls.class);

@@ -2,7 +2,6 @@ package dev.lanekeeper.engine.internal.process;
 
 import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.common.Listeners;
-import dev.lanekeeper.engine.NonTransactionalHandler;
 import dev.lanekeeper.engine.internal.fault.FaultPoints;
 import dev.lanekeeper.engine.internal.message.Decoder;
 import dev.lanekeeper.engine.internal.process.effect.ClaimRenewals;
@@ -33,6 +32,7 @@ import org.jdbi.v3.core.Jdbi;
  * @param pendingWrites retries writes until the database accepts them
  */
 public record Processing(
+    Rules rules,
     Processor processor,
     Optional<ListenerCalls> listenerCalls,
     BatchLimits batchLimits,
@@ -95,7 +95,7 @@ public record Processing(
     HandlerWatchdog watchdog = new HandlerWatchdog(jdbi, listeners, nanoTime);
     AttemptRecorder attempts =
         new AttemptRecorder(jdbi, rules.retryPolicy(), faults, suspects, self);
-    boolean isListener = handler instanceof NonTransactionalHandler;
+    boolean isListener = handler instanceof ListenerHandler;
     String process = ManagementFactory.getRuntimeMXBean().getName();
     String name = isListener ? CallClaims.ownerOf(process, self) : process;
     ClaimRenewals renewals = new ClaimRenewals();
@@ -149,6 +149,7 @@ public record Processing(
     Rekeying rekeying = new Rekeying(jdbi, decoder, groupRules, store, turns);
     WaitingMessages waiting = new WaitingMessages(jdbi, rules.consumerGroup(), deferrals, rekeying);
     return new Processing(
+        rules,
         processor,
         isListener
             ? Optional.of(

@@ -1,10 +1,12 @@
 package dev.lanekeeper.engine.internal.receive;
 
 import dev.lanekeeper.common.broker.DeliveryCalls;
+import dev.lanekeeper.engine.internal.store.queue.QueueKey;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -70,6 +72,11 @@ final class BrokerCalls {
    */
   List<MessageView> admit(List<MessageView> batch) throws InterruptedException {
     return filter.admit(batch, client);
+  }
+
+  /** See {@link DeliveryFilter#outOfTurn}. */
+  Set<QueueKey> outOfTurn(List<MessageView> admitted) {
+    return filter.outOfTurn(admitted);
   }
 
   /** Acknowledges messages of one receive call, and returns a result for each. */

@@ -3,9 +3,11 @@ package dev.lanekeeper.engine.internal.receive;
 import dev.lanekeeper.common.broker.Lease;
 import dev.lanekeeper.common.broker.ReceiveBudget;
 import dev.lanekeeper.engine.internal.lane.DeliveredMessage;
+import dev.lanekeeper.engine.internal.lane.LaneScheduler;
 import dev.lanekeeper.engine.internal.lane.Submission;
 import dev.lanekeeper.engine.internal.message.RawMessage;
 import dev.lanekeeper.engine.internal.store.queue.QueueKey;
+import dev.lanekeeper.engine.internal.trace.MessageTraces;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -22,8 +24,9 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.IntSupplier;
+import java.util.function.LongSupplier;
 import org.apache.rocketmq.client.apis.message.MessageView;
 
 /**
@@ -63,7 +66,10 @@ final class Dispatcher {
   private final ReceiveBudget budget;
   private final Acknowledger acknowledger;
   private final Function<MessageView, Optional<Lease>> leases;
-  private final Receiver.Parts parts;
+  private final LaneScheduler lanes;
+  private final MessageTraces traces;
+  private final LongSupplier nanoTime;
+  private final Consumer<Throwable> onFatal;
   private volatile boolean interruptedBatch;
 
   /**
@@ -76,21 +82,21 @@ final class Dispatcher {
       BrokerCalls calls,
       ReceiveBudget budget,
       Function<MessageView, Optional<Lease>> leases,
-      IntSupplier maxDeliveries,
-      ReceiveSwitch receiving,
-      Duration longPoll,
-      Receiver.Parts parts) {
+      Acknowledger acknowledger,
+      Returns returns,
+      LaneScheduler lanes,
+      MessageTraces traces,
+      LongSupplier nanoTime,
+      Consumer<Throwable> onFatal) {
     this.calls = calls;
     this.budget = budget;
     this.leases = leases;
-    this.parts = parts;
-    this.acknowledger =
-        new Acknowledger(
-            calls,
-            time -> TimeUnit.NANOSECONDS.sleep(time.toNanos()),
-            receiving::isStopped,
-            parts.events());
-    this.returns = new Returns(calls, acknowledger, maxDeliveries, receiving, longPoll, parts);
+    this.lanes = lanes;
+    this.traces = traces;
+    this.nanoTime = nanoTime;
+    this.onFatal = onFatal;
+    this.acknowledger = acknowledger;
+    this.returns = returns;
   }
 
   /**
@@ -117,7 +123,7 @@ final class Dispatcher {
         completed.get(MAX_BATCH_WAIT.toMillis(), TimeUnit.MILLISECONDS);
         return true;
       } catch (TimeoutException slow) {
-        if (parts.lanes().idleHandlers() > 0) {
+        if (lanes.idleHandlers() > 0) {
           return false;
         }
       } catch (ExecutionException failure) {
@@ -138,11 +144,9 @@ final class Dispatcher {
       RawMessage raw = MessageViews.raw(view);
       queues
           .computeIfAbsent(MessageViews.queue(view), queue -> new ArrayList<>())
-          .add(
-              new Delivery(
-                  view, raw, leases.apply(view), parts.traces().received(raw, requestedAt)));
+          .add(new Delivery(view, raw, leases.apply(view), traces.received(raw, requestedAt)));
     }
-    Set<QueueKey> outOfTurn = parts.filter().outOfTurn(admitted);
+    Set<QueueKey> outOfTurn = calls.outOfTurn(admitted);
     List<QueueBatch> batches = new ArrayList<>();
     queues.forEach(
         (queue, messages) ->
@@ -153,7 +157,7 @@ final class Dispatcher {
 
   /** Calls {@link #dispatch} in another thread. The result completes when that call returns. */
   CompletableFuture<Void> dispatchAsync(List<MessageView> received) {
-    return start(() -> dispatch(received, parts.traces().now()));
+    return start(() -> dispatch(received, traces.now()));
   }
 
   /**
@@ -165,7 +169,7 @@ final class Dispatcher {
   void handBackLate(List<MessageView> received) {
     start(
         () -> {
-          for (QueueBatch batch : byQueue(received, parts.traces().now())) {
+          for (QueueBatch batch : byQueue(received, traces.now())) {
             settle(batch, () -> returns.handBack(batch, ReturnReason.UNPROCESSED));
           }
         });
@@ -180,13 +184,13 @@ final class Dispatcher {
     List<QueueBatch> ready = new ArrayList<>();
     for (QueueBatch batch : batches) {
       batch
-          .obstacle(parts.lanes().isHalted())
+          .obstacle(lanes.isHalted())
           .ifPresentOrElse(
               reason -> settled.add(settle(batch, () -> returns.handBack(batch, reason))),
               () -> ready.add(batch));
     }
     List<Submission> submissions =
-        parts.lanes().submitAll(ready.stream().map(Dispatcher::forLanes).toList());
+        lanes.submitAll(ready.stream().map(Dispatcher::forLanes).toList());
     if (submissions.size() > 1) {
       awaitQuickMessages(submissions);
     }
@@ -227,7 +231,7 @@ final class Dispatcher {
           try {
             firstStep.run();
             while (!batch.isEmpty()) {
-              acknowledgeOrHandBack(batch, parts.lanes().submit(forLanes(batch)));
+              acknowledgeOrHandBack(batch, lanes.submit(forLanes(batch)));
             }
           } catch (InterruptedException stopped) {
             if (!batch.isEmpty()) {
@@ -253,9 +257,18 @@ final class Dispatcher {
       acknowledger.acknowledge(durable);
     }
     if (!batch.isEmpty()) {
-      returns.handBack(
-          batch, batch.obstacle(parts.lanes().isHalted()).orElse(ReturnReason.UNPROCESSED));
+      returns.handBack(batch, batch.obstacle(lanes.isHalted()).orElse(ReturnReason.UNPROCESSED));
     }
+  }
+
+  /** Returns how many messages the handlers need from the next receive calls. */
+  int demand() {
+    return lanes.demand();
+  }
+
+  /** Returns the time for traces. */
+  Instant now() {
+    return traces.now();
   }
 
   boolean hasMessagesNearLimit() {
@@ -288,7 +301,7 @@ final class Dispatcher {
     } catch (Throwable failure) {
       // Stop the worker, because messages that are neither acknowledged nor returned to the broker
       // would block their queues.
-      parts.onFatal().accept(failure);
+      onFatal.accept(failure);
     } finally {
       finished();
     }
@@ -306,11 +319,11 @@ final class Dispatcher {
 
   /** Waits until the dispatcher is idle. Returns false after the time limit or an interrupt. */
   synchronized boolean awaitIdle(Duration limit) {
-    long deadline = parts.nanoTime().getAsLong() + limit.toNanos();
+    long deadline = nanoTime.getAsLong() + limit.toNanos();
     try {
       for (long left = limit.toNanos();
           !isIdle() && left > 0;
-          left = deadline - parts.nanoTime().getAsLong()) {
+          left = deadline - nanoTime.getAsLong()) {
         TimeUnit.NANOSECONDS.timedWait(this, left);
       }
     } catch (InterruptedException stopped) {

@@ -4,8 +4,10 @@ import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.send.EventMessage;
 import dev.lanekeeper.engine.internal.lane.DeliveredMessage;
+import dev.lanekeeper.engine.internal.lane.LaneScheduler;
 import dev.lanekeeper.engine.internal.lane.Submission;
 import dev.lanekeeper.engine.internal.message.RawMessage;
+import dev.lanekeeper.engine.internal.trace.MessageTraces;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -16,12 +18,15 @@ import org.apache.rocketmq.client.apis.consumer.FilterExpression;
 import org.apache.rocketmq.client.apis.consumer.FilterExpressionType;
 
 /**
- * Takes messages from the relay of the same process, for development without a broker. Thread-safe.
+ * Takes messages from a sender in the same process, for development without a broker. Thread-safe.
  */
 public final class LocalReceiver implements Receiver {
   private static final Duration MAX_WAIT = Duration.ofDays(1);
 
-  private final Parts parts;
+  private final ReceiveSettings settings;
+  private final LaneScheduler lanes;
+  private final ReceiveEvents events;
+  private final MessageTraces traces;
   private final Executor waiting;
   private final Supplier<Instant> clock;
   private volatile boolean isActive;
@@ -33,13 +38,22 @@ public final class LocalReceiver implements Receiver {
    * @param waiting has a thread for each message in flight, which defers it if it is slow
    * @throws ProgramException if the consumer has a filter that only a broker can evaluate
    */
-  public LocalReceiver(Parts parts, Executor waiting, Supplier<Instant> clock) {
-    if (parts.settings().filter().getFilterExpressionType() != FilterExpressionType.TAG) {
+  public LocalReceiver(
+      ReceiveSettings settings,
+      LaneScheduler lanes,
+      ReceiveEvents events,
+      MessageTraces traces,
+      Executor waiting,
+      Supplier<Instant> clock) {
+    if (settings.filter().getFilterExpressionType() != FilterExpressionType.TAG) {
       throw new ProgramException(
           ExitCode.CONFIGURATION,
           "local delivery cannot evaluate an SQL filter; remove the filter, or use a broker");
     }
-    this.parts = parts;
+    this.settings = settings;
+    this.lanes = lanes;
+    this.events = events;
+    this.traces = traces;
     this.waiting = waiting;
     this.clock = clock;
   }
@@ -60,7 +74,7 @@ public final class LocalReceiver implements Receiver {
     }
     RawMessage raw =
         new RawMessage(
-            parts.settings().topic(),
+            settings.topic(),
             message.messageGroup(),
             message.tag().isEmpty() ? null : message.tag(),
             message.key(),
@@ -69,19 +83,15 @@ public final class LocalReceiver implements Receiver {
             messageId,
             1,
             clock.get());
-    parts.events().received(1);
+    events.received(1);
     Submission submission =
-        parts
-            .lanes()
-            .submit(
-                List.of(
-                    new DeliveredMessage(
-                        raw, () -> true, parts.traces().received(raw, parts.traces().now()))));
+        lanes.submit(
+            List.of(new DeliveredMessage(raw, () -> true, traces.received(raw, traces.now()))));
     return CompletableFuture.supplyAsync(() -> awaitDurable(submission), waiting);
   }
 
   private boolean matchesTags(String tag) {
-    String tags = parts.settings().filter().getExpression();
+    String tags = settings.filter().getExpression();
     return tags.equals(FilterExpression.SUB_ALL.getExpression())
         || List.of(tags.split("\\|\\|")).contains(tag);
   }
@@ -93,10 +103,10 @@ public final class LocalReceiver implements Receiver {
       Thread.currentThread().interrupt();
     }
     if (submission.durableCount() == 0) {
-      parts.events().handedBack();
+      events.handedBack();
       return false;
     }
-    parts.events().acknowledged(Acknowledgement.ACCEPTED);
+    events.acknowledged(Acknowledgement.ACCEPTED);
     return true;
   }
 
@@ -112,7 +122,7 @@ public final class LocalReceiver implements Receiver {
 
   @Override
   public void checkConnection() {
-    parts.events().received(0);
+    events.received(0);
   }
 
   @Override
@@ -133,7 +143,7 @@ public final class LocalReceiver implements Receiver {
   @Override
   public boolean close(Duration work, Duration disconnectTimeout) {
     try {
-      return parts.lanes().awaitIdle(work);
+      return lanes.awaitIdle(work);
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
       return false;

@@ -3,12 +3,15 @@ package dev.lanekeeper.engine.internal.receive;
 import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.broker.ClassicClientVersion;
+import dev.lanekeeper.common.broker.ClientStart;
 import dev.lanekeeper.common.broker.NameServers;
 import dev.lanekeeper.engine.internal.schedule.Scheduler;
 import java.util.Map;
 import java.util.ServiceLoader;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.apache.rocketmq.client.apis.ClientConfiguration;
 import org.apache.rocketmq.client.apis.consumer.FilterExpression;
 
 /**
@@ -21,22 +24,33 @@ public interface PullClient {
   String INSTANCE_PREFIX = "lanekeeper-";
 
   /**
-   * What pull mode needs in addition to the parts of every receiver.
+   * Where and what a worker pulls. Immutable.
    *
    * @param subscriptions the filters of all topics that this process receives with the group
    * @param self the id of this worker in the database
-   * @param gone returns the ids of the workers whose queues may be taken over; does not block
+   * @param maxBytes the limit on the bodies of received messages that are in memory
    */
-  record Parts(
+  record Settings(
+      ReceiveSettings receiving,
+      ClientConfiguration client,
+      ClientStart start,
       NameServers nameServers,
       Map<String, FilterExpression> subscriptions,
       String self,
-      Supplier<Set<String>> gone,
-      PullDispatcher dispatcher,
-      Scheduler scheduler) {}
+      long maxBytes) {}
 
-  /** Creates a receiver of one topic that is not started. */
-  Receiver receiver(Receiver.Parts parts, Parts pulling);
+  /**
+   * Creates a receiver of one topic that is not started.
+   *
+   * @param gone returns the ids of the workers whose queues may be taken over; does not block
+   */
+  Receiver receiver(
+      Settings settings,
+      PullDispatcher dispatcher,
+      ReceiveEvents events,
+      Supplier<Set<String>> gone,
+      Scheduler scheduler,
+      Consumer<Throwable> onFatal);
 
   /** Returns whether a client id, which has the form {@code IP@INSTANCE}, is that of a worker. */
   static boolean isWorker(String clientId) {

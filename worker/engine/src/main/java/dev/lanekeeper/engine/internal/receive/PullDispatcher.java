@@ -3,6 +3,7 @@ package dev.lanekeeper.engine.internal.receive;
 import dev.lanekeeper.common.broker.ReceiptHandle;
 import dev.lanekeeper.common.output.CountText;
 import dev.lanekeeper.engine.internal.lane.DeliveredMessage;
+import dev.lanekeeper.engine.internal.lane.LaneScheduler;
 import dev.lanekeeper.engine.internal.lane.Submission;
 import dev.lanekeeper.engine.internal.message.QueueOffset;
 import dev.lanekeeper.engine.internal.message.RawMessage;
@@ -13,6 +14,7 @@ import dev.lanekeeper.engine.internal.restore.LossGuard;
 import dev.lanekeeper.engine.internal.restore.QueueHistory;
 import dev.lanekeeper.engine.internal.store.queue.QueueKey;
 import dev.lanekeeper.engine.internal.trace.DeliveryTrace;
+import dev.lanekeeper.engine.internal.trace.MessageTraces;
 import io.opentelemetry.api.trace.Span;
 import java.time.Duration;
 import java.time.Instant;
@@ -56,7 +58,10 @@ public final class PullDispatcher {
     void advanceTo(long offset, long newMessages) throws InterruptedException;
   }
 
-  private final Receiver.Parts parts;
+  private final ReceiveSettings settings;
+  private final LaneScheduler lanes;
+  private final ReceiveEvents events;
+  private final MessageTraces traces;
   private final QueueOrder order;
   private final LossGuard guard;
   private final QueueHistory history;
@@ -64,11 +69,30 @@ public final class PullDispatcher {
   private volatile boolean followsConcurrentListener;
   private final AtomicBoolean hasWarnedOfQueueGroups = new AtomicBoolean();
 
-  public PullDispatcher(Receiver.Parts parts, QueueOrder order, QueueHistory history) {
-    this.parts = parts;
+  public PullDispatcher(
+      ReceiveSettings settings,
+      LaneScheduler lanes,
+      ReceiveEvents events,
+      MessageTraces traces,
+      QueueOrder order,
+      QueueHistory history) {
+    this.settings = settings;
+    this.lanes = lanes;
+    this.events = events;
+    this.traces = traces;
     this.order = order;
     this.history = history;
     this.guard = history.guard();
+  }
+
+  /** Returns whether the handler has its own transactions, which the database cannot fence. */
+  public boolean runsListener() {
+    return lanes.runsListener();
+  }
+
+  /** Returns whether an attempt is running. */
+  public boolean isBusy() {
+    return lanes.busy() > 0;
   }
 
   public QueueHistory history() {
@@ -115,22 +139,22 @@ public final class PullDispatcher {
     List<ReceiptHandle> positions =
         messages.stream().map(message -> position(queue.key(), message)).toList();
     // Workers in another mode may have left unordered deliveries, which must be applied first.
-    if (parts.lanes().isHalted() || !order.admit(positions).isEmpty()) {
+    if (lanes.isHalted() || !order.admit(positions).isEmpty()) {
       return false;
     }
-    parts.events().received(messages.size());
+    events.received(messages.size());
     RawMessage first = messages.get(0);
     warnOfQueueGroups(first);
     guard.delivered(first.queueOffset().orElseThrow(), first.bornAt());
-    Instant now = parts.traces().now();
+    Instant now = traces.now();
     List<DeliveredMessage> deliveries =
         messages.stream()
             .map(
                 raw ->
                     new DeliveredMessage(
-                        raw, queue::isLocked, parts.traces().received(raw, now), queue.past()))
+                        raw, queue::isLocked, traces.received(raw, now), queue.past()))
             .toList();
-    Submission submission = parts.lanes().submit(deliveries);
+    Submission submission = lanes.submit(deliveries);
     int done = 0;
     try {
       for (boolean ended = false; !ended; ) {
@@ -162,9 +186,9 @@ public final class PullDispatcher {
    */
   public int dispatchRetries(List<RawMessage> messages, BooleanSupplier hasLease)
       throws InterruptedException {
-    parts.events().received(messages.size());
+    events.received(messages.size());
     warnOfQueueGroups(messages.get(0));
-    Instant now = parts.traces().now();
+    Instant now = traces.now();
     List<DeliveredMessage> deliveries =
         messages.stream()
             .map(
@@ -172,10 +196,10 @@ public final class PullDispatcher {
                     new DeliveredMessage(
                         raw,
                         hasLease,
-                        parts.traces().received(raw, now),
+                        traces.received(raw, now),
                         CrashDetection.Past.MAY_BE_CALLED))
             .toList();
-    Submission submission = parts.lanes().submit(deliveries);
+    Submission submission = lanes.submit(deliveries);
     while (!submission.hasEnded()) {
       submission.await(ADVANCE_INTERVAL);
     }
@@ -198,7 +222,7 @@ public final class PullDispatcher {
       log.warn(
           "consumer group {} had a concurrent listener, but now each queue is one group, so a failing message blocks its queue."
               + " Set the group key to \"message\"; see worker/docs/switching.md",
-          parts.settings().consumerGroup());
+          settings.consumerGroup());
     }
   }
 
@@ -221,17 +245,17 @@ public final class PullDispatcher {
 
   private void reportAcknowledged(DeliveredMessage delivery) {
     DeliveryTrace.settled(delivery.trace().startSettleSpan(), Acknowledgement.ACCEPTED.label());
-    parts.events().acknowledged(Acknowledgement.ACCEPTED);
+    events.acknowledged(Acknowledgement.ACCEPTED);
   }
 
   private void reportReturned(DeliveredMessage delivery) {
     Span span = delivery.trace().startSettleSpan();
     if (delivery.hasLease().getAsBoolean()) {
       DeliveryTrace.settled(span, Returns.HANDED_BACK);
-      parts.events().handedBack();
+      events.handedBack();
     } else {
       DeliveryTrace.settled(span, Acknowledgement.LATE.label());
-      parts.events().leaseLost();
+      events.leaseLost();
     }
   }
 }

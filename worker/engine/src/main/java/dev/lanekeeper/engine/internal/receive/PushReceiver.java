@@ -1,5 +1,6 @@
 package dev.lanekeeper.engine.internal.receive;
 
+import dev.lanekeeper.common.broker.ClientStart;
 import dev.lanekeeper.common.broker.PushClient;
 import dev.lanekeeper.common.broker.ReceiveBudget;
 import java.time.Duration;
@@ -8,8 +9,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.BiFunction;
+import java.util.function.LongSupplier;
+import org.apache.rocketmq.client.apis.ClientConfiguration;
 import org.apache.rocketmq.client.apis.message.MessageView;
-import org.apache.rocketmq.client.java.impl.ClientImpl;
 import org.apache.rocketmq.client.java.impl.consumer.OrderedPushConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +29,12 @@ public final class PushReceiver implements Receiver {
 
   private static final Duration MAX_ANSWER_TIME = Duration.ofHours(1);
 
-  private final Parts parts;
+  private final ClientStart start;
+  private final ReceiveBudget budget;
+  private final ReceiveSettings settings;
+  private final DispatcherFactory dispatchers;
+  private final ReceiveEvents events;
+  private final LongSupplier nanoTime;
   private final Duration longPoll;
   private final BiFunction<ReceiveBudget, PushClient.Listener, PushClient> clients;
   private final ClientWatchdog watchdog;
@@ -41,32 +48,18 @@ public final class PushReceiver implements Receiver {
     private final Dispatcher dispatcher;
 
     Connection() {
-      ReceiveBudget budget = new ReceiveBudget(parts.maxBytes());
       client = clients.apply(budget, this);
-      BrokerCalls calls =
-          new BrokerCalls(
-              client,
-              client instanceof ClientImpl impl
-                  ? Optional.of(new BatchAcknowledger(impl, parts.settings().consumerGroup()))
-                  : Optional.empty(),
-              parts.filter(),
-              parts.client().getRequestTimeout());
+      BrokerCalls calls = dispatchers.callsOf(client, settings.consumerGroup());
       dispatcher =
-          new Dispatcher(
-              calls,
-              budget,
-              view -> Optional.empty(),
-              client::maxDeliveries,
-              receiving,
-              longPoll,
-              parts);
+          dispatchers.create(
+              calls, budget, view -> Optional.empty(), client::maxDeliveries, receiving, longPoll);
     }
 
     @Override
     public boolean startReceive() {
       boolean starts = receiving.startCall();
       if (starts) {
-        parts.events().receiveStarted();
+        events.receiveStarted();
       }
       return starts;
     }
@@ -78,7 +71,7 @@ public final class PushReceiver implements Receiver {
         dispatcher.handBackLate(batch);
         return CompletableFuture.completedFuture(null);
       }
-      parts.events().received(batch.size());
+      events.received(batch.size());
       return dispatcher.dispatchAsync(batch);
     }
 
@@ -86,7 +79,7 @@ public final class PushReceiver implements Receiver {
     public void receiveFailed(Throwable cause) {
       receiving.callEnded(false);
       if (receiving.state() == ReceiveSwitch.State.RECEIVING) {
-        parts.events().receiveFailed(cause);
+        events.receiveFailed(cause);
       }
     }
 
@@ -103,52 +96,56 @@ public final class PushReceiver implements Receiver {
   }
 
   /**
-   * Creates a receiver that is not started.
+   * Returns the source of clients for a RocketMQ proxy.
    *
-   * @param shortPolls whether to shorten long polls to {@link SimpleReceiver#LONG_POLL}, so that
-   *     the worker notices sooner that no messages are left
+   * @param longPoll how long the proxy waits for a message; empty for its maximum
    */
-  public PushReceiver(Parts parts, ScheduledExecutorService timer, boolean shortPolls) {
-    this(
-        parts,
-        timer,
-        shortPolls ? SimpleReceiver.LONG_POLL : LONG_POLL,
-        (budget, listener) ->
-            new OrderedPushConsumer(
-                parts.client(),
-                parts.settings().consumerGroup(),
-                parts.settings().topic(),
-                parts.settings().filter(),
-                shortPolls ? Optional.of(SimpleReceiver.LONG_POLL) : Optional.empty(),
-                parts.settings().batch(),
-                budget,
-                listener));
+  public static BiFunction<ReceiveBudget, PushClient.Listener, PushClient> proxyClients(
+      ClientConfiguration configuration, ReceiveSettings settings, Optional<Duration> longPoll) {
+    return (budget, listener) ->
+        new OrderedPushConsumer(
+            configuration,
+            settings.consumerGroup(),
+            settings.topic(),
+            settings.filter(),
+            longPoll,
+            settings.batch(),
+            budget,
+            listener);
   }
 
-  /** Creates a receiver whose client comes from the given function. */
+  /** Creates a receiver that is not started, and whose client comes from the given function. */
   public PushReceiver(
-      Parts parts,
-      ScheduledExecutorService timer,
+      BiFunction<ReceiveBudget, PushClient.Listener, PushClient> clients,
       Duration longPoll,
-      BiFunction<ReceiveBudget, PushClient.Listener, PushClient> clients) {
-    this.parts = parts;
+      ScheduledExecutorService timer,
+      ClientStart start,
+      ReceiveBudget budget,
+      ReceiveSettings settings,
+      DispatcherFactory dispatchers,
+      ReceiveEvents events,
+      LongSupplier nanoTime) {
+    this.start = start;
+    this.budget = budget;
+    this.settings = settings;
+    this.dispatchers = dispatchers;
+    this.events = events;
+    this.nanoTime = nanoTime;
     this.longPoll = longPoll;
     this.clients = clients;
-    this.watchdog = new ClientWatchdog(parts.nanoTime());
+    this.watchdog = new ClientWatchdog(nanoTime);
     this.receiving = new ReceiveSwitch(watchdog, timer);
   }
 
   @Override
   public void start() {
     use(
-        parts
-            .start()
-            .start(
-                () -> {
-                  Connection built = new Connection();
-                  built.client.connect();
-                  return built;
-                }));
+        start.start(
+            () -> {
+              Connection built = new Connection();
+              built.client.connect();
+              return built;
+            }));
   }
 
   private synchronized void use(Connection built) {
@@ -162,7 +159,7 @@ public final class PushReceiver implements Receiver {
   @Override
   public boolean isReceiving() {
     return (connection == null || connection.dispatcher.isIdle())
-        && watchdog.silentFor().compareTo(parts.settings().watchdog()) < 0;
+        && watchdog.silentFor().compareTo(settings.watchdog()) < 0;
   }
 
   @Override
@@ -199,14 +196,13 @@ public final class PushReceiver implements Receiver {
   @Override
   public boolean close(Duration work, Duration disconnectTimeout) {
     Connection last = connection;
-    long start = parts.nanoTime().getAsLong();
+    long start = nanoTime.getAsLong();
     if (last != null) {
       last.dispatcher.awaitIdle(work);
     }
-    closer.await(work.minusNanos(parts.nanoTime().getAsLong() - start));
+    closer.await(work.minusNanos(nanoTime.getAsLong() - start));
     boolean finished = last == null || last.dispatcher.close(disconnectTimeout.dividedBy(2));
-    return closer.await(
-            work.plus(disconnectTimeout).minusNanos(parts.nanoTime().getAsLong() - start))
+    return closer.await(work.plus(disconnectTimeout).minusNanos(nanoTime.getAsLong() - start))
         && finished;
   }
 }

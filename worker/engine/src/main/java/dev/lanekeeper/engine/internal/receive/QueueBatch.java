@@ -69,8 +69,8 @@ final class QueueBatch {
   }
 
   /** Asks again for the turn and the memory that the batch lacks. */
-  void retryAdmission(DeliveryFilter filter) {
-    isInTurn = isInTurn || filter.outOfTurn(messages().map(Delivery::view).toList()).isEmpty();
+  void retryAdmission(BrokerCalls calls) {
+    isInTurn = isInTurn || calls.outOfTurn(messages().map(Delivery::view).toList()).isEmpty();
     while (!refused.isEmpty()) {
       Optional<MessageView> complete = budget.acceptRefused(refused.getFirst().view());
       if (complete.isEmpty()) {

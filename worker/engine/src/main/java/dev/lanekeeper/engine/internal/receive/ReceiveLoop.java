@@ -5,7 +5,9 @@ import io.github.resilience4j.core.IntervalFunction;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.IntSupplier;
+import java.util.function.LongSupplier;
 import org.apache.rocketmq.client.apis.ClientException;
 import org.apache.rocketmq.client.apis.consumer.SimpleConsumer;
 import org.apache.rocketmq.client.apis.message.MessageView;
@@ -29,7 +31,10 @@ final class ReceiveLoop implements Runnable {
   private final Duration receiveTimeout;
   private final Dispatcher dispatcher;
   private final ReceiveSwitch receiving;
-  private final Receiver.Parts parts;
+  private final ReceiveSettings settings;
+  private final ReceiveEvents events;
+  private final LongSupplier nanoTime;
+  private final Consumer<Throwable> onFatal;
   private final ReceiveSize receiveSize;
   private int consecutiveFailures;
 
@@ -41,15 +46,21 @@ final class ReceiveLoop implements Runnable {
       Duration receiveTimeout,
       Dispatcher dispatcher,
       ReceiveSwitch receiving,
-      Receiver.Parts parts) {
+      ReceiveSettings settings,
+      ReceiveEvents events,
+      LongSupplier nanoTime,
+      Consumer<Throwable> onFatal) {
     this.index = index;
     this.activeLoops = activeLoops;
     this.consumer = consumer;
     this.receiveTimeout = receiveTimeout;
     this.dispatcher = dispatcher;
     this.receiving = receiving;
-    this.parts = parts;
-    this.receiveSize = new ReceiveSize(parts.settings().batch());
+    this.settings = settings;
+    this.events = events;
+    this.nanoTime = nanoTime;
+    this.onFatal = onFatal;
+    this.receiveSize = new ReceiveSize(settings.batch());
   }
 
   @Override
@@ -65,39 +76,39 @@ final class ReceiveLoop implements Runnable {
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();
     } catch (Throwable failure) {
-      parts.onFatal().accept(failure);
+      onFatal.accept(failure);
     }
   }
 
   private void receiveAndDispatch() throws InterruptedException {
-    Instant requestedAt = parts.traces().now();
+    Instant requestedAt = dispatcher.now();
     List<MessageView> batch = receive();
-    long start = parts.nanoTime().getAsLong();
+    long start = nanoTime.getAsLong();
     boolean completed = dispatcher.dispatch(batch, requestedAt);
     receiveSize.settled(
-        completed ? batch.size() : 0, Duration.ofNanos(parts.nanoTime().getAsLong() - start));
+        completed ? batch.size() : 0, Duration.ofNanos(nanoTime.getAsLong() - start));
   }
 
   private List<MessageView> receive() throws InterruptedException {
-    parts.events().receiveStarted();
-    int size = receiveSize.next(parts.lanes().demand() / activeLoops.getAsInt());
+    events.receiveStarted();
+    int size = receiveSize.next(dispatcher.demand() / activeLoops.getAsInt());
     List<MessageView> batch;
     try {
       batch =
           ClientCalls.await(
-              consumer.receiveAsync(size, parts.settings().invisibleTime()),
+              consumer.receiveAsync(size, settings.invisibleTime()),
               receiveTimeout,
               dispatcher::handBackLate);
     } catch (ClientException | RuntimeException failure) {
       receiving.callEnded(false);
       consecutiveFailures++;
-      parts.events().receiveFailed(failure);
+      events.receiveFailed(failure);
       receiving.sleep(Duration.ofMillis(BACKOFF.apply(consecutiveFailures)));
       return List.of();
     }
     consecutiveFailures = 0;
     receiving.callEnded(true);
-    parts.events().received(batch.size());
+    events.received(batch.size());
     return batch;
   }
 }

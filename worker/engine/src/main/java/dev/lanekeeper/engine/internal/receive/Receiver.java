@@ -1,13 +1,6 @@
 package dev.lanekeeper.engine.internal.receive;
 
-import dev.lanekeeper.common.broker.ClientStart;
-import dev.lanekeeper.engine.internal.gate.Gate;
-import dev.lanekeeper.engine.internal.lane.LaneScheduler;
-import dev.lanekeeper.engine.internal.trace.MessageTraces;
 import java.time.Duration;
-import java.util.function.Consumer;
-import java.util.function.LongSupplier;
-import org.apache.rocketmq.client.apis.ClientConfiguration;
 
 /**
  * Receives messages from RocketMQ, passes them through the lanes, and acknowledges each once the
@@ -15,25 +8,6 @@ import org.apache.rocketmq.client.apis.ClientConfiguration;
  * started and stopped only once.
  */
 public interface Receiver {
-
-  /**
-   * The dependencies and settings of a receiver.
-   *
-   * @param maxBytes the limit on the bodies of received messages that are in memory
-   * @param nanoTime a monotonic clock, in nanoseconds
-   */
-  record Parts(
-      ClientConfiguration client,
-      ClientStart start,
-      ReceiveSettings settings,
-      long maxBytes,
-      DeliveryFilter filter,
-      LaneScheduler lanes,
-      Gate gate,
-      LongSupplier nanoTime,
-      ReceiveEvents events,
-      MessageTraces traces,
-      Consumer<Throwable> onFatal) {}
 
   /**
    * Connects and begins to receive.

@@ -2,7 +2,9 @@ package dev.lanekeeper.engine.internal.receive;
 
 import dev.lanekeeper.common.broker.DeliveryBudget;
 import dev.lanekeeper.common.broker.Lease;
+import dev.lanekeeper.engine.internal.gate.Gate;
 import dev.lanekeeper.engine.internal.gate.Hindrance;
+import dev.lanekeeper.engine.internal.lane.LaneScheduler;
 import dev.lanekeeper.engine.internal.message.RawMessage;
 import dev.lanekeeper.engine.internal.trace.DeliveryTrace;
 import io.opentelemetry.api.trace.Span;
@@ -13,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
+import java.util.function.LongSupplier;
 
 /**
  * Decides what becomes of the messages that a worker does not finish, within their {@link
@@ -37,7 +40,10 @@ final class Returns {
   private final IntSupplier maxDeliveries;
   private final ReceiveSwitch receiving;
   private final Duration longPoll;
-  private final Receiver.Parts parts;
+  private final LaneScheduler lanes;
+  private final Gate gate;
+  private final ReceiveEvents events;
+  private final LongSupplier nanoTime;
   private int keptBatches;
   private long hiddenUntil;
 
@@ -53,14 +59,20 @@ final class Returns {
       IntSupplier maxDeliveries,
       ReceiveSwitch receiving,
       Duration longPoll,
-      Receiver.Parts parts) {
+      LaneScheduler lanes,
+      Gate gate,
+      ReceiveEvents events,
+      LongSupplier nanoTime) {
     this.calls = calls;
     this.acknowledger = acknowledger;
     this.maxDeliveries = maxDeliveries;
     this.receiving = receiving;
     this.longPoll = longPoll;
-    this.parts = parts;
-    this.hiddenUntil = parts.nanoTime().getAsLong();
+    this.lanes = lanes;
+    this.gate = gate;
+    this.events = events;
+    this.nanoTime = nanoTime;
+    this.hiddenUntil = nanoTime.getAsLong();
   }
 
   /**
@@ -102,7 +114,7 @@ final class Returns {
   }
 
   private boolean canKeep() {
-    return !receiving.isStopped() && !parts.gate().state().allowsRewind();
+    return !receiving.isStopped() && !gate.state().allowsRewind();
   }
 
   /** Defers and acknowledges as many leading messages as the database takes. */
@@ -123,9 +135,7 @@ final class Returns {
     }
     try {
       List<RawMessage> next = batch.nextToStore();
-      return parts.lanes().deferForAnyWorker(next, /* exceedsLimits= */ !canKeep())
-          ? next.size()
-          : 0;
+      return lanes.deferForAnyWorker(next, /* exceedsLimits= */ !canKeep()) ? next.size() : 0;
     } finally {
       if (isRefused) {
         excessBody.release();
@@ -137,14 +147,14 @@ final class Returns {
   private boolean keep(QueueBatch batch, ReturnReason reason) throws InterruptedException {
     countKept(1);
     try {
-      parts.events().keeping(batch.messages().findFirst().orElseThrow().raw(), reason);
+      events.keeping(batch.messages().findFirst().orElseThrow().raw(), reason);
       for (boolean stays = true; stays && !batch.isEmpty(); store(batch)) {
         receiving.sleep(RETRY_INTERVAL);
         if (batch.hasLeases()) {
-          batch.retryAdmission(parts.filter());
+          batch.retryAdmission(calls);
         }
         stays = mustKeep(batch);
-        if (stays && batch.obstacle(parts.lanes().isHalted()).isEmpty()) {
+        if (stays && batch.obstacle(lanes.isHalted()).isEmpty()) {
           return true;
         }
       }
@@ -156,7 +166,7 @@ final class Returns {
 
   private synchronized void countKept(int change) {
     keptBatches += change;
-    parts.gate().set(Hindrance.KEEPING, keptBatches > 0);
+    gate.set(Hindrance.KEEPING, keptBatches > 0);
   }
 
   /** Each open call of this worker can get the batch again, so later delays outlast those calls. */
@@ -179,7 +189,6 @@ final class Returns {
 
   /** Returns a message unless its lease is lost. No handler starts on it afterwards. */
   private CompletableFuture<?> send(Delivery message, Duration delay) {
-    ReceiveEvents events = parts.events();
     Span span = message.trace().startSettleSpan();
     boolean hadLease = message.hasLease();
     message.lease().ifPresent(Lease::end);
@@ -207,12 +216,12 @@ final class Returns {
   }
 
   private synchronized void hideFor(Duration delay) {
-    long now = parts.nanoTime().getAsLong();
+    long now = nanoTime.getAsLong();
     hiddenUntil = now + Math.max(hiddenUntil - now, delay.toNanos());
   }
 
   /** Returns whether the broker still hides a returned message. */
   synchronized boolean awaitsRedelivery() {
-    return hiddenUntil - parts.nanoTime().getAsLong() > 0;
+    return hiddenUntil - nanoTime.getAsLong() > 0;
   }
 }

@@ -1,6 +1,7 @@
 package dev.lanekeeper.engine.internal.receive;
 
 import dev.lanekeeper.common.broker.BoundedClose;
+import dev.lanekeeper.common.broker.ClientStart;
 import dev.lanekeeper.common.broker.Lease;
 import dev.lanekeeper.common.broker.ReceiveBudget;
 import java.time.Duration;
@@ -10,8 +11,11 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
+import java.util.function.LongSupplier;
+import org.apache.rocketmq.client.apis.ClientConfiguration;
 import org.apache.rocketmq.client.apis.consumer.SimpleConsumer;
 import org.apache.rocketmq.client.apis.message.MessageView;
 import org.apache.rocketmq.client.java.impl.consumer.OrderedSimpleConsumer;
@@ -31,7 +35,11 @@ public final class SimpleReceiver implements Receiver {
 
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
 
-  private final Parts parts;
+  private final ReceiveSettings settings;
+  private final DispatcherFactory dispatchers;
+  private final ReceiveEvents events;
+  private final LongSupplier nanoTime;
+  private final Consumer<Throwable> onFatal;
   private final ScheduledExecutorService timer;
 
   private final Function<ReceiveBudget, Connection> connector;
@@ -46,19 +54,26 @@ public final class SimpleReceiver implements Receiver {
   public record Connection(
       SimpleConsumer consumer, int brokers, IntSupplier queues, IntSupplier maxDeliveries) {}
 
-  public SimpleReceiver(Parts parts, ScheduledExecutorService timer) {
-    this(parts, timer, budget -> connectToProxy(parts, budget));
-  }
-
-  /** Creates a receiver whose client comes from the given function. */
+  /** Creates a receiver that is not started, and whose client comes from the given function. */
   public SimpleReceiver(
-      Parts parts, ScheduledExecutorService timer, Function<ReceiveBudget, Connection> connector) {
+      Function<ReceiveBudget, Connection> connector,
+      ReceiveBudget budget,
+      ScheduledExecutorService timer,
+      ReceiveSettings settings,
+      DispatcherFactory dispatchers,
+      ReceiveEvents events,
+      LongSupplier nanoTime,
+      Consumer<Throwable> onFatal) {
     this.connector = connector;
-    this.parts = parts;
+    this.settings = settings;
+    this.dispatchers = dispatchers;
+    this.events = events;
+    this.nanoTime = nanoTime;
+    this.onFatal = onFatal;
     this.timer = timer;
 
-    this.budget = new ReceiveBudget(parts.maxBytes());
-    this.watchdog = new ClientWatchdog(parts.nanoTime());
+    this.budget = budget;
+    this.watchdog = new ClientWatchdog(nanoTime);
     this.receiving = new ReceiveSwitch(watchdog, timer);
     AtomicInteger number = new AtomicInteger();
     this.threads =
@@ -73,7 +88,7 @@ public final class SimpleReceiver implements Receiver {
       BoundedClose.close(built.consumer(), CLOSE_TIMEOUT);
       return;
     }
-    start(built, Math.max(parts.settings().loops(), built.brokers()), LONG_POLL);
+    start(built, Math.max(settings.loops(), built.brokers()), LONG_POLL);
   }
 
   /**
@@ -84,18 +99,16 @@ public final class SimpleReceiver implements Receiver {
   void start(Connection connection, int loops, Duration longPoll) {
     SimpleConsumer connected = connection.consumer();
     IntSupplier activeLoops = () -> Math.max(1, Math.min(loops, connection.queues().getAsInt()));
-    BrokerCalls calls =
-        BrokerCalls.of(connected, parts.filter(), parts.client().getRequestTimeout());
+    BrokerCalls calls = dispatchers.callsOf(connected);
     consumer = connected;
     dispatcher =
-        new Dispatcher(
+        dispatchers.create(
             calls,
             budget,
             view -> Optional.of(lease(calls, view)),
             connection.maxDeliveries(),
             receiving,
-            longPoll,
-            parts);
+            longPoll);
     for (int i = 0; i < loops; i++) {
       threads.execute(
           new ReceiveLoop(
@@ -105,7 +118,10 @@ public final class SimpleReceiver implements Receiver {
               longPoll.plus(calls.limit()),
               dispatcher,
               receiving,
-              parts));
+              settings,
+              events,
+              nanoTime,
+              onFatal));
     }
     threads.shutdown();
   }
@@ -114,26 +130,29 @@ public final class SimpleReceiver implements Receiver {
     return new Lease(
         calls::changeInvisibleTime,
         view,
-        parts.settings().invisibleTime(),
-        parts.nanoTime(),
+        settings.invisibleTime(),
+        nanoTime,
         timer,
-        parts.events()::extended);
+        events::extended);
   }
 
-  private static Connection connectToProxy(Parts parts, ReceiveBudget budget) {
-    OrderedSimpleConsumer client =
-        parts
-            .start()
-            .start(
-                () ->
-                    OrderedSimpleConsumer.start(
-                        parts.client(),
-                        parts.settings().consumerGroup(),
-                        parts.settings().topic(),
-                        parts.settings().filter(),
-                        LONG_POLL,
-                        budget));
-    return new Connection(client, client.brokerCount(), client::queueCount, client::maxDeliveries);
+  /** Returns the connector to a RocketMQ proxy. */
+  public static Function<ReceiveBudget, Connection> proxyConnector(
+      ClientConfiguration configuration, ClientStart start, ReceiveSettings settings) {
+    return budget -> {
+      OrderedSimpleConsumer client =
+          start.start(
+              () ->
+                  OrderedSimpleConsumer.start(
+                      configuration,
+                      settings.consumerGroup(),
+                      settings.topic(),
+                      settings.filter(),
+                      LONG_POLL,
+                      budget));
+      return new Connection(
+          client, client.brokerCount(), client::queueCount, client::maxDeliveries);
+    };
   }
 
   @Override
@@ -176,12 +195,12 @@ public final class SimpleReceiver implements Receiver {
     if (connected == null || dispatcher == null) {
       return true;
     }
-    long start = parts.nanoTime().getAsLong();
+    long start = nanoTime.getAsLong();
     awaitLoops(work);
-    dispatcher.awaitIdle(work.minusNanos(parts.nanoTime().getAsLong() - start));
+    dispatcher.awaitIdle(work.minusNanos(nanoTime.getAsLong() - start));
     threads.shutdownNow();
     boolean finished = dispatcher.close(disconnectTimeout.dividedBy(2));
-    Duration left = work.plus(disconnectTimeout).minusNanos(parts.nanoTime().getAsLong() - start);
+    Duration left = work.plus(disconnectTimeout).minusNanos(nanoTime.getAsLong() - start);
     BoundedClose.close(connected, left.compareTo(CLOSE_TIMEOUT) < 0 ? left : CLOSE_TIMEOUT);
     return finished;
   }

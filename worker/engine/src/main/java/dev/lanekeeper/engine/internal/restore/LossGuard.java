@@ -238,7 +238,7 @@ public final class LossGuard implements CommitGuard {
     return expectations;
   }
 
-  LossSettings settings() {
+  public LossSettings settings() {
     return settings;
   }
 }

@@ -5,7 +5,6 @@ import dev.lanekeeper.common.broker.ClientFailure;
 import dev.lanekeeper.engine.ConsumerHealth;
 import dev.lanekeeper.engine.ConsumerHealth.State;
 import dev.lanekeeper.engine.LanekeeperException;
-import dev.lanekeeper.engine.internal.consumer.HealthSnapshot;
 import dev.lanekeeper.engine.internal.consumer.WorkerRuntime;
 import dev.lanekeeper.engine.internal.message.ErrorText;
 import java.time.Duration;

@@ -13,14 +13,12 @@ import dev.lanekeeper.engine.Lanekeeper;
 import dev.lanekeeper.engine.LanekeeperException;
 import dev.lanekeeper.engine.TransactionProvider;
 import dev.lanekeeper.engine.internal.consumer.ConsumerDefinition;
-import dev.lanekeeper.engine.internal.consumer.EngineContext;
 import dev.lanekeeper.engine.internal.consumer.HandlerKind;
 import dev.lanekeeper.engine.internal.consumer.Transport;
 import dev.lanekeeper.engine.internal.operate.request.KnownTypes;
 import dev.lanekeeper.engine.internal.schedule.TimeSource;
 import dev.lanekeeper.engine.internal.settings.ConsumerSettings;
 import dev.lanekeeper.engine.internal.settings.EngineSetting;
-import dev.lanekeeper.engine.internal.settings.OutboxSettings;
 import dev.lanekeeper.engine.internal.shared.Host;
 import dev.lanekeeper.engine.internal.shared.SharedPool;
 import dev.lanekeeper.engine.internal.shared.SharedRuntime;
@@ -38,7 +36,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -61,7 +58,7 @@ public final class EngineBuilder extends ConfigurationScope<Lanekeeper.Builder>
 
   private final Host host;
   private TimeSource time = TimeSource.SYSTEM;
-  private Function<ConsumerSettings, Transport> transports = Transport::of;
+  private Function<ConsumerSettings, Transport> transports;
   private final List<ConsumerScope> consumers = new ArrayList<>();
   private Optional<ClientConfiguration> client = Optional.empty();
   private Optional<ClientConfiguration> relayClient = Optional.empty();
@@ -77,6 +74,7 @@ public final class EngineBuilder extends ConfigurationScope<Lanekeeper.Builder>
 
   public EngineBuilder(Host host) {
     this.host = host;
+    this.transports = settings -> Transport.of(settings, host.stopsWhenIdle());
   }
 
   @Override
@@ -177,34 +175,35 @@ public final class EngineBuilder extends ConfigurationScope<Lanekeeper.Builder>
     }
     Map<Host, SharedPool> pools = new HashMap<>();
     SharedRuntime shared = new SharedRuntime(time);
-    BiFunction<Host, Optional<TransactionProvider>, EngineContext> context =
-        (place, provider) ->
-            new EngineContext(
-                place,
-                broker,
-                registry,
-                spans,
-                provider,
-                onFatal,
-                pools.computeIfAbsent(place, this::pool),
-                shared,
-                consumers.size(),
-                deliversLocally);
     return new EngineRuntime(
         host,
         shared,
         settings(entries),
         spelling,
         new OutboxRuntime(
-            context.apply(host, transactions).withBroker(settings(entries).connection(relayBroker)),
+            host,
+            shared,
+            settings(entries).connection(relayBroker),
+            registry,
+            spans,
+            deliversLocally,
             settings(entries),
             relayTopics),
         consumers.stream()
             .map(
                 consumer ->
                     new EngineConsumer(
-                        context.apply(hostOf(consumer), transactionsOf(consumer)),
-                        define(consumer)))
+                        define(consumer, broker),
+                        consumer.knownTypes.map(
+                            known ->
+                                known.and(settingsOf(consumer).keyRules().keys().ignoredTypes())),
+                        hostOf(consumer),
+                        transactionsOf(consumer),
+                        pools.computeIfAbsent(hostOf(consumer), this::pool),
+                        shared,
+                        registry,
+                        spans,
+                        onFatal))
             .toList(),
         connectsInBackground);
   }
@@ -226,10 +225,9 @@ public final class EngineBuilder extends ConfigurationScope<Lanekeeper.Builder>
 
   private Optional<TransactionProvider> transactionsOf(ConsumerScope consumer) {
     return consumer
-        .kind()
-        .transactions(
-            consumer.transactions.or(
-                () -> hostOf(consumer).equals(host) ? transactions : Optional.empty()));
+        .transactions
+        .or(() -> hostOf(consumer).equals(host) ? transactions : Optional.empty())
+        .filter(provider -> consumer.kind() != HandlerKind.LISTENER);
   }
 
   private SharedPool pool(Host place) {
@@ -330,7 +328,7 @@ public final class EngineBuilder extends ConfigurationScope<Lanekeeper.Builder>
     return problems;
   }
 
-  private ConsumerDefinition define(ConsumerScope consumer) {
+  private ConsumerDefinition define(ConsumerScope consumer, Optional<BrokerConnection> broker) {
     List<Entry> given = concat(entries, consumer.entries);
     MessageHandler handler = requireNonNull(consumer.handler);
     if (!host.isDedicated()) {
@@ -350,10 +348,10 @@ public final class EngineBuilder extends ConfigurationScope<Lanekeeper.Builder>
         meterTags(consumer),
         handler,
         List.of(consumer.handlerName.split(",", -1)),
-        consumer.knownTypes.map(
-            known -> known.and(settings(given).keyRules().keys().ignoredTypes())),
         settingsOf(consumer),
         deliversLocally ? new Transport.Local() : transports.apply(settingsOf(consumer)),
+        settingsOf(consumer).connection(broker),
+        consumers.size(),
         spelling(given));
   }
 

@@ -2,54 +2,57 @@ package dev.lanekeeper.engine.internal.runtime;
 
 import dev.lanekeeper.api.BatchHandler;
 import dev.lanekeeper.api.MessageHandler;
-import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.Listeners;
 import dev.lanekeeper.common.ProgramException;
-import dev.lanekeeper.common.broker.BrokerConnection;
 import dev.lanekeeper.common.broker.ClientFailure;
-import dev.lanekeeper.common.broker.NameServers;
 import dev.lanekeeper.common.broker.ProbeResult;
 import dev.lanekeeper.common.jdbc.SqlDatabase;
+import dev.lanekeeper.common.tracing.MessageSpans;
 import dev.lanekeeper.engine.ConsumerHealth;
 import dev.lanekeeper.engine.LaneConsumer;
 import dev.lanekeeper.engine.LanekeeperException;
 import dev.lanekeeper.engine.Operations;
-import dev.lanekeeper.engine.internal.admin.StartFrom;
-import dev.lanekeeper.engine.internal.admin.StartOffsets;
+import dev.lanekeeper.engine.TransactionProvider;
 import dev.lanekeeper.engine.internal.consumer.ConsumerDefinition;
-import dev.lanekeeper.engine.internal.consumer.EngineContext;
-import dev.lanekeeper.engine.internal.consumer.HealthSnapshot;
-import dev.lanekeeper.engine.internal.consumer.Pipeline;
+import dev.lanekeeper.engine.internal.consumer.Feature;
 import dev.lanekeeper.engine.internal.consumer.WorkerRules;
 import dev.lanekeeper.engine.internal.consumer.WorkerRuntime;
-import dev.lanekeeper.engine.internal.doctor.CheckContext;
 import dev.lanekeeper.engine.internal.doctor.Doctor;
-import dev.lanekeeper.engine.internal.doctor.ReceiveHistory;
 import dev.lanekeeper.engine.internal.fault.FaultPoints;
+import dev.lanekeeper.engine.internal.message.Decoder;
 import dev.lanekeeper.engine.internal.message.KeyRules;
 import dev.lanekeeper.engine.internal.operate.BlockedGroups;
 import dev.lanekeeper.engine.internal.operate.Operator;
+import dev.lanekeeper.engine.internal.operate.RewindFeature;
+import dev.lanekeeper.engine.internal.operate.request.KnownTypes;
+import dev.lanekeeper.engine.internal.operate.request.RequestActions;
+import dev.lanekeeper.engine.internal.operate.request.RequestFeature;
 import dev.lanekeeper.engine.internal.process.ProcessListener;
+import dev.lanekeeper.engine.internal.process.Processing;
 import dev.lanekeeper.engine.internal.process.failure.CircuitBreaker;
 import dev.lanekeeper.engine.internal.process.transaction.TrialTransaction;
 import dev.lanekeeper.engine.internal.runtime.setup.HandlerSetUp;
 import dev.lanekeeper.engine.internal.schema.Schema;
 import dev.lanekeeper.engine.internal.settings.ConsumerSettings;
-import dev.lanekeeper.engine.internal.settings.DoctorSettings;
 import dev.lanekeeper.engine.internal.settings.EngineSetting;
 import dev.lanekeeper.engine.internal.settings.PoolSizes;
-import dev.lanekeeper.engine.internal.settings.Preflight;
 import dev.lanekeeper.engine.internal.shared.Host;
 import dev.lanekeeper.engine.internal.shared.SharedPool;
+import dev.lanekeeper.engine.internal.shared.SharedRuntime;
 import dev.lanekeeper.engine.internal.store.consumer.ConsumerNames;
+import dev.lanekeeper.engine.internal.store.consumer.ConsumerRules;
 import dev.lanekeeper.engine.internal.store.consumer.KnownBrokers;
 import dev.lanekeeper.engine.internal.store.group.GroupQueries;
+import dev.lanekeeper.engine.internal.store.sql.Dialect;
 import dev.lanekeeper.engine.internal.telemetry.LogEvent;
-import java.io.IOException;
+import dev.lanekeeper.engine.internal.trace.MessageTraces;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import org.jdbi.v3.core.Jdbi;
 import org.jdbi.v3.core.JdbiException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -61,8 +64,15 @@ import org.slf4j.LoggerFactory;
 public final class EngineConsumer implements LaneConsumer {
   private static final Logger log = LoggerFactory.getLogger(EngineConsumer.class);
 
-  private final EngineContext context;
   private final ConsumerDefinition definition;
+  private final Optional<KnownTypes> knownTypes;
+  private final Host host;
+  private final Optional<TransactionProvider> transactions;
+  private final SharedPool pool;
+  private final SharedRuntime shared;
+  private final MeterRegistry registry;
+  private final MessageSpans spans;
+  private final Consumer<Throwable> onFatal;
   private volatile Optional<WorkerRuntime> worker = Optional.empty();
   private volatile Optional<BackgroundStart> backgroundStart = Optional.empty();
 
@@ -71,9 +81,25 @@ public final class EngineConsumer implements LaneConsumer {
   /** Whether {@link #check} has passed for the worker that is created next. */
   private boolean isChecked;
 
-  EngineConsumer(EngineContext context, ConsumerDefinition definition) {
-    this.context = context.withBroker(definition.settings().connection(context.broker()));
+  EngineConsumer(
+      ConsumerDefinition definition,
+      Optional<KnownTypes> knownTypes,
+      Host host,
+      Optional<TransactionProvider> transactions,
+      SharedPool pool,
+      SharedRuntime shared,
+      MeterRegistry registry,
+      MessageSpans spans,
+      Consumer<Throwable> onFatal) {
     this.definition = definition;
+    this.knownTypes = knownTypes;
+    this.host = host;
+    this.transactions = transactions;
+    this.pool = pool;
+    this.shared = shared;
+    this.registry = registry;
+    this.spans = spans;
+    this.onFatal = onFatal;
   }
 
   @Override
@@ -122,7 +148,7 @@ public final class EngineConsumer implements LaneConsumer {
   public ConsumerHealth health() {
     return backgroundStart
         .flatMap(BackgroundStart::health)
-        .or(() -> worker.map(WorkerRuntime::snapshot))
+        .or(() -> worker.map(HealthSnapshot::of))
         .orElse(HealthSnapshot.NOT_STARTED);
   }
 
@@ -172,12 +198,11 @@ public final class EngineConsumer implements LaneConsumer {
   }
 
   private void runChecks() {
-    BrokerConnection broker = context.requireBroker();
+    definition.requireBroker();
     SqlDatabase database = database();
     ConsumerSettings settings = settingsFor(database);
 
-    boolean isFirst = !context.shared().isChecked(context.host(), database);
-    if (isFirst) {
+    if (!shared.isChecked(host, database)) {
       Schema schema = new Schema(database);
       if (settings.migrates(database.isEmbedded())) {
         schema.migrate();
@@ -185,37 +210,25 @@ public final class EngineConsumer implements LaneConsumer {
       schema.requireCurrent();
     }
     String name = expectedName();
-    ConsumerSettings checked =
-        definition
-            .kind()
-            .forPool(settings.withDefault(EngineSetting.CONCURRENCY, settings.concurrency()))
-            .withDefault(EngineSetting.CONCURRENCY, 1);
-    CheckContext checkContext =
-        new DoctorSettings(checked)
-            .checkContext(
-                topic(), name, broker, database.isEmbedded(), context.host().databaseFlags());
-    if (!context.host().isDedicated()) {
-      TrialTransaction.run(database, context.transactions(), name, topic());
+    if (!host.isDedicated()) {
+      TrialTransaction.run(database, handlerJdbi(database), name, topic());
     }
-    new PreflightCheck(settings.preflight(), definition.spelling())
-        .run(() -> Doctor.examineForStart(broker, database, checkContext, isFirst));
-    if (settings.preflight() == Preflight.ENFORCE) {
-      context.shared().markChecked(context.host(), database);
-    }
-    checkContext
-        .nameServers()
-        // Pull mode starts at the first message by itself.
-        .filter(
-            nameServers -> !settings.mode().ownsQueues() || settings.startFrom() == StartFrom.END)
-        .ifPresent(nameServers -> storeStartOffsets(nameServers, database, checkContext));
-    if (!settings.mode().countsDeliveries()
-        && settings.duration(EngineSetting.CAUTIOUS_START).isZero()) {
-      log.warn(
-          definition
-              .spelling()
-              .apply(
-                  "--cautious-start is 0s, and the broker counts no deliveries in this mode: a message that ends the process is never parked"));
-    }
+    features(definition.with(settings), name, database).forEach(Feature::check);
+  }
+
+  /** Returns all that joins the core. */
+  private List<Feature> features(ConsumerDefinition consumer, String name, SqlDatabase database) {
+    return List.of(
+        new StartChecks(consumer, name, database, host, shared),
+        new RequestFeature(knownTypes, shared.time()::nanoTime),
+        new RewindFeature());
+  }
+
+  /** Returns the source of the transactions in which the handler runs. */
+  private Jdbi handlerJdbi(SqlDatabase database) {
+    return transactions
+        .map(provider -> ProvidedTransaction.jdbi(database, provider))
+        .orElse(database.jdbi());
   }
 
   private WorkerRuntime createWorker() {
@@ -224,10 +237,22 @@ public final class EngineConsumer implements LaneConsumer {
     new HandlerSetUp(database, expectedName()).run(definition.handler());
     String name = register();
     warnOfSecondTopic(database, name, topic(), settings.keyRules().keys());
-    if (!context.host().isDedicated()) {
+    if (!host.isDedicated()) {
       logConcurrency(settings, database);
     }
-    return WorkerRuntime.create(context, definition, name, settings, database);
+    ConsumerDefinition consumer = definition.with(settings);
+    return new WorkerRuntime(
+        consumer,
+        name,
+        database,
+        handlerJdbi(database),
+        host,
+        pool,
+        shared,
+        registry,
+        spans,
+        features(consumer, name, database),
+        onFatal);
   }
 
   /** Logs how many messages are handled at once, as a warning if groups are not isolated. */
@@ -239,7 +264,7 @@ public final class EngineConsumer implements LaneConsumer {
         "consumer group {} has a concurrency of {}; the handlers on its pool share {} of {} connections",
         label(),
         handlers,
-        context.pool().budgetFor(poolSize),
+        pool.budgetFor(poolSize),
         poolSize);
     if (handlers == 1 && !database.isEmbedded()) {
       log.warn(
@@ -255,13 +280,13 @@ public final class EngineConsumer implements LaneConsumer {
   private ConsumerSettings settingsFor(SqlDatabase database) {
     ConsumerSettings settings =
         definition.settings().withDefault(EngineSetting.DB_POOL_SIZE, database.poolSize());
-    if (context.transactions().isPresent() && !(definition.handler() instanceof BatchHandler)) {
+    if (transactions.isPresent() && !(definition.handler() instanceof BatchHandler)) {
       // If a framework such as Spring provides the transactions, default to one message per
       // transaction. Messages that share a transaction would also share its JPA persistence
       // context.
       settings = settings.withDefault(EngineSetting.MESSAGES_PER_TRANSACTION, 1);
     }
-    return context.host().isDedicated()
+    return host.isDedicated()
         ? settings
         : settings.withDefault(
             EngineSetting.CONCURRENCY, SharedPool.defaultConcurrency(PoolSizes.of(settings)));
@@ -295,18 +320,6 @@ public final class EngineConsumer implements LaneConsumer {
                         effect));
   }
 
-  private void storeStartOffsets(
-      NameServers nameServers, SqlDatabase database, CheckContext checkContext) {
-    try {
-      new StartOffsets(nameServers, topic(), consumerGroup())
-          .ensureStored(
-              definition.settings().startFrom(), new ReceiveHistory(database, checkContext));
-    } catch (IOException failure) {
-      throw new ProgramException(
-          ExitCode.UNAVAILABLE, "--name-server: " + failure.getMessage(), failure);
-    }
-  }
-
   void start() {
     ApiFailures.run(definition.spelling(), worker.orElseThrow()::start);
   }
@@ -337,12 +350,12 @@ public final class EngineConsumer implements LaneConsumer {
 
   private boolean isTopicUnknown() {
     return isProxyListening()
-        && context.route(definition).orElse(null) instanceof ProbeResult.Failed<?> failed
+        && definition.route().orElse(null) instanceof ProbeResult.Failed<?> failed
         && failed.kind() == ClientFailure.TOPIC_NOT_FOUND;
   }
 
   boolean isProxyListening() {
-    return context.requireBroker().endpoints().isListening();
+    return definition.requireBroker().endpoints().isListening();
   }
 
   /** Discards a worker that could not connect, and returns a retry that has not begun yet. */
@@ -361,8 +374,8 @@ public final class EngineConsumer implements LaneConsumer {
     backgroundStart.ifPresent(BackgroundStart::cancel);
   }
 
-  boolean runsOn(Host host) {
-    return context.host().equals(host);
+  boolean runsOn(Host place) {
+    return host.equals(place);
   }
 
   Optional<WorkerRuntime> worker() {
@@ -383,7 +396,7 @@ public final class EngineConsumer implements LaneConsumer {
 
   /** Returns the database that contains this consumer's tables. */
   public SqlDatabase database() {
-    return context.database(definition.settings());
+    return host.database(definition.settings(), shared.mark());
   }
 
   /**
@@ -391,21 +404,35 @@ public final class EngineConsumer implements LaneConsumer {
    *
    * @param decorator wraps the handler
    */
-  public Pipeline pipeline(
+  public Processing processing(
       UnaryOperator<MessageHandler> decorator, Listeners<ProcessListener> listeners) {
-    Pipeline pipeline =
-        Pipeline.create(
-            context,
-            definition,
-            storedName(),
-            decorator.apply(definition.handler()),
-            definition.settings(),
-            database(),
-            listeners,
-            CircuitBreaker.neverOpen(),
-            FaultPoints.NONE,
-            UUID.randomUUID().toString());
-    WorkerRules.record(database().jdbi(), storedName(), pipeline.keyRules(), definition.spelling());
-    return pipeline;
+    SqlDatabase database = database();
+    String name = storedName();
+    MessageHandler handler = decorator.apply(definition.handler());
+    ConsumerRules rules =
+        WorkerRules.resolve(
+            database.jdbi(), name, definition.settings().consumerRules(), definition.spelling());
+    WorkerRules.record(database.jdbi(), name, rules, definition.spelling());
+    return Processing.of(
+        database.jdbi(),
+        handlerJdbi(database),
+        Dialect.of(database.product()),
+        new Decoder(name, rules.keys()),
+        handler,
+        definition.settings().processing(name, handler, rules.sequences()),
+        listeners,
+        CircuitBreaker.neverOpen(),
+        new MessageTraces(spans, consumerGroup()),
+        FaultPoints.NONE,
+        shared.suspects(),
+        UUID.randomUUID().toString(),
+        shared.time()::nanoTime);
+  }
+
+  /** Returns the actions with which the caller executes a request itself. */
+  RequestActions requestActions() {
+    Processing processing = processing(UnaryOperator.identity(), Listeners.of());
+    return new RequestActions(
+        database().jdbi(), processing, processing.processor().decoder(), definition.handler());
   }
 }

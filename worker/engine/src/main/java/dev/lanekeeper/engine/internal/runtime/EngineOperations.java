@@ -1,6 +1,5 @@
 package dev.lanekeeper.engine.internal.runtime;
 
-import dev.lanekeeper.common.Listeners;
 import dev.lanekeeper.common.jdbc.SqlDatabase;
 import dev.lanekeeper.common.output.CountText;
 import dev.lanekeeper.engine.Operations;
@@ -169,7 +168,7 @@ record EngineOperations(EngineConsumer consumer, Operator operator, UnaryOperato
             database,
             consumer.storedName(),
             false,
-            () -> consumer.pipeline(UnaryOperator.identity(), Listeners.of()).actions(),
+            consumer::requestActions,
             consumer
                 .worker()
                 .filter(worker -> !worker.isStopping())

@@ -8,15 +8,19 @@ import dev.lanekeeper.common.broker.ClientStart;
 import dev.lanekeeper.common.jdbc.SqlDatabase;
 import dev.lanekeeper.common.relay.EmbeddedRelay;
 import dev.lanekeeper.common.relay.JdbcOutbox;
+import dev.lanekeeper.common.send.ClassicSenders;
 import dev.lanekeeper.common.send.MessageSender;
+import dev.lanekeeper.common.send.RocketMqSender;
+import dev.lanekeeper.common.tracing.MessageSpans;
 import dev.lanekeeper.engine.OutboxHealth;
-import dev.lanekeeper.engine.internal.consumer.EngineContext;
-import dev.lanekeeper.engine.internal.consumer.Transport;
+import dev.lanekeeper.engine.internal.consumer.ConsumerDefinition;
 import dev.lanekeeper.engine.internal.schedule.Deadline;
 import dev.lanekeeper.engine.internal.schema.Schema;
 import dev.lanekeeper.engine.internal.settings.ConsumerSettings;
-import dev.lanekeeper.engine.internal.settings.OutboxSettings;
+import dev.lanekeeper.engine.internal.shared.Host;
+import dev.lanekeeper.engine.internal.shared.SharedRuntime;
 import dev.lanekeeper.engine.internal.telemetry.LogEvent;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +38,12 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  */
 final class OutboxRuntime {
-  private final EngineContext context;
+  private final Host host;
+  private final SharedRuntime shared;
+  private final Optional<BrokerConnection> connection;
+  private final MeterRegistry registry;
+  private final MessageSpans spans;
+  private final boolean deliversLocally;
   private final ConsumerSettings settings;
   private final Optional<Set<String>> relayTopics;
   private volatile Optional<EmbeddedRelay> relay = Optional.empty();
@@ -48,8 +57,20 @@ final class OutboxRuntime {
    * @param relayTopics absent for no relay; an empty set for all topics
    */
   OutboxRuntime(
-      EngineContext context, ConsumerSettings settings, Optional<Set<String>> relayTopics) {
-    this.context = context;
+      Host host,
+      SharedRuntime shared,
+      Optional<BrokerConnection> connection,
+      MeterRegistry registry,
+      MessageSpans spans,
+      boolean deliversLocally,
+      ConsumerSettings settings,
+      Optional<Set<String>> relayTopics) {
+    this.host = host;
+    this.shared = shared;
+    this.connection = connection;
+    this.registry = registry;
+    this.spans = spans;
+    this.deliversLocally = deliversLocally;
     this.settings = settings;
     this.relayTopics = relayTopics;
   }
@@ -68,7 +89,7 @@ final class OutboxRuntime {
   private SqlDatabase database() {
     SqlDatabase current = database;
     if (current == null) {
-      current = context.database(settings);
+      current = host.database(settings, shared.mark());
       database = current;
     }
     return current;
@@ -85,12 +106,15 @@ final class OutboxRuntime {
    */
   synchronized void startWatch(BooleanSupplier mayRead) {
     if (watch.isEmpty()) {
-      watch = Optional.of(new OutboxWatch(context, () -> database().polling(), mayRead));
+      watch =
+          Optional.of(
+              new OutboxWatch(
+                  host, registry, shared.scheduler(), () -> database().polling(), mayRead));
     }
   }
 
   boolean deliversLocally() {
-    return context.deliversLocally();
+    return deliversLocally;
   }
 
   /** Starts the relay, if there is one. With local delivery, it sends to the given consumers. */
@@ -101,13 +125,22 @@ final class OutboxRuntime {
     if (deliversLocally()) {
       deliverLocally(consumers);
     } else if (relayTopics.isPresent()) {
-      BrokerConnection broker = context.requireBroker();
-      startRelay(
-          relayTopics.get(),
-          topic ->
-              Transport.of(settings)
-                  .sender(broker, new OutboxSettings(settings).relay(topic), context.spans()));
+      BrokerConnection broker = connection.orElseThrow(ConsumerDefinition::missingBroker);
+      startRelay(relayTopics.get(), topic -> connect(broker, topic));
     }
+  }
+
+  private MessageSender connect(BrokerConnection broker, String topic) {
+    ClientStart start = ClientStart.ofProducer(broker, topic);
+    return settings.mode().usesProxy()
+        ? RocketMqSender.start(broker.clientConfiguration(), start, spans)
+        : ClassicSenders.load()
+            .sender(
+                settings.nameServers(broker).orElseThrow(),
+                broker.clientConfiguration(),
+                start,
+                new OutboxSettings(settings).relay(topic).selector(),
+                spans);
   }
 
   private void deliverLocally(List<EngineConsumer> consumers) {
@@ -126,7 +159,7 @@ final class OutboxRuntime {
   }
 
   private void startRelay(Set<String> topics, Function<String, MessageSender> senders) {
-    BrokerConnection broker = context.requireBroker();
+    BrokerConnection broker = connection.orElseThrow(ConsumerDefinition::missingBroker);
     SqlDatabase database = database();
     Schema schema = new Schema(database);
     if (settings.migrates(database.isEmbedded())) {
@@ -144,7 +177,7 @@ final class OutboxRuntime {
                         ClientStart.ofProducer(broker, topic),
                         new OutboxSettings(settings).sendPolicy(),
                         new OutboxSettings(settings).relay(topic)),
-                context::nanoTime));
+                shared.time()::nanoTime));
     relay.ifPresent(EmbeddedRelay::start);
   }
 

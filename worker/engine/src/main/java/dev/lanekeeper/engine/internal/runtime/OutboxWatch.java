@@ -2,10 +2,10 @@ package dev.lanekeeper.engine.internal.runtime;
 
 import dev.lanekeeper.common.relay.OutboxBacklog;
 import dev.lanekeeper.engine.OutboxHealth;
-import dev.lanekeeper.engine.internal.consumer.EngineContext;
 import dev.lanekeeper.engine.internal.schedule.Deadline;
 import dev.lanekeeper.engine.internal.schedule.Scheduler;
-import dev.lanekeeper.engine.internal.telemetry.OutboxGauges;
+import dev.lanekeeper.engine.internal.shared.Host;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -35,10 +35,15 @@ final class OutboxWatch {
    * @param reading returns the database, and may throw while it is unavailable
    * @param mayRead returns false while the database must be left alone
    */
-  OutboxWatch(EngineContext context, Supplier<Jdbi> reading, BooleanSupplier mayRead) {
+  OutboxWatch(
+      Host host,
+      MeterRegistry registry,
+      Scheduler scheduler,
+      Supplier<Jdbi> reading,
+      BooleanSupplier mayRead) {
     // An interrupt would close the file of the embedded database of worker.jar.
-    this.isInterruptible = !context.host().isDedicated();
-    this.gauges = new OutboxGauges(context.registry(), () -> latest);
+    this.isInterruptible = !host.isDedicated();
+    this.gauges = new OutboxGauges(registry, () -> latest);
     Runnable read =
         () -> {
           try {
@@ -49,7 +54,7 @@ final class OutboxWatch {
             log.debug("cannot count the unsent messages of the outbox", unavailable);
           }
         };
-    this.job = context.shared().scheduler().repeat(false, () -> INTERVAL, read);
+    this.job = scheduler.repeat(false, () -> INTERVAL, read);
   }
 
   /** Returns the last successful reading, with the application's names of settings in errors. */

@@ -59,7 +59,7 @@ public record ConsumerSettings(Map<EngineSetting, String> values) {
   /** The default in {@code worker.jar}. In an application, it depends on the pool. */
   public static final int DEFAULT_CONCURRENCY = 16;
 
-  static final int MAX_THREADS = 1024;
+  public static final int MAX_THREADS = 1024;
 
   private static final int MAX_DEFAULT_LOOPS = 32;
   private static final int DEFAULT_SHARED_MESSAGES = 32;
@@ -241,7 +241,7 @@ public record ConsumerSettings(Map<EngineSetting, String> values) {
   }
 
   /** Checks that the client of the mode is on the class path, and knows where to connect. */
-  void requireClient(Problems problems) {
+  public void requireClient(Problems problems) {
     if (!mode().usesProxy()) {
       problems
           .collect(PullClient::load)
@@ -387,6 +387,11 @@ public record ConsumerSettings(Map<EngineSetting, String> values) {
     return new ConsumerRules(rules);
   }
 
+  /** Returns the rules on which all workers must agree: the {@link #keyRules} and the filter. */
+  public ConsumerRules consumerRules() {
+    return keyRules().with(Rule.TAGS, filterRule());
+  }
+
   /** Checks each key and sequence rule, and then their combination. */
   public static void checkKeyRules(ConsumerRules rules) {
     // Check each rule alone, with defaults for the others. The exception is the setting
@@ -510,16 +515,16 @@ public record ConsumerSettings(Map<EngineSetting, String> values) {
     return values.containsKey(setting) || value.compareTo(minimum) >= 0 ? value : minimum;
   }
 
-  void requireCount(Problems problems, EngineSetting setting, int max) {
+  public void requireCount(Problems problems, EngineSetting setting, int max) {
     int count = find(setting, Integer.class).orElse(1);
     problems.require(count >= 1 && count <= max, setting.option() + " has to be from 1 to " + max);
   }
 
-  <T> T get(EngineSetting setting, Class<T> type) {
+  public <T> T get(EngineSetting setting, Class<T> type) {
     return find(setting, type).orElseThrow();
   }
 
-  <T> Optional<T> find(EngineSetting setting, Class<T> type) {
+  public <T> Optional<T> find(EngineSetting setting, Class<T> type) {
     return Optional.ofNullable(values.get(setting))
         .or(setting::defaultValue)
         .map(setting::parse)

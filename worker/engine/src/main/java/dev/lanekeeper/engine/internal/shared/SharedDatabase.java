@@ -71,7 +71,7 @@ public final class SharedDatabase {
    *
    * @param minRounds the rounds from one turn to the next, however few consumers there are
    */
-  public boolean isTurnOf(Member member, long round, int minRounds) {
+  public boolean isRoutineDue(Member member, long round, int minRounds) {
     int rounds = Math.max(minRounds, Math.min(members.size(), MAX_TURNS));
     return (round + members.indexOf(member)) % rounds == 0;
   }

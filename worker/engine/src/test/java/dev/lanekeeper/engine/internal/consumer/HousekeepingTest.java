@@ -117,7 +117,7 @@ class HousekeepingTest {
 
     gate.set(Hindrance.PAUSED, true);
 
-    assertThat(housekeeping.runningInPause()).isEqualTo(1);
+    assertThat(housekeeping.running()).isEqualTo(1);
     housekeeping.stop(Duration.ZERO);
   }
 

@@ -13,7 +13,6 @@ import dev.lanekeeper.common.broker.Tls;
 import dev.lanekeeper.common.broker.TopicRoute;
 import dev.lanekeeper.engine.internal.admin.TopicReader.BrokerRetention;
 import dev.lanekeeper.engine.internal.settings.ConsumerSettings;
-import dev.lanekeeper.engine.internal.settings.DoctorSettings;
 import dev.lanekeeper.engine.internal.store.consumer.KnownBroker;
 import dev.lanekeeper.engine.internal.store.consumer.Mode;
 import java.time.Duration;

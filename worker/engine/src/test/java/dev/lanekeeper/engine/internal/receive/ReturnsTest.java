@@ -16,7 +16,6 @@ import dev.lanekeeper.engine.internal.process.DeferredBacklog;
 import dev.lanekeeper.engine.internal.process.OnExhausted;
 import dev.lanekeeper.engine.internal.store.group.FirstSequence;
 import dev.lanekeeper.engine.internal.trace.DeliveryTrace;
-import dev.lanekeeper.engine.internal.trace.MessageTraces;
 import dev.lanekeeper.testing.DeferredRows;
 import dev.lanekeeper.testing.Messages;
 import dev.lanekeeper.testing.ProcessingFixture;
@@ -72,24 +71,20 @@ class ReturnsTest {
           timer,
           timer::nanoTime,
           failure -> {});
-  private final Receiver.Parts parts =
-      ScriptedReceiver.parts(
-          lanes,
-          gate,
-          (batch, unused) -> batch,
-          timer::nanoTime,
-          Listeners.of(TestEvents.broker(registry, timer::nanoTime)),
-          MessageTraces.OFF,
-          failure -> {});
+  private final ReceiveEvents events =
+      ScriptedReceiver.events(Listeners.of(TestEvents.broker(registry, timer::nanoTime)));
   private int limit = DeliveryBudget.STOCK_LIMIT;
   private final Returns returns =
       new Returns(
           calls,
-          new Acknowledger(calls, time -> {}, () -> false, parts.events()),
+          new Acknowledger(calls, time -> {}, () -> false, events),
           () -> limit,
           receiving,
           PushReceiver.LONG_POLL,
-          parts);
+          lanes,
+          gate,
+          events,
+          timer::nanoTime);
 
   @BeforeEach
   void halt() {

@@ -6,12 +6,12 @@ import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.common.Listeners;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.engine.Lanekeeper;
-import dev.lanekeeper.engine.internal.consumer.Pipeline;
 import dev.lanekeeper.engine.internal.message.ErrorText;
 import dev.lanekeeper.engine.internal.process.Envelope;
 import dev.lanekeeper.engine.internal.process.HandlerSlot;
 import dev.lanekeeper.engine.internal.process.MessageLease;
 import dev.lanekeeper.engine.internal.process.ProcessListener;
+import dev.lanekeeper.engine.internal.process.Processing;
 import dev.lanekeeper.engine.internal.store.GroupKey;
 import dev.lanekeeper.testing.Messages;
 import dev.lanekeeper.testing.TestDatabases;
@@ -68,16 +68,16 @@ class SearchPathTest {
             .set("max-attempts", 1)
             .consumer("test", "shop", shop -> shop.handler(handler))
             .build()) {
-      Pipeline pipeline =
+      Processing processing =
           ((EngineConsumer) keeper.consumer("shop"))
-              .pipeline(UnaryOperator.identity(), Listeners.of(new ProcessListener() {}));
+              .processing(UnaryOperator.identity(), Listeners.of(new ProcessListener() {}));
       Envelope visit =
           Envelope.of(
               new GroupKey("shop", "test", "A"),
               Messages.sequenced("A", 1, "{}"),
               MessageLease.unlimited(),
               false);
-      pipeline.processing().processor().process(List.of(visit), HandlerSlot.NONE);
+      processing.processor().process(List.of(visit), HandlerSlot.NONE);
     }
     return TestDatabases.query(jdbi, "select last_error from held_message").stream()
         .map(ErrorText::brief)

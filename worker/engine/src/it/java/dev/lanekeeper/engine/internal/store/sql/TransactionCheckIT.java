@@ -20,7 +20,6 @@ import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Optional;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.io.TempDir;
@@ -60,7 +59,7 @@ class TransactionCheckIT {
         Handle handle = Jdbi.open(driver.dataSource(url))) {
       SqlDatabase database =
           SqlDatabase.borrowing(driver.dataSource(url), new ConsumerSettings(Map.of()).session());
-      TrialTransaction.run(database, Optional.empty(), "points", "shop");
+      TrialTransaction.run(database, database.jdbi(), "points", "shop");
 
       TransactionCheck.Mark mark = TransactionCheck.SAVEPOINT.mark(handle.begin(), MESSAGE);
       handle.execute("rollback");

@@ -128,7 +128,7 @@ public final class MessageTransaction {
       throw BrokenTransactionException.explain(failure);
     }
     Runnable verification = () -> verify(mark);
-    ProvidedTransaction.of(connection)
+    LateVerification.of(connection)
         .ifPresentOrElse(provided -> provided.verifyBeforeCommit(verification), verification);
   }
 

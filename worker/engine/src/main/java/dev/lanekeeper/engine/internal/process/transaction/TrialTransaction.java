@@ -4,7 +4,6 @@ import dev.lanekeeper.api.MessageAttributes;
 import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.jdbc.SqlDatabase;
-import dev.lanekeeper.engine.TransactionProvider;
 import dev.lanekeeper.engine.internal.message.Decoder;
 import dev.lanekeeper.engine.internal.message.KeyRules;
 import dev.lanekeeper.engine.internal.message.RawMessage;
@@ -18,9 +17,9 @@ import dev.lanekeeper.engine.internal.store.sql.Dialect;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
-import java.util.Optional;
 import java.util.UUID;
 import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.Jdbi;
 
 /**
  * Runs the transaction of a made-up message without a handler, and rolls it back. A pool or proxy
@@ -36,17 +35,12 @@ public final class TrialTransaction {
    * @throws ProgramException if the statements do not run in one transaction
    */
   public static void run(
-      SqlDatabase database,
-      Optional<TransactionProvider> transactions,
-      String consumerGroup,
-      String topic) {
+      SqlDatabase database, Jdbi handlerJdbi, String consumerGroup, String topic) {
     Dialect dialect = Dialect.of(database.product());
     IncomingMessage message = message(consumerGroup, topic);
     boolean succeeded =
         MessageTransaction.call(
-            transactions
-                .map(provider -> ProvidedTransaction.jdbi(database, provider))
-                .orElse(database.jdbi()),
+            handlerJdbi,
             transaction -> {
               transaction.setRollbackOnly();
               return record(transaction.handle(), dialect, message);

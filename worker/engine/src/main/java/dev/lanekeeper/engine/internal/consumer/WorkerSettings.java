@@ -1,4 +1,4 @@
-package dev.lanekeeper.engine.internal.operate;
+package dev.lanekeeper.engine.internal.consumer;
 
 import dev.lanekeeper.common.jdbc.Rows;
 import dev.lanekeeper.engine.internal.process.effect.OnUnknownEffect;

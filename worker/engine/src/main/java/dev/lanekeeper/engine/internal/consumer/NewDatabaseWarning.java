@@ -1,4 +1,4 @@
-package dev.lanekeeper.engine.internal.doctor;
+package dev.lanekeeper.engine.internal.consumer;
 
 import dev.lanekeeper.common.jdbc.SqlDatabase;
 import dev.lanekeeper.engine.internal.message.QueueOffset;

@@ -1,4 +1,4 @@
-package dev.lanekeeper.engine.internal.process.transaction;
+package dev.lanekeeper.engine.internal.runtime;
 
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
@@ -8,12 +8,13 @@ import dev.lanekeeper.common.jdbc.Proxies;
 import dev.lanekeeper.common.jdbc.SqlDatabase;
 import dev.lanekeeper.common.jdbc.SqlFailures;
 import dev.lanekeeper.engine.TransactionProvider;
+import dev.lanekeeper.engine.internal.process.transaction.LateVerification;
+import dev.lanekeeper.engine.internal.process.transaction.MessageTransaction;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Savepoint;
-import java.util.Optional;
 import org.jdbi.v3.core.Jdbi;
 import org.jdbi.v3.core.transaction.TransactionException;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +25,8 @@ import org.jspecify.annotations.Nullable;
  * Turning auto-commit off begins the transaction. Only the thread that began it can end it; other
  * threads may only abort the unwrapped connection.
  */
-public final class ProvidedTransaction implements InvocationHandler, TransactionProvider.Callbacks {
+public final class ProvidedTransaction
+    implements InvocationHandler, TransactionProvider.Callbacks, LateVerification {
   private static final String NO_CONNECTION = "08003";
 
   private final Thread owner = Thread.currentThread();
@@ -51,24 +53,8 @@ public final class ProvidedTransaction implements InvocationHandler, Transaction
         () -> Proxies.proxy(Connection.class, new ProvidedTransaction(database, provider)));
   }
 
-  /** Returns the provided transaction behind a connection, if there is one. */
-  static Optional<ProvidedTransaction> of(Connection connection) {
-    try {
-      return connection.isWrapperFor(ProvidedTransaction.class)
-          ? Optional.of(connection.unwrap(ProvidedTransaction.class))
-          : Optional.empty();
-    } catch (SQLException closed) {
-      // isWrapperFor and unwrap fail if the connection is closed. The caller's next statement on
-      // the connection then fails too, so the error is not lost.
-      return Optional.empty();
-    }
-  }
-
-  /**
-   * Sets a check to run just before the commit, after the provider has flushed pending changes and
-   * run its own before-commit actions.
-   */
-  void verifyBeforeCommit(Runnable check) {
+  @Override
+  public void verifyBeforeCommit(Runnable check) {
     verification = check;
   }
 
@@ -79,7 +65,7 @@ public final class ProvidedTransaction implements InvocationHandler, Transaction
     if (method.getDeclaringClass() == Object.class) {
       return Proxies.call(this, method, arguments);
     }
-    if (ProvidedTransaction.class.equals(argument)) {
+    if (LateVerification.class.equals(argument)) {
       return method.getName().equals("unwrap") ? this : true;
     }
     switch (method.getName()) {

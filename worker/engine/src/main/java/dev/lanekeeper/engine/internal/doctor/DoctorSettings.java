@@ -1,7 +1,9 @@
-package dev.lanekeeper.engine.internal.settings;
+package dev.lanekeeper.engine.internal.doctor;
 
 import dev.lanekeeper.common.broker.BrokerConnection;
-import dev.lanekeeper.engine.internal.doctor.CheckContext;
+import dev.lanekeeper.engine.internal.settings.ConsumerSettings;
+import dev.lanekeeper.engine.internal.settings.EngineSetting;
+import dev.lanekeeper.engine.internal.settings.PoolSizes;
 import dev.lanekeeper.engine.internal.store.consumer.ConsumerNames;
 
 /** The settings that {@code doctor} checks against the broker and the database. Immutable. */

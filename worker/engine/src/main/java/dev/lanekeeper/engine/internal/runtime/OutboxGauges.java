@@ -1,6 +1,7 @@
-package dev.lanekeeper.engine.internal.telemetry;
+package dev.lanekeeper.engine.internal.runtime;
 
 import dev.lanekeeper.common.relay.OutboxBacklog;
+import dev.lanekeeper.engine.internal.telemetry.Metric;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.List;

@@ -1,0 +1,42 @@
+package dev.lanekeeper.engine.internal.simulation;
+
+import dev.lanekeeper.common.broker.BrokerConnection;
+import dev.lanekeeper.common.broker.ProbeResult;
+import dev.lanekeeper.common.broker.PushClient;
+import dev.lanekeeper.common.broker.ReceiveBudget;
+import dev.lanekeeper.common.broker.TopicRoute;
+import dev.lanekeeper.engine.internal.consumer.ReceiverFactory;
+import dev.lanekeeper.engine.internal.consumer.Transport;
+import dev.lanekeeper.engine.internal.receive.PushReceiver;
+import dev.lanekeeper.engine.internal.receive.Receiver;
+import dev.lanekeeper.engine.internal.receive.SimpleReceiver;
+import dev.lanekeeper.engine.internal.store.consumer.Mode;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+
+/** Gives the real receivers clients that the test supplies, and a small budget of memory. */
+public record SimulatedTransport(
+    Mode mode,
+    long maxBytes,
+    Function<ReceiveBudget, SimpleReceiver.Connection> simple,
+    BiFunction<ReceiveBudget, PushClient.Listener, PushClient> push)
+    implements Transport {
+  @Override
+  public String label() {
+    return mode.label();
+  }
+
+  @Override
+  public Optional<ProbeResult<TopicRoute>> route(BrokerConnection broker, String topic) {
+    return Optional.empty();
+  }
+
+  @Override
+  public Receiver receiver(ReceiverFactory receivers) {
+    ReceiveBudget budget = new ReceiveBudget(maxBytes);
+    return mode == Mode.PUSH
+        ? receivers.push(push, PushReceiver.LONG_POLL, budget)
+        : receivers.simple(simple, budget);
+  }
+}

@@ -1,0 +1,96 @@
+package dev.lanekeeper.engine.internal.runtime;
+
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.common.broker.BrokerConnection;
+import dev.lanekeeper.common.broker.NameServers;
+import dev.lanekeeper.common.jdbc.SqlDatabase;
+import dev.lanekeeper.engine.internal.admin.StartFrom;
+import dev.lanekeeper.engine.internal.admin.StartOffsets;
+import dev.lanekeeper.engine.internal.consumer.ConsumerDefinition;
+import dev.lanekeeper.engine.internal.consumer.Feature;
+import dev.lanekeeper.engine.internal.doctor.CheckContext;
+import dev.lanekeeper.engine.internal.doctor.Doctor;
+import dev.lanekeeper.engine.internal.doctor.DoctorSettings;
+import dev.lanekeeper.engine.internal.doctor.ReceiveHistory;
+import dev.lanekeeper.engine.internal.settings.ConsumerSettings;
+import dev.lanekeeper.engine.internal.settings.EngineSetting;
+import dev.lanekeeper.engine.internal.settings.Preflight;
+import dev.lanekeeper.engine.internal.shared.Host;
+import dev.lanekeeper.engine.internal.shared.SharedRuntime;
+import java.io.IOException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs the checks of {@code doctor} before a start, and stores where a new consumer group begins.
+ * Immutable.
+ */
+final class StartChecks implements Feature {
+  private static final Logger log = LoggerFactory.getLogger(StartChecks.class);
+
+  private final ConsumerDefinition definition;
+  private final String name;
+  private final SqlDatabase database;
+  private final Host host;
+  private final SharedRuntime shared;
+
+  StartChecks(
+      ConsumerDefinition definition,
+      String name,
+      SqlDatabase database,
+      Host host,
+      SharedRuntime shared) {
+    this.definition = definition;
+    this.name = name;
+    this.database = database;
+    this.host = host;
+    this.shared = shared;
+  }
+
+  @Override
+  public void check() {
+    BrokerConnection broker = definition.requireBroker();
+    ConsumerSettings settings = definition.settings();
+    boolean isFirst = !shared.isChecked(host, database);
+    ConsumerSettings checked =
+        definition
+            .kind()
+            .forPool(settings.withDefault(EngineSetting.CONCURRENCY, settings.concurrency()))
+            .withDefault(EngineSetting.CONCURRENCY, 1);
+    CheckContext checkContext =
+        new DoctorSettings(checked)
+            .checkContext(
+                definition.topic(), name, broker, database.isEmbedded(), host.databaseFlags());
+    new PreflightCheck(settings.preflight(), definition.spelling())
+        .run(() -> Doctor.examineForStart(broker, database, checkContext, isFirst));
+    if (settings.preflight() == Preflight.ENFORCE) {
+      shared.markChecked(host, database);
+    }
+    checkContext
+        .nameServers()
+        // Pull mode starts at the first message by itself.
+        .filter(
+            nameServers -> !settings.mode().ownsQueues() || settings.startFrom() == StartFrom.END)
+        .ifPresent(nameServers -> storeStartOffsets(nameServers, checkContext));
+    if (!settings.mode().countsDeliveries()
+        && settings.duration(EngineSetting.CAUTIOUS_START).isZero()) {
+      log.warn(
+          definition
+              .spelling()
+              .apply(
+                  "--cautious-start is 0s, and the broker counts no deliveries in this mode: a message that ends the process is never parked"));
+    }
+  }
+
+  private void storeStartOffsets(NameServers nameServers, CheckContext checkContext) {
+    try {
+      new StartOffsets(nameServers, definition.topic(), definition.consumerGroup())
+          .ensureStored(
+              definition.settings().startFrom(), new ReceiveHistory(database, checkContext));
+    } catch (IOException failure) {
+      throw new ProgramException(
+          ExitCode.UNAVAILABLE, "--name-server: " + failure.getMessage(), failure);
+    }
+  }
+}
