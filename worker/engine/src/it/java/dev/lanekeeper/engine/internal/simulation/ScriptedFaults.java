@@ -26,6 +26,7 @@ record ScriptedFaults(Simulation simulation, Traffic traffic) {
 
   /** Each pause ends long before the calls that were open at its start. */
   Runnable pauseBriefly() {
+    simulation.servesOldestCallFirst = true;
     for (int second = 0; second < 24; second++) {
       if (second % 12 == 0 || second % 12 == 2) {
         simulation.setPaused(second % 12 == 0);
@@ -33,7 +34,7 @@ record ScriptedFaults(Simulation simulation, Traffic traffic) {
       traffic.send(5);
       simulation.step();
     }
-    return () -> {};
+    return () -> simulation.servesOldestCallFirst = false;
   }
 
   Runnable restartAndPauseInOutage() {

@@ -59,6 +59,11 @@ final class Simulation implements AutoCloseable {
   volatile boolean isBrokerDown;
   volatile boolean isServiceDown;
 
+  /**
+   * The real broker does, which can leave a healthy worker without messages under light traffic.
+   */
+  boolean servesOldestCallFirst;
+
   private final AtomicLong now = new AtomicLong();
   private final Map<String, List<String>> sent = new TreeMap<>();
   private final Map<String, String> bodies = new HashMap<>();
@@ -184,7 +189,9 @@ final class Simulation implements AutoCloseable {
     List<MemoryClient.Poll> polls = new ArrayList<>();
     workers.forEach(worker -> polls.addAll(worker.step()));
     Collections.shuffle(polls, pollOrder);
-    polls.sort(Comparator.comparingLong(poll -> poll.endsAt)); // The oldest call comes first.
+    if (servesOldestCallFirst) {
+      polls.sort(Comparator.comparingLong(poll -> poll.endsAt));
+    }
     polls.forEach(MemoryClient.Poll::answer);
     awaitIdleThreads();
 
