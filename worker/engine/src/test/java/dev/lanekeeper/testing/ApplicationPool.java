@@ -5,9 +5,6 @@ import com.alibaba.druid.pool.DruidDataSource;
 import com.alibaba.druid.wall.WallFilter;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
-import dev.lanekeeper.engine.TransactionProvider;
-import java.sql.Connection;
-import java.sql.SQLException;
 import java.util.List;
 import java.util.function.IntSupplier;
 import javax.sql.DataSource;
@@ -46,51 +43,8 @@ public record ApplicationPool(DataSource dataSource, IntSupplier activeConnectio
     return new ApplicationPool(pool, pool.getHikariPoolMXBean()::getActiveConnections, pool::close);
   }
 
-  /**
-   * Returns a provider that, like a framework, releases the connection when the transaction ends.
-   */
-  public TransactionProvider transactions() {
-    return callbacks -> {
-      Connection connection = dataSource.getConnection();
-      try {
-        connection.setAutoCommit(false);
-      } catch (SQLException failure) {
-        try (connection) {
-          throw failure;
-        }
-      }
-      return new JdbcTransaction(connection, callbacks);
-    };
-  }
-
   @Override
   public void close() {
     closer.run();
-  }
-
-  private record JdbcTransaction(Connection connection, TransactionProvider.Callbacks callbacks)
-      implements TransactionProvider.Transaction {
-    @Override
-    public void commit() throws SQLException {
-      try {
-        callbacks.beforeCommit();
-      } catch (RuntimeException failure) {
-        callbacks.beforeCompletion();
-        rollback();
-        throw failure;
-      }
-      try (connection) {
-        callbacks.beforeCompletion();
-        connection.commit();
-      }
-    }
-
-    @Override
-    public void rollback() throws SQLException {
-      try (connection) {
-        connection.setAutoCommit(false);
-        connection.rollback();
-      }
-    }
   }
 }

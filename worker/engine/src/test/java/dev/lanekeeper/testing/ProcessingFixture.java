@@ -25,7 +25,6 @@ import dev.lanekeeper.engine.internal.process.effect.OnUnknownEffect;
 import dev.lanekeeper.engine.internal.process.failure.CircuitBreaker;
 import dev.lanekeeper.engine.internal.process.failure.FailureClassifier;
 import dev.lanekeeper.engine.internal.process.failure.RetryPolicy;
-import dev.lanekeeper.engine.internal.runtime.ProvidedTransaction;
 import dev.lanekeeper.engine.internal.store.GroupKey;
 import dev.lanekeeper.engine.internal.store.consumer.ConsumerRules;
 import dev.lanekeeper.engine.internal.store.group.FirstSequence;
@@ -44,6 +43,8 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiFunction;
+import javax.sql.DataSource;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 import org.jdbi.v3.core.statement.SqlLogger;
@@ -133,23 +134,24 @@ public final class ProcessingFixture implements AutoCloseable {
     this.processing = wire();
     String pool = System.getProperty("application.pool");
     if (pool != null) {
-      borrowFrom(ApplicationPool.Kind.valueOf(pool), false);
+      borrowFrom(ApplicationPool.Kind.valueOf(pool));
     }
   }
 
-  /**
-   * Processes messages on an application's pool from now on.
-   *
-   * @param providesTransactions whether handlers run in the transactions of a provider
-   */
-  public ApplicationPool borrowFrom(ApplicationPool.Kind kind, boolean providesTransactions) {
+  /** Processes messages on an application's pool from now on. */
+  public ApplicationPool borrowFrom(ApplicationPool.Kind kind) {
+    return borrowFrom(kind, (borrowed, pool) -> borrowed.jdbi());
+  }
+
+  /** Does the same with another source of the handlers' transactions. */
+  public ApplicationPool borrowFrom(
+      ApplicationPool.Kind kind, BiFunction<SqlDatabase, DataSource, Jdbi> transactions) {
     ApplicationPool pool = ApplicationPool.open(kind, url, database.poolSize());
     pools.add(pool);
     try {
       SqlDatabase borrowed = SqlDatabase.borrowing(pool.dataSource(), database.sessionSettings());
       jdbi = borrowed.jdbi();
-      handlerJdbi =
-          providesTransactions ? ProvidedTransaction.jdbi(borrowed, pool.transactions()) : jdbi;
+      handlerJdbi = transactions.apply(borrowed, pool.dataSource());
     } catch (SQLException failure) {
       throw new IllegalStateException(failure);
     }

@@ -14,9 +14,9 @@ import java.util.function.LongSupplier;
  * Lets messages that arrive quickly gather at one broker, so that they share a receive call and its
  * acknowledgement (ops/adr/0011). Thread-safe.
  *
- * <p>Each small response makes one later call wait for its turn. Turns follow the clock, not the
- * handlers, so a slow message delays no other queue. Each large response frees a waiting call, so a
- * backlog soon has all of them.
+ * <p>Each small response makes one later call wait. The starts follow the clock, not the handlers,
+ * so a slow message delays no other queue. Each large response frees a waiting call, so a backlog
+ * soon has all of them.
  */
 public final class ReceiveLinger {
   private static final Duration INTERVAL = Duration.ofMillis(20);
@@ -51,18 +51,18 @@ public final class ReceiveLinger {
   }
 
   /** Returns a future that completes when a receive call may start. */
-  public CompletableFuture<Boolean> nextTurn() {
-    CompletableFuture<Boolean> turn = new CompletableFuture<>();
+  public CompletableFuture<Boolean> nextStart() {
+    CompletableFuture<Boolean> start = new CompletableFuture<>();
     synchronized (this) {
       if (smallResponses == 0) {
         lastStart = nanoTime.getAsLong();
         return CompletableFuture.completedFuture(true);
       }
       smallResponses--;
-      waiting.addLast(turn);
+      waiting.addLast(start);
     }
     startCalls(0);
-    return turn;
+    return start;
   }
 
   /**
@@ -97,7 +97,7 @@ public final class ReceiveLinger {
     List<CompletableFuture<Boolean>> started = new ArrayList<>();
     synchronized (this) {
       while (!waiting.isEmpty()) {
-        long left = started.size() < atLeast ? 0 : nanosUntilTurn();
+        long left = started.size() < atLeast ? 0 : nanosUntilStart();
         if (left > 0) {
           setTimer(Duration.ofNanos(left));
           break;
@@ -106,10 +106,10 @@ public final class ReceiveLinger {
         started.add(waiting.removeFirst());
       }
     }
-    started.forEach(turn -> turn.complete(true));
+    started.forEach(start -> start.complete(true));
   }
 
-  private long nanosUntilTurn() {
+  private long nanosUntilStart() {
     if (!arriveQuickly()) {
       return 0;
     }

@@ -80,7 +80,7 @@ class ReceiveLingerTest {
 
   private CompletableFuture<Boolean> callAfter(int messages, boolean isLarge) {
     linger.received(messages, isLarge);
-    return linger.nextTurn();
+    return linger.nextStart();
   }
 
   private void pass(int millis) {

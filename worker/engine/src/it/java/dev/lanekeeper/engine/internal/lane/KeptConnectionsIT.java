@@ -55,7 +55,7 @@ class KeptConnectionsIT {
         ProcessingFixture fixture =
             new ProcessingFixture(
                 product, url.replace(":" + port + "/", ":" + proxy.port() + "/"))) {
-      ApplicationPool pool = fixture.borrowFrom(kind, false);
+      ApplicationPool pool = fixture.borrowFrom(kind);
       inEachSession(
           fixture,
           pool,
@@ -91,7 +91,7 @@ class KeptConnectionsIT {
         ProcessingFixture fixture =
             new ProcessingFixture(
                 DatabaseProduct.POSTGRESQL, pooler.url() + "&prepareThreshold=0")) {
-      fixture.borrowFrom(ApplicationPool.Kind.HIKARI, false);
+      fixture.borrowFrom(ApplicationPool.Kind.HIKARI);
 
       drain(fixture, 0);
 
@@ -104,7 +104,7 @@ class KeptConnectionsIT {
   void failuresAndLostConnectionsDoNotReachTheNextMessage(DatabaseProduct product) {
     try (ProcessingFixture fixture =
         new ProcessingFixture(product, TestDatabases.newUrl(product))) {
-      ApplicationPool pool = fixture.borrowFrom(ApplicationPool.Kind.HIKARI, false);
+      ApplicationPool pool = fixture.borrowFrom(ApplicationPool.Kind.HIKARI);
       AtomicInteger calls = new AtomicInteger();
       fixture.handlerDoes(
           (message, handle) -> {

@@ -57,7 +57,7 @@ class EndedSessionIT {
 
   @Test
   void beforeTheCommitWithDruid() {
-    fixture.borrowFrom(ApplicationPool.Kind.DRUID, false);
+    fixture.borrowFrom(ApplicationPool.Kind.DRUID);
 
     assertReportedPlainly(handle -> {});
   }

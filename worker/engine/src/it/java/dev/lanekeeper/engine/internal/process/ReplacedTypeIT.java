@@ -7,6 +7,7 @@ import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.engine.internal.process.failure.FailureClassifier;
 import dev.lanekeeper.engine.internal.store.group.FirstSequence;
 import dev.lanekeeper.testing.ApplicationPool;
+import dev.lanekeeper.testing.PoolTransactions;
 import dev.lanekeeper.testing.ProcessingFixture;
 import java.sql.SQLException;
 import java.sql.Types;
@@ -48,7 +49,7 @@ class ReplacedTypeIT {
   @ParameterizedTest
   @CsvSource({"HIKARI, false", "HIKARI, true", "DRUID, false", "DRUID, true"})
   void inAnApplicationsPool(ApplicationPool.Kind kind, boolean providesTransactions) {
-    ApplicationPool pool = fixture.borrowFrom(kind, providesTransactions);
+    ApplicationPool pool = PoolTransactions.borrow(fixture, kind, providesTransactions);
 
     assertSurvivesMigration(ReplacedTypeIT::insert);
 

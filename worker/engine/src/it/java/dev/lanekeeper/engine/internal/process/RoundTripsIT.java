@@ -43,7 +43,7 @@ class RoundTripsIT {
             new ProcessingFixture(
                 product, url.replace(":" + port + "/", ":" + proxy.port() + "/"))) {
       if (borrows) {
-        fixture.borrowFrom(ApplicationPool.Kind.HIKARI, false);
+        fixture.borrowFrom(ApplicationPool.Kind.HIKARI);
       }
       process(fixture, 0); // Prepares the statements.
       int before = proxy.roundTrips();

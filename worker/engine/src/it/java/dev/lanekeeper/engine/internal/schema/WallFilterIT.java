@@ -23,6 +23,7 @@ import dev.lanekeeper.engine.internal.store.retention.Retention;
 import dev.lanekeeper.testing.ApplicationPool;
 import dev.lanekeeper.testing.ClosedPort;
 import dev.lanekeeper.testing.Messages;
+import dev.lanekeeper.testing.PoolTransactions;
 import dev.lanekeeper.testing.ProcessingFixture;
 import dev.lanekeeper.testing.ProductClasses;
 import dev.lanekeeper.testing.TestDatabases;
@@ -104,7 +105,7 @@ class WallFilterIT {
   void statementsOfBatchesPassTheFilter(DatabaseProduct product) {
     try (ProcessingFixture fixture =
         new ProcessingFixture(product, OnExhausted.PARK, FirstSequence.ONE)) {
-      fixture.borrowFrom(ApplicationPool.Kind.DRUID_WITH_WALL, true);
+      PoolTransactions.borrow(fixture, ApplicationPool.Kind.DRUID_WITH_WALL, true);
 
       assertThat(
               fixture.applyTogether(
@@ -184,7 +185,7 @@ class WallFilterIT {
                 .enableSsl(false)
                 .build())
         .connectInBackground(true)
-        .transactions(pool.transactions())
+        .transactions(new PoolTransactions(pool.dataSource()))
         .set("schema", "wall_" + UUID.randomUUID().toString().substring(0, 8))
         .set("session-time-zone", "+08:00")
         .consumer("shop", "points", points -> points.handler((message, handle) -> Optional.empty()))

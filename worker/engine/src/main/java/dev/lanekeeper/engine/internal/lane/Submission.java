@@ -74,8 +74,11 @@ public final class Submission {
             .count();
   }
 
-  /** Waits until every message has an outcome. Returns false after the time limit. */
-  public boolean await(Duration limit) throws InterruptedException {
+  /**
+   * Waits until every message has an outcome, and defers those that take too long. Returns false
+   * after the time limit.
+   */
+  public boolean awaitOrDefer(Duration limit) throws InterruptedException {
     long start = nanoTime.getAsLong();
     for (Duration left = limit;
         !ended.isDone() && !left.isNegative();

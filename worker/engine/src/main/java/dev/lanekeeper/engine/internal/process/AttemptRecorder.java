@@ -54,13 +54,13 @@ final class AttemptRecorder {
    *
    * @return an outcome if the attempt must not start; empty if it may start after the commit
    */
-  Optional<Outcome> start(Turns.NextMessage turn, Attempt attempt) {
-    Handle handle = turn.handle();
+  Optional<Outcome> start(GroupOrder.NextMessage next, Attempt attempt) {
+    Handle handle = next.handle();
     Envelope envelope = attempt.envelope();
     IncomingMessage message = attempt.message();
     if (message.decoded().problem().isPresent()) {
       return Optional.of(
-          turn.giveUp(Reason.REJECTED, 0, ErrorText.of(message.decoded().problem().get())));
+          next.giveUp(Reason.REJECTED, 0, ErrorText.of(message.decoded().problem().get())));
     }
     Attempts.Recorded known = new Attempts(message).read(handle);
     boolean hasUnknownAttempts = known.started() > envelope.failures().counted();
@@ -84,7 +84,7 @@ final class AttemptRecorder {
                 .lastError()
                 .or(() -> known.lastError().filter(last -> !wasInterrupted))
                 .orElseGet(() -> unfinished(known));
-        return Optional.of(turn.giveUp(Reason.ATTEMPTS, before, error));
+        return Optional.of(next.giveUp(Reason.ATTEMPTS, before, error));
       }
       if (wasInterrupted && !suspects.tryEnter(attempt)) {
         String reason = "another message suspected of crashing a worker is running in isolation";

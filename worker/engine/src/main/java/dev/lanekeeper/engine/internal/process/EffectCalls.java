@@ -49,7 +49,7 @@ record EffectCalls(
     MessageHandler handler,
     OnUnknownEffect onUnknown,
     String owner,
-    Turns turns,
+    GroupOrder order,
     HandlerWatchdog watchdog,
     ClaimRenewals renewals,
     PendingWrites pendingWrites,
@@ -114,12 +114,12 @@ record EffectCalls(
     Duration duration = claimDuration(message);
     List<Claim> claimed = new ArrayList<>();
     Optional<Outcome> settled =
-        turns.ifNext(
+        order.ifNext(
             attempt,
-            turn -> {
+            next -> {
               attempt.requireLease();
               long at = nanoTime.getAsLong();
-              claimed.add(new Claim(EFFECTS.tryClaim(turn.handle(), message, owner, duration), at));
+              claimed.add(new Claim(EFFECTS.tryClaim(next.handle(), message, owner, duration), at));
               return Optional.empty();
             });
     if (settled.isEmpty()) {
@@ -213,7 +213,7 @@ record EffectCalls(
             jdbi,
             transaction -> {
               Handle handle = transaction.handle();
-              if (turns.ifNext(handle, attempt, turn -> Optional.empty()).isPresent()) {
+              if (order.ifNext(handle, attempt, unused -> Optional.empty()).isPresent()) {
                 // Throwing rolls this transaction back; the next attempt decides the message's
                 // fate.
                 throw ClaimedEffectException.changed();

@@ -42,7 +42,7 @@ final class FailureHandler {
   private final FailureClassifier classifier = new FailureClassifier();
   private final LongAdder settled = new LongAdder();
   private final Set<Class<?>> loggedFailures = ConcurrentHashMap.newKeySet();
-  private final Turns turns;
+  private final GroupOrder order;
   private final AttemptRecorder attempts;
   private final EffectCalls effects;
   private final PendingWrites pendingWrites;
@@ -53,7 +53,7 @@ final class FailureHandler {
   private final Listeners<ProcessListener> listeners;
 
   FailureHandler(
-      Turns turns,
+      GroupOrder order,
       AttemptRecorder attempts,
       EffectCalls effects,
       PendingWrites pendingWrites,
@@ -62,7 +62,7 @@ final class FailureHandler {
       CircuitBreaker breaker,
       FailureRun run,
       Listeners<ProcessListener> listeners) {
-    this.turns = turns;
+    this.order = order;
     this.attempts = attempts;
     this.effects = effects;
     this.pendingWrites = pendingWrites;
@@ -194,12 +194,12 @@ final class FailureHandler {
   private Outcome giveUp(Attempt attempt, Failures soFar, Reason reason, Throwable failure) {
     boolean mayRecover = reason == Reason.ATTEMPTS || !classifier.isDeliberateRejection(failure);
     try {
-      return turns
+      return order
           .ifNext(
               attempt,
-              turn ->
+              next ->
                   Optional.of(
-                      turn.giveUp(reason, attempt.number(), ErrorText.of(failure), mayRecover)))
+                      next.giveUp(reason, attempt.number(), ErrorText.of(failure), mayRecover)))
           .orElseThrow();
     } catch (BehindDeferredException behind) {
       return new Outcome.BehindDeferred();

@@ -41,7 +41,7 @@ record HandlerCall(
       throws Exception {
     List<Attempt> batch = entered.stream().filter(it -> it.duplicate().isEmpty()).toList();
     if (batch.isEmpty()) {
-      Turns.removeDeferred(transaction.handle(), entered);
+      GroupOrder.removeDeferred(transaction.handle(), entered);
       return;
     }
     Consumer<Throwable> onUnverified = failure -> partialCommits.suspect(batch, failure);
@@ -69,7 +69,7 @@ record HandlerCall(
             EventIds.clear(); // Later sends could belong to any of the messages.
           }
           // The rows of deferred messages go last, so that they are not locked while handlers run.
-          Turns.removeDeferred(handle, entered);
+          GroupOrder.removeDeferred(handle, entered);
         },
         onUnverified);
   }

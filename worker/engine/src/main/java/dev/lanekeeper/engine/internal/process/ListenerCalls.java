@@ -120,7 +120,7 @@ public final class ListenerCalls {
       return false;
     }
     claims.markDone(handle, messages(finished));
-    Turns.removeDeferred(handle, finished);
+    GroupOrder.removeDeferred(handle, finished);
     finished.stream()
         .filter(it -> it.duplicate().isEmpty())
         .findFirst()

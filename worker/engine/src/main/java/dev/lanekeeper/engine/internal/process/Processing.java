@@ -91,7 +91,7 @@ public record Processing(
             rules.sequences(), rules.onExhausted(), rules.onReordered(), rules.maxHeld());
     GroupStore store = new GroupStore(dialect, groupRules, rules.inboxBody(), listeners, faults);
     FailureRun failureRun = new FailureRun(jdbi);
-    Turns turns = new Turns(jdbi, groupRules, store, failureRun, faults);
+    GroupOrder order = new GroupOrder(jdbi, groupRules, store, failureRun, faults);
     HandlerWatchdog watchdog = new HandlerWatchdog(jdbi, listeners, nanoTime);
     AttemptRecorder attempts =
         new AttemptRecorder(jdbi, rules.retryPolicy(), faults, suspects, self);
@@ -105,7 +105,7 @@ public record Processing(
             handler,
             rules.onUnknownEffect(),
             name,
-            turns,
+            order,
             watchdog,
             renewals,
             pendingWrites,
@@ -118,7 +118,7 @@ public record Processing(
             handlerJdbi,
             decoder,
             store,
-            turns,
+            order,
             attempts,
             effects,
             new HandlerCall(
@@ -131,7 +131,7 @@ public record Processing(
                 listeners,
                 faults),
             new FailureHandler(
-                turns,
+                order,
                 attempts,
                 effects,
                 pendingWrites,
@@ -146,7 +146,7 @@ public record Processing(
             faults);
     DeferredClaims claims = new DeferredClaims(rules.consumerGroup(), self);
     Deferrals deferrals = new Deferrals(jdbi, claims, decoder, listeners, faults);
-    Rekeying rekeying = new Rekeying(jdbi, decoder, groupRules, store, turns);
+    Rekeying rekeying = new Rekeying(jdbi, decoder, groupRules, store, order);
     WaitingMessages waiting = new WaitingMessages(jdbi, rules.consumerGroup(), deferrals, rekeying);
     return new Processing(
         rules,

@@ -28,7 +28,7 @@ public record Processor(
     Jdbi handlerJdbi,
     Decoder decoder,
     GroupStore store,
-    Turns turns,
+    GroupOrder order,
     AttemptRecorder attempts,
     EffectCalls effects,
     HandlerCall handler,
@@ -82,7 +82,7 @@ public record Processor(
       }
       Optional<Outcome> outcome = Optional.empty();
       if (first.needsPreparation()) { // A retry, a crash suspect, or a stored message.
-        outcome = turns.ifNext(first, turn -> attempts.start(turn, first));
+        outcome = order.ifNext(first, next -> attempts.start(next, first));
       }
       if (outcome.isEmpty()) {
         batch.forEach(Attempt::begin);
@@ -138,7 +138,7 @@ public record Processor(
   }
 
   private Optional<Outcome> enter(Handle handle, Attempt attempt) {
-    return turns.ifNext(handle, attempt, turn -> Optional.of(turn.apply()));
+    return order.ifNext(handle, attempt, next -> Optional.of(next.apply()));
   }
 
   /** Returns whether no message needs a transaction of its own, and marks those that do. */

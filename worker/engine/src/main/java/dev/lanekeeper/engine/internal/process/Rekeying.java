@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * Rekeying moves it to its real group, where the workers process it. Messages are rekeyed in order
  * of arrival, each in its own transaction, so another process can continue after a crash.
  */
-record Rekeying(Jdbi jdbi, Decoder decoder, GroupRules rules, GroupStore store, Turns turns) {
+record Rekeying(Jdbi jdbi, Decoder decoder, GroupRules rules, GroupStore store, GroupOrder order) {
   private static final Logger log = LoggerFactory.getLogger(Rekeying.class);
 
   private static final HeldKeys HELD_KEYS = new HeldKeys();
@@ -112,7 +112,7 @@ record Rekeying(Jdbi jdbi, Decoder decoder, GroupRules rules, GroupStore store, 
 
     IncomingMessage moved = IncomingMessage.of(decoded, () -> Duration.ZERO);
     MessageGroup target = GROUPS.lock(handle, moved.key());
-    Decision decision = turns.decide(handle, new Source.Broker(), moved, target);
+    Decision decision = order.decide(handle, new Source.Broker(), moved, target);
     if (decision.runsHandler()) {
       decision = rules.hold(rules.start(target, moved), moved, Reason.BEHIND);
     }

@@ -74,9 +74,9 @@ final class BrokerCalls {
     return filter.admit(batch, client);
   }
 
-  /** See {@link DeliveryFilter#outOfTurn}. */
-  Set<QueueKey> outOfTurn(List<MessageView> admitted) {
-    return filter.outOfTurn(admitted);
+  /** See {@link DeliveryFilter#overtaking}. */
+  Set<QueueKey> overtaking(List<MessageView> admitted) {
+    return filter.overtaking(admitted);
   }
 
   /** Acknowledges messages of one receive call, and returns a result for each. */

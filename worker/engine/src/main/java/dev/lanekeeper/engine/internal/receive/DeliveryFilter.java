@@ -18,7 +18,7 @@ public interface DeliveryFilter {
    * Returns the queues whose messages would overtake earlier ones, and must be neither processed
    * nor deferred yet. May wait for the database.
    */
-  default Set<QueueKey> outOfTurn(List<MessageView> admitted) {
+  default Set<QueueKey> overtaking(List<MessageView> admitted) {
     return Set.of();
   }
 

@@ -146,12 +146,12 @@ final class Dispatcher {
           .computeIfAbsent(MessageViews.queue(view), queue -> new ArrayList<>())
           .add(new Delivery(view, raw, leases.apply(view), traces.received(raw, requestedAt)));
     }
-    Set<QueueKey> outOfTurn = calls.outOfTurn(admitted);
+    Set<QueueKey> overtaking = calls.overtaking(admitted);
     List<QueueBatch> batches = new ArrayList<>();
     queues.forEach(
         (queue, messages) ->
             batches.add(
-                new QueueBatch(messages, queue.filter(outOfTurn::contains).isEmpty(), budget)));
+                new QueueBatch(messages, queue.filter(overtaking::contains).isEmpty(), budget)));
     return batches;
   }
 
@@ -248,7 +248,7 @@ final class Dispatcher {
       throws InterruptedException {
     List<Delivery> acknowledged = new ArrayList<>();
     for (boolean ended = false; !ended; ) {
-      ended = submission.await(ACKNOWLEDGE_INTERVAL);
+      ended = submission.awaitOrDefer(ACKNOWLEDGE_INTERVAL);
       List<Delivery> durable = batch.remove(submission.durableCount() - acknowledged.size());
       acknowledged.addAll(durable);
       if (ended) {

@@ -98,7 +98,7 @@ public final class LocalReceiver implements Receiver {
 
   private boolean awaitDurable(Submission submission) {
     try {
-      submission.await(MAX_WAIT);
+      submission.awaitOrDefer(MAX_WAIT);
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     }

@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * Checks that the broker made each delivery in ordered (FIFO) mode. An unordered delivery is stored
  * in the database and acknowledged. It is never returned to the broker, which would move it to a
  * retry topic that ordered receive calls do not read. An ordered delivery that would overtake
- * stored messages is out of turn. Thread-safe.
+ * stored messages must wait. Thread-safe.
  */
 public final class OrderFilter implements DeliveryFilter {
   private static final Logger log = LoggerFactory.getLogger(OrderFilter.class);
@@ -89,7 +89,7 @@ public final class OrderFilter implements DeliveryFilter {
   }
 
   @Override
-  public Set<QueueKey> outOfTurn(List<MessageView> admitted) {
+  public Set<QueueKey> overtaking(List<MessageView> admitted) {
     return order.admit(handles(admitted));
   }
 

@@ -24,17 +24,17 @@ public record PositionReporter(DeliveryFilter filter, LossGuard guard) implement
   }
 
   @Override
-  public Set<QueueKey> outOfTurn(List<MessageView> admitted) {
-    Set<QueueKey> outOfTurn = filter.outOfTurn(admitted);
+  public Set<QueueKey> overtaking(List<MessageView> admitted) {
+    Set<QueueKey> overtaking = filter.overtaking(admitted);
     Set<String> queues = new HashSet<>();
     for (MessageView message : admitted) {
       MessageViews.queueOffset(message)
           .filter(offset -> queues.add(offset.queue()))
-          .filter(offset -> MessageViews.queue(message).filter(outOfTurn::contains).isEmpty())
+          .filter(offset -> MessageViews.queue(message).filter(overtaking::contains).isEmpty())
           .ifPresent(
               first -> guard.delivered(first, Instant.ofEpochMilli(message.getBornTimestamp())));
     }
-    return outOfTurn;
+    return overtaking;
   }
 
   @Override

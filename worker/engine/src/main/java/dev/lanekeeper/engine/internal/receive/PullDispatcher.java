@@ -161,7 +161,7 @@ public final class PullDispatcher {
         ended =
             hasOtherConsumers
                 ? awaitWithoutDeferring(submission)
-                : submission.await(ADVANCE_INTERVAL);
+                : submission.awaitOrDefer(ADVANCE_INTERVAL);
         int durable = submission.durableCount();
         if (durable > done) {
           positions.subList(done, durable).forEach(order::settled);
@@ -201,7 +201,7 @@ public final class PullDispatcher {
             .toList();
     Submission submission = lanes.submit(deliveries);
     while (!submission.hasEnded()) {
-      submission.await(ADVANCE_INTERVAL);
+      submission.awaitOrDefer(ADVANCE_INTERVAL);
     }
     int durable = submission.durableCount();
     deliveries.subList(0, durable).forEach(this::reportAcknowledged);

@@ -18,10 +18,10 @@ final class QueueBatch {
   private final List<Delivery> accepted = new ArrayList<>();
   private final Deque<Delivery> refused = new ArrayDeque<>();
   private final ReceiveBudget budget;
-  private boolean isInTurn;
+  private boolean isNext;
 
-  QueueBatch(List<Delivery> messages, boolean isInTurn, ReceiveBudget budget) {
-    this.isInTurn = isInTurn;
+  QueueBatch(List<Delivery> messages, boolean isNext, ReceiveBudget budget) {
+    this.isNext = isNext;
     this.budget = budget;
     messages.forEach(
         message -> (budget.isRefused(message.view()) ? refused : accepted).add(message));
@@ -44,8 +44,8 @@ final class QueueBatch {
     return size() == 0;
   }
 
-  boolean isInTurn() {
-    return isInTurn;
+  boolean isNext() {
+    return isNext;
   }
 
   /** Returns the highest number of deliveries among the messages. */
@@ -62,15 +62,15 @@ final class QueueBatch {
     if (isHalted) {
       return Optional.of(ReturnReason.UNPROCESSED);
     }
-    if (!isInTurn) {
-      return Optional.of(ReturnReason.OUT_OF_TURN);
+    if (!isNext) {
+      return Optional.of(ReturnReason.OVERTAKING);
     }
     return accepted.isEmpty() ? Optional.of(ReturnReason.NO_MEMORY) : Optional.empty();
   }
 
-  /** Asks again for the turn and the memory that the batch lacks. */
+  /** Asks again whether the batch is next in its queue, and for the memory that it lacks. */
   void retryAdmission(BrokerCalls calls) {
-    isInTurn = isInTurn || calls.outOfTurn(messages().map(Delivery::view).toList()).isEmpty();
+    isNext = isNext || calls.overtaking(messages().map(Delivery::view).toList()).isEmpty();
     while (!refused.isEmpty()) {
       Optional<MessageView> complete = budget.acceptRefused(refused.getFirst().view());
       if (complete.isEmpty()) {

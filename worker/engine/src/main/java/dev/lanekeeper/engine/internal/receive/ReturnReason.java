@@ -9,5 +9,5 @@ public enum ReturnReason {
   /** The {@link ReceiveBudget} has refused their bodies. */
   NO_MEMORY,
   /** They could overtake unordered deliveries of their queue, or the database cannot tell. */
-  OUT_OF_TURN
+  OVERTAKING
 }

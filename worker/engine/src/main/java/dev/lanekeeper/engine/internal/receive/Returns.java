@@ -119,7 +119,7 @@ final class Returns {
 
   /** Defers and acknowledges as many leading messages as the database takes. */
   private void store(QueueBatch batch) throws InterruptedException {
-    while (!batch.isEmpty() && batch.isInTurn() && batch.hasLeases()) {
+    while (!batch.isEmpty() && batch.isNext() && batch.hasLeases()) {
       int stored = storeNext(batch);
       if (stored == 0) {
         return;
@@ -172,7 +172,7 @@ final class Returns {
   /** Each open call of this worker can get the batch again, so later delays outlast those calls. */
   private Duration delay(QueueBatch batch, ReturnReason reason) {
     int earlierReturns = Math.max(0, batch.deliveries() - 1);
-    if (reason == ReturnReason.OUT_OF_TURN) {
+    if (reason == ReturnReason.OVERTAKING) {
       return RETRY_INTERVAL.multipliedBy(1L << Math.min(earlierReturns, MAX_DOUBLINGS));
     }
     if (isNearLimit(batch)) {

@@ -56,7 +56,7 @@ public final class LossWatch implements Runnable {
   private final LongSupplier nanoTime;
   private boolean reported;
   private long lastAudit;
-  private long lastIdleTurn;
+  private long lastIdleRound;
   private long auditedChanges;
 
   /**
@@ -115,19 +115,19 @@ public final class LossWatch implements Runnable {
             && !guard.isBlocked()
             && !isDrained.getAsBoolean();
     long elapsed = nanoTime.getAsLong() - lastAudit;
-    if (isUrgent || (isIdle ? takesIdleTurn() : elapsed >= AUDIT_INTERVAL.toNanos())) {
+    if (isUrgent || (isIdle ? isIdleAuditDue() : elapsed >= AUDIT_INTERVAL.toNanos())) {
       update(false);
     } else if (elapsed >= AUDIT_INTERVAL.toNanos()) {
       guard.requestAudit();
     }
   }
 
-  private boolean takesIdleTurn() {
+  private boolean isIdleAuditDue() {
     long now = nanoTime.getAsLong();
-    if (now - lastIdleTurn < IDLE_AUDIT_INTERVAL.toNanos()) {
+    if (now - lastIdleRound < IDLE_AUDIT_INTERVAL.toNanos()) {
       return false;
     }
-    lastIdleTurn = now;
+    lastIdleRound = now;
     return auditsWhenIdle.getAsBoolean();
   }
 
@@ -143,7 +143,7 @@ public final class LossWatch implements Runnable {
 
   private void update(boolean last) {
     lastAudit = nanoTime.getAsLong();
-    lastIdleTurn = lastAudit;
+    lastIdleRound = lastAudit;
     long changes = guard.expectations().changes();
     Audit first = jdbi.inTransaction(handle -> auditAndRecord(handle, last, Optional.empty()));
     // The broker is asked between two transactions, because it may not answer.

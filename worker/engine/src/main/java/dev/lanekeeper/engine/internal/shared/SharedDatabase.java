@@ -69,7 +69,7 @@ public final class SharedDatabase {
   /**
    * Returns whether an idle consumer does its routine work in this round. They take turns.
    *
-   * @param minRounds the rounds from one turn to the next, however few consumers there are
+   * @param minRounds the rounds between two runs, however few consumers there are
    */
   public boolean isRoutineDue(Member member, long round, int minRounds) {
     int rounds = Math.max(minRounds, Math.min(members.size(), MAX_TURNS));

@@ -147,7 +147,7 @@ public final class BrokerEvents implements ReceiveListener, OrderListener, Block
               switch (reason) {
                 case UNPROCESSED -> "processing is interrupted";
                 case NO_MEMORY -> "other messages fill the memory";
-                case OUT_OF_TURN -> "earlier messages of its queue may be waiting in the database";
+                case OVERTAKING -> "earlier messages of its queue may be waiting in the database";
               });
     }
   }

@@ -191,7 +191,7 @@ class DeferringTest {
         });
     Submission submission = first.submit(unsequenced("A", "1"), unsequenced("A", "2"));
     await().until(() -> first.lanes.slowest(1).get(0).nextTry().isPresent());
-    submission.await(LaneWorker.TIMEOUT);
+    submission.awaitOrDefer(LaneWorker.TIMEOUT);
     first.close();
 
     execute("update deferred_claim set renewed_at = timestamp '2020-01-01 00:00:00'");
@@ -241,7 +241,8 @@ class DeferringTest {
   void messageThatCommitsWhileBeingDeferredIsNotADuplicate() throws Exception {
     blockOnSlow();
     Submission submission = first.submit(unsequenced("A", "slow"));
-    FutureTask<Boolean> deferring = new FutureTask<>(() -> submission.await(LaneWorker.TIMEOUT));
+    FutureTask<Boolean> deferring =
+        new FutureTask<>(() -> submission.awaitOrDefer(LaneWorker.TIMEOUT));
     started.await();
 
     fixture
@@ -290,7 +291,7 @@ class DeferringTest {
         unsequenced("A", "4"));
 
     Submission blocked = first.submit(unsequenced("A", "5"));
-    assertThat(blocked.await(SEVERAL_DEFER_TIMES)).isFalse();
+    assertThat(blocked.awaitOrDefer(SEVERAL_DEFER_TIMES)).isFalse();
     first.receive(unsequenced("B", "1"));
     release.countDown();
 
@@ -330,7 +331,7 @@ class DeferringTest {
     execute("update worker set state = 'stopped'");
     first.lanes.continueDeferred();
 
-    assertThat(submission.await(LaneWorker.TIMEOUT)).isTrue();
+    assertThat(submission.awaitOrDefer(LaneWorker.TIMEOUT)).isTrue();
   }
 
   @Test
@@ -369,7 +370,7 @@ class DeferringTest {
             .toArray(RawMessage[]::new));
     second.lanes.continueDeferred();
 
-    assertThat(second.submit(unsequenced("B", "1")).await(SEVERAL_DEFER_TIMES)).isFalse();
+    assertThat(second.submit(unsequenced("B", "1")).awaitOrDefer(SEVERAL_DEFER_TIMES)).isFalse();
   }
 
   @Test
@@ -417,7 +418,7 @@ class DeferringTest {
     try (LaneWorker sharing = new LaneWorker(fixture, 1)) {
       Submission slow = sharing.submit(unsequenced("A", "slow"));
       started.await();
-      assertThat(slow.await(Duration.ofMillis(1100))).isFalse();
+      assertThat(slow.awaitOrDefer(Duration.ofMillis(1100))).isFalse();
       release.countDown();
 
       sharing.receive(unsequenced("B", "1"), unsequenced("C", "1"));
@@ -449,7 +450,7 @@ class DeferringTest {
   }
 
   private void assertNotDeferred(Submission submission) throws InterruptedException {
-    assertThat(submission.await(SEVERAL_DEFER_TIMES)).isFalse();
+    assertThat(submission.awaitOrDefer(SEVERAL_DEFER_TIMES)).isFalse();
     assertThat(fixture.query("select event_id from deferred_message")).isEmpty();
   }
 

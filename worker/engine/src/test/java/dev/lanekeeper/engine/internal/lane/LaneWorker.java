@@ -68,7 +68,7 @@ final class LaneWorker implements AutoCloseable {
   /** Submits a batch, and waits until all of it may be acknowledged. */
   List<Outcome> receive(RawMessage... messages) throws InterruptedException {
     Submission submission = submit(messages);
-    assertThat(submission.await(TIMEOUT)).isTrue();
+    assertThat(submission.awaitOrDefer(TIMEOUT)).isTrue();
     assertThat(submission.durableCount()).isEqualTo(messages.length);
     return submission.outcomes().stream().map(CompletableFuture::join).toList();
   }

@@ -56,12 +56,12 @@ class SubmissionTest {
   void acknowledgingEndsAtTheFirstMessageThatReturns() throws InterruptedException {
     endNext(new Outcome.Applied(false));
     assertThat(submission.durableCount()).isOne();
-    assertThat(submission.await(Duration.ofNanos(-1))).isFalse();
+    assertThat(submission.awaitOrDefer(Duration.ofNanos(-1))).isFalse();
 
     endNext(new Outcome.Unprocessed());
     endNext(new Outcome.Applied(false));
 
-    assertThat(submission.await(Duration.ZERO)).isTrue();
+    assertThat(submission.awaitOrDefer(Duration.ZERO)).isTrue();
     assertThat(submission.durableCount()).isOne();
   }
 

@@ -7,6 +7,7 @@ import dev.lanekeeper.engine.internal.message.ErrorText;
 import dev.lanekeeper.engine.internal.store.group.FirstSequence;
 import dev.lanekeeper.testing.ApplicationPool;
 import dev.lanekeeper.testing.Messages;
+import dev.lanekeeper.testing.PoolTransactions;
 import dev.lanekeeper.testing.ProcessingFixture;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -17,7 +18,7 @@ class FailedCommitTest {
   void firstLineOfTheErrorNamesTheDeferredConstraint(boolean providesTransactions) {
     try (ProcessingFixture fixture =
         new ProcessingFixture(DatabaseProduct.POSTGRESQL, OnExhausted.PARK, FirstSequence.ONE)) {
-      fixture.borrowFrom(ApplicationPool.Kind.HIKARI, providesTransactions);
+      PoolTransactions.borrow(fixture, ApplicationPool.Kind.HIKARI, providesTransactions);
       String constraint =
           "alter table effect_log add constraint one_each unique (message_group) initially deferred";
       fixture.database().jdbi().useHandle(handle -> handle.execute(constraint));

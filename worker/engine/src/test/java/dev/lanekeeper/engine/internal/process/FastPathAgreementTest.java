@@ -128,14 +128,14 @@ class FastPathAgreementTest {
   }
 
   private boolean appliesByRules(Handle handle, Attempt attempt) {
-    Turns turns = fixture.processing().processor().turns();
+    GroupOrder order = fixture.processing().processor().order();
     try {
       return groups
           .lockIfFirst(handle, attempt.key(), attempt.message().deferredPosition())
           .filter(group -> group.state() == GroupState.OPEN)
-          .map(group -> turns.decide(handle, new Source.Broker(), attempt.message(), group))
+          .map(group -> order.decide(handle, new Source.Broker(), attempt.message(), group))
           .filter(decision -> decision.runsHandler() && decision.overtaking().isEmpty())
-          .flatMap(decision -> turns.ifNext(handle, attempt, turn -> Optional.of(turn.apply())))
+          .flatMap(decision -> order.ifNext(handle, attempt, next -> Optional.of(next.apply())))
           .isPresent();
     } catch (GroupFullException held) {
       return false;

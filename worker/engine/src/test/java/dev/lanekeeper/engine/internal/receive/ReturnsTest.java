@@ -134,8 +134,8 @@ class ReturnsTest {
   }
 
   @Test
-  void messageOutOfTurnIsNeverStored() throws InterruptedException {
-    returns.handBack(batch(5, false), ReturnReason.OUT_OF_TURN);
+  void overtakingMessageIsNeverStored() throws InterruptedException {
+    returns.handBack(batch(5, false), ReturnReason.OVERTAKING);
 
     assertThat(consumer.calls()).containsExactly("change handle-0 PT16S");
   }
@@ -216,13 +216,13 @@ class ReturnsTest {
     return batch(delivery, true);
   }
 
-  private QueueBatch batch(int delivery, boolean isInTurn) {
+  private QueueBatch batch(int delivery, boolean isNext) {
     MessageView view = TestViews.view(Messages.redelivered(Messages.sequenced("A", 2), delivery));
     Lease lease =
         new Lease(calls::changeInvisibleTime, view, LEASE, timer::nanoTime, timer, accepted -> {});
     return new QueueBatch(
         List.of(new Delivery(view, MessageViews.raw(view), Optional.of(lease), DeliveryTrace.NONE)),
-        isInTurn,
+        isNext,
         ReceiveBudget.unlimited());
   }
 

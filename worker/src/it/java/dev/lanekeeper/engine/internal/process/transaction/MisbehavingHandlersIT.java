@@ -19,6 +19,7 @@ import dev.lanekeeper.program.database.DatabaseSettings;
 import dev.lanekeeper.program.database.SessionSharing;
 import dev.lanekeeper.testing.ApplicationPool;
 import dev.lanekeeper.testing.Messages;
+import dev.lanekeeper.testing.PoolTransactions;
 import dev.lanekeeper.testing.ProcessingFixture;
 import dev.lanekeeper.testing.StepsJar;
 import dev.lanekeeper.testing.TestDatabases;
@@ -113,7 +114,7 @@ class MisbehavingHandlersIT {
   })
   void eachMessageIsAppliedOnceOrHeldOnAnApplicationsPool(
       DatabaseProduct product, ApplicationPool.Kind pool, boolean provided) throws Exception {
-    check(product, false, worker -> worker.borrowFrom(pool, provided));
+    check(product, false, worker -> PoolTransactions.borrow(worker, pool, provided));
   }
 
   private void check(DatabaseProduct product, boolean ownSchema, Consumer<ProcessingFixture> setUp)

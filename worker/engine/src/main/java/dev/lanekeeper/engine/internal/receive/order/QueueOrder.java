@@ -89,7 +89,7 @@ public final class QueueOrder {
         List<Position> recorded = database.reading().withHandle(positions::read);
         offsets.forEach(
             (queue, delivered) -> {
-              if (isInTurn(queue, delivered.get(0), recorded)) {
+              if (isNext(queue, delivered.get(0), recorded)) {
                 postponed.remove(queue);
               }
             });
@@ -102,7 +102,7 @@ public final class QueueOrder {
     return postponed;
   }
 
-  private boolean isInTurn(QueueKey queue, long offset, List<Position> recorded) {
+  private boolean isNext(QueueKey queue, long offset, List<Position> recorded) {
     long nextOffset = settled.nextOffset(queue);
     for (Position position : recorded) {
       if (position.queue().equals(queue)) {

@@ -39,8 +39,8 @@ final class ReceivePacer {
   }
 
   /** Returns a future that completes when a call for the queue may start. */
-  CompletableFuture<?> nextTurn(MessageQueueImpl queue) {
-    return linger(queue).nextTurn();
+  CompletableFuture<?> nextStart(MessageQueueImpl queue) {
+    return linger(queue).nextStart();
   }
 
   private ReceiveLinger linger(MessageQueueImpl queue) {

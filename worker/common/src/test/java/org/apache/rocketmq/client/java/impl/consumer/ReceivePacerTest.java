@@ -60,19 +60,19 @@ class ReceivePacerTest {
       int requested, int messages, int queues, int bytes, boolean waits) {
     respond(requested, messages, queues, bytes);
 
-    assertThat(pacer.nextTurn(busy).isDone()).isEqualTo(!waits);
+    assertThat(pacer.nextStart(busy).isDone()).isEqualTo(!waits);
   }
 
   @Test
   void eachBrokerHasItsOwnTurns() {
     respond(32, 1, 1, 200);
 
-    assertThat(pacer.nextTurn(queueOf("broker-b"))).isDone();
-    CompletableFuture<?> turn = pacer.nextTurn(busy);
-    assertThat(turn).isNotDone();
+    assertThat(pacer.nextStart(queueOf("broker-b"))).isDone();
+    CompletableFuture<?> start = pacer.nextStart(busy);
+    assertThat(start).isNotDone();
 
     now.addAndGet(Duration.ofMillis(50).toNanos());
-    assertThat(turn).succeedsWithin(Duration.ofMinutes(1));
+    assertThat(start).succeedsWithin(Duration.ofMinutes(1));
   }
 
   private void respond(int requested, int messages, int queues, int bytes) {

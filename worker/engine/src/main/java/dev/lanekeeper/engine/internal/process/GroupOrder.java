@@ -30,11 +30,11 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 
 /**
- * The general way to find out whether it is a message's turn. It locks the group's row, reads what
- * is recorded, and lets the {@link GroupRules} decide. A message that is not next gets its fate in
- * the same transaction. Thread-safe.
+ * The general way to find out whether a message is next in its group. It locks the group's row,
+ * reads what is recorded, and lets the {@link GroupRules} decide. A message that is not next gets
+ * its fate in the same transaction. Thread-safe.
  */
-final class Turns {
+final class GroupOrder {
 
   private final MessageGroups groups = new MessageGroups();
   private final Inbox inbox = new Inbox();
@@ -46,7 +46,8 @@ final class Turns {
   private final FailureRun failureRun;
   private final FaultPoints faults;
 
-  Turns(Jdbi jdbi, GroupRules rules, GroupStore store, FailureRun failureRun, FaultPoints faults) {
+  GroupOrder(
+      Jdbi jdbi, GroupRules rules, GroupStore store, FailureRun failureRun, FaultPoints faults) {
     this.jdbi = jdbi;
     this.rules = rules;
     this.store = store;
