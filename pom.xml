@@ -16,6 +16,8 @@
     <module>worker/program</module>
     <module>worker/ledger</module>
     <module>worker/testing</module>
+    <module>worker/core</module>
+    <module>worker/outbox</module>
     <module>worker/engine</module>
     <module>worker/pull</module>
     <module>worker/test-kit</module>
@@ -134,6 +136,16 @@
       </dependency>
       <dependency>
         <groupId>dev.lanekeeper</groupId>
+        <artifactId>lanekeeper-outbox</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.lanekeeper</groupId>
+        <artifactId>lanekeeper-core</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.lanekeeper</groupId>
         <artifactId>lanekeeper-engine</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -160,6 +172,12 @@
       <dependency>
         <groupId>dev.lanekeeper</groupId>
         <artifactId>lanekeeper-testing</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>dev.lanekeeper</groupId>
+        <artifactId>lanekeeper-core</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
       </dependency>

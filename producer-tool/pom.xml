@@ -62,6 +62,10 @@
       <groupId>dev.lanekeeper</groupId>
       <artifactId>lanekeeper-ledger</artifactId>
     </dependency>
+    <dependency>
+      <groupId>dev.lanekeeper</groupId>
+      <artifactId>lanekeeper-outbox</artifactId>
+    </dependency>
     <!-- The relay finds the classic client's sender with ServiceLoader. -->
     <dependency>
       <groupId>dev.lanekeeper</groupId>

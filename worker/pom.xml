@@ -237,6 +237,12 @@
         </dependency>
         <dependency>
           <groupId>dev.lanekeeper</groupId>
+          <artifactId>lanekeeper-core</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.lanekeeper</groupId>
           <artifactId>lanekeeper-engine</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>

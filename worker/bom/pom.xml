@@ -24,6 +24,16 @@
       </dependency>
       <dependency>
         <groupId>dev.lanekeeper</groupId>
+        <artifactId>lanekeeper-outbox</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.lanekeeper</groupId>
+        <artifactId>lanekeeper-core</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.lanekeeper</groupId>
         <artifactId>lanekeeper-engine</artifactId>
         <version>${project.version}</version>
       </dependency>

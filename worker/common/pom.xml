@@ -9,7 +9,7 @@
   </parent>
   <artifactId>lanekeeper-common</artifactId>
   <name>Lanekeeper common</name>
-  <description>Internal code of the engine and the producers: RocketMQ, JDBC, tracing and the relay.</description>
+  <description>Internal code of the engine and the producers: RocketMQ, JDBC, tracing and sending.</description>
 
   <properties>
     <module.name>dev.lanekeeper.common</module.name>

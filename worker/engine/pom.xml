@@ -28,6 +28,14 @@
       <artifactId>lanekeeper-common</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.lanekeeper</groupId>
+      <artifactId>lanekeeper-outbox</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.lanekeeper</groupId>
+      <artifactId>lanekeeper-core</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.apache.rocketmq</groupId>
       <artifactId>rocketmq-client-java</artifactId>
     </dependency>
@@ -58,18 +66,6 @@
   </dependencies>
 
   <build>
-    <resources>
-      <resource>
-        <directory>src/main/resources</directory>
-      </resource>
-      <resource>
-        <directory>../../sql</directory>
-        <targetPath>dev/lanekeeper/sql</targetPath>
-        <includes>
-          <include>*/*.sql</include>
-        </includes>
-      </resource>
-    </resources>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -106,6 +102,12 @@
         <dependency>
           <groupId>dev.lanekeeper</groupId>
           <artifactId>lanekeeper-testing</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.lanekeeper</groupId>
+          <artifactId>lanekeeper-core</artifactId>
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>
@@ -185,110 +187,6 @@
                       <version>4.0.0</version>
                     </artifactItem>
                   </artifactItems>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <!-- Repeats the tests of processing on the connections that users' set-ups provide. -->
-    <profile>
-      <id>long</id>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>shared-sessions</id>
-                <goals>
-                  <goal>test</goal>
-                </goals>
-                <configuration>
-                  <includes>
-                    <include>**/effect/*Test.java</include>
-                    <include>**/lane/*Test.java</include>
-                    <include>**/lane/*IT.java</include>
-                    <include>**/process/*Test.java</include>
-                    <include>**/process/*IT.java</include>
-                  </includes>
-                  <systemPropertyVariables>
-                    <session.shared>true</session.shared>
-                  </systemPropertyVariables>
-                </configuration>
-              </execution>
-              <execution>
-                <id>druid</id>
-                <goals>
-                  <goal>test</goal>
-                </goals>
-                <configuration>
-                  <includes>
-                    <include>**/effect/*Test.java</include>
-                    <include>**/lane/*Test.java</include>
-                    <include>**/lane/*IT.java</include>
-                    <include>**/process/*Test.java</include>
-                    <include>**/process/*IT.java</include>
-                  </includes>
-                  <systemPropertyVariables>
-                    <application.pool>DRUID</application.pool>
-                  </systemPropertyVariables>
-                </configuration>
-              </execution>
-              <execution>
-                <id>druid-with-wall</id>
-                <goals>
-                  <goal>test</goal>
-                </goals>
-                <configuration>
-                  <includes>
-                    <include>**/effect/*Test.java</include>
-                    <include>**/lane/*Test.java</include>
-                    <include>**/lane/*IT.java</include>
-                    <include>**/process/*Test.java</include>
-                    <include>**/process/*IT.java</include>
-                  </includes>
-                  <systemPropertyVariables>
-                    <application.pool>DRUID_WITH_WALL</application.pool>
-                  </systemPropertyVariables>
-                </configuration>
-              </execution>
-              <execution>
-                <id>hikari</id>
-                <goals>
-                  <goal>test</goal>
-                </goals>
-                <configuration>
-                  <includes>
-                    <include>**/effect/*Test.java</include>
-                    <include>**/lane/*Test.java</include>
-                    <include>**/lane/*IT.java</include>
-                    <include>**/process/*Test.java</include>
-                    <include>**/process/*IT.java</include>
-                  </includes>
-                  <systemPropertyVariables>
-                    <application.pool>HIKARI</application.pool>
-                  </systemPropertyVariables>
-                </configuration>
-              </execution>
-              <execution>
-                <id>hikari-without-auto-commit</id>
-                <goals>
-                  <goal>test</goal>
-                </goals>
-                <configuration>
-                  <includes>
-                    <include>**/effect/*Test.java</include>
-                    <include>**/lane/*Test.java</include>
-                    <include>**/lane/*IT.java</include>
-                    <include>**/process/*Test.java</include>
-                    <include>**/process/*IT.java</include>
-                  </includes>
-                  <systemPropertyVariables>
-                    <application.pool>HIKARI_WITHOUT_AUTO_COMMIT</application.pool>
-                  </systemPropertyVariables>
                 </configuration>
               </execution>
             </executions>

@@ -2,7 +2,7 @@
 @import dev.lanekeeper.worker.console.Links
 @import dev.lanekeeper.worker.console.Text
 @import dev.lanekeeper.engine.internal.operate.BlockedGroups
-@import dev.lanekeeper.engine.internal.store.group.GroupState
+@import dev.lanekeeper.core.store.group.GroupState
 @import java.util.List
 @param PageLayout layout
 @param List<BlockedGroups.Cause> causes

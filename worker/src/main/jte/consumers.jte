@@ -1,8 +1,8 @@
 @import dev.lanekeeper.worker.console.PageLayout
 @import dev.lanekeeper.worker.console.Text
-@import dev.lanekeeper.engine.internal.store.consumer.Condition
+@import dev.lanekeeper.core.store.consumer.Condition
 @import dev.lanekeeper.engine.internal.operate.ConsumerStatus
-@import dev.lanekeeper.common.relay.OutboxBacklog
+@import dev.lanekeeper.outbox.OutboxBacklog
 @import java.util.List
 @import java.util.Map
 @param PageLayout layout

@@ -4,8 +4,8 @@
 @import dev.lanekeeper.worker.console.PayloadText
 @import dev.lanekeeper.worker.console.Text
 @import dev.lanekeeper.worker.operate.Advice
-@import dev.lanekeeper.engine.internal.store.effect.EffectRow
-@import dev.lanekeeper.engine.internal.store.held.HeldMessage
+@import dev.lanekeeper.core.store.effect.EffectRow
+@import dev.lanekeeper.core.store.held.HeldMessage
 @import java.util.Map
 @import java.util.Optional
 @param PageLayout layout

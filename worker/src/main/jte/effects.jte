@@ -1,7 +1,7 @@
 @import dev.lanekeeper.worker.console.PageLayout
 @import dev.lanekeeper.worker.console.Links
 @import dev.lanekeeper.worker.console.Text
-@import dev.lanekeeper.engine.internal.store.effect.EffectRow
+@import dev.lanekeeper.core.store.effect.EffectRow
 @import java.util.List
 @param PageLayout layout
 @param List<EffectRow> effects

@@ -3,7 +3,7 @@
 @import dev.lanekeeper.worker.console.MessageView
 @import dev.lanekeeper.worker.console.Text
 @import dev.lanekeeper.worker.operate.MessageSearch
-@import dev.lanekeeper.engine.internal.store.blocked.BlockedGroup
+@import dev.lanekeeper.core.store.blocked.BlockedGroup
 @import dev.lanekeeper.worker.store.FoundMessage
 @import java.util.List
 @param PageLayout layout

@@ -8,7 +8,7 @@
 @import dev.lanekeeper.worker.store.HeldSummary
 @import dev.lanekeeper.worker.operate.HistoryReport
 @import dev.lanekeeper.worker.store.Timeline
-@import dev.lanekeeper.engine.internal.store.held.HeldMessage
+@import dev.lanekeeper.core.store.held.HeldMessage
 @import java.util.List
 @import java.util.Optional
 @param PageLayout layout

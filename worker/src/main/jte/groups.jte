@@ -2,9 +2,9 @@
 @import dev.lanekeeper.worker.console.GroupQuery
 @import dev.lanekeeper.worker.console.Links
 @import dev.lanekeeper.worker.console.Text
-@import dev.lanekeeper.engine.internal.store.blocked.BlockedGroup
-@import dev.lanekeeper.engine.internal.store.group.GroupState
-@import dev.lanekeeper.engine.internal.store.held.Reason
+@import dev.lanekeeper.core.store.blocked.BlockedGroup
+@import dev.lanekeeper.core.store.group.GroupState
+@import dev.lanekeeper.core.store.held.Reason
 @import java.time.Instant
 @import java.util.List
 @import java.util.Optional

@@ -1,6 +1,6 @@
 @import dev.lanekeeper.worker.console.PageLayout
 @import dev.lanekeeper.worker.console.Text
-@import dev.lanekeeper.engine.internal.store.consumer.Condition
+@import dev.lanekeeper.core.store.consumer.Condition
 @import java.util.List
 @param PageLayout layout
 @param List<Condition> conditions

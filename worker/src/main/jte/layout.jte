@@ -1,5 +1,5 @@
 @import dev.lanekeeper.common.output.CountText
-@import dev.lanekeeper.engine.internal.consumer.ProcessInfo
+@import dev.lanekeeper.core.consumer.ProcessInfo
 @import dev.lanekeeper.worker.console.PageLayout
 @import dev.lanekeeper.worker.console.Links
 @import dev.lanekeeper.worker.console.Text

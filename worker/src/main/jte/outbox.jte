@@ -1,4 +1,4 @@
-@import dev.lanekeeper.common.relay.OutboxBacklog
+@import dev.lanekeeper.outbox.OutboxBacklog
 @import dev.lanekeeper.worker.console.Text
 @import java.util.List
 @param List<OutboxBacklog> outbox

@@ -4,7 +4,7 @@
 @import dev.lanekeeper.worker.console.RedrivePlan
 @import dev.lanekeeper.worker.console.Text
 @import dev.lanekeeper.worker.console.ConsoleUser
-@import dev.lanekeeper.engine.internal.store.blocked.BlockedGroup
+@import dev.lanekeeper.core.store.blocked.BlockedGroup
 @import java.util.Map
 @param PageLayout layout
 @param RedrivePlan plan

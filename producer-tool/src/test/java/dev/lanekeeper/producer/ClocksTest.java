@@ -18,11 +18,7 @@ import java.util.Map;
  * clock, so that tests can control it.
  */
 @AnalyzeClasses(
-    packages = {
-      "dev.lanekeeper.producer",
-      "dev.lanekeeper.common.send",
-      "dev.lanekeeper.common.relay"
-    },
+    packages = {"dev.lanekeeper.producer", "dev.lanekeeper.common.send", "dev.lanekeeper.outbox"},
     importOptions = ProductClasses.class)
 class ClocksTest {
   /** The classes that may read the monotonic clock directly, with their reasons. */

@@ -15,6 +15,7 @@ import dev.lanekeeper.testing.ProductClasses;
       "dev.lanekeeper.producer",
       "dev.lanekeeper.program",
       "dev.lanekeeper.ledger",
+      "dev.lanekeeper.outbox",
       "dev.lanekeeper.common",
       "dev.lanekeeper.api"
     },
@@ -46,7 +47,10 @@ class LayersTest {
           .definedBy(PRODUCER + "read..")
           .layer("program")
           .definedBy(
-              "dev.lanekeeper.program..", "dev.lanekeeper.ledger..", "dev.lanekeeper.common..")
+              "dev.lanekeeper.program..",
+              "dev.lanekeeper.ledger..",
+              "dev.lanekeeper.outbox..",
+              "dev.lanekeeper.common..")
           .layer("api")
           .definedBy("dev.lanekeeper.api..")
           .whereLayer("cli")

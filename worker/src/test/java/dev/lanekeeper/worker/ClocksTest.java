@@ -8,7 +8,7 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
-import dev.lanekeeper.engine.internal.schedule.TimeSource;
+import dev.lanekeeper.core.schedule.TimeSource;
 import dev.lanekeeper.testing.ProductClasses;
 import java.time.Clock;
 import java.util.Date;
@@ -24,13 +24,13 @@ class ClocksTest {
   private static final Map<String, String> EXCEPTIONS =
       Map.ofEntries(
           Map.entry(
-              "dev.lanekeeper.engine.internal.trace.MessageTraces",
+              "dev.lanekeeper.core.trace.MessageTraces",
               "spans have the times of this machine's clock, and nothing rests on them"),
           Map.entry(
-              "dev.lanekeeper.engine.internal.telemetry.ProcessEvents",
+              "dev.lanekeeper.core.telemetry.ProcessEvents",
               "the age of a message is a metric, and is never below zero"),
           Map.entry(
-              "dev.lanekeeper.engine.internal.telemetry.BrokerEvents",
+              "dev.lanekeeper.core.telemetry.BrokerEvents",
               "the age of a message is a metric, and is never below zero"),
           Map.entry(
               "dev.lanekeeper.engine.internal.doctor.ClockCheck",
@@ -39,10 +39,10 @@ class ClocksTest {
               "dev.lanekeeper.worker.handler.http.HttpProvider",
               "a signature and the date of a Retry-After are compared with clocks of others"),
           Map.entry(
-              "dev.lanekeeper.engine.internal.admin.BacklogWatch",
+              "dev.lanekeeper.core.admin.BacklogWatch",
               "for an empty queue, it stands in for the producer's clock"),
           Map.entry(
-              "dev.lanekeeper.engine.internal.consumer.Transport$Local",
+              "dev.lanekeeper.core.consumer.Transport$Local",
               "it stands in for the producer's clock"),
           Map.entry(
               "dev.lanekeeper.engine.internal.runtime.OutboxRuntime",
@@ -73,7 +73,8 @@ class ClocksTest {
   static final ArchRule engineHasOneTimeSource =
       noClasses()
           .that()
-          .resideInAnyPackage("dev.lanekeeper.engine..", "dev.lanekeeper.pull..")
+          .resideInAnyPackage(
+              "dev.lanekeeper.core..", "dev.lanekeeper.engine..", "dev.lanekeeper.pull..")
           .and()
           .doNotBelongToAnyOf(TimeSource.class)
           .should()

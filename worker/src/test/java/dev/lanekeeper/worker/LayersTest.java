@@ -28,6 +28,7 @@ class LayersTest {
   private static final String WORKER = "dev.lanekeeper.worker.";
 
   private static final String ENGINE = "dev.lanekeeper.engine.internal.";
+  private static final String CORE = "dev.lanekeeper.core.";
 
   /** Each package may use those below it. A subpackage that is not listed belongs to its parent. */
   private static final List<String> TOP_DOWN =
@@ -41,24 +42,25 @@ class LayersTest {
           WORKER + "operate",
           WORKER + "store",
           ENGINE + "runtime",
-          ENGINE + "consumer",
-          ENGINE + "shared",
-          ENGINE + "settings",
           ENGINE + "doctor",
-          ENGINE + "telemetry",
           ENGINE + "operate",
-          ENGINE + "receive",
-          ENGINE + "restore",
-          ENGINE + "lane",
-          ENGINE + "process",
-          ENGINE + "schema",
           ENGINE + "store",
-          ENGINE + "trace",
-          ENGINE + "message",
-          ENGINE + "admin",
-          ENGINE + "gate",
-          ENGINE + "schedule",
-          ENGINE + "fault");
+          CORE + "consumer",
+          CORE + "shared",
+          CORE + "settings",
+          CORE + "telemetry",
+          CORE + "receive",
+          CORE + "restore",
+          CORE + "lane",
+          CORE + "process",
+          CORE + "schema",
+          CORE + "store",
+          CORE + "trace",
+          CORE + "message",
+          CORE + "admin",
+          CORE + "gate",
+          CORE + "schedule",
+          CORE + "fault");
 
   private static final Pattern MODULE =
       Pattern.compile(".*[/-]([a-z]+)(?:/target/classes/|-\\d[^/]*\\.jar!).*");
@@ -84,13 +86,13 @@ class LayersTest {
   static final ArchRule everyPackageBelongsToALayer =
       noClasses()
           .that()
-          .resideInAnyPackage(WORKER + "*..", ENGINE + "*..")
+          .resideInAnyPackage(WORKER + "*..", ENGINE + "*..", CORE + "*..")
           .should()
           .resideOutsideOfPackages(withSubpackages(TOP_DOWN));
 
   @ArchTest
   static final ArchRule packagesHaveNoCycles =
-      slices().matching(ENGINE + "(*)..").should().beFreeOfCycles();
+      slices().matching(CORE + "(*)..").should().beFreeOfCycles();
 
   /** It follows that no package is split between jars. */
   @ArchTest
@@ -113,7 +115,7 @@ class LayersTest {
   static final ArchRule sqlStaysOutOfTheUpperLayers =
       noClasses()
           .that()
-          .resideInAnyPackage(ENGINE + "receive", ENGINE + "lane..", ENGINE + "telemetry..")
+          .resideInAnyPackage(CORE + "receive", CORE + "lane..", CORE + "telemetry..")
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage("org.jdbi..", "java.sql..");
@@ -123,7 +125,7 @@ class LayersTest {
   static final ArchRule statementsAndMigrationsNeedNoPoolDriverOrFlyway =
       noClasses()
           .that()
-          .resideInAnyPackage("dev.lanekeeper.common.jdbc", ENGINE + "schema")
+          .resideInAnyPackage("dev.lanekeeper.common.jdbc", CORE + "schema")
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage(
@@ -149,7 +151,7 @@ class LayersTest {
   static final ArchRule onlyReturnsHandsMessagesBack =
       noClasses()
           .that()
-          .resideInAPackage(ENGINE + ".")
+          .resideInAPackage(CORE + ".")
           .and()
           .haveNameNotMatching(".*\\.(Returns|BrokerCalls)(\\$.*)?")
           .should()
@@ -174,7 +176,7 @@ class LayersTest {
                   .and(target(nameMatching("toString|toPrettyString"))));
 
   private static boolean isInLibrary(JavaClass type) {
-    return List.of("api", "common", "engine").contains(moduleOf(type));
+    return List.of("api", "common", "core", "outbox", "engine").contains(moduleOf(type));
   }
 
   private static String moduleOf(JavaClass type) {

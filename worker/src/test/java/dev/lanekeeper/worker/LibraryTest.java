@@ -32,7 +32,7 @@ import java.util.stream.Stream;
 @AnalyzeClasses(packages = "dev.lanekeeper", importOptions = ProductClasses.class)
 class LibraryTest {
   private static final String ENGINE = "dev.lanekeeper.engine";
-  private static final String TELEMETRY = ENGINE + ".internal.telemetry";
+  private static final String TELEMETRY = "dev.lanekeeper.core.telemetry";
 
   private static final Pattern COMMENT = Pattern.compile("(?ms)^\\s*/\\*.*?\\*/|^\\s*//.*?$");
   private static final Pattern LITERAL = Pattern.compile("(?s)\"\"\".*?\"\"\"|\"[^\"\\n]*\"");
@@ -40,7 +40,7 @@ class LibraryTest {
       Pattern.compile(
           "\\b(from|join|into|update)\\s+(message_group|inbox|held_message|deferred_message|unordered_message|attempt|effect|group_history)\\b");
   private static final Pattern ENGINE_CLASS =
-      Pattern.compile("dev\\.lanekeeper\\.engine(\\.[a-z]+)*\\.[A-Z]\\w*");
+      Pattern.compile("dev\\.lanekeeper\\.(engine|core)(\\.[a-z]+)*\\.[A-Z]\\w*");
 
   /** The methods of components with which telemetry reads their state. */
   private static final Set<String> GETTERS =
@@ -73,7 +73,16 @@ class LibraryTest {
 
   @ArchTest
   static void sqlOnMessageTablesIsInAStorePackage(JavaClasses unused) {
-    assertThat(sources("engine", "common", "program", ".", "spring-boot-starter", "test-kit"))
+    assertThat(
+            sources(
+                "core",
+                "outbox",
+                "engine",
+                "common",
+                "program",
+                ".",
+                "spring-boot-starter",
+                "test-kit"))
         .filteredOn(file -> !file.toString().replace('\\', '/').contains("/store/"))
         .filteredOn(
             file ->
@@ -98,7 +107,7 @@ class LibraryTest {
     Set<JavaClass> reached = new HashSet<>();
     while (!open.isEmpty()) {
       JavaClass type = open.remove();
-      if (type.getPackageName().startsWith(ENGINE) && reached.add(type)) {
+      if (isInLibrary(type) && reached.add(type)) {
         type.getDirectDependenciesFromSelf()
             .forEach(use -> open.add(use.getTargetClass().getBaseComponentType()));
         type.getEnclosingClass().ifPresent(open::add);
@@ -107,10 +116,10 @@ class LibraryTest {
 
     assertThat(
             classes.stream()
-                .filter(type -> type.getPackageName().startsWith(ENGINE) && type.isTopLevelClass())
+                .filter(type -> isInLibrary(type) && type.isTopLevelClass())
                 .filter(type -> !reached.contains(type))
                 .map(JavaClass::getSimpleName))
-        .isSubsetOf("package-info");
+        .isEmpty();
   }
 
   /** Telemetry calls only values, static functions with a result, and known getters. */
@@ -129,11 +138,15 @@ class LibraryTest {
                 .flatMap(Optional::stream)
                 .filter(
                     method ->
-                        method.getOwner().getPackageName().startsWith(ENGINE)
+                        isInLibrary(method.getOwner())
                             && !method.getOwner().getPackageName().equals(TELEMETRY))
                 .filter(method -> !isPure(method))
                 .map(method -> method.getOwner().getSimpleName() + "." + method.getName()))
         .isSubsetOf(GETTERS);
+  }
+
+  private static boolean isInLibrary(JavaClass type) {
+    return ENGINE_CLASS.matcher(type.getName()).lookingAt();
   }
 
   private static boolean isPure(JavaMethod method) {
@@ -159,7 +172,7 @@ class LibraryTest {
             classes.stream()
                 .filter(
                     type ->
-                        type.getPackageName().startsWith(ENGINE)
+                        isInLibrary(type)
                             && type.isInterface()
                             && type.getSimpleName().endsWith("Listener")))
         .isNotEmpty()

@@ -9,7 +9,7 @@ import dev.lanekeeper.benchmark.throughput.ConsumerGroup;
 import dev.lanekeeper.benchmark.throughput.Contender;
 import dev.lanekeeper.benchmark.throughput.Load;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
-import dev.lanekeeper.engine.internal.process.FailureRun;
+import dev.lanekeeper.core.process.FailureRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.ProgramException;
-import dev.lanekeeper.common.relay.RelayCounts;
+import dev.lanekeeper.outbox.RelayCounts;
 import org.junit.jupiter.api.Test;
 
 class RelayCommandTest {

@@ -3,7 +3,7 @@ package dev.lanekeeper.producer.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.lanekeeper.common.relay.RelaySettings;
+import dev.lanekeeper.outbox.RelaySettings;
 import dev.lanekeeper.program.settings.DurationConverter;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;

@@ -6,7 +6,7 @@ import static java.util.stream.Collectors.toList;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.lanekeeper.engine.internal.fault.Step;
+import dev.lanekeeper.core.fault.Step;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

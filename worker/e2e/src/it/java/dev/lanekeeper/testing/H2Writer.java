@@ -1,7 +1,7 @@
 package dev.lanekeeper.testing;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
-import dev.lanekeeper.engine.internal.process.Outcome;
+import dev.lanekeeper.core.process.Outcome;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;

@@ -9,7 +9,7 @@ import ch.qos.logback.core.AppenderBase;
 import ch.qos.logback.core.OutputStreamAppender;
 import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.common.ExitCode;
-import dev.lanekeeper.engine.internal.telemetry.LogEvent;
+import dev.lanekeeper.core.telemetry.LogEvent;
 import dev.lanekeeper.program.Program;
 import dev.lanekeeper.worker.cli.WorkerCommand;
 import dev.lanekeeper.worker.handler.ledger.LedgerHandler;

@@ -3,7 +3,7 @@ package dev.lanekeeper.testing;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.engine.internal.telemetry.LogEvent;
+import dev.lanekeeper.core.telemetry.LogEvent;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.api.MessageHandler;
-import dev.lanekeeper.engine.internal.store.inbox.Fate;
+import dev.lanekeeper.core.store.inbox.Fate;
 import dev.lanekeeper.worker.cli.Main;
 import dev.lanekeeper.worker.handler.ledger.LedgerHandler;
 import java.net.URI;

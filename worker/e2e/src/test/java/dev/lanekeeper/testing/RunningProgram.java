@@ -2,7 +2,7 @@ package dev.lanekeeper.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.engine.internal.telemetry.LogEvent;
+import dev.lanekeeper.core.telemetry.LogEvent;
 import java.time.Duration;
 import org.awaitility.Awaitility;
 

@@ -2,9 +2,9 @@ package dev.lanekeeper.engine;
 
 import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.api.Outbox;
+import dev.lanekeeper.core.settings.EngineSetting;
 import dev.lanekeeper.engine.internal.runtime.ApplicationHost;
 import dev.lanekeeper.engine.internal.runtime.EngineBuilder;
-import dev.lanekeeper.engine.internal.settings.EngineSetting;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.opentelemetry.api.OpenTelemetry;
 import java.util.List;

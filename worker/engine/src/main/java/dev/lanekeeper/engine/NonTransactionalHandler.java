@@ -3,7 +3,7 @@ package dev.lanekeeper.engine;
 import dev.lanekeeper.api.EffectHandler;
 import dev.lanekeeper.api.IdempotencyKey;
 import dev.lanekeeper.api.Message;
-import dev.lanekeeper.engine.internal.process.ListenerHandler;
+import dev.lanekeeper.core.process.ListenerHandler;
 import java.time.Duration;
 import java.util.Optional;
 

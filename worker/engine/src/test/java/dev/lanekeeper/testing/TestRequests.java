@@ -1,8 +1,9 @@
 package dev.lanekeeper.testing;
 
 import dev.lanekeeper.api.MessageHandler;
-import dev.lanekeeper.engine.internal.message.Decoder;
-import dev.lanekeeper.engine.internal.message.KeyRules;
+import dev.lanekeeper.core.message.Decoder;
+import dev.lanekeeper.core.message.KeyRules;
+import dev.lanekeeper.core.store.blocked.BlockedGroup;
 import dev.lanekeeper.engine.internal.operate.BlockedGroups;
 import dev.lanekeeper.engine.internal.operate.Operator;
 import dev.lanekeeper.engine.internal.operate.request.ItemResult;
@@ -10,7 +11,6 @@ import dev.lanekeeper.engine.internal.operate.request.Request;
 import dev.lanekeeper.engine.internal.operate.request.RequestActions;
 import dev.lanekeeper.engine.internal.operate.request.RequestClient;
 import dev.lanekeeper.engine.internal.operate.request.RequestItem;
-import dev.lanekeeper.engine.internal.store.blocked.BlockedGroup;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package dev.lanekeeper.pull;
 
 import dev.lanekeeper.common.jdbc.SqlFailures;
-import dev.lanekeeper.engine.internal.message.ErrorText;
-import dev.lanekeeper.engine.internal.process.failure.FailureClassifier;
+import dev.lanekeeper.core.message.ErrorText;
+import dev.lanekeeper.core.process.failure.FailureClassifier;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.LongSupplier;

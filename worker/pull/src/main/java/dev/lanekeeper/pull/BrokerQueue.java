@@ -1,8 +1,8 @@
 package dev.lanekeeper.pull;
 
-import dev.lanekeeper.engine.internal.message.QueueOffset;
-import dev.lanekeeper.engine.internal.restore.Bookmark;
-import dev.lanekeeper.engine.internal.store.queue.QueueKey;
+import dev.lanekeeper.core.message.QueueOffset;
+import dev.lanekeeper.core.restore.Bookmark;
+import dev.lanekeeper.core.store.queue.QueueKey;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.lanekeeper.pull;
 
-import dev.lanekeeper.engine.internal.receive.PullClient;
+import dev.lanekeeper.core.receive.PullClient;
 import java.util.Optional;
 
 /**

@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.lanekeeper.common.broker.ClassifiedException;
 import dev.lanekeeper.common.broker.ClientFailure;
 import dev.lanekeeper.common.broker.NameServers;
-import dev.lanekeeper.engine.internal.receive.PullClient;
+import dev.lanekeeper.core.receive.PullClient;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.lanekeeper.pull;
 
-import dev.lanekeeper.engine.internal.receive.PullClient;
-import dev.lanekeeper.engine.internal.receive.PullDispatcher;
-import dev.lanekeeper.engine.internal.schedule.Scheduler;
-import dev.lanekeeper.engine.internal.schedule.Threads;
+import dev.lanekeeper.core.receive.PullClient;
+import dev.lanekeeper.core.receive.PullDispatcher;
+import dev.lanekeeper.core.schedule.Scheduler;
+import dev.lanekeeper.core.schedule.Threads;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashSet;

@@ -1,7 +1,7 @@
 package dev.lanekeeper.pull;
 
 import dev.lanekeeper.common.output.DurationText;
-import dev.lanekeeper.engine.internal.receive.PullClient;
+import dev.lanekeeper.core.receive.PullClient;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.lanekeeper.pull;
 
-import dev.lanekeeper.engine.internal.restore.Bookmark;
-import dev.lanekeeper.engine.internal.restore.QueueHistory;
+import dev.lanekeeper.core.restore.Bookmark;
+import dev.lanekeeper.core.restore.QueueHistory;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.HashSet;

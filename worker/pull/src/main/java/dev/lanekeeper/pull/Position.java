@@ -1,6 +1,6 @@
 package dev.lanekeeper.pull;
 
-import dev.lanekeeper.engine.internal.restore.Bookmark;
+import dev.lanekeeper.core.restore.Bookmark;
 import java.util.Optional;
 import org.apache.rocketmq.common.message.MessageExt;
 

@@ -2,10 +2,10 @@ package dev.lanekeeper.pull;
 
 import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.ProgramException;
-import dev.lanekeeper.engine.internal.receive.PullClient;
-import dev.lanekeeper.engine.internal.receive.PullDispatcher;
-import dev.lanekeeper.engine.internal.receive.ReceiveEvents;
-import dev.lanekeeper.engine.internal.receive.Receiver;
+import dev.lanekeeper.core.receive.PullClient;
+import dev.lanekeeper.core.receive.PullDispatcher;
+import dev.lanekeeper.core.receive.ReceiveEvents;
+import dev.lanekeeper.core.receive.Receiver;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashSet;

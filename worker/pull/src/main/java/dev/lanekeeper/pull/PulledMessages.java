@@ -1,9 +1,9 @@
 package dev.lanekeeper.pull;
 
-import dev.lanekeeper.engine.internal.message.QueueGroup;
-import dev.lanekeeper.engine.internal.message.QueueOffset;
-import dev.lanekeeper.engine.internal.message.RawMessage;
-import dev.lanekeeper.engine.internal.restore.Bookmark;
+import dev.lanekeeper.core.message.QueueGroup;
+import dev.lanekeeper.core.message.QueueOffset;
+import dev.lanekeeper.core.message.RawMessage;
+import dev.lanekeeper.core.restore.Bookmark;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.HashMap;

@@ -2,13 +2,13 @@ package dev.lanekeeper.pull;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.lanekeeper.engine.internal.message.RawMessage;
-import dev.lanekeeper.engine.internal.process.CrashDetection;
-import dev.lanekeeper.engine.internal.receive.PullDispatcher;
-import dev.lanekeeper.engine.internal.receive.ReceiveSettings;
-import dev.lanekeeper.engine.internal.restore.Bookmark;
-import dev.lanekeeper.engine.internal.store.consumer.Mode;
-import dev.lanekeeper.engine.internal.store.queue.QueueKey;
+import dev.lanekeeper.core.message.RawMessage;
+import dev.lanekeeper.core.process.CrashDetection;
+import dev.lanekeeper.core.receive.PullDispatcher;
+import dev.lanekeeper.core.receive.ReceiveSettings;
+import dev.lanekeeper.core.restore.Bookmark;
+import dev.lanekeeper.core.store.consumer.Mode;
+import dev.lanekeeper.core.store.queue.QueueKey;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

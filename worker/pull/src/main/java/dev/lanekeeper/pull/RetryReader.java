@@ -1,9 +1,9 @@
 package dev.lanekeeper.pull;
 
 import dev.lanekeeper.common.output.CountText;
-import dev.lanekeeper.engine.internal.message.RawMessage;
-import dev.lanekeeper.engine.internal.receive.PullClient;
-import dev.lanekeeper.engine.internal.receive.PullDispatcher;
+import dev.lanekeeper.core.message.RawMessage;
+import dev.lanekeeper.core.receive.PullClient;
+import dev.lanekeeper.core.receive.PullDispatcher;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashSet;

@@ -4,11 +4,11 @@ import static dev.lanekeeper.testing.Messages.sequenced;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
-import dev.lanekeeper.engine.internal.process.OnExhausted;
-import dev.lanekeeper.engine.internal.process.OnReordered;
-import dev.lanekeeper.engine.internal.process.Outcome;
-import dev.lanekeeper.engine.internal.store.group.FirstSequence;
-import dev.lanekeeper.engine.internal.store.group.GroupQueries;
+import dev.lanekeeper.core.process.OnExhausted;
+import dev.lanekeeper.core.process.OnReordered;
+import dev.lanekeeper.core.process.Outcome;
+import dev.lanekeeper.core.store.group.FirstSequence;
+import dev.lanekeeper.core.store.group.GroupQueries;
 import dev.lanekeeper.testing.Incident;
 import dev.lanekeeper.testing.Messages;
 import dev.lanekeeper.testing.ProcessingFixture;

@@ -2,7 +2,7 @@ package dev.lanekeeper.worker.cli;
 
 import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.ProgramException;
-import dev.lanekeeper.engine.internal.store.consumer.TopicConsumer;
+import dev.lanekeeper.core.store.consumer.TopicConsumer;
 import dev.lanekeeper.program.DistinctFiles;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.output.OutputOptions;

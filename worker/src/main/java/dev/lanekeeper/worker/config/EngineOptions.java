@@ -1,9 +1,9 @@
 package dev.lanekeeper.worker.config;
 
 import dev.lanekeeper.common.settings.Durations;
-import dev.lanekeeper.engine.internal.settings.ConsumerSettings;
-import dev.lanekeeper.engine.internal.settings.EngineSetting;
-import dev.lanekeeper.engine.internal.settings.SettingValues;
+import dev.lanekeeper.core.settings.ConsumerSettings;
+import dev.lanekeeper.core.settings.EngineSetting;
+import dev.lanekeeper.core.settings.SettingValues;
 import dev.lanekeeper.program.broker.EndpointsConverter;
 import dev.lanekeeper.program.help.Section;
 import dev.lanekeeper.program.settings.Settings;

@@ -1,7 +1,7 @@
 package dev.lanekeeper.worker.config;
 
 import dev.lanekeeper.common.ProgramException;
-import dev.lanekeeper.engine.internal.settings.ConsumerSettings;
+import dev.lanekeeper.core.settings.ConsumerSettings;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;

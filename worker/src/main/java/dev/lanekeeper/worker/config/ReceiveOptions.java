@@ -2,7 +2,7 @@ package dev.lanekeeper.worker.config;
 
 import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.ProgramException;
-import dev.lanekeeper.engine.internal.settings.ConsumerSettings;
+import dev.lanekeeper.core.settings.ConsumerSettings;
 import dev.lanekeeper.program.help.InSection;
 import dev.lanekeeper.program.help.Section;
 import dev.lanekeeper.program.settings.Setting;

@@ -1,7 +1,7 @@
 package dev.lanekeeper.worker.config;
 
-import dev.lanekeeper.engine.internal.settings.ConsumerSettings;
-import dev.lanekeeper.engine.internal.settings.EngineSetting;
+import dev.lanekeeper.core.settings.ConsumerSettings;
+import dev.lanekeeper.core.settings.EngineSetting;
 import dev.lanekeeper.program.settings.Settings;
 import java.util.HashMap;
 import java.util.List;

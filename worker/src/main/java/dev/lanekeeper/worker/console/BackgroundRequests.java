@@ -1,7 +1,7 @@
 package dev.lanekeeper.worker.console;
 
 import dev.lanekeeper.common.ProgramException;
-import dev.lanekeeper.engine.internal.message.ErrorText;
+import dev.lanekeeper.core.message.ErrorText;
 import dev.lanekeeper.engine.internal.operate.NotPossibleException;
 import dev.lanekeeper.engine.internal.operate.Operator;
 import dev.lanekeeper.engine.internal.operate.request.ItemResult;

@@ -1,7 +1,7 @@
 package dev.lanekeeper.worker.console;
 
+import dev.lanekeeper.core.store.sql.Dialect;
 import dev.lanekeeper.engine.internal.operate.ConsumerOperations;
-import dev.lanekeeper.engine.internal.store.sql.Dialect;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;

@@ -1,12 +1,12 @@
 package dev.lanekeeper.worker.console;
 
+import dev.lanekeeper.core.store.GroupKey;
 import dev.lanekeeper.engine.internal.operate.DeadLetters;
 import dev.lanekeeper.engine.internal.operate.NotPossibleException;
 import dev.lanekeeper.engine.internal.operate.request.ItemOutcome;
 import dev.lanekeeper.engine.internal.operate.request.ItemResult;
 import dev.lanekeeper.engine.internal.operate.request.Request;
 import dev.lanekeeper.engine.internal.operate.request.RequestItem;
-import dev.lanekeeper.engine.internal.store.GroupKey;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;

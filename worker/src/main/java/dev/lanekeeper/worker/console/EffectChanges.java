@@ -1,9 +1,9 @@
 package dev.lanekeeper.worker.console;
 
 import dev.lanekeeper.api.Reconciliation;
+import dev.lanekeeper.core.store.effect.EffectRow;
 import dev.lanekeeper.engine.internal.operate.EffectOperations;
 import dev.lanekeeper.engine.internal.operate.NotPossibleException;
-import dev.lanekeeper.engine.internal.store.effect.EffectRow;
 import java.util.Map;
 import java.util.Optional;
 import org.jdbi.v3.core.Jdbi;

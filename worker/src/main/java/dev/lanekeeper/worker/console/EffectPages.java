@@ -1,11 +1,11 @@
 package dev.lanekeeper.worker.console;
 
+import dev.lanekeeper.core.store.MessageQueries;
+import dev.lanekeeper.core.store.effect.EffectRow;
+import dev.lanekeeper.core.store.effect.EffectState;
+import dev.lanekeeper.core.store.held.HeldMessage;
 import dev.lanekeeper.engine.internal.operate.CommandHints;
 import dev.lanekeeper.engine.internal.operate.EffectOperations;
-import dev.lanekeeper.engine.internal.store.MessageQueries;
-import dev.lanekeeper.engine.internal.store.effect.EffectRow;
-import dev.lanekeeper.engine.internal.store.effect.EffectState;
-import dev.lanekeeper.engine.internal.store.held.HeldMessage;
 import dev.lanekeeper.worker.operate.EffectAdvice;
 import io.javalin.http.Context;
 import java.util.EnumSet;

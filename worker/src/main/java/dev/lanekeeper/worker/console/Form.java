@@ -1,8 +1,8 @@
 package dev.lanekeeper.worker.console;
 
+import dev.lanekeeper.core.store.GroupKey;
 import dev.lanekeeper.engine.internal.operate.NotPossibleException;
 import dev.lanekeeper.engine.internal.operate.Operator;
-import dev.lanekeeper.engine.internal.store.GroupKey;
 import dev.lanekeeper.program.settings.DurationConverter;
 import io.javalin.http.BadRequestResponse;
 import io.javalin.http.Context;

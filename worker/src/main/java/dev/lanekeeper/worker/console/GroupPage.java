@@ -1,9 +1,9 @@
 package dev.lanekeeper.worker.console;
 
 import dev.lanekeeper.common.output.ShellCommand;
+import dev.lanekeeper.core.store.GroupKey;
+import dev.lanekeeper.core.store.held.Reason;
 import dev.lanekeeper.engine.internal.operate.CommandHints;
-import dev.lanekeeper.engine.internal.store.GroupKey;
-import dev.lanekeeper.engine.internal.store.held.Reason;
 import dev.lanekeeper.worker.operate.Advice;
 import dev.lanekeeper.worker.operate.Explanation;
 import dev.lanekeeper.worker.operate.GroupReport;

@@ -1,7 +1,7 @@
 package dev.lanekeeper.worker.console;
 
-import dev.lanekeeper.engine.internal.store.blocked.BlockedSearch;
-import dev.lanekeeper.engine.internal.store.group.GroupState;
+import dev.lanekeeper.core.store.group.GroupState;
+import dev.lanekeeper.engine.internal.store.BlockedSearch;
 import dev.lanekeeper.program.settings.DurationConverter;
 import io.javalin.http.BadRequestResponse;
 import java.time.Duration;

@@ -1,9 +1,9 @@
 package dev.lanekeeper.worker.console;
 
+import dev.lanekeeper.core.store.blocked.BlockedGroup;
 import dev.lanekeeper.engine.internal.operate.BlockedGroups;
-import dev.lanekeeper.engine.internal.store.blocked.BlockedGroup;
-import dev.lanekeeper.engine.internal.store.blocked.BlockedSearch;
-import dev.lanekeeper.engine.internal.store.blocked.WaitingPeriods;
+import dev.lanekeeper.engine.internal.store.BlockedSearch;
+import dev.lanekeeper.engine.internal.store.WaitingPeriods;
 import io.javalin.http.Context;
 import java.util.List;
 import java.util.Map;

@@ -3,11 +3,11 @@ package dev.lanekeeper.worker.console;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.lanekeeper.api.DedupKey;
+import dev.lanekeeper.core.store.GroupKey;
+import dev.lanekeeper.core.store.effect.EffectKey;
+import dev.lanekeeper.core.store.effect.EffectRow;
+import dev.lanekeeper.core.store.held.HeldMessage;
 import dev.lanekeeper.engine.internal.operate.DeadLetters;
-import dev.lanekeeper.engine.internal.store.GroupKey;
-import dev.lanekeeper.engine.internal.store.effect.EffectKey;
-import dev.lanekeeper.engine.internal.store.effect.EffectRow;
-import dev.lanekeeper.engine.internal.store.held.HeldMessage;
 import dev.lanekeeper.worker.operate.ConditionalHeadChanges;
 import io.javalin.http.Context;
 import java.net.URLEncoder;

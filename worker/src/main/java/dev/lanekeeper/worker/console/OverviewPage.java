@@ -1,12 +1,12 @@
 package dev.lanekeeper.worker.console;
 
+import dev.lanekeeper.core.store.group.GroupCounts;
+import dev.lanekeeper.core.store.group.GroupQueries;
+import dev.lanekeeper.core.store.group.GroupState;
+import dev.lanekeeper.core.store.sql.Dialect;
 import dev.lanekeeper.engine.internal.operate.BlockedGroups;
 import dev.lanekeeper.engine.internal.operate.ConsumerOperations;
 import dev.lanekeeper.engine.internal.operate.ConsumerStatus;
-import dev.lanekeeper.engine.internal.store.group.GroupCounts;
-import dev.lanekeeper.engine.internal.store.group.GroupQueries;
-import dev.lanekeeper.engine.internal.store.group.GroupState;
-import dev.lanekeeper.engine.internal.store.sql.Dialect;
 import dev.lanekeeper.worker.store.RecentActivity;
 import io.javalin.http.Context;
 import java.util.EnumSet;

@@ -1,9 +1,9 @@
 package dev.lanekeeper.worker.console;
 
-import dev.lanekeeper.engine.internal.message.ErrorText;
-import dev.lanekeeper.engine.internal.operate.IdText;
+import dev.lanekeeper.core.message.ErrorText;
+import dev.lanekeeper.core.message.IdText;
+import dev.lanekeeper.core.store.consumer.ConsumerPause;
 import dev.lanekeeper.engine.internal.operate.request.RequestProgress;
-import dev.lanekeeper.engine.internal.store.consumer.ConsumerPause;
 import java.time.Instant;
 import java.util.Optional;
 

@@ -1,13 +1,13 @@
 package dev.lanekeeper.worker.console;
 
-import dev.lanekeeper.engine.internal.message.ErrorText;
+import dev.lanekeeper.core.message.ErrorText;
+import dev.lanekeeper.core.store.consumer.ConsumerNames;
+import dev.lanekeeper.core.store.consumer.ConsumerPauses;
+import dev.lanekeeper.core.store.sql.Dialect;
 import dev.lanekeeper.engine.internal.operate.BlockedGroups;
 import dev.lanekeeper.engine.internal.operate.request.Request;
 import dev.lanekeeper.engine.internal.operate.request.RequestProgress;
 import dev.lanekeeper.engine.internal.operate.request.Requests;
-import dev.lanekeeper.engine.internal.store.consumer.ConsumerNames;
-import dev.lanekeeper.engine.internal.store.consumer.ConsumerPauses;
-import dev.lanekeeper.engine.internal.store.sql.Dialect;
 import dev.lanekeeper.program.database.Database;
 import io.javalin.http.Context;
 import java.util.Map;

@@ -3,7 +3,7 @@ package dev.lanekeeper.worker.console;
 import com.github.difflib.DiffUtils;
 import com.github.difflib.UnifiedDiffUtils;
 import com.github.difflib.patch.Patch;
-import dev.lanekeeper.engine.internal.operate.BodyText;
+import dev.lanekeeper.core.message.BodyText;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;

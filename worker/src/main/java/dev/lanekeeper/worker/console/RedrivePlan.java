@@ -1,6 +1,6 @@
 package dev.lanekeeper.worker.console;
 
-import dev.lanekeeper.engine.internal.store.blocked.BlockedGroup;
+import dev.lanekeeper.core.store.blocked.BlockedGroup;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;

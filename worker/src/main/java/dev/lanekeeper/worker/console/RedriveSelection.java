@@ -1,11 +1,11 @@
 package dev.lanekeeper.worker.console;
 
+import dev.lanekeeper.core.store.GroupKey;
+import dev.lanekeeper.core.store.blocked.BlockedGroup;
 import dev.lanekeeper.engine.internal.operate.BlockedGroups;
 import dev.lanekeeper.engine.internal.operate.NotPossibleException;
 import dev.lanekeeper.engine.internal.operate.request.RequestItem;
 import dev.lanekeeper.engine.internal.operate.request.Requests;
-import dev.lanekeeper.engine.internal.store.GroupKey;
-import dev.lanekeeper.engine.internal.store.blocked.BlockedGroup;
 import io.javalin.http.BadRequestResponse;
 import java.util.List;
 import java.util.Optional;

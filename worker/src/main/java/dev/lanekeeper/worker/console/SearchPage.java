@@ -1,8 +1,8 @@
 package dev.lanekeeper.worker.console;
 
+import dev.lanekeeper.core.store.blocked.BlockedGroup;
 import dev.lanekeeper.engine.internal.operate.BlockedGroups;
-import dev.lanekeeper.engine.internal.store.blocked.BlockedGroup;
-import dev.lanekeeper.engine.internal.store.blocked.BlockedSearch;
+import dev.lanekeeper.engine.internal.store.BlockedSearch;
 import dev.lanekeeper.worker.operate.MessageSearch;
 import io.javalin.http.BadRequestResponse;
 import io.javalin.http.Context;

@@ -1,9 +1,9 @@
 package dev.lanekeeper.worker.console;
 
 import dev.lanekeeper.api.DedupKey;
-import dev.lanekeeper.engine.internal.operate.IdText;
-import dev.lanekeeper.engine.internal.store.consumer.Condition;
-import dev.lanekeeper.engine.internal.store.held.Reason;
+import dev.lanekeeper.core.message.IdText;
+import dev.lanekeeper.core.store.consumer.Condition;
+import dev.lanekeeper.core.store.held.Reason;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;

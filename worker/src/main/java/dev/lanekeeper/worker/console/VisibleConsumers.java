@@ -1,9 +1,9 @@
 package dev.lanekeeper.worker.console;
 
-import dev.lanekeeper.common.relay.OutboxBacklog;
+import dev.lanekeeper.core.store.consumer.ConsumerNames;
 import dev.lanekeeper.engine.internal.operate.ConsumerOperations;
 import dev.lanekeeper.engine.internal.operate.ConsumerStatus;
-import dev.lanekeeper.engine.internal.store.consumer.ConsumerNames;
+import dev.lanekeeper.outbox.OutboxBacklog;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;

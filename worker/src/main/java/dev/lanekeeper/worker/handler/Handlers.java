@@ -4,7 +4,7 @@ import dev.lanekeeper.api.HandlerProvider;
 import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.api.internal.SettingLookup;
 import dev.lanekeeper.common.ShortDigest;
-import dev.lanekeeper.engine.internal.store.consumer.HandlerBuild;
+import dev.lanekeeper.core.store.consumer.HandlerBuild;
 import dev.lanekeeper.worker.handler.http.HttpProvider;
 import java.nio.file.Path;
 import java.util.ArrayList;

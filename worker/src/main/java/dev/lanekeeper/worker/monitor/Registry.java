@@ -2,7 +2,7 @@ package dev.lanekeeper.worker.monitor;
 
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.metrics.micrometer.MicrometerMetricsTrackerFactory;
-import dev.lanekeeper.engine.internal.telemetry.Metric;
+import dev.lanekeeper.core.telemetry.Metric;
 import io.micrometer.core.instrument.binder.jvm.ClassLoaderMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;

@@ -1,7 +1,7 @@
 package dev.lanekeeper.worker.operate;
 
 import dev.lanekeeper.common.output.ShellCommand;
-import dev.lanekeeper.engine.internal.operate.IdText;
+import dev.lanekeeper.core.message.IdText;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,12 +1,12 @@
 package dev.lanekeeper.worker.operate;
 
+import dev.lanekeeper.core.store.GroupKey;
+import dev.lanekeeper.core.store.consumer.KnownBroker;
+import dev.lanekeeper.core.store.consumer.KnownBrokers;
 import dev.lanekeeper.engine.internal.operate.Action;
 import dev.lanekeeper.engine.internal.operate.NotPossibleException;
 import dev.lanekeeper.engine.internal.operate.Operator;
 import dev.lanekeeper.engine.internal.operate.OperatorActions;
-import dev.lanekeeper.engine.internal.store.GroupKey;
-import dev.lanekeeper.engine.internal.store.consumer.KnownBroker;
-import dev.lanekeeper.engine.internal.store.consumer.KnownBrokers;
 import java.util.List;
 import org.jdbi.v3.core.Jdbi;
 

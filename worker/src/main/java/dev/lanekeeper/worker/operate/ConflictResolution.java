@@ -1,6 +1,11 @@
 package dev.lanekeeper.worker.operate;
 
 import dev.lanekeeper.api.DedupKey;
+import dev.lanekeeper.core.store.GroupKey;
+import dev.lanekeeper.core.store.group.GroupAction;
+import dev.lanekeeper.core.store.group.MessageGroup;
+import dev.lanekeeper.core.store.held.Reason;
+import dev.lanekeeper.core.store.inbox.Inbox;
 import dev.lanekeeper.engine.internal.operate.Action;
 import dev.lanekeeper.engine.internal.operate.CommandHints;
 import dev.lanekeeper.engine.internal.operate.GroupOperations;
@@ -9,11 +14,6 @@ import dev.lanekeeper.engine.internal.operate.NotPossibleException;
 import dev.lanekeeper.engine.internal.operate.Operator;
 import dev.lanekeeper.engine.internal.operate.OperatorActions;
 import dev.lanekeeper.engine.internal.operate.ParkedGroup;
-import dev.lanekeeper.engine.internal.store.GroupKey;
-import dev.lanekeeper.engine.internal.store.group.GroupAction;
-import dev.lanekeeper.engine.internal.store.group.MessageGroup;
-import dev.lanekeeper.engine.internal.store.held.Reason;
-import dev.lanekeeper.engine.internal.store.inbox.Inbox;
 import dev.lanekeeper.worker.store.HeldConflicts;
 import dev.lanekeeper.worker.store.HeldConflicts.Entry;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.lanekeeper.worker.operate;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import dev.lanekeeper.engine.internal.operate.BodyText;
+import dev.lanekeeper.core.message.BodyText;
 import dev.lanekeeper.ledger.JsonObject;
 import dev.lanekeeper.ledger.JsonObjectParser;
 import dev.lanekeeper.ledger.LedgerObjectParser;

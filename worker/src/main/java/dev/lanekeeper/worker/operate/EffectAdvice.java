@@ -1,9 +1,9 @@
 package dev.lanekeeper.worker.operate;
 
 import dev.lanekeeper.common.output.ShellCommand;
+import dev.lanekeeper.core.store.MessageQueries;
+import dev.lanekeeper.core.store.effect.EffectRow;
 import dev.lanekeeper.engine.internal.operate.CommandHints;
-import dev.lanekeeper.engine.internal.store.MessageQueries;
-import dev.lanekeeper.engine.internal.store.effect.EffectRow;
 
 /**
  * Explains what is known about an effect (a handler's call to an external service), and what the

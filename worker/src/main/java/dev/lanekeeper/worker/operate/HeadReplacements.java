@@ -1,6 +1,9 @@
 package dev.lanekeeper.worker.operate;
 
 import dev.lanekeeper.api.DedupKey;
+import dev.lanekeeper.core.store.GroupKey;
+import dev.lanekeeper.core.store.blocked.BlockedGroup;
+import dev.lanekeeper.core.store.held.HeldRow;
 import dev.lanekeeper.engine.internal.operate.BlockedGroups;
 import dev.lanekeeper.engine.internal.operate.CommandHints;
 import dev.lanekeeper.engine.internal.operate.GroupOperations;
@@ -8,9 +11,6 @@ import dev.lanekeeper.engine.internal.operate.NotPossibleException;
 import dev.lanekeeper.engine.internal.operate.Operator;
 import dev.lanekeeper.engine.internal.operate.ParkedGroup;
 import dev.lanekeeper.engine.internal.operate.Payload;
-import dev.lanekeeper.engine.internal.store.GroupKey;
-import dev.lanekeeper.engine.internal.store.blocked.BlockedGroup;
-import dev.lanekeeper.engine.internal.store.held.HeldRow;
 import dev.lanekeeper.ledger.LedgerRecord;
 import java.io.IOException;
 import java.nio.file.Path;

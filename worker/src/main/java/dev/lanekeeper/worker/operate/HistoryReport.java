@@ -1,8 +1,8 @@
 package dev.lanekeeper.worker.operate;
 
 import dev.lanekeeper.api.DedupKey;
-import dev.lanekeeper.engine.internal.store.GroupKey;
-import dev.lanekeeper.engine.internal.store.group.GroupEvent;
+import dev.lanekeeper.core.store.GroupKey;
+import dev.lanekeeper.core.store.group.GroupEvent;
 import dev.lanekeeper.worker.store.Timeline;
 import java.time.Duration;
 import java.util.ArrayList;

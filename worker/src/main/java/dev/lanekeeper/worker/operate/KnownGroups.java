@@ -1,9 +1,9 @@
 package dev.lanekeeper.worker.operate;
 
+import dev.lanekeeper.core.store.GroupKey;
+import dev.lanekeeper.core.store.consumer.ConsumerGroups;
+import dev.lanekeeper.core.store.consumer.ConsumerNames;
 import dev.lanekeeper.engine.internal.operate.NotPossibleException;
-import dev.lanekeeper.engine.internal.store.GroupKey;
-import dev.lanekeeper.engine.internal.store.consumer.ConsumerGroups;
-import dev.lanekeeper.engine.internal.store.consumer.ConsumerNames;
 import dev.lanekeeper.worker.store.ReportQueries;
 import java.util.List;
 import java.util.Optional;

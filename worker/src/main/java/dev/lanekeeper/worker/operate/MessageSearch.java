@@ -1,10 +1,10 @@
 package dev.lanekeeper.worker.operate;
 
 import dev.lanekeeper.api.DedupKey;
-import dev.lanekeeper.engine.internal.operate.IdText;
+import dev.lanekeeper.core.message.IdText;
+import dev.lanekeeper.core.store.inbox.Fate;
+import dev.lanekeeper.core.store.sql.Dialect;
 import dev.lanekeeper.engine.internal.operate.NotPossibleException;
-import dev.lanekeeper.engine.internal.store.inbox.Fate;
-import dev.lanekeeper.engine.internal.store.sql.Dialect;
 import dev.lanekeeper.worker.store.FoundMessage;
 import dev.lanekeeper.worker.store.MessageLookups;
 import dev.lanekeeper.worker.store.MessageLookups.TimeRange;

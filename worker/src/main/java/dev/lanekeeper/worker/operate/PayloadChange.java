@@ -1,7 +1,7 @@
 package dev.lanekeeper.worker.operate;
 
 import dev.lanekeeper.api.internal.CanonicalJson;
-import dev.lanekeeper.engine.internal.operate.BodyText;
+import dev.lanekeeper.core.message.BodyText;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.TreeSet;

@@ -1,13 +1,13 @@
 package dev.lanekeeper.worker.operate;
 
+import dev.lanekeeper.core.store.GroupKey;
+import dev.lanekeeper.core.store.blocked.BlockedGroup;
+import dev.lanekeeper.core.store.blocked.GroupHeads;
+import dev.lanekeeper.core.store.group.MessageGroups;
 import dev.lanekeeper.engine.internal.operate.CommandHints;
 import dev.lanekeeper.engine.internal.operate.GroupOperations;
 import dev.lanekeeper.engine.internal.operate.NotPossibleException;
 import dev.lanekeeper.engine.internal.operate.Operator;
-import dev.lanekeeper.engine.internal.store.GroupKey;
-import dev.lanekeeper.engine.internal.store.blocked.BlockedGroup;
-import dev.lanekeeper.engine.internal.store.blocked.GroupHeads;
-import dev.lanekeeper.engine.internal.store.group.MessageGroups;
 import java.util.List;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;

@@ -1,17 +1,17 @@
 package dev.lanekeeper.worker.operate;
 
 import dev.lanekeeper.common.output.CountText;
+import dev.lanekeeper.core.store.consumer.CommitLoss;
+import dev.lanekeeper.core.store.consumer.CommitLosses;
+import dev.lanekeeper.core.store.consumer.ConsumerNames;
+import dev.lanekeeper.core.store.consumer.ConsumerPauses;
+import dev.lanekeeper.core.store.consumer.RemovedTopics;
+import dev.lanekeeper.core.store.consumer.TopicConsumer;
+import dev.lanekeeper.core.store.consumer.WorkerRows;
 import dev.lanekeeper.engine.internal.operate.Action;
 import dev.lanekeeper.engine.internal.operate.NotPossibleException;
 import dev.lanekeeper.engine.internal.operate.Operator;
 import dev.lanekeeper.engine.internal.operate.OperatorActions;
-import dev.lanekeeper.engine.internal.store.consumer.CommitLoss;
-import dev.lanekeeper.engine.internal.store.consumer.CommitLosses;
-import dev.lanekeeper.engine.internal.store.consumer.ConsumerNames;
-import dev.lanekeeper.engine.internal.store.consumer.ConsumerPauses;
-import dev.lanekeeper.engine.internal.store.consumer.RemovedTopics;
-import dev.lanekeeper.engine.internal.store.consumer.TopicConsumer;
-import dev.lanekeeper.engine.internal.store.consumer.WorkerRows;
 import java.util.List;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;

@@ -1,9 +1,9 @@
 package dev.lanekeeper.worker.store;
 
 import dev.lanekeeper.api.DedupKey;
-import dev.lanekeeper.engine.internal.store.GroupKey;
-import dev.lanekeeper.engine.internal.store.held.HeldStatus;
-import dev.lanekeeper.engine.internal.store.inbox.Fate;
+import dev.lanekeeper.core.store.GroupKey;
+import dev.lanekeeper.core.store.held.HeldStatus;
+import dev.lanekeeper.core.store.inbox.Fate;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalLong;

@@ -1,10 +1,10 @@
 package dev.lanekeeper.worker.store;
 
 import dev.lanekeeper.api.DedupKey;
-import dev.lanekeeper.engine.internal.store.Columns;
-import dev.lanekeeper.engine.internal.store.GroupKey;
-import dev.lanekeeper.engine.internal.store.held.HeldMessages;
-import dev.lanekeeper.engine.internal.store.held.Reason;
+import dev.lanekeeper.core.store.Columns;
+import dev.lanekeeper.core.store.GroupKey;
+import dev.lanekeeper.core.store.held.HeldMessages;
+import dev.lanekeeper.core.store.held.Reason;
 import java.util.List;
 import java.util.OptionalLong;
 import org.jdbi.v3.core.Handle;

@@ -1,7 +1,7 @@
 package dev.lanekeeper.worker.store;
 
 import dev.lanekeeper.api.DedupKey;
-import dev.lanekeeper.engine.internal.store.held.HeldStatus;
+import dev.lanekeeper.core.store.held.HeldStatus;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;

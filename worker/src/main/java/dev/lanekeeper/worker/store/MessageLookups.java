@@ -2,10 +2,10 @@ package dev.lanekeeper.worker.store;
 
 import dev.lanekeeper.api.DedupKey;
 import dev.lanekeeper.common.jdbc.Rows;
-import dev.lanekeeper.engine.internal.store.Columns;
-import dev.lanekeeper.engine.internal.store.consumer.ConsumerGroups;
-import dev.lanekeeper.engine.internal.store.held.HeldMessages;
-import dev.lanekeeper.engine.internal.store.inbox.Fate;
+import dev.lanekeeper.core.store.Columns;
+import dev.lanekeeper.core.store.consumer.ConsumerGroups;
+import dev.lanekeeper.core.store.held.HeldMessages;
+import dev.lanekeeper.core.store.inbox.Fate;
 import java.sql.Timestamp;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package dev.lanekeeper.worker.store;
 
-import dev.lanekeeper.engine.internal.store.group.GroupState;
-import dev.lanekeeper.engine.internal.store.held.HeldStatus;
-import dev.lanekeeper.engine.internal.store.held.Reason;
-import dev.lanekeeper.engine.internal.store.inbox.Fate;
+import dev.lanekeeper.core.store.group.GroupState;
+import dev.lanekeeper.core.store.held.HeldStatus;
+import dev.lanekeeper.core.store.held.Reason;
+import dev.lanekeeper.core.store.inbox.Fate;
 import java.util.Optional;
 import org.jdbi.v3.core.mapper.Nested;
 import org.jdbi.v3.core.mapper.PropagateNull;

@@ -1,7 +1,7 @@
 package dev.lanekeeper.worker.store;
 
 import dev.lanekeeper.common.jdbc.Rows;
-import dev.lanekeeper.engine.internal.store.sql.Dialect;
+import dev.lanekeeper.core.store.sql.Dialect;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;

@@ -2,11 +2,11 @@ package dev.lanekeeper.worker.store;
 
 import dev.lanekeeper.api.DedupKey;
 import dev.lanekeeper.common.jdbc.Rows;
+import dev.lanekeeper.core.store.Columns;
+import dev.lanekeeper.core.store.GroupKey;
+import dev.lanekeeper.core.store.group.GroupState;
+import dev.lanekeeper.core.store.held.HeldMessage;
 import dev.lanekeeper.engine.internal.operate.OperatorActions;
-import dev.lanekeeper.engine.internal.store.Columns;
-import dev.lanekeeper.engine.internal.store.GroupKey;
-import dev.lanekeeper.engine.internal.store.group.GroupState;
-import dev.lanekeeper.engine.internal.store.held.HeldMessage;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Collection;

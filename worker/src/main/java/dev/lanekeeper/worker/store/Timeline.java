@@ -2,10 +2,10 @@ package dev.lanekeeper.worker.store;
 
 import dev.lanekeeper.api.DedupKey;
 import dev.lanekeeper.common.jdbc.Rows;
-import dev.lanekeeper.engine.internal.store.Columns;
-import dev.lanekeeper.engine.internal.store.GroupKey;
-import dev.lanekeeper.engine.internal.store.group.GroupEvent;
-import dev.lanekeeper.engine.internal.store.inbox.Fate;
+import dev.lanekeeper.core.store.Columns;
+import dev.lanekeeper.core.store.GroupKey;
+import dev.lanekeeper.core.store.group.GroupEvent;
+import dev.lanekeeper.core.store.inbox.Fate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.lanekeeper.worker.verify;
 
 import dev.lanekeeper.api.Receipt;
-import dev.lanekeeper.engine.internal.message.ErrorText;
-import dev.lanekeeper.engine.internal.store.inbox.Fate;
+import dev.lanekeeper.core.message.ErrorText;
+import dev.lanekeeper.core.store.inbox.Fate;
 import dev.lanekeeper.worker.store.MessageRecord;
 import dev.lanekeeper.worker.store.MessageRecord.HeldEntry;
 import dev.lanekeeper.worker.store.MessageRecord.InboxEntry;

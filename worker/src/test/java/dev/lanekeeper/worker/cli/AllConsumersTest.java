@@ -5,11 +5,11 @@ import static dev.lanekeeper.testing.Messages.unsequenced;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.core.process.OnExhausted;
+import dev.lanekeeper.core.store.GroupKey;
+import dev.lanekeeper.core.store.group.FirstSequence;
 import dev.lanekeeper.engine.internal.operate.GroupOperations;
 import dev.lanekeeper.engine.internal.operate.Operator;
-import dev.lanekeeper.engine.internal.process.OnExhausted;
-import dev.lanekeeper.engine.internal.store.GroupKey;
-import dev.lanekeeper.engine.internal.store.group.FirstSequence;
 import dev.lanekeeper.testing.EachDatabase;
 import dev.lanekeeper.testing.ProcessingFixture;
 import dev.lanekeeper.worker.StuckOutbox;

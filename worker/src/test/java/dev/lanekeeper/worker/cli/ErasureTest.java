@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
-import dev.lanekeeper.engine.internal.process.OnExhausted;
-import dev.lanekeeper.engine.internal.process.Outcome;
-import dev.lanekeeper.engine.internal.store.group.FirstSequence;
-import dev.lanekeeper.engine.internal.store.retention.Purge;
-import dev.lanekeeper.engine.internal.store.retention.Retention;
+import dev.lanekeeper.core.process.OnExhausted;
+import dev.lanekeeper.core.process.Outcome;
+import dev.lanekeeper.core.store.group.FirstSequence;
+import dev.lanekeeper.core.store.retention.Purge;
+import dev.lanekeeper.core.store.retention.Retention;
 import dev.lanekeeper.testing.EachDatabase;
 import dev.lanekeeper.testing.ManualPage;
 import dev.lanekeeper.testing.ProcessingFixture;

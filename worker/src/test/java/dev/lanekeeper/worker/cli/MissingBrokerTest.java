@@ -3,12 +3,12 @@ package dev.lanekeeper.worker.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
-import dev.lanekeeper.engine.internal.admin.BlockedQueues;
-import dev.lanekeeper.engine.internal.admin.QueueState;
-import dev.lanekeeper.engine.internal.process.OnExhausted;
-import dev.lanekeeper.engine.internal.store.consumer.BrokerWatch;
-import dev.lanekeeper.engine.internal.store.group.FirstSequence;
-import dev.lanekeeper.engine.internal.telemetry.BrokerEvents;
+import dev.lanekeeper.core.admin.BlockedQueues;
+import dev.lanekeeper.core.admin.QueueState;
+import dev.lanekeeper.core.process.OnExhausted;
+import dev.lanekeeper.core.store.consumer.BrokerWatch;
+import dev.lanekeeper.core.store.group.FirstSequence;
+import dev.lanekeeper.core.telemetry.BrokerEvents;
 import dev.lanekeeper.testing.EachDatabase;
 import dev.lanekeeper.testing.Incident;
 import dev.lanekeeper.testing.ProcessingFixture;

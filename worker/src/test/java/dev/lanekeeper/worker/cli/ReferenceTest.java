@@ -2,8 +2,8 @@ package dev.lanekeeper.worker.cli;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.lanekeeper.engine.internal.telemetry.LogEvent;
-import dev.lanekeeper.engine.internal.telemetry.Metric;
+import dev.lanekeeper.core.telemetry.LogEvent;
+import dev.lanekeeper.core.telemetry.Metric;
 import dev.lanekeeper.testing.reference.CommandTable;
 import dev.lanekeeper.testing.reference.ExitCodeTable;
 import dev.lanekeeper.testing.reference.MarkdownTable;

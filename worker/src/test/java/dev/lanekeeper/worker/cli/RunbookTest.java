@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
-import dev.lanekeeper.engine.internal.process.OnExhausted;
-import dev.lanekeeper.engine.internal.store.group.FirstSequence;
+import dev.lanekeeper.core.process.OnExhausted;
+import dev.lanekeeper.core.store.group.FirstSequence;
 import dev.lanekeeper.testing.Messages;
 import dev.lanekeeper.testing.ProcessingFixture;
 import java.io.IOException;

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.ProgramException;
-import dev.lanekeeper.engine.internal.receive.ReceiveSettings;
+import dev.lanekeeper.core.receive.ReceiveSettings;
+import dev.lanekeeper.core.settings.ConsumerSettings;
+import dev.lanekeeper.core.settings.DrainTime;
+import dev.lanekeeper.core.settings.EngineSetting;
 import dev.lanekeeper.engine.internal.runtime.OutboxSettings;
-import dev.lanekeeper.engine.internal.settings.ConsumerSettings;
-import dev.lanekeeper.engine.internal.settings.DrainTime;
-import dev.lanekeeper.engine.internal.settings.EngineSetting;
 import dev.lanekeeper.program.settings.DurationConverter;
 import java.time.Duration;
 import java.util.Map;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.api.BatchHandler;
 import dev.lanekeeper.api.MessageHandler;
-import dev.lanekeeper.engine.internal.process.BatchLimits;
+import dev.lanekeeper.core.process.BatchLimits;
 import dev.lanekeeper.testing.TestParts;
 import dev.lanekeeper.worker.handler.ledger.LedgerHandler;
 import java.util.Optional;

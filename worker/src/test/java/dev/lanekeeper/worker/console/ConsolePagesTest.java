@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
-import dev.lanekeeper.engine.internal.consumer.ProcessInfo;
+import dev.lanekeeper.core.consumer.ProcessInfo;
+import dev.lanekeeper.core.store.consumer.ReceivingPeriods;
 import dev.lanekeeper.engine.internal.operate.CommandHints;
-import dev.lanekeeper.engine.internal.store.consumer.ReceivingPeriods;
 import dev.lanekeeper.testing.EachDatabase;
 import dev.lanekeeper.testing.ProcessingFixture;
 import java.io.IOException;

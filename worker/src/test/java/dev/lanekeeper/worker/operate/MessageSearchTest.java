@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
-import dev.lanekeeper.engine.internal.message.RawMessage;
+import dev.lanekeeper.core.message.RawMessage;
+import dev.lanekeeper.core.process.OnExhausted;
+import dev.lanekeeper.core.store.group.FirstSequence;
 import dev.lanekeeper.engine.internal.operate.GroupOperations;
 import dev.lanekeeper.engine.internal.operate.NotPossibleException;
 import dev.lanekeeper.engine.internal.operate.Operator;
-import dev.lanekeeper.engine.internal.process.OnExhausted;
-import dev.lanekeeper.engine.internal.store.group.FirstSequence;
 import dev.lanekeeper.testing.EachDatabase;
 import dev.lanekeeper.testing.ManualPage;
 import dev.lanekeeper.testing.ProcessingFixture;

@@ -3,7 +3,7 @@ package dev.lanekeeper.worker.verify;
 import dev.lanekeeper.api.DedupKey;
 import dev.lanekeeper.api.Fingerprint;
 import dev.lanekeeper.api.Receipt;
-import dev.lanekeeper.engine.internal.message.RawMessage;
+import dev.lanekeeper.core.message.RawMessage;
 import java.util.Map;
 import java.util.Optional;
 

@@ -8,14 +8,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.api.Receipt;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
-import dev.lanekeeper.engine.internal.message.RawMessage;
+import dev.lanekeeper.core.message.RawMessage;
+import dev.lanekeeper.core.process.HandlerSlot;
+import dev.lanekeeper.core.process.OnExhausted;
+import dev.lanekeeper.core.store.group.FirstSequence;
 import dev.lanekeeper.engine.internal.operate.DeadLetters;
 import dev.lanekeeper.engine.internal.operate.GroupOperations;
 import dev.lanekeeper.engine.internal.operate.Operator;
 import dev.lanekeeper.engine.internal.operate.Payload;
-import dev.lanekeeper.engine.internal.process.HandlerSlot;
-import dev.lanekeeper.engine.internal.process.OnExhausted;
-import dev.lanekeeper.engine.internal.store.group.FirstSequence;
 import dev.lanekeeper.testing.DeferredRows;
 import dev.lanekeeper.testing.EachDatabase;
 import dev.lanekeeper.testing.Messages;

@@ -3,8 +3,8 @@ package dev.lanekeeper.testkit;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.lanekeeper.api.MessageAttributes;
-import dev.lanekeeper.engine.internal.message.QueueGroup;
-import dev.lanekeeper.engine.internal.message.RawMessage;
+import dev.lanekeeper.core.message.QueueGroup;
+import dev.lanekeeper.core.message.RawMessage;
 import java.time.Clock;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.lanekeeper.benchmark.environment;
 
 import dev.lanekeeper.common.jdbc.SessionTimeZone;
-import dev.lanekeeper.engine.internal.schema.Schema;
+import dev.lanekeeper.core.schema.Schema;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.database.DatabaseSettings;
 import dev.lanekeeper.program.database.SessionSharing;

@@ -217,7 +217,7 @@ public enum ClientFailure {
   }
 
   /** Removes the name of the system call that Netty puts before an error message. */
-  static String withoutSystemCall(String message) {
+  public static String withoutSystemCall(String message) {
     return message.replaceFirst("^\\w+\\(\\.\\.\\) failed: ", "");
   }
 

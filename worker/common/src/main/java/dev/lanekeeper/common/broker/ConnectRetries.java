@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
  * proxy's port accepts connections, because the proxy may just be busy. Other failures are final.
  * Not thread-safe.
  */
-final class ConnectRetries {
+public final class ConnectRetries {
   private static final Duration INITIAL_BACKOFF = Duration.ofMillis(250);
   private static final Duration MAX_BACKOFF = Duration.ofSeconds(4);
 
@@ -23,19 +23,19 @@ final class ConnectRetries {
    * @param limit the total time for all attempts
    * @param awaitsGroup whether to retry if the consumer group is missing
    */
-  ConnectRetries(Endpoints endpoints, Duration limit, boolean awaitsGroup) {
+  public ConnectRetries(Endpoints endpoints, Duration limit, boolean awaitsGroup) {
     this.endpoints = endpoints;
     this.awaitsGroup = awaitsGroup;
     this.deadline = System.nanoTime() + limit.toNanos();
   }
 
   /** Returns the time that remains for the next attempt. */
-  Duration left() {
+  public Duration left() {
     return Duration.ofNanos(Math.max(0, deadline - System.nanoTime()));
   }
 
   /** Waits before the next attempt. Returns false at once if a retry would not help. */
-  boolean awaitNextTry(Throwable failure) throws InterruptedException {
+  public boolean awaitNextTry(Throwable failure) throws InterruptedException {
     ClientFailure kind = ClientFailure.of(failure);
     if (!(isTransient(kind) || (awaitsGroup && kind.isMissingGroup()))
         || left().compareTo(backoff) <= 0

@@ -48,7 +48,7 @@ public final class ProxyChannels {
   }
 
   /** Creates a connection that belongs to no client. */
-  static RpcClient open(Endpoints endpoints, Tls tls) throws SSLException {
+  public static RpcClient open(Endpoints endpoints, Tls tls) throws SSLException {
     RpcClient connection = new RpcClientImpl(endpoints, tls.isEnabled());
     if (tls.caFile().isPresent()) {
       replaceChannel(connection, endpoints, tls);

@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
-import dev.lanekeeper.engine.internal.process.Outcome;
-import dev.lanekeeper.engine.internal.schema.Schema;
-import dev.lanekeeper.engine.internal.store.held.Reason;
-import dev.lanekeeper.engine.internal.store.inbox.Fate;
-import dev.lanekeeper.engine.internal.store.sql.Dialect;
+import dev.lanekeeper.core.process.Outcome;
+import dev.lanekeeper.core.schema.Schema;
+import dev.lanekeeper.core.store.held.Reason;
+import dev.lanekeeper.core.store.inbox.Fate;
+import dev.lanekeeper.core.store.sql.Dialect;
 import dev.lanekeeper.testing.MySqlServer;
 import dev.lanekeeper.testing.ProcessingFixture;
 import dev.lanekeeper.testing.RealErrors;

@@ -2,8 +2,8 @@ package dev.lanekeeper.e2e.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.engine.internal.fault.Step;
-import dev.lanekeeper.engine.internal.telemetry.LogEvent;
+import dev.lanekeeper.core.fault.Step;
+import dev.lanekeeper.core.telemetry.LogEvent;
 import dev.lanekeeper.testing.HealthWatch;
 import dev.lanekeeper.testing.JavaProcess;
 import dev.lanekeeper.testing.LedgerDatabase;

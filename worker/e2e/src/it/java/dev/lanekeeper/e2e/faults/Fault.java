@@ -1,6 +1,6 @@
 package dev.lanekeeper.e2e.faults;
 
-import dev.lanekeeper.engine.internal.fault.Step;
+import dev.lanekeeper.core.fault.Step;
 import java.util.List;
 import java.util.Set;
 

@@ -2,7 +2,7 @@ package dev.lanekeeper.e2e.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.engine.internal.fault.Step;
+import dev.lanekeeper.core.fault.Step;
 import dev.lanekeeper.testing.BrokerExtension;
 import dev.lanekeeper.testing.Incident;
 import dev.lanekeeper.testing.LocalTestBroker;

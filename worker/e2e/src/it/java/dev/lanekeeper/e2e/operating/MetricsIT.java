@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
-import dev.lanekeeper.engine.internal.telemetry.Metric;
+import dev.lanekeeper.core.telemetry.Metric;
 import dev.lanekeeper.testing.BrokerExtension;
 import dev.lanekeeper.testing.HealthWatch;
 import dev.lanekeeper.testing.LedgerDatabase;

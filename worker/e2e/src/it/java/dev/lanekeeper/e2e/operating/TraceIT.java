@@ -3,7 +3,7 @@ package dev.lanekeeper.e2e.operating;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
-import dev.lanekeeper.engine.internal.store.inbox.Fate;
+import dev.lanekeeper.core.store.inbox.Fate;
 import dev.lanekeeper.testing.BrokerExtension;
 import dev.lanekeeper.testing.Jars;
 import dev.lanekeeper.testing.JavaProcess;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
-import dev.lanekeeper.engine.internal.store.inbox.Fate;
-import dev.lanekeeper.engine.internal.telemetry.LogEvent;
+import dev.lanekeeper.core.store.inbox.Fate;
+import dev.lanekeeper.core.telemetry.LogEvent;
 import dev.lanekeeper.testing.BrokerExtension;
 import dev.lanekeeper.testing.Checkout;
 import dev.lanekeeper.testing.DoctorReport;

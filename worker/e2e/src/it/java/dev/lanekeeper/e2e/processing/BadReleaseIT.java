@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.example.steps.ModelHandler;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
-import dev.lanekeeper.engine.internal.telemetry.LogEvent;
+import dev.lanekeeper.core.telemetry.LogEvent;
 import dev.lanekeeper.testing.BrokerExtension;
 import dev.lanekeeper.testing.Endpoint;
 import dev.lanekeeper.testing.HealthWatch;

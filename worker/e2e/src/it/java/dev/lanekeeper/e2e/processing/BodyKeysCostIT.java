@@ -3,9 +3,9 @@ package dev.lanekeeper.e2e.processing;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.engine.internal.message.Decoder;
-import dev.lanekeeper.engine.internal.message.QueueGroup;
-import dev.lanekeeper.engine.internal.message.RawMessage;
+import dev.lanekeeper.core.message.Decoder;
+import dev.lanekeeper.core.message.QueueGroup;
+import dev.lanekeeper.core.message.RawMessage;
 import dev.lanekeeper.testing.RecordedStream;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;

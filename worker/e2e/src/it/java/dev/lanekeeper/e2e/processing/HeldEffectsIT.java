@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
-import dev.lanekeeper.engine.internal.fault.Step;
+import dev.lanekeeper.core.fault.Step;
 import dev.lanekeeper.testing.BrokerExtension;
 import dev.lanekeeper.testing.EffectWorkers;
 import dev.lanekeeper.testing.Endpoint;

@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.example.steps.SharingHandler;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
-import dev.lanekeeper.engine.internal.telemetry.LogEvent;
+import dev.lanekeeper.core.telemetry.LogEvent;
 import dev.lanekeeper.testing.BrokerExtension;
 import dev.lanekeeper.testing.ClassicProducer;
 import dev.lanekeeper.testing.LedgerDatabase;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
-import dev.lanekeeper.engine.internal.store.inbox.Fate;
+import dev.lanekeeper.core.store.inbox.Fate;
 import dev.lanekeeper.testing.BrokerExtension;
 import dev.lanekeeper.testing.Jars;
 import dev.lanekeeper.testing.JavaProcess;

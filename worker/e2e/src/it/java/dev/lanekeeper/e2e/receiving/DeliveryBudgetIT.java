@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.common.broker.ReceiveBudget;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
-import dev.lanekeeper.engine.internal.receive.SimpleReceiver;
-import dev.lanekeeper.engine.internal.telemetry.LogEvent;
+import dev.lanekeeper.core.receive.SimpleReceiver;
+import dev.lanekeeper.core.telemetry.LogEvent;
 import dev.lanekeeper.testing.BrokerExtension;
 import dev.lanekeeper.testing.HealthWatch;
 import dev.lanekeeper.testing.Incident;

@@ -1,8 +1,8 @@
 package dev.lanekeeper.worker.cli.consumer;
 
+import dev.lanekeeper.core.store.consumer.KnownBroker;
+import dev.lanekeeper.core.store.consumer.TopicConsumer;
 import dev.lanekeeper.engine.internal.operate.Operator;
-import dev.lanekeeper.engine.internal.store.consumer.KnownBroker;
-import dev.lanekeeper.engine.internal.store.consumer.TopicConsumer;
 import dev.lanekeeper.program.ParentCommand;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.output.Table;

@@ -1,7 +1,7 @@
 package dev.lanekeeper.worker.cli.consumer;
 
+import dev.lanekeeper.core.store.consumer.ConsumerNames;
 import dev.lanekeeper.engine.internal.operate.Operator;
-import dev.lanekeeper.engine.internal.store.consumer.ConsumerNames;
 import dev.lanekeeper.program.ParentCommand;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.output.Table;

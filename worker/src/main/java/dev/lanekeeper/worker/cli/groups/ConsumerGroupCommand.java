@@ -2,13 +2,13 @@ package dev.lanekeeper.worker.cli.groups;
 
 import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.core.store.GroupKey;
+import dev.lanekeeper.core.store.MessageQueries;
+import dev.lanekeeper.core.store.consumer.TopicConsumer;
+import dev.lanekeeper.core.store.effect.EffectRow;
 import dev.lanekeeper.engine.internal.operate.CommandHints;
 import dev.lanekeeper.engine.internal.operate.DeadLetters;
 import dev.lanekeeper.engine.internal.operate.EffectOperations;
-import dev.lanekeeper.engine.internal.store.GroupKey;
-import dev.lanekeeper.engine.internal.store.MessageQueries;
-import dev.lanekeeper.engine.internal.store.consumer.TopicConsumer;
-import dev.lanekeeper.engine.internal.store.effect.EffectRow;
 import dev.lanekeeper.program.ProgramCommand;
 import java.util.List;
 import java.util.Optional;

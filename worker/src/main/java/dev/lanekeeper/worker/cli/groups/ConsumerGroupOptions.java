@@ -2,13 +2,13 @@ package dev.lanekeeper.worker.cli.groups;
 
 import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.ProgramException;
-import dev.lanekeeper.engine.internal.message.ErrorText;
+import dev.lanekeeper.core.message.ErrorText;
+import dev.lanekeeper.core.schema.Schema;
+import dev.lanekeeper.core.store.GroupKey;
+import dev.lanekeeper.core.store.consumer.ConsumerNames;
+import dev.lanekeeper.core.store.consumer.TopicConsumer;
 import dev.lanekeeper.engine.internal.operate.CommandHints;
 import dev.lanekeeper.engine.internal.operate.NotPossibleException;
-import dev.lanekeeper.engine.internal.schema.Schema;
-import dev.lanekeeper.engine.internal.store.GroupKey;
-import dev.lanekeeper.engine.internal.store.consumer.ConsumerNames;
-import dev.lanekeeper.engine.internal.store.consumer.TopicConsumer;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.database.DatabaseOptions;
 import dev.lanekeeper.program.help.InSection;

@@ -1,9 +1,9 @@
 package dev.lanekeeper.worker.cli.groups;
 
-import dev.lanekeeper.engine.internal.operate.BodyText;
+import dev.lanekeeper.core.message.BodyText;
+import dev.lanekeeper.core.store.consumer.ConsumerNames;
+import dev.lanekeeper.core.store.held.HeldMessage;
 import dev.lanekeeper.engine.internal.operate.OperatorActions;
-import dev.lanekeeper.engine.internal.store.consumer.ConsumerNames;
-import dev.lanekeeper.engine.internal.store.held.HeldMessage;
 import dev.lanekeeper.worker.operate.GroupReport;
 import dev.lanekeeper.worker.store.HeldSummary;
 import dev.lanekeeper.worker.store.ReportQueries;

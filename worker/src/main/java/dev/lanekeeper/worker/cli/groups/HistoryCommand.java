@@ -3,7 +3,7 @@ package dev.lanekeeper.worker.cli.groups;
 import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.output.OutputFormat;
-import dev.lanekeeper.engine.internal.store.GroupKey;
+import dev.lanekeeper.core.store.GroupKey;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.output.Table;
 import dev.lanekeeper.worker.operate.HistoryReport;

@@ -1,7 +1,7 @@
 package dev.lanekeeper.worker.cli.groups;
 
-import dev.lanekeeper.engine.internal.message.ErrorText;
-import dev.lanekeeper.engine.internal.operate.IdText;
+import dev.lanekeeper.core.message.ErrorText;
+import dev.lanekeeper.core.message.IdText;
 import dev.lanekeeper.program.output.Table;
 import dev.lanekeeper.worker.operate.HistoryReport;
 import dev.lanekeeper.worker.store.Timeline;

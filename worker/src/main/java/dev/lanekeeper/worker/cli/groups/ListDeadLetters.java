@@ -1,8 +1,8 @@
 package dev.lanekeeper.worker.cli.groups;
 
-import dev.lanekeeper.engine.internal.message.ErrorText;
+import dev.lanekeeper.core.message.ErrorText;
+import dev.lanekeeper.core.message.IdText;
 import dev.lanekeeper.engine.internal.operate.DeadLetters;
-import dev.lanekeeper.engine.internal.operate.IdText;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.output.Table;
 import java.util.List;

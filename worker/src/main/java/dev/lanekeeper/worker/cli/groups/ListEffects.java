@@ -1,9 +1,9 @@
 package dev.lanekeeper.worker.cli.groups;
 
-import dev.lanekeeper.engine.internal.operate.IdText;
-import dev.lanekeeper.engine.internal.store.MessageQueries;
-import dev.lanekeeper.engine.internal.store.effect.EffectRow;
-import dev.lanekeeper.engine.internal.store.effect.EffectState;
+import dev.lanekeeper.core.message.IdText;
+import dev.lanekeeper.core.store.MessageQueries;
+import dev.lanekeeper.core.store.effect.EffectRow;
+import dev.lanekeeper.core.store.effect.EffectState;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.output.Table;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.lanekeeper.worker.cli.groups;
 
+import dev.lanekeeper.core.store.group.GroupState;
 import dev.lanekeeper.engine.internal.operate.BlockedGroups;
-import dev.lanekeeper.engine.internal.store.group.GroupState;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.output.Table;
 import dev.lanekeeper.worker.store.ReportQueries;

@@ -1,6 +1,6 @@
 package dev.lanekeeper.worker.cli.groups;
 
-import dev.lanekeeper.engine.internal.store.GroupKey;
+import dev.lanekeeper.core.store.GroupKey;
 import dev.lanekeeper.worker.operate.GroupReport;
 import dev.lanekeeper.worker.operate.KnownGroups;
 import java.util.function.BiFunction;

@@ -2,10 +2,10 @@ package dev.lanekeeper.worker.cli.groups;
 
 import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.core.store.held.HeldMessage;
 import dev.lanekeeper.engine.internal.operate.CommandHints;
 import dev.lanekeeper.engine.internal.operate.GroupOperations;
 import dev.lanekeeper.engine.internal.operate.Payload;
-import dev.lanekeeper.engine.internal.store.held.HeldMessage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package dev.lanekeeper.worker.cli.groups;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.lanekeeper.common.ExitCode;
-import dev.lanekeeper.engine.internal.operate.BodyText;
+import dev.lanekeeper.core.message.BodyText;
 import dev.lanekeeper.engine.internal.operate.DeadLetters;
 import java.io.PrintWriter;
 import picocli.CommandLine.Command;

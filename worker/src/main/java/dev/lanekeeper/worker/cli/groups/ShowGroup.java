@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.output.OutputFormat;
-import dev.lanekeeper.engine.internal.message.ErrorText;
-import dev.lanekeeper.engine.internal.operate.BodyText;
-import dev.lanekeeper.engine.internal.operate.IdText;
+import dev.lanekeeper.core.message.BodyText;
+import dev.lanekeeper.core.message.ErrorText;
+import dev.lanekeeper.core.message.IdText;
 import dev.lanekeeper.engine.internal.operate.OperatorActions;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.output.Table;

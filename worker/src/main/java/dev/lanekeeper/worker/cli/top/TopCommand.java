@@ -3,7 +3,7 @@ package dev.lanekeeper.worker.cli.top;
 import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.output.OutputFormat;
-import dev.lanekeeper.engine.internal.telemetry.HeadOfLine;
+import dev.lanekeeper.core.telemetry.HeadOfLine;
 import dev.lanekeeper.program.ProgramCommand;
 import dev.lanekeeper.program.UserTerminal;
 import dev.lanekeeper.program.output.OutputOptions;

@@ -1,8 +1,8 @@
 package dev.lanekeeper.worker.cli.top;
 
 import dev.lanekeeper.common.Causes;
-import dev.lanekeeper.engine.internal.message.ErrorText;
-import dev.lanekeeper.engine.internal.telemetry.HeadOfLine;
+import dev.lanekeeper.core.message.ErrorText;
+import dev.lanekeeper.core.telemetry.HeadOfLine;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;

@@ -1,8 +1,8 @@
 package dev.lanekeeper.worker.operate.outbox;
 
 import dev.lanekeeper.common.broker.NameServers;
+import dev.lanekeeper.core.store.sql.Dialect;
 import dev.lanekeeper.engine.internal.operate.NotPossibleException;
-import dev.lanekeeper.engine.internal.store.sql.Dialect;
 import dev.lanekeeper.worker.operate.outbox.GroupComparison.Move;
 import dev.lanekeeper.worker.operate.outbox.TopicScanner.BrokerScan;
 import java.io.IOException;

@@ -1,10 +1,10 @@
 package dev.lanekeeper.worker.operate.outbox;
 
 import dev.lanekeeper.common.broker.NameServers;
-import dev.lanekeeper.engine.internal.admin.BrokerConfig;
-import dev.lanekeeper.engine.internal.admin.Brokers;
-import dev.lanekeeper.engine.internal.admin.Offsets;
-import dev.lanekeeper.engine.internal.admin.RemotingConnection;
+import dev.lanekeeper.core.admin.BrokerConfig;
+import dev.lanekeeper.core.admin.Brokers;
+import dev.lanekeeper.core.admin.Offsets;
+import dev.lanekeeper.core.admin.RemotingConnection;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;

@@ -7,9 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
-import dev.lanekeeper.engine.internal.message.RawMessage;
-import dev.lanekeeper.engine.internal.process.OnExhausted;
-import dev.lanekeeper.engine.internal.store.group.FirstSequence;
+import dev.lanekeeper.core.message.BodyText;
+import dev.lanekeeper.core.message.RawMessage;
+import dev.lanekeeper.core.process.OnExhausted;
+import dev.lanekeeper.core.store.group.FirstSequence;
 import dev.lanekeeper.testing.EachDatabase;
 import dev.lanekeeper.testing.ProcessingFixture;
 import dev.lanekeeper.worker.operate.ConditionalHeadChanges;

@@ -7,7 +7,7 @@ import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.common.jdbc.SessionTimeZone;
-import dev.lanekeeper.engine.internal.schema.Schema;
+import dev.lanekeeper.core.schema.Schema;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.database.DatabaseSettings;
 import dev.lanekeeper.program.database.SessionSharing;

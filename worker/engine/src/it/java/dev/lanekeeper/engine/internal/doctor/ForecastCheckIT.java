@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.common.broker.BrokerConnection;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
-import dev.lanekeeper.common.relay.JdbcOutbox;
-import dev.lanekeeper.engine.internal.message.RawMessage;
-import dev.lanekeeper.engine.internal.process.OnExhausted;
-import dev.lanekeeper.engine.internal.settings.ConsumerSettings;
-import dev.lanekeeper.engine.internal.settings.EngineSetting;
-import dev.lanekeeper.engine.internal.store.group.FirstSequence;
+import dev.lanekeeper.core.message.RawMessage;
+import dev.lanekeeper.core.process.OnExhausted;
+import dev.lanekeeper.core.settings.ConsumerSettings;
+import dev.lanekeeper.core.settings.EngineSetting;
+import dev.lanekeeper.core.store.group.FirstSequence;
+import dev.lanekeeper.outbox.JdbcOutbox;
 import dev.lanekeeper.testing.Messages;
 import dev.lanekeeper.testing.ProcessingFixture;
 import dev.lanekeeper.testing.TestDatabase;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.common.jdbc.PostgresStatus;
-import dev.lanekeeper.engine.internal.schema.Schema;
+import dev.lanekeeper.core.schema.Schema;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.testing.PgBouncer;
 import dev.lanekeeper.testing.TestDatabases;

@@ -4,9 +4,9 @@ import static dev.lanekeeper.testing.ProcessingFixture.CONSUMER_GROUP;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
-import dev.lanekeeper.engine.internal.store.retention.Purge;
-import dev.lanekeeper.engine.internal.store.retention.Retention;
-import dev.lanekeeper.engine.internal.telemetry.ConsumerEvents;
+import dev.lanekeeper.core.store.retention.Purge;
+import dev.lanekeeper.core.store.retention.Retention;
+import dev.lanekeeper.core.telemetry.ConsumerEvents;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.testing.GroupLoad;
 import dev.lanekeeper.testing.GroupLoad.Pace;

@@ -6,7 +6,7 @@ import dev.lanekeeper.common.broker.ClientCalls;
 import dev.lanekeeper.common.broker.PushClient;
 import dev.lanekeeper.common.broker.ReceiveBudget;
 import dev.lanekeeper.common.jdbc.Proxies;
-import dev.lanekeeper.engine.internal.receive.SimpleReceiver;
+import dev.lanekeeper.core.receive.SimpleReceiver;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -2,9 +2,9 @@ package dev.lanekeeper.engine.internal.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lanekeeper.core.store.consumer.Mode;
+import dev.lanekeeper.core.telemetry.LogEvent;
 import dev.lanekeeper.engine.ConsumerHealth;
-import dev.lanekeeper.engine.internal.store.consumer.Mode;
-import dev.lanekeeper.engine.internal.telemetry.LogEvent;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;

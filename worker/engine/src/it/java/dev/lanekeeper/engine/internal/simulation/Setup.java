@@ -1,6 +1,6 @@
 package dev.lanekeeper.engine.internal.simulation;
 
-import dev.lanekeeper.engine.internal.store.consumer.Mode;
+import dev.lanekeeper.core.store.consumer.Mode;
 import java.util.Map;
 import java.util.SplittableRandom;
 

@@ -1,16 +1,16 @@
 package dev.lanekeeper.engine.internal.simulation;
 
 import dev.lanekeeper.common.broker.BrokerConnection;
-import dev.lanekeeper.common.broker.ProbeResult;
 import dev.lanekeeper.common.broker.PushClient;
 import dev.lanekeeper.common.broker.ReceiveBudget;
-import dev.lanekeeper.common.broker.TopicRoute;
-import dev.lanekeeper.engine.internal.consumer.ReceiverFactory;
-import dev.lanekeeper.engine.internal.consumer.Transport;
-import dev.lanekeeper.engine.internal.receive.PushReceiver;
-import dev.lanekeeper.engine.internal.receive.Receiver;
-import dev.lanekeeper.engine.internal.receive.SimpleReceiver;
-import dev.lanekeeper.engine.internal.store.consumer.Mode;
+import dev.lanekeeper.core.admin.ProbeResult;
+import dev.lanekeeper.core.admin.TopicRoute;
+import dev.lanekeeper.core.consumer.ReceiverFactory;
+import dev.lanekeeper.core.consumer.Transport;
+import dev.lanekeeper.core.receive.PushReceiver;
+import dev.lanekeeper.core.receive.Receiver;
+import dev.lanekeeper.core.receive.SimpleReceiver;
+import dev.lanekeeper.core.store.consumer.Mode;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;

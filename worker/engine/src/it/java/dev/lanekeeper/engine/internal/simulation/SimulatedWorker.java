@@ -2,12 +2,12 @@ package dev.lanekeeper.engine.internal.simulation;
 
 import dev.lanekeeper.api.EnvironmentException;
 import dev.lanekeeper.api.Message;
+import dev.lanekeeper.core.store.consumer.Mode;
 import dev.lanekeeper.engine.ConsumerHealth;
 import dev.lanekeeper.engine.Lanekeeper;
 import dev.lanekeeper.engine.internal.runtime.ApplicationHost;
 import dev.lanekeeper.engine.internal.runtime.EngineBuilder;
 import dev.lanekeeper.engine.internal.runtime.EngineRuntime;
-import dev.lanekeeper.engine.internal.store.consumer.Mode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.lanekeeper.engine.internal.simulation;
 
+import dev.lanekeeper.core.store.consumer.Mode;
 import dev.lanekeeper.engine.internal.simulation.SeededHistory.Fault;
-import dev.lanekeeper.engine.internal.store.consumer.Mode;
 import dev.lanekeeper.testing.TestOptions;
 import java.nio.file.Path;
 import java.time.Duration;

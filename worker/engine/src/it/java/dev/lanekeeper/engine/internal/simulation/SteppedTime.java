@@ -1,6 +1,6 @@
 package dev.lanekeeper.engine.internal.simulation;
 
-import dev.lanekeeper.engine.internal.schedule.TimeSource;
+import dev.lanekeeper.core.schedule.TimeSource;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Delayed;

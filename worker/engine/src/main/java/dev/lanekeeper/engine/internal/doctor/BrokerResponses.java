@@ -1,15 +1,15 @@
 package dev.lanekeeper.engine.internal.doctor;
 
 import dev.lanekeeper.common.broker.BrokerConnection;
-import dev.lanekeeper.common.broker.BrokerProbe;
 import dev.lanekeeper.common.broker.ClientFailure;
 import dev.lanekeeper.common.broker.Endpoints;
-import dev.lanekeeper.common.broker.GroupSettings;
 import dev.lanekeeper.common.broker.NameServers;
-import dev.lanekeeper.common.broker.ProbeResult;
-import dev.lanekeeper.common.broker.TopicRoute;
-import dev.lanekeeper.engine.internal.admin.ClusterReader;
-import dev.lanekeeper.engine.internal.admin.ClusterReader.Member;
+import dev.lanekeeper.core.admin.BrokerProbe;
+import dev.lanekeeper.core.admin.ClusterReader;
+import dev.lanekeeper.core.admin.ClusterReader.Member;
+import dev.lanekeeper.core.admin.GroupSettings;
+import dev.lanekeeper.core.admin.ProbeResult;
+import dev.lanekeeper.core.admin.TopicRoute;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,14 +1,14 @@
 package dev.lanekeeper.engine.internal.doctor;
 
 import dev.lanekeeper.common.broker.ClientFailure;
-import dev.lanekeeper.common.broker.ProbeResult;
-import dev.lanekeeper.common.broker.TopicRoute;
 import dev.lanekeeper.common.jdbc.SqlDatabase;
 import dev.lanekeeper.common.output.CountText;
 import dev.lanekeeper.common.output.ShellCommand;
-import dev.lanekeeper.engine.internal.schema.Schema;
-import dev.lanekeeper.engine.internal.store.consumer.KnownBroker;
-import dev.lanekeeper.engine.internal.store.consumer.KnownBrokers;
+import dev.lanekeeper.core.admin.ProbeResult;
+import dev.lanekeeper.core.admin.TopicRoute;
+import dev.lanekeeper.core.schema.Schema;
+import dev.lanekeeper.core.store.consumer.KnownBroker;
+import dev.lanekeeper.core.store.consumer.KnownBrokers;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;

@@ -1,9 +1,9 @@
 package dev.lanekeeper.engine.internal.doctor;
 
 import dev.lanekeeper.common.broker.NameServers;
-import dev.lanekeeper.engine.internal.store.consumer.ConsumerNames;
-import dev.lanekeeper.engine.internal.store.consumer.Mode;
-import dev.lanekeeper.engine.internal.store.retention.Retention;
+import dev.lanekeeper.core.store.consumer.ConsumerNames;
+import dev.lanekeeper.core.store.consumer.Mode;
+import dev.lanekeeper.core.store.retention.Retention;
 import java.time.Duration;
 import java.util.Optional;
 import org.apache.rocketmq.client.apis.consumer.FilterExpression;

@@ -1,12 +1,12 @@
 package dev.lanekeeper.engine.internal.doctor;
 
 import dev.lanekeeper.common.broker.EmptyReceiveBackoff;
-import dev.lanekeeper.common.broker.GroupSettings;
 import dev.lanekeeper.common.broker.Mqadmin;
-import dev.lanekeeper.common.broker.ProbeResult;
 import dev.lanekeeper.common.output.CountText;
-import dev.lanekeeper.engine.internal.admin.BrokerConfig;
-import dev.lanekeeper.engine.internal.admin.ClusterReader.Member;
+import dev.lanekeeper.core.admin.BrokerConfig;
+import dev.lanekeeper.core.admin.ClusterReader.Member;
+import dev.lanekeeper.core.admin.GroupSettings;
+import dev.lanekeeper.core.admin.ProbeResult;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

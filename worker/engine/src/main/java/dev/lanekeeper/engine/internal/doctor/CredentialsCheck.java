@@ -2,8 +2,8 @@ package dev.lanekeeper.engine.internal.doctor;
 
 import dev.lanekeeper.common.broker.ClientFailure;
 import dev.lanekeeper.common.broker.EmptyReceiveBackoff;
-import dev.lanekeeper.common.broker.ProbeResult;
-import dev.lanekeeper.common.broker.ProbeResult.Failed;
+import dev.lanekeeper.core.admin.ProbeResult;
+import dev.lanekeeper.core.admin.ProbeResult.Failed;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;

@@ -1,10 +1,10 @@
 package dev.lanekeeper.engine.internal.doctor;
 
 import dev.lanekeeper.common.broker.BrokerConnection;
-import dev.lanekeeper.engine.internal.settings.ConsumerSettings;
-import dev.lanekeeper.engine.internal.settings.EngineSetting;
-import dev.lanekeeper.engine.internal.settings.PoolSizes;
-import dev.lanekeeper.engine.internal.store.consumer.ConsumerNames;
+import dev.lanekeeper.core.settings.ConsumerSettings;
+import dev.lanekeeper.core.settings.EngineSetting;
+import dev.lanekeeper.core.settings.PoolSizes;
+import dev.lanekeeper.core.store.consumer.ConsumerNames;
 
 /** The settings that {@code doctor} checks against the broker and the database. Immutable. */
 public record DoctorSettings(ConsumerSettings settings) {

@@ -1,9 +1,9 @@
 package dev.lanekeeper.engine.internal.doctor;
 
 import dev.lanekeeper.common.broker.ClientFailure;
-import dev.lanekeeper.common.broker.ProbeResult.Failed;
 import dev.lanekeeper.common.broker.Tls;
-import dev.lanekeeper.common.broker.TopicRoute;
+import dev.lanekeeper.core.admin.ProbeResult.Failed;
+import dev.lanekeeper.core.admin.TopicRoute;
 import java.util.List;
 
 /** Checks that every RocketMQ proxy can be reached and matches the worker's TLS setting. */

@@ -1,6 +1,6 @@
 package dev.lanekeeper.engine.internal.doctor;
 
-import dev.lanekeeper.engine.internal.store.sql.Dialect;
+import dev.lanekeeper.core.store.sql.Dialect;
 import java.util.Locale;
 
 /**

@@ -2,13 +2,13 @@ package dev.lanekeeper.engine.internal.doctor;
 
 import dev.lanekeeper.common.broker.AnnouncedAddress;
 import dev.lanekeeper.common.broker.ClientFailure;
-import dev.lanekeeper.common.broker.GroupSettings;
 import dev.lanekeeper.common.broker.Mqadmin;
 import dev.lanekeeper.common.broker.Names;
-import dev.lanekeeper.common.broker.ProbeResult;
-import dev.lanekeeper.common.broker.ProbeResult.Failed;
-import dev.lanekeeper.common.broker.ProbeResult.Success;
-import dev.lanekeeper.common.broker.TopicRoute;
+import dev.lanekeeper.core.admin.GroupSettings;
+import dev.lanekeeper.core.admin.ProbeResult;
+import dev.lanekeeper.core.admin.ProbeResult.Failed;
+import dev.lanekeeper.core.admin.ProbeResult.Success;
+import dev.lanekeeper.core.admin.TopicRoute;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

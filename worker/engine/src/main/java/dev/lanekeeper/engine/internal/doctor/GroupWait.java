@@ -1,11 +1,11 @@
 package dev.lanekeeper.engine.internal.doctor;
 
-import dev.lanekeeper.common.broker.GroupSettings;
 import dev.lanekeeper.common.broker.Mqadmin;
-import dev.lanekeeper.common.broker.ProbeResult.Failed;
-import dev.lanekeeper.common.broker.ProbeResult.Success;
-import dev.lanekeeper.common.broker.TopicRoute;
-import dev.lanekeeper.engine.internal.schedule.TimeSource;
+import dev.lanekeeper.core.admin.GroupSettings;
+import dev.lanekeeper.core.admin.ProbeResult.Failed;
+import dev.lanekeeper.core.admin.ProbeResult.Success;
+import dev.lanekeeper.core.admin.TopicRoute;
+import dev.lanekeeper.core.schedule.TimeSource;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;

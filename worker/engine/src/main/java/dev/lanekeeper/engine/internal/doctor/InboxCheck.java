@@ -2,7 +2,7 @@ package dev.lanekeeper.engine.internal.doctor;
 
 import dev.lanekeeper.common.jdbc.SqlDatabase;
 import dev.lanekeeper.common.output.ByteText;
-import dev.lanekeeper.engine.internal.schema.Schema;
+import dev.lanekeeper.core.schema.Schema;
 import java.util.List;
 
 /** Reports the size and growth rate of the inbox. */

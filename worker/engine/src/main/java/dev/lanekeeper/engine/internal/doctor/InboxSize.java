@@ -1,7 +1,7 @@
 package dev.lanekeeper.engine.internal.doctor;
 
-import dev.lanekeeper.engine.internal.store.MessageQueries;
-import dev.lanekeeper.engine.internal.store.sql.Dialect;
+import dev.lanekeeper.core.store.MessageQueries;
+import dev.lanekeeper.core.store.sql.Dialect;
 import java.time.Duration;
 import java.util.OptionalLong;
 import org.jdbi.v3.core.Jdbi;

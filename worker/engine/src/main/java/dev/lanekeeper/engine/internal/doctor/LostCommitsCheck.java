@@ -1,10 +1,10 @@
 package dev.lanekeeper.engine.internal.doctor;
 
 import dev.lanekeeper.common.jdbc.SqlDatabase;
-import dev.lanekeeper.engine.internal.restore.Checkpoints;
-import dev.lanekeeper.engine.internal.schema.Schema;
-import dev.lanekeeper.engine.internal.store.consumer.CommitLoss;
-import dev.lanekeeper.engine.internal.store.consumer.CommitLosses;
+import dev.lanekeeper.core.restore.Checkpoints;
+import dev.lanekeeper.core.schema.Schema;
+import dev.lanekeeper.core.store.consumer.CommitLoss;
+import dev.lanekeeper.core.store.consumer.CommitLosses;
 import java.util.List;
 import org.jdbi.v3.core.Handle;
 

@@ -3,9 +3,9 @@ package dev.lanekeeper.engine.internal.doctor;
 import dev.lanekeeper.common.broker.ClientFailure;
 import dev.lanekeeper.common.broker.Endpoints;
 import dev.lanekeeper.common.broker.NameServers;
-import dev.lanekeeper.common.broker.ProbeResult;
-import dev.lanekeeper.common.broker.TopicRoute;
-import dev.lanekeeper.engine.internal.admin.ClusterReader;
+import dev.lanekeeper.core.admin.ClusterReader;
+import dev.lanekeeper.core.admin.ProbeResult;
+import dev.lanekeeper.core.admin.TopicRoute;
 import java.util.ArrayList;
 import java.util.List;
 

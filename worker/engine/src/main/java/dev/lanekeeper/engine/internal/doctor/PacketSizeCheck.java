@@ -1,7 +1,7 @@
 package dev.lanekeeper.engine.internal.doctor;
 
 import dev.lanekeeper.common.jdbc.SqlDatabase;
-import dev.lanekeeper.engine.internal.store.sql.Dialect;
+import dev.lanekeeper.core.store.sql.Dialect;
 import java.util.List;
 
 /** Checks that the database accepts a statement with the largest message that RocketMQ allows. */

@@ -2,11 +2,11 @@ package dev.lanekeeper.engine.internal.doctor;
 
 import dev.lanekeeper.common.broker.BrokerConnection;
 import dev.lanekeeper.common.jdbc.SqlDatabase;
-import dev.lanekeeper.engine.internal.schema.Schema;
-import dev.lanekeeper.engine.internal.store.consumer.WorkerHealth;
-import dev.lanekeeper.engine.internal.store.consumer.WorkerRow;
-import dev.lanekeeper.engine.internal.store.consumer.WorkerRows;
-import dev.lanekeeper.engine.internal.store.consumer.WorkerSite;
+import dev.lanekeeper.core.schema.Schema;
+import dev.lanekeeper.core.store.consumer.WorkerHealth;
+import dev.lanekeeper.core.store.consumer.WorkerRow;
+import dev.lanekeeper.core.store.consumer.WorkerRows;
+import dev.lanekeeper.core.store.consumer.WorkerSite;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;

@@ -3,7 +3,7 @@ package dev.lanekeeper.engine.internal.doctor;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.common.jdbc.Rows;
 import dev.lanekeeper.common.jdbc.SqlDatabase;
-import dev.lanekeeper.engine.internal.store.sql.NumberedColumn;
+import dev.lanekeeper.core.store.sql.NumberedColumn;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -1,10 +1,10 @@
 package dev.lanekeeper.engine.internal.doctor;
 
 import dev.lanekeeper.common.broker.ClientFailure;
-import dev.lanekeeper.common.broker.ProbeResult;
 import dev.lanekeeper.common.output.CountText;
-import dev.lanekeeper.engine.internal.admin.ClusterReader;
-import dev.lanekeeper.engine.internal.receive.PullClient;
+import dev.lanekeeper.core.admin.ClusterReader;
+import dev.lanekeeper.core.admin.ProbeResult;
+import dev.lanekeeper.core.receive.PullClient;
 import java.util.List;
 import java.util.Set;
 

@@ -1,7 +1,7 @@
 package dev.lanekeeper.engine.internal.doctor;
 
 import dev.lanekeeper.common.broker.Mqadmin;
-import dev.lanekeeper.engine.internal.admin.ClusterReader;
+import dev.lanekeeper.core.admin.ClusterReader;
 import java.io.IOException;
 import java.util.List;
 

@@ -1,8 +1,8 @@
 package dev.lanekeeper.engine.internal.doctor;
 
 import dev.lanekeeper.common.jdbc.SqlDatabase;
-import dev.lanekeeper.engine.internal.schema.Schema;
-import dev.lanekeeper.engine.internal.store.group.GroupQueries;
+import dev.lanekeeper.core.schema.Schema;
+import dev.lanekeeper.core.store.group.GroupQueries;
 import java.util.function.BooleanSupplier;
 
 /**

@@ -2,8 +2,8 @@ package dev.lanekeeper.engine.internal.doctor;
 
 import dev.lanekeeper.common.broker.Mqadmin;
 import dev.lanekeeper.common.broker.NameServers;
-import dev.lanekeeper.engine.internal.admin.TopicReader;
-import dev.lanekeeper.engine.internal.admin.TopicReader.BrokerRetention;
+import dev.lanekeeper.core.admin.TopicReader;
+import dev.lanekeeper.core.admin.TopicReader.BrokerRetention;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Comparator;

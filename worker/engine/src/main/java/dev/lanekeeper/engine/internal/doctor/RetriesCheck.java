@@ -1,11 +1,11 @@
 package dev.lanekeeper.engine.internal.doctor;
 
-import dev.lanekeeper.common.broker.DeliveryBudget;
-import dev.lanekeeper.common.broker.GroupSettings;
 import dev.lanekeeper.common.broker.Mqadmin;
-import dev.lanekeeper.common.broker.ProbeResult;
-import dev.lanekeeper.common.broker.ProbeResult.Failed;
-import dev.lanekeeper.common.broker.ProbeResult.Success;
+import dev.lanekeeper.core.admin.GroupSettings;
+import dev.lanekeeper.core.admin.ProbeResult;
+import dev.lanekeeper.core.admin.ProbeResult.Failed;
+import dev.lanekeeper.core.admin.ProbeResult.Success;
+import dev.lanekeeper.core.receive.DeliveryBudget;
 import java.util.List;
 import java.util.Locale;
 

@@ -2,8 +2,8 @@ package dev.lanekeeper.engine.internal.doctor;
 
 import dev.lanekeeper.common.broker.NameServers;
 import dev.lanekeeper.common.output.CountText;
-import dev.lanekeeper.engine.internal.admin.RetryTopicReader;
-import dev.lanekeeper.engine.internal.admin.RetryTopicReader.RetryQueue;
+import dev.lanekeeper.core.admin.RetryTopicReader;
+import dev.lanekeeper.core.admin.RetryTopicReader.RetryQueue;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;

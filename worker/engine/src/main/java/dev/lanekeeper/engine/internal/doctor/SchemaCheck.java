@@ -3,8 +3,8 @@ package dev.lanekeeper.engine.internal.doctor;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.jdbc.SqlDatabase;
 import dev.lanekeeper.common.output.CountText;
-import dev.lanekeeper.engine.internal.schema.Schema;
-import dev.lanekeeper.engine.internal.schema.SchemaPart;
+import dev.lanekeeper.core.schema.Schema;
+import dev.lanekeeper.core.schema.SchemaPart;
 import java.util.List;
 import java.util.stream.Collectors;
 

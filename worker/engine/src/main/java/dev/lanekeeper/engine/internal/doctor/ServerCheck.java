@@ -2,7 +2,7 @@ package dev.lanekeeper.engine.internal.doctor;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.common.jdbc.SqlDatabase;
-import dev.lanekeeper.engine.internal.message.ErrorText;
+import dev.lanekeeper.core.message.ErrorText;
 import java.util.List;
 import java.util.Optional;
 import org.jdbi.v3.core.Handle;

@@ -1,9 +1,9 @@
 package dev.lanekeeper.engine.internal.doctor;
 
-import dev.lanekeeper.common.relay.RelaySettings;
 import dev.lanekeeper.common.settings.Durations;
-import dev.lanekeeper.engine.internal.store.retention.DailyRows;
-import dev.lanekeeper.engine.internal.store.retention.Retention;
+import dev.lanekeeper.core.store.retention.Retention;
+import dev.lanekeeper.engine.internal.store.DailyRows;
+import dev.lanekeeper.outbox.RelaySettings;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;

@@ -3,7 +3,7 @@ package dev.lanekeeper.engine.internal.doctor;
 import dev.lanekeeper.common.broker.Mqadmin;
 import dev.lanekeeper.common.broker.NameServers;
 import dev.lanekeeper.common.output.CountText;
-import dev.lanekeeper.engine.internal.admin.TopicReader;
+import dev.lanekeeper.core.admin.TopicReader;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;

@@ -1,10 +1,10 @@
 package dev.lanekeeper.engine.internal.doctor;
 
 import dev.lanekeeper.common.jdbc.SqlDatabase;
-import dev.lanekeeper.engine.internal.schema.Schema;
-import dev.lanekeeper.engine.internal.store.consumer.WorkerHealth;
-import dev.lanekeeper.engine.internal.store.consumer.WorkerRow;
-import dev.lanekeeper.engine.internal.store.consumer.WorkerRows;
+import dev.lanekeeper.core.schema.Schema;
+import dev.lanekeeper.core.store.consumer.WorkerHealth;
+import dev.lanekeeper.core.store.consumer.WorkerRow;
+import dev.lanekeeper.core.store.consumer.WorkerRows;
 import java.util.List;
 
 /** Passes on the advice of live workers that are falling behind. */

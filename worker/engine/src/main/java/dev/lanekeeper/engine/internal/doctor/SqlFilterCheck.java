@@ -1,7 +1,7 @@
 package dev.lanekeeper.engine.internal.doctor;
 
-import dev.lanekeeper.engine.internal.admin.ClusterReader;
-import dev.lanekeeper.engine.internal.store.consumer.Mode;
+import dev.lanekeeper.core.admin.ClusterReader;
+import dev.lanekeeper.core.store.consumer.Mode;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

@@ -2,11 +2,11 @@ package dev.lanekeeper.engine.internal.doctor;
 
 import dev.lanekeeper.common.broker.ClientFailure;
 import dev.lanekeeper.common.broker.Mqadmin;
-import dev.lanekeeper.common.broker.ProbeResult;
-import dev.lanekeeper.common.broker.ProbeResult.Failed;
-import dev.lanekeeper.common.broker.ProbeResult.Success;
-import dev.lanekeeper.common.broker.TopicRoute;
 import dev.lanekeeper.common.output.CountText;
+import dev.lanekeeper.core.admin.ProbeResult;
+import dev.lanekeeper.core.admin.ProbeResult.Failed;
+import dev.lanekeeper.core.admin.ProbeResult.Success;
+import dev.lanekeeper.core.admin.TopicRoute;
 import java.util.List;
 import java.util.Locale;
 

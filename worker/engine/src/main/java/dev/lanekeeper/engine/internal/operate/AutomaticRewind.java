@@ -1,15 +1,15 @@
 package dev.lanekeeper.engine.internal.operate;
 
 import dev.lanekeeper.common.broker.NameServers;
-import dev.lanekeeper.engine.internal.restore.LossSettings;
-import dev.lanekeeper.engine.internal.restore.LossWatch;
-import dev.lanekeeper.engine.internal.restore.OnLostCommits;
-import dev.lanekeeper.engine.internal.store.Leases;
-import dev.lanekeeper.engine.internal.store.consumer.CommitLoss;
-import dev.lanekeeper.engine.internal.store.consumer.CommitLosses;
-import dev.lanekeeper.engine.internal.store.consumer.ConsumerListener;
-import dev.lanekeeper.engine.internal.store.consumer.ConsumerPauses;
-import dev.lanekeeper.engine.internal.store.consumer.Mode;
+import dev.lanekeeper.core.restore.LossSettings;
+import dev.lanekeeper.core.restore.LossWatch;
+import dev.lanekeeper.core.restore.OnLostCommits;
+import dev.lanekeeper.core.store.Leases;
+import dev.lanekeeper.core.store.consumer.CommitLoss;
+import dev.lanekeeper.core.store.consumer.CommitLosses;
+import dev.lanekeeper.core.store.consumer.ConsumerListener;
+import dev.lanekeeper.core.store.consumer.ConsumerPauses;
+import dev.lanekeeper.core.store.consumer.Mode;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;

@@ -1,11 +1,12 @@
 package dev.lanekeeper.engine.internal.operate;
 
-import dev.lanekeeper.engine.internal.store.GroupKey;
-import dev.lanekeeper.engine.internal.store.blocked.BlockedGroup;
-import dev.lanekeeper.engine.internal.store.blocked.BlockedSearch;
-import dev.lanekeeper.engine.internal.store.blocked.GroupHeads;
-import dev.lanekeeper.engine.internal.store.blocked.WaitingPeriods;
-import dev.lanekeeper.engine.internal.store.group.GroupState;
+import dev.lanekeeper.core.store.GroupKey;
+import dev.lanekeeper.core.store.blocked.BlockedGroup;
+import dev.lanekeeper.core.store.blocked.ErrorPattern;
+import dev.lanekeeper.core.store.blocked.GroupHeads;
+import dev.lanekeeper.core.store.group.GroupState;
+import dev.lanekeeper.engine.internal.store.BlockedSearch;
+import dev.lanekeeper.engine.internal.store.WaitingPeriods;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;

@@ -1,8 +1,8 @@
 package dev.lanekeeper.engine.internal.operate;
 
 import dev.lanekeeper.common.output.ShellCommand;
-import dev.lanekeeper.engine.internal.store.GroupKey;
-import dev.lanekeeper.engine.internal.store.consumer.ConsumerNames;
+import dev.lanekeeper.core.store.GroupKey;
+import dev.lanekeeper.core.store.consumer.ConsumerNames;
 
 /**
  * Builds the shell commands that explanations and error messages suggest. Each command names the

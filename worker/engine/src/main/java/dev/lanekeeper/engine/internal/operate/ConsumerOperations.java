@@ -1,14 +1,14 @@
 package dev.lanekeeper.engine.internal.operate;
 
-import dev.lanekeeper.engine.internal.restore.Checkpoints;
-import dev.lanekeeper.engine.internal.store.GroupKey;
-import dev.lanekeeper.engine.internal.store.consumer.CommitLoss;
-import dev.lanekeeper.engine.internal.store.consumer.CommitLosses;
-import dev.lanekeeper.engine.internal.store.consumer.ConsumerGroups;
-import dev.lanekeeper.engine.internal.store.consumer.ConsumerPauses;
-import dev.lanekeeper.engine.internal.store.consumer.WorkerRows;
-import dev.lanekeeper.engine.internal.store.deferred.DeferredMessages;
-import dev.lanekeeper.engine.internal.store.sql.Dialect;
+import dev.lanekeeper.core.restore.Checkpoints;
+import dev.lanekeeper.core.store.GroupKey;
+import dev.lanekeeper.core.store.consumer.CommitLoss;
+import dev.lanekeeper.core.store.consumer.CommitLosses;
+import dev.lanekeeper.core.store.consumer.ConsumerGroups;
+import dev.lanekeeper.core.store.consumer.ConsumerPauses;
+import dev.lanekeeper.core.store.consumer.WorkerRows;
+import dev.lanekeeper.core.store.deferred.DeferredMessages;
+import dev.lanekeeper.core.store.sql.Dialect;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

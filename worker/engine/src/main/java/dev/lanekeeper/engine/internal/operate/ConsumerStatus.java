@@ -1,14 +1,14 @@
 package dev.lanekeeper.engine.internal.operate;
 
 import dev.lanekeeper.common.output.CountText;
-import dev.lanekeeper.common.relay.OutboxBacklog;
-import dev.lanekeeper.engine.internal.store.consumer.CommitLoss;
-import dev.lanekeeper.engine.internal.store.consumer.Condition;
-import dev.lanekeeper.engine.internal.store.consumer.ConsumerPause;
-import dev.lanekeeper.engine.internal.store.consumer.RunningHandlers;
-import dev.lanekeeper.engine.internal.store.consumer.WorkerRow;
-import dev.lanekeeper.engine.internal.store.consumer.WorkerState;
-import dev.lanekeeper.engine.internal.store.deferred.DeferredGroup;
+import dev.lanekeeper.core.store.consumer.CommitLoss;
+import dev.lanekeeper.core.store.consumer.Condition;
+import dev.lanekeeper.core.store.consumer.ConsumerPause;
+import dev.lanekeeper.core.store.consumer.RunningHandlers;
+import dev.lanekeeper.core.store.consumer.WorkerRow;
+import dev.lanekeeper.core.store.consumer.WorkerState;
+import dev.lanekeeper.core.store.deferred.DeferredGroup;
+import dev.lanekeeper.outbox.OutboxBacklog;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

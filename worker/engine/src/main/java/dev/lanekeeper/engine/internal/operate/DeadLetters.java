@@ -1,13 +1,13 @@
 package dev.lanekeeper.engine.internal.operate;
 
 import dev.lanekeeper.api.DedupKey;
-import dev.lanekeeper.engine.internal.message.RawMessage;
-import dev.lanekeeper.engine.internal.store.GroupKey;
-import dev.lanekeeper.engine.internal.store.MessageQueries;
-import dev.lanekeeper.engine.internal.store.held.HeldMessage;
-import dev.lanekeeper.engine.internal.store.held.HeldMessages;
-import dev.lanekeeper.engine.internal.store.held.HeldRow;
-import dev.lanekeeper.engine.internal.store.held.Reason;
+import dev.lanekeeper.core.message.RawMessage;
+import dev.lanekeeper.core.store.GroupKey;
+import dev.lanekeeper.core.store.MessageQueries;
+import dev.lanekeeper.core.store.held.HeldMessage;
+import dev.lanekeeper.core.store.held.HeldMessages;
+import dev.lanekeeper.core.store.held.HeldRow;
+import dev.lanekeeper.core.store.held.Reason;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;

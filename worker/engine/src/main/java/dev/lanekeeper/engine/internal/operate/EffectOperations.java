@@ -1,13 +1,13 @@
 package dev.lanekeeper.engine.internal.operate;
 
 import dev.lanekeeper.api.Reconciliation;
-import dev.lanekeeper.engine.internal.store.MessageQueries;
-import dev.lanekeeper.engine.internal.store.effect.EffectRow;
-import dev.lanekeeper.engine.internal.store.effect.EffectState;
-import dev.lanekeeper.engine.internal.store.effect.Effects;
-import dev.lanekeeper.engine.internal.store.group.MessageGroups;
-import dev.lanekeeper.engine.internal.store.held.HeldMessage;
-import dev.lanekeeper.engine.internal.store.held.HeldMessages;
+import dev.lanekeeper.core.store.MessageQueries;
+import dev.lanekeeper.core.store.effect.EffectRow;
+import dev.lanekeeper.core.store.effect.EffectState;
+import dev.lanekeeper.core.store.effect.Effects;
+import dev.lanekeeper.core.store.group.MessageGroups;
+import dev.lanekeeper.core.store.held.HeldMessage;
+import dev.lanekeeper.core.store.held.HeldMessages;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

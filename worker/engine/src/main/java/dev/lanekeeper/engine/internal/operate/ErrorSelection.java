@@ -1,8 +1,10 @@
 package dev.lanekeeper.engine.internal.operate;
 
-import dev.lanekeeper.engine.internal.message.ErrorText;
-import dev.lanekeeper.engine.internal.store.blocked.BlockedGroup;
-import dev.lanekeeper.engine.internal.store.group.GroupState;
+import dev.lanekeeper.core.message.ErrorText;
+import dev.lanekeeper.core.message.IdText;
+import dev.lanekeeper.core.store.blocked.BlockedGroup;
+import dev.lanekeeper.core.store.blocked.ErrorPattern;
+import dev.lanekeeper.core.store.group.GroupState;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -1,11 +1,11 @@
 package dev.lanekeeper.engine.internal.operate;
 
 import dev.lanekeeper.api.DedupKey;
-import dev.lanekeeper.engine.internal.store.GroupKey;
-import dev.lanekeeper.engine.internal.store.effect.Effect;
-import dev.lanekeeper.engine.internal.store.effect.EffectKey;
-import dev.lanekeeper.engine.internal.store.effect.EffectState;
-import dev.lanekeeper.engine.internal.store.effect.Effects;
+import dev.lanekeeper.core.store.GroupKey;
+import dev.lanekeeper.core.store.effect.Effect;
+import dev.lanekeeper.core.store.effect.EffectKey;
+import dev.lanekeeper.core.store.effect.EffectState;
+import dev.lanekeeper.core.store.effect.Effects;
 import java.util.Locale;
 import java.util.Optional;
 import org.jdbi.v3.core.Handle;

@@ -1,9 +1,9 @@
 package dev.lanekeeper.engine.internal.operate;
 
 import dev.lanekeeper.common.jdbc.Rows;
-import dev.lanekeeper.engine.internal.message.ErrorText;
-import dev.lanekeeper.engine.internal.store.Columns;
-import dev.lanekeeper.engine.internal.store.GroupKey;
+import dev.lanekeeper.core.message.ErrorText;
+import dev.lanekeeper.core.store.Columns;
+import dev.lanekeeper.core.store.GroupKey;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

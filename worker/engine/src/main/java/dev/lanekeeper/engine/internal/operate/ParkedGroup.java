@@ -1,12 +1,12 @@
 package dev.lanekeeper.engine.internal.operate;
 
-import dev.lanekeeper.engine.internal.store.GroupKey;
-import dev.lanekeeper.engine.internal.store.blocked.GroupHeads;
-import dev.lanekeeper.engine.internal.store.group.GroupState;
-import dev.lanekeeper.engine.internal.store.group.MessageGroup;
-import dev.lanekeeper.engine.internal.store.group.MessageGroups;
-import dev.lanekeeper.engine.internal.store.held.HeldRow;
-import dev.lanekeeper.engine.internal.store.held.Reason;
+import dev.lanekeeper.core.store.GroupKey;
+import dev.lanekeeper.core.store.blocked.GroupHeads;
+import dev.lanekeeper.core.store.group.GroupState;
+import dev.lanekeeper.core.store.group.MessageGroup;
+import dev.lanekeeper.core.store.group.MessageGroups;
+import dev.lanekeeper.core.store.held.HeldRow;
+import dev.lanekeeper.core.store.held.Reason;
 import org.jdbi.v3.core.Handle;
 
 /**

@@ -2,7 +2,7 @@ package dev.lanekeeper.engine.internal.operate;
 
 import dev.lanekeeper.api.MessageAttributes;
 import dev.lanekeeper.api.internal.CanonicalJson;
-import dev.lanekeeper.engine.internal.store.held.HeldMessage;
+import dev.lanekeeper.core.store.held.HeldMessage;
 import java.util.Optional;
 import tools.jackson.core.JacksonException;
 

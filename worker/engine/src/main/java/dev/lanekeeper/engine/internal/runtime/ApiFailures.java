@@ -2,11 +2,11 @@ package dev.lanekeeper.engine.internal.runtime;
 
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.jdbc.SqlFailures;
+import dev.lanekeeper.core.message.ErrorText;
+import dev.lanekeeper.core.process.failure.FailureClassifier;
 import dev.lanekeeper.engine.LanekeeperException;
 import dev.lanekeeper.engine.LanekeeperException.Category;
-import dev.lanekeeper.engine.internal.message.ErrorText;
 import dev.lanekeeper.engine.internal.operate.NotPossibleException;
-import dev.lanekeeper.engine.internal.process.failure.FailureClassifier;
 import java.util.function.UnaryOperator;
 import org.jdbi.v3.core.JdbiException;
 

@@ -7,8 +7,8 @@ import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.jdbc.SessionMark;
 import dev.lanekeeper.common.jdbc.SqlDatabase;
 import dev.lanekeeper.common.jdbc.SqlFailures;
-import dev.lanekeeper.engine.internal.settings.ConsumerSettings;
-import dev.lanekeeper.engine.internal.shared.Host;
+import dev.lanekeeper.core.settings.ConsumerSettings;
+import dev.lanekeeper.core.shared.Host;
 import java.sql.SQLException;
 import javax.sql.DataSource;
 

@@ -2,11 +2,11 @@ package dev.lanekeeper.engine.internal.runtime;
 
 import dev.lanekeeper.common.StopSignal;
 import dev.lanekeeper.common.broker.ClientFailure;
+import dev.lanekeeper.core.consumer.WorkerRuntime;
+import dev.lanekeeper.core.message.ErrorText;
 import dev.lanekeeper.engine.ConsumerHealth;
 import dev.lanekeeper.engine.ConsumerHealth.State;
 import dev.lanekeeper.engine.LanekeeperException;
-import dev.lanekeeper.engine.internal.consumer.WorkerRuntime;
-import dev.lanekeeper.engine.internal.message.ErrorText;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;

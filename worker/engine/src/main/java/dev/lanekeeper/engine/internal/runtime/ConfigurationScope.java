@@ -2,9 +2,9 @@ package dev.lanekeeper.engine.internal.runtime;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.lanekeeper.core.settings.SettingValues;
 import dev.lanekeeper.engine.Configurable;
 import dev.lanekeeper.engine.MessageInterceptor;
-import dev.lanekeeper.engine.internal.settings.SettingValues;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

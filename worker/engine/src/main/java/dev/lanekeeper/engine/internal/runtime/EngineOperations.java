@@ -2,6 +2,8 @@ package dev.lanekeeper.engine.internal.runtime;
 
 import dev.lanekeeper.common.jdbc.SqlDatabase;
 import dev.lanekeeper.common.output.CountText;
+import dev.lanekeeper.core.store.GroupKey;
+import dev.lanekeeper.core.store.blocked.BlockedGroup;
 import dev.lanekeeper.engine.Operations;
 import dev.lanekeeper.engine.ParkedGroupDetails;
 import dev.lanekeeper.engine.RedriveResult;
@@ -17,8 +19,6 @@ import dev.lanekeeper.engine.internal.operate.request.ItemResult;
 import dev.lanekeeper.engine.internal.operate.request.Request;
 import dev.lanekeeper.engine.internal.operate.request.RequestClient;
 import dev.lanekeeper.engine.internal.operate.request.RequestItem;
-import dev.lanekeeper.engine.internal.store.GroupKey;
-import dev.lanekeeper.engine.internal.store.blocked.BlockedGroup;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,18 +1,18 @@
 package dev.lanekeeper.engine.internal.runtime;
 
 import dev.lanekeeper.api.Outbox;
-import dev.lanekeeper.common.relay.EmbeddedRelay;
+import dev.lanekeeper.core.consumer.WorkerRuntime;
+import dev.lanekeeper.core.schedule.Deadline;
+import dev.lanekeeper.core.schema.Schema;
+import dev.lanekeeper.core.settings.ConsumerSettings;
+import dev.lanekeeper.core.shared.Host;
+import dev.lanekeeper.core.shared.SharedRuntime;
 import dev.lanekeeper.engine.ConsumerHealth;
 import dev.lanekeeper.engine.LaneConsumer;
 import dev.lanekeeper.engine.Lanekeeper;
 import dev.lanekeeper.engine.LanekeeperException;
 import dev.lanekeeper.engine.OutboxHealth;
-import dev.lanekeeper.engine.internal.consumer.WorkerRuntime;
-import dev.lanekeeper.engine.internal.schedule.Deadline;
-import dev.lanekeeper.engine.internal.schema.Schema;
-import dev.lanekeeper.engine.internal.settings.ConsumerSettings;
-import dev.lanekeeper.engine.internal.shared.Host;
-import dev.lanekeeper.engine.internal.shared.SharedRuntime;
+import dev.lanekeeper.outbox.EmbeddedRelay;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.lanekeeper.engine.internal.runtime;
 
+import dev.lanekeeper.core.consumer.WorkerRuntime;
+import dev.lanekeeper.core.store.group.GroupCounts;
+import dev.lanekeeper.core.store.group.GroupState;
 import dev.lanekeeper.engine.ConsumerHealth;
-import dev.lanekeeper.engine.internal.consumer.WorkerRuntime;
-import dev.lanekeeper.engine.internal.store.group.GroupCounts;
-import dev.lanekeeper.engine.internal.store.group.GroupState;
 import java.util.Optional;
 
 /** The health of a consumer at one moment. Immutable. */

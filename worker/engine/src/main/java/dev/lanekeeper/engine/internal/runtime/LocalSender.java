@@ -5,7 +5,7 @@ import dev.lanekeeper.common.broker.ClassifiedException;
 import dev.lanekeeper.common.broker.ClientFailure;
 import dev.lanekeeper.common.send.EventMessage;
 import dev.lanekeeper.common.send.MessageSender;
-import dev.lanekeeper.engine.internal.receive.LocalReceiver;
+import dev.lanekeeper.core.receive.LocalReceiver;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;

@@ -1,7 +1,7 @@
 package dev.lanekeeper.engine.internal.runtime;
 
-import dev.lanekeeper.common.relay.OutboxBacklog;
-import dev.lanekeeper.engine.internal.telemetry.Metric;
+import dev.lanekeeper.core.telemetry.Metric;
+import dev.lanekeeper.outbox.OutboxBacklog;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.List;

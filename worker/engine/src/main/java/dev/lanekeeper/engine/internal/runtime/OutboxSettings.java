@@ -1,12 +1,12 @@
 package dev.lanekeeper.engine.internal.runtime;
 
 import dev.lanekeeper.common.broker.Names;
-import dev.lanekeeper.common.relay.RelaySettings;
 import dev.lanekeeper.common.send.QueueSelector;
 import dev.lanekeeper.common.send.SendPolicy;
 import dev.lanekeeper.common.settings.Problems;
-import dev.lanekeeper.engine.internal.settings.ConsumerSettings;
-import dev.lanekeeper.engine.internal.settings.EngineSetting;
+import dev.lanekeeper.core.settings.ConsumerSettings;
+import dev.lanekeeper.core.settings.EngineSetting;
+import dev.lanekeeper.outbox.RelaySettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package dev.lanekeeper.engine.internal.runtime;
 
-import dev.lanekeeper.common.relay.OutboxBacklog;
+import dev.lanekeeper.core.schedule.Deadline;
+import dev.lanekeeper.core.schedule.Scheduler;
+import dev.lanekeeper.core.shared.Host;
 import dev.lanekeeper.engine.OutboxHealth;
-import dev.lanekeeper.engine.internal.schedule.Deadline;
-import dev.lanekeeper.engine.internal.schedule.Scheduler;
-import dev.lanekeeper.engine.internal.shared.Host;
+import dev.lanekeeper.outbox.OutboxBacklog;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.List;

@@ -1,13 +1,13 @@
 package dev.lanekeeper.engine.internal.runtime;
 
+import dev.lanekeeper.core.message.ErrorText;
+import dev.lanekeeper.core.store.GroupKey;
+import dev.lanekeeper.core.store.blocked.BlockedGroup;
+import dev.lanekeeper.core.store.blocked.GroupHeads;
+import dev.lanekeeper.core.store.group.GroupState;
+import dev.lanekeeper.core.store.sql.Dialect;
 import dev.lanekeeper.engine.ParkedGroupDetails;
-import dev.lanekeeper.engine.internal.message.ErrorText;
-import dev.lanekeeper.engine.internal.store.GroupKey;
-import dev.lanekeeper.engine.internal.store.blocked.BlockedGroup;
-import dev.lanekeeper.engine.internal.store.blocked.BlockedSearch;
-import dev.lanekeeper.engine.internal.store.blocked.GroupHeads;
-import dev.lanekeeper.engine.internal.store.group.GroupState;
-import dev.lanekeeper.engine.internal.store.sql.Dialect;
+import dev.lanekeeper.engine.internal.store.BlockedSearch;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

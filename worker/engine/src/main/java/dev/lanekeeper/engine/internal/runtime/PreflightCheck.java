@@ -2,10 +2,10 @@ package dev.lanekeeper.engine.internal.runtime;
 
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.output.CountText;
+import dev.lanekeeper.core.settings.Preflight;
 import dev.lanekeeper.engine.internal.doctor.Diagnosis;
 import dev.lanekeeper.engine.internal.doctor.Finding;
 import dev.lanekeeper.engine.internal.doctor.Severity;
-import dev.lanekeeper.engine.internal.settings.Preflight;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;

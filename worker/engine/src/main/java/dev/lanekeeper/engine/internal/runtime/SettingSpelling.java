@@ -1,6 +1,6 @@
 package dev.lanekeeper.engine.internal.runtime;
 
-import dev.lanekeeper.engine.internal.settings.EngineSetting;
+import dev.lanekeeper.core.settings.EngineSetting;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;

@@ -1,7 +1,4 @@
-/**
- * Database access for message processing: a class for each table, and a dialect for each database.
- * Every statement runs in the caller's transaction.
- */
+/** The queries that only operators and {@code doctor} need. */
 @NullMarked
 package dev.lanekeeper.engine.internal.store;
 

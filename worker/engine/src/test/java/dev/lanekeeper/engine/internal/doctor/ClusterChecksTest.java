@@ -3,12 +3,12 @@ package dev.lanekeeper.engine.internal.doctor;
 import static dev.lanekeeper.engine.internal.doctor.DoctorTest.NEEDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.common.broker.GroupSettings;
-import dev.lanekeeper.common.broker.ProbeResult;
-import dev.lanekeeper.common.broker.TopicRoute;
-import dev.lanekeeper.engine.internal.admin.BrokerConfig;
-import dev.lanekeeper.engine.internal.admin.ClusterReader.Member;
-import dev.lanekeeper.engine.internal.store.consumer.KnownBroker;
+import dev.lanekeeper.core.admin.BrokerConfig;
+import dev.lanekeeper.core.admin.ClusterReader.Member;
+import dev.lanekeeper.core.admin.GroupSettings;
+import dev.lanekeeper.core.admin.ProbeResult;
+import dev.lanekeeper.core.admin.TopicRoute;
+import dev.lanekeeper.core.store.consumer.KnownBroker;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
-import dev.lanekeeper.engine.internal.store.consumer.ConsumerPause;
-import dev.lanekeeper.engine.internal.store.consumer.WorkerHealth;
-import dev.lanekeeper.engine.internal.store.consumer.WorkerRow;
-import dev.lanekeeper.engine.internal.store.consumer.WorkerRows;
-import dev.lanekeeper.engine.internal.store.consumer.WorkerState;
+import dev.lanekeeper.core.store.consumer.ConsumerPause;
+import dev.lanekeeper.core.store.consumer.WorkerHealth;
+import dev.lanekeeper.core.store.consumer.WorkerRow;
+import dev.lanekeeper.core.store.consumer.WorkerRows;
+import dev.lanekeeper.core.store.consumer.WorkerState;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.testing.EachDatabase;
 import dev.lanekeeper.testing.TestDatabases;

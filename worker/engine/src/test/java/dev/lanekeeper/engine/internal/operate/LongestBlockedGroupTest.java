@@ -5,11 +5,11 @@ import static dev.lanekeeper.testing.ProcessingFixture.key;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
-import dev.lanekeeper.engine.internal.process.OnExhausted;
-import dev.lanekeeper.engine.internal.store.group.FirstSequence;
-import dev.lanekeeper.engine.internal.store.group.GroupQueries;
-import dev.lanekeeper.engine.internal.store.group.GroupState;
-import dev.lanekeeper.engine.internal.store.group.LongestBlockedGroup;
+import dev.lanekeeper.core.process.OnExhausted;
+import dev.lanekeeper.core.store.group.FirstSequence;
+import dev.lanekeeper.core.store.group.GroupQueries;
+import dev.lanekeeper.core.store.group.GroupState;
+import dev.lanekeeper.core.store.group.LongestBlockedGroup;
 import dev.lanekeeper.testing.EachDatabase;
 import dev.lanekeeper.testing.ProcessingFixture;
 import java.time.Duration;

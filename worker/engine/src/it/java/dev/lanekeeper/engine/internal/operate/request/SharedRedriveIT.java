@@ -8,13 +8,13 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.lanekeeper.api.RejectedMessageException;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.core.process.HandlerWatchdog;
+import dev.lanekeeper.core.process.OnExhausted;
+import dev.lanekeeper.core.process.Outcome;
+import dev.lanekeeper.core.store.group.FirstSequence;
 import dev.lanekeeper.engine.internal.operate.BlockedGroups;
 import dev.lanekeeper.engine.internal.operate.Operator;
 import dev.lanekeeper.engine.internal.operate.request.RequestProgress.State;
-import dev.lanekeeper.engine.internal.process.HandlerWatchdog;
-import dev.lanekeeper.engine.internal.process.OnExhausted;
-import dev.lanekeeper.engine.internal.process.Outcome;
-import dev.lanekeeper.engine.internal.store.group.FirstSequence;
 import dev.lanekeeper.testing.EachDatabase;
 import dev.lanekeeper.testing.ProcessingFixture;
 import dev.lanekeeper.testing.RequestWorker;

@@ -1,8 +1,8 @@
 package dev.lanekeeper.engine.internal.operate.request;
 
+import dev.lanekeeper.core.store.blocked.BlockedGroup;
+import dev.lanekeeper.core.store.blocked.RedriveSchedule;
 import dev.lanekeeper.engine.internal.operate.Operator;
-import dev.lanekeeper.engine.internal.store.blocked.BlockedGroup;
-import dev.lanekeeper.engine.internal.store.blocked.RedriveSchedule;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

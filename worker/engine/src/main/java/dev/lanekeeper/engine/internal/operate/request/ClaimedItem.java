@@ -1,8 +1,8 @@
 package dev.lanekeeper.engine.internal.operate.request;
 
-import dev.lanekeeper.engine.internal.store.GroupKey;
-import dev.lanekeeper.engine.internal.store.group.GroupState;
-import dev.lanekeeper.engine.internal.store.group.MessageGroup;
+import dev.lanekeeper.core.store.GroupKey;
+import dev.lanekeeper.core.store.group.GroupState;
+import dev.lanekeeper.core.store.group.MessageGroup;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.jdbi.v3.core.Handle;

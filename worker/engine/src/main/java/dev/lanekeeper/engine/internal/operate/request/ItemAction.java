@@ -1,7 +1,7 @@
 package dev.lanekeeper.engine.internal.operate.request;
 
-import dev.lanekeeper.engine.internal.process.HandlerSlot;
-import dev.lanekeeper.engine.internal.process.Outcome;
+import dev.lanekeeper.core.process.HandlerSlot;
+import dev.lanekeeper.core.process.Outcome;
 import java.time.Duration;
 
 /**

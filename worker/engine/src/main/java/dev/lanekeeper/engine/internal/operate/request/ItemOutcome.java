@@ -1,6 +1,6 @@
 package dev.lanekeeper.engine.internal.operate.request;
 
-import dev.lanekeeper.engine.internal.message.ErrorText;
+import dev.lanekeeper.core.message.ErrorText;
 
 /**
  * The outcome of an operator's request for one of its items, such as one group of a redrive.

@@ -1,6 +1,6 @@
 package dev.lanekeeper.engine.internal.operate.request;
 
-import dev.lanekeeper.engine.internal.store.group.GroupState;
+import dev.lanekeeper.core.store.group.GroupState;
 import org.jdbi.v3.core.mapper.Nested;
 
 /**

@@ -1,7 +1,7 @@
 package dev.lanekeeper.engine.internal.operate.request;
 
 import dev.lanekeeper.common.jdbc.Rows;
-import dev.lanekeeper.engine.internal.message.ErrorText;
+import dev.lanekeeper.core.message.ErrorText;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;

@@ -1,8 +1,8 @@
 package dev.lanekeeper.engine.internal.operate.request;
 
-import dev.lanekeeper.engine.internal.process.FailureRun;
-import dev.lanekeeper.engine.internal.store.blocked.BlockedGroup;
-import dev.lanekeeper.engine.internal.store.blocked.RedriveSchedule;
+import dev.lanekeeper.core.process.FailureRun;
+import dev.lanekeeper.core.store.blocked.BlockedGroup;
+import dev.lanekeeper.core.store.blocked.RedriveSchedule;
 import io.github.resilience4j.core.IntervalFunction;
 import java.time.Duration;
 import java.util.List;

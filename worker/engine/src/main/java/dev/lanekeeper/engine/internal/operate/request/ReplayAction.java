@@ -1,14 +1,14 @@
 package dev.lanekeeper.engine.internal.operate.request;
 
 import dev.lanekeeper.common.ProgramException;
-import dev.lanekeeper.engine.internal.message.ErrorText;
+import dev.lanekeeper.core.message.ErrorText;
+import dev.lanekeeper.core.process.HandlerSlot;
+import dev.lanekeeper.core.process.Outcome;
+import dev.lanekeeper.core.process.Redrives;
+import dev.lanekeeper.core.process.effect.ClaimedEffectException;
 import dev.lanekeeper.engine.internal.operate.Action;
 import dev.lanekeeper.engine.internal.operate.DeadLetters;
 import dev.lanekeeper.engine.internal.operate.OperatorActions;
-import dev.lanekeeper.engine.internal.process.HandlerSlot;
-import dev.lanekeeper.engine.internal.process.Outcome;
-import dev.lanekeeper.engine.internal.process.Redrives;
-import dev.lanekeeper.engine.internal.process.effect.ClaimedEffectException;
 import java.time.Duration;
 import java.util.OptionalLong;
 import org.jdbi.v3.core.Jdbi;

@@ -1,8 +1,8 @@
 package dev.lanekeeper.engine.internal.operate.request;
 
 import dev.lanekeeper.api.MessageHandler;
-import dev.lanekeeper.engine.internal.message.Decoder;
-import dev.lanekeeper.engine.internal.process.Processing;
+import dev.lanekeeper.core.message.Decoder;
+import dev.lanekeeper.core.process.Processing;
 import org.jdbi.v3.core.Jdbi;
 
 /**

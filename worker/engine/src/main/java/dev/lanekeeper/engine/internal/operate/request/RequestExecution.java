@@ -2,11 +2,11 @@ package dev.lanekeeper.engine.internal.operate.request;
 
 import dev.lanekeeper.common.jdbc.IndexScans;
 import dev.lanekeeper.common.jdbc.SqlDatabase;
-import dev.lanekeeper.engine.internal.lane.SideTask;
-import dev.lanekeeper.engine.internal.process.HandlerSlot;
-import dev.lanekeeper.engine.internal.process.Outcome;
-import dev.lanekeeper.engine.internal.process.failure.AbandonedAttemptError;
-import dev.lanekeeper.engine.internal.store.group.MessageGroups;
+import dev.lanekeeper.core.lane.SideTask;
+import dev.lanekeeper.core.process.HandlerSlot;
+import dev.lanekeeper.core.process.Outcome;
+import dev.lanekeeper.core.process.failure.AbandonedAttemptError;
+import dev.lanekeeper.core.store.group.MessageGroups;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

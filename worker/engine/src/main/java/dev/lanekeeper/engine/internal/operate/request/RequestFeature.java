@@ -1,14 +1,14 @@
 package dev.lanekeeper.engine.internal.operate.request;
 
-import dev.lanekeeper.engine.internal.consumer.Feature;
-import dev.lanekeeper.engine.internal.consumer.Routine;
-import dev.lanekeeper.engine.internal.consumer.Task;
-import dev.lanekeeper.engine.internal.consumer.WorkerRuntime;
-import dev.lanekeeper.engine.internal.process.Processing;
-import dev.lanekeeper.engine.internal.schedule.Deadline;
-import dev.lanekeeper.engine.internal.shared.Member;
-import dev.lanekeeper.engine.internal.store.consumer.PendingWork;
-import dev.lanekeeper.engine.internal.store.group.GroupState;
+import dev.lanekeeper.core.consumer.Feature;
+import dev.lanekeeper.core.consumer.Routine;
+import dev.lanekeeper.core.consumer.Task;
+import dev.lanekeeper.core.consumer.WorkerRuntime;
+import dev.lanekeeper.core.process.Processing;
+import dev.lanekeeper.core.schedule.Deadline;
+import dev.lanekeeper.core.shared.Member;
+import dev.lanekeeper.core.store.consumer.PendingWork;
+import dev.lanekeeper.core.store.group.GroupState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package dev.lanekeeper.engine.internal.operate.request;
 
-import dev.lanekeeper.engine.internal.lane.LaneScheduler;
-import dev.lanekeeper.engine.internal.lane.SideTask;
-import dev.lanekeeper.engine.internal.process.FailureRun;
-import dev.lanekeeper.engine.internal.process.HandlerSlot;
+import dev.lanekeeper.core.lane.LaneScheduler;
+import dev.lanekeeper.core.lane.SideTask;
+import dev.lanekeeper.core.process.FailureRun;
+import dev.lanekeeper.core.process.HandlerSlot;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;

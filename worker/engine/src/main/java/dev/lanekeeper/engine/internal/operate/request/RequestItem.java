@@ -1,9 +1,9 @@
 package dev.lanekeeper.engine.internal.operate.request;
 
+import dev.lanekeeper.core.store.GroupKey;
+import dev.lanekeeper.core.store.blocked.BlockedGroup;
+import dev.lanekeeper.core.store.effect.EffectRow;
 import dev.lanekeeper.engine.internal.operate.DeadLetters;
-import dev.lanekeeper.engine.internal.store.GroupKey;
-import dev.lanekeeper.engine.internal.store.blocked.BlockedGroup;
-import dev.lanekeeper.engine.internal.store.effect.EffectRow;
 import java.util.Optional;
 import org.jdbi.v3.core.mapper.Nested;
 

@@ -1,8 +1,8 @@
 package dev.lanekeeper.engine.internal.operate.request;
 
 import dev.lanekeeper.common.jdbc.Rows;
-import dev.lanekeeper.engine.internal.message.ErrorText;
-import dev.lanekeeper.engine.internal.store.consumer.PendingWork;
+import dev.lanekeeper.core.message.ErrorText;
+import dev.lanekeeper.core.store.consumer.PendingWork;
 import java.util.List;
 import java.util.Optional;
 import org.jdbi.v3.core.Handle;

@@ -1,7 +1,7 @@
 package dev.lanekeeper.engine.internal.operate.request;
 
 import dev.lanekeeper.common.jdbc.SqlDatabase;
-import dev.lanekeeper.engine.internal.message.ErrorText;
+import dev.lanekeeper.core.message.ErrorText;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.Map;

@@ -1,8 +1,0 @@
-/**
- * The relay of the transactional outbox. It sends the rows that applications have committed, in
- * commit order within each message group (ops/adr/0006).
- */
-@NullMarked
-package dev.lanekeeper.common.relay;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,111 @@
+package dev.lanekeeper.core.admin;
+
+import dev.lanekeeper.common.broker.NameServers;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * Resets a consumer group's offsets, so that it receives acknowledged messages again. Not
+ * thread-safe.
+ */
+public final class OffsetReset {
+  private final Brokers brokers;
+  private final Offsets offsets;
+
+  public OffsetReset(NameServers nameServers, String topic, String consumerGroup) {
+    this.brokers = new Brokers(nameServers, topic);
+    this.offsets = Offsets.of(nameServers, topic, consumerGroup);
+  }
+
+  /**
+   * The offsets of a consumer group in one queue. Immutable.
+   *
+   * @param first the first message that the broker still has
+   * @param next the first unacknowledged message
+   * @param atTime the first message that the broker stored at or after the requested time
+   */
+  public record Position(String broker, int queue, long first, long next, long atTime) {
+
+    /** Returns the queue's unique name, {@code BROKER/QUEUE}. */
+    public String name() {
+      return broker + "/" + queue;
+    }
+  }
+
+  /**
+   * Returns the names of the topic's brokers that have a master.
+   *
+   * @throws IOException if one of them is unreachable
+   */
+  public Set<String> brokers() throws IOException {
+    return Set.copyOf(brokers.request((broker, queues, connection) -> List.of(broker)));
+  }
+
+  /**
+   * Returns the group's position in each queue in which it has an offset.
+   *
+   * @throws IOException if a broker is unreachable or refuses the request
+   */
+  public List<Position> positions(Instant time) throws IOException {
+    return brokers.request(
+        (broker, queues, connection) -> {
+          List<Position> positions = new ArrayList<>();
+          for (int queue = 0; queue < queues; queue++) {
+            OptionalLong next = offsets.stored(connection, queue);
+            if (next.isPresent()) {
+              positions.add(
+                  new Position(
+                      broker,
+                      queue,
+                      offsets.begin(connection, queue),
+                      next.getAsLong(),
+                      offsets.at(connection, queue, time)));
+            }
+          }
+          return positions;
+        });
+  }
+
+  /**
+   * Returns the offset of the first message that the broker still has, by {@link Position#name}.
+   *
+   * @throws IOException if a broker is unreachable or refuses the request
+   */
+  public Map<String, Long> firstOffsets() throws IOException {
+    return positions(Instant.EPOCH).stream()
+        .collect(Collectors.toMap(Position::name, Position::first));
+  }
+
+  /**
+   * Sets the offsets at which the group continues.
+   *
+   * @param next the offset for each queue, by {@link Position#name}
+   * @param pulls whether the group's workers run in pull mode
+   * @throws IOException if a broker is unreachable or refuses the request; some queues may already
+   *     be reset
+   */
+  public void reset(Map<String, Long> next, boolean pulls) throws IOException {
+    Set<String> remaining = new TreeSet<>(next.keySet());
+    brokers.request(
+        (broker, queues, connection) -> {
+          for (int queue = 0; queue < queues; queue++) {
+            Long offset = next.get(broker + "/" + queue);
+            if (offset != null) {
+              offsets.reset(connection, queue, offset, pulls);
+              remaining.remove(broker + "/" + queue);
+            }
+          }
+          return List.of();
+        });
+    if (!remaining.isEmpty()) {
+      throw new IOException("no broker serves the queues " + String.join(", ", remaining));
+    }
+  }
+}

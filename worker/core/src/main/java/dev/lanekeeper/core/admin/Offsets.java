@@ -1,0 +1,140 @@
+package dev.lanekeeper.core.admin;
+
+import dev.lanekeeper.common.broker.NameServers;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * The broker requests that read and change the offsets of a topic and consumer group. Immutable.
+ */
+public record Offsets(String topic, String consumerGroup) {
+  private static final int QUERY_CONSUMER_OFFSET = 14;
+  private static final int UPDATE_CONSUMER_OFFSET = 15;
+  private static final int SEARCH_OFFSET_BY_TIMESTAMP = 29;
+  private static final int RESET_OFFSET = 222;
+  private static final int GET_MAX_OFFSET = 30;
+  private static final int GET_MIN_OFFSET = 31;
+  private static final int QUERY_CONSUME_QUEUE = 321;
+  private static final int VIEW_MESSAGE = 33;
+  private static final int NOT_FOUND = 22;
+
+  /**
+   * The byte position of the creation time ("born timestamp") in a stored message. See {@code
+   * MessageDecoder} in RocketMQ 5.5.0.
+   */
+  private static final int BORN_TIMESTAMP_POSITION = 40;
+
+  static Offsets of(NameServers nameServers, String topic, String consumerGroup) {
+    return new Offsets(nameServers.qualify(topic), nameServers.qualify(consumerGroup));
+  }
+
+  /**
+   * Returns the offset at which the group continues. A new group starts at the first message if the
+   * broker still has it in memory. Otherwise it starts near the end, and the result is empty.
+   */
+  OptionalLong next(RemotingConnection connection, int queue) throws IOException {
+    return request(connection, group(queue));
+  }
+
+  /** Returns the group's stored offset; empty before the group's first receive call. */
+  OptionalLong stored(RemotingConnection connection, int queue) throws IOException {
+    Map<String, String> fields = group(queue);
+    fields.put("setZeroIfNotFound", "false");
+    return request(connection, fields);
+  }
+
+  private static OptionalLong request(RemotingConnection connection, Map<String, String> fields)
+      throws IOException {
+    RemotingConnection.Response response = connection.request(QUERY_CONSUMER_OFFSET, fields);
+    return response.code() == NOT_FOUND ? OptionalLong.empty() : OptionalLong.of(offset(response));
+  }
+
+  /** Stores the offset at which the group continues. */
+  void store(RemotingConnection connection, int queue, long offset) throws IOException {
+    Map<String, String> fields = group(queue);
+    fields.put("commitOffset", Long.toString(offset));
+    Brokers.requireSuccess(connection.request(UPDATE_CONSUMER_OFFSET, fields));
+  }
+
+  /**
+   * Resets the group's offset. Unlike {@link #store}, this also clears the broker's state of
+   * messages in flight.
+   *
+   * @param pulls whether the group's consumers pull. The broker then has no such state
+   */
+  void reset(RemotingConnection connection, int queue, long offset, boolean pulls)
+      throws IOException {
+    BrokerConfig config = BrokerConfig.read(connection);
+    if (pulls && !config.resetsOffsets()) {
+      store(connection, queue, offset);
+      return;
+    }
+    config.requireOffsetReset();
+    Map<String, String> fields = new HashMap<>(queue(queue));
+    fields.put("group", consumerGroup);
+    fields.put("offset", Long.toString(offset));
+    fields.put("timestamp", "-1");
+    fields.put("isForce", "true");
+    Brokers.requireSuccess(connection.request(RESET_OFFSET, fields));
+  }
+
+  private Map<String, String> group(int queue) {
+    Map<String, String> fields = new HashMap<>(queue(queue));
+    fields.put("consumerGroup", consumerGroup);
+    return fields;
+  }
+
+  /** Returns the offset after the last message. */
+  public long end(RemotingConnection connection, int queue) throws IOException {
+    return offset(connection.request(GET_MAX_OFFSET, queue(queue)));
+  }
+
+  /** Returns the offset of the first message that the broker still has. */
+  public long begin(RemotingConnection connection, int queue) throws IOException {
+    return offset(connection.request(GET_MIN_OFFSET, queue(queue)));
+  }
+
+  /** Returns the offset of the first message that was stored at or after the given time. */
+  public long at(RemotingConnection connection, int queue, Instant time) throws IOException {
+    Map<String, String> fields = new HashMap<>(queue(queue));
+    fields.put("timestamp", Long.toString(time.toEpochMilli()));
+    fields.put("boundaryType", "LOWER");
+    return offset(connection.request(SEARCH_OFFSET_BY_TIMESTAMP, fields));
+  }
+
+  /**
+   * Returns when the producer created a message; empty if the broker does not return the message.
+   */
+  Optional<Instant> bornAt(RemotingConnection connection, int queue, long offset)
+      throws IOException {
+    Map<String, String> entry = new HashMap<>(queue(queue));
+    entry.put("index", Long.toString(offset));
+    entry.put("count", "1");
+    RemotingConnection.Response indexEntry = connection.request(QUERY_CONSUME_QUEUE, entry);
+    if (indexEntry.code() != 0 || indexEntry.body().length == 0) {
+      return Optional.empty();
+    }
+    JsonNode offsetInLog = indexEntry.json().path("queueData").path(0).path("physicOffset");
+    RemotingConnection.Response message =
+        connection.request(
+            VIEW_MESSAGE, Map.of("topic", topic, "offset", offsetInLog.asString("")));
+    return message.code() == 0
+        ? Optional.of(
+            Instant.ofEpochMilli(ByteBuffer.wrap(message.body()).getLong(BORN_TIMESTAMP_POSITION)))
+        : Optional.empty();
+  }
+
+  private Map<String, String> queue(int queue) {
+    return Map.of("topic", topic, "queueId", Integer.toString(queue));
+  }
+
+  private static long offset(RemotingConnection.Response response) throws IOException {
+    return Brokers.requireSuccess(response).fields().path("offset").asLong();
+  }
+}

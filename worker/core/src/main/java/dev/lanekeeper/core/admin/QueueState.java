@@ -1,0 +1,27 @@
+package dev.lanekeeper.core.admin;
+
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * A consumer group's progress in one queue. Immutable.
+ *
+ * @param broker the broker's name
+ * @param queue the queue's id on this broker
+ * @param endOffset the offset after the last message
+ * @param consumerOffset the offset of the first unacknowledged message
+ * @param oldest when the producer created that message, if there is one
+ */
+public record QueueState(
+    String broker, int queue, long endOffset, long consumerOffset, Optional<Instant> oldest) {
+
+  /** Returns the number of unacknowledged messages, including those that workers are processing. */
+  public long backlog() {
+    return Math.max(0, endOffset - consumerOffset);
+  }
+
+  /** Returns the queue's unique name, {@code BROKER/QUEUE}. */
+  public String name() {
+    return broker + "/" + queue;
+  }
+}

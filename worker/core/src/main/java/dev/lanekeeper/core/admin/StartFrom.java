@@ -1,0 +1,9 @@
+package dev.lanekeeper.core.admin;
+
+/** Where a new consumer group starts in its topic. */
+public enum StartFrom {
+  /** At the oldest message that the broker has. */
+  FIRST,
+  /** After the newest message. */
+  END
+}

@@ -1,0 +1,160 @@
+package dev.lanekeeper.core.consumer;
+
+import static dev.lanekeeper.core.consumer.Task.SECOND;
+import static dev.lanekeeper.core.consumer.Task.urgent;
+
+import dev.lanekeeper.api.EnvironmentException;
+import dev.lanekeeper.common.jdbc.SqlDatabase;
+import dev.lanekeeper.core.gate.Gate;
+import dev.lanekeeper.core.gate.Hindrance;
+import dev.lanekeeper.core.process.Processing;
+import dev.lanekeeper.core.process.effect.ClaimRenewals;
+import dev.lanekeeper.core.receive.PauseWatch;
+import dev.lanekeeper.core.schedule.TimeSource;
+import dev.lanekeeper.core.settings.EngineSetting;
+import dev.lanekeeper.core.shared.Member;
+import dev.lanekeeper.core.shared.SharedDatabase;
+import dev.lanekeeper.core.store.consumer.Admission;
+import dev.lanekeeper.core.store.consumer.ConsumerPauses;
+import dev.lanekeeper.core.store.consumer.ConsumerRules;
+import dev.lanekeeper.core.store.consumer.HandlerBuild;
+import dev.lanekeeper.core.store.consumer.PendingWork.Kind;
+import dev.lanekeeper.core.store.consumer.WorkerHealth;
+import dev.lanekeeper.core.store.consumer.WorkerRow;
+import dev.lanekeeper.core.store.consumer.WorkerRows;
+import dev.lanekeeper.core.store.consumer.WorkerSite;
+import dev.lanekeeper.core.telemetry.ConsumerEvents;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jdbi.v3.core.Jdbi;
+
+/**
+ * A consumer's place among the workers of its consumer group: whether it may work, its row in the
+ * database, and which other workers are gone. Thread-safe.
+ */
+final class Membership {
+
+  final Heartbeat heartbeat;
+  final PeerWatch peers;
+  final Standby standby;
+  final PauseWatch pause;
+  private final ConsumerDefinition consumer;
+  private final SqlDatabase database;
+  private final SharedDatabase shared;
+  private final Processing processing;
+  private final Member member;
+  private final Gate gate;
+
+  Membership(
+      ConsumerDefinition consumer,
+      Member member,
+      SqlDatabase database,
+      SharedDatabase shared,
+      Processing processing,
+      ConsumerRules keyRules,
+      Optional<HandlerBuild> build,
+      ConsumerEvents events,
+      TimeSource time) {
+    String name = member.consumerGroup();
+    Jdbi jdbi = database.jdbi();
+    Jdbi polling = shared.polling();
+    var identity =
+        new WorkerRow.Identity(
+            name,
+            consumer.topic(),
+            ProcessInfo.host(),
+            ProcessHandle.current().pid(),
+            ProcessInfo.version(),
+            consumer.transport().label(),
+            consumer.handlerNames());
+    Runnable preparation =
+        () -> {
+          WorkerRules.record(jdbi, name, keyRules, consumer.spelling());
+          processing.waiting().regroupParkedQueues();
+        };
+    WorkerSite site =
+        WorkerSite.of(
+            database, consumer.requireBroker(), consumer.settings().mode(), consumer.nameServers());
+    this.consumer = consumer;
+    this.database = database;
+    this.shared = shared;
+    this.processing = processing;
+    this.member = member;
+    this.gate = member.gate();
+    this.pause =
+        new PauseWatch(
+            () -> polling.withHandle(handle -> new ConsumerPauses().current(handle, name)),
+            events,
+            gate);
+    var admission =
+        new Admission(
+            identity, keyRules, site, build, consumer.spelling(), preparation, events, gate);
+    this.heartbeat = new Heartbeat(jdbi, shared.reserved(), member, identity, admission);
+    this.peers =
+        new PeerWatch(
+            jdbi,
+            member,
+            heartbeat,
+            consumer.settings().duration(EngineSetting.CAUTIOUS_START),
+            time::nanoTime);
+    this.standby =
+        new Standby(
+            processing.failureRun(),
+            () -> polling.withHandle(handle -> new WorkerRows().others(handle, name, member.id())),
+            gate,
+            time::nanoTime);
+  }
+
+  /** Registers the worker, and throws if that fails. */
+  void join() {
+    new WorkerSettings(database.jdbi(), member.consumerGroup())
+        .record(consumer.handlerNames(), processing.rules().onUnknownEffect());
+    pause.run();
+    heartbeat.start(new Heartbeat.Status(gate.has(Hindrance.PAUSED), 0, WorkerHealth.GOOD));
+    shared.join(member);
+    peers.check(worker -> false);
+  }
+
+  List<Task> tasks(Receiving receiving, Supplier<Heartbeat.Status> status) {
+    return List.of(
+        new Task("a pause", true, () -> SECOND.dividedBy(gate.has(Hindrance.PAUSED) ? 1 : 5), pause)
+            .always()
+            .onlyIf(() -> gate.has(Hindrance.PAUSED) || member.has(Kind.PAUSE)),
+        urgent(
+                "claims of calls",
+                ClaimRenewals.INTERVAL,
+                () -> processing.renewals().renew(shared.reserved()))
+            .always(),
+        urgent("heartbeats", SECOND.dividedBy(2), this::requireHeartbeats),
+        urgent(
+                "crashed workers",
+                PeerWatch.POLL_INTERVAL,
+                () -> peers.check(receiving.receiver::isDisconnected))
+            .always()
+            .onlyIf(
+                () ->
+                    peers.isDue()
+                        || (member.has(Kind.SILENT_WORKER) && !gate.has(Hindrance.PAUSED))),
+        urgent("other workers", SECOND, () -> heartbeat.run(status.get()))
+            .always()
+            .atStop(
+                () -> {
+                  processing.pendingWrites().flush();
+                  heartbeat.end();
+                  receiving.handover.ifPresent(Handover::reportRest);
+                }));
+  }
+
+  /**
+   * Throws unless the database accepts writes. Other statements cannot show that: reads pass on a
+   * replica, and waits for a lock or a pool are no outage.
+   */
+  void requireHeartbeats() {
+    if (!database.isEmbedded() && !member.isSteadyFor(Duration.ZERO)) {
+      throw new EnvironmentException(
+          "the database accepts no heartbeat: it is unavailable, read-only or locked");
+    }
+  }
+}

@@ -1,0 +1,159 @@
+package dev.lanekeeper.core.consumer;
+
+import dev.lanekeeper.common.broker.ClientStart;
+import dev.lanekeeper.common.broker.PushClient;
+import dev.lanekeeper.common.broker.ReceiveBudget;
+import dev.lanekeeper.core.lane.LaneScheduler;
+import dev.lanekeeper.core.message.BodyLimits;
+import dev.lanekeeper.core.receive.DispatcherFactory;
+import dev.lanekeeper.core.receive.LocalReceiver;
+import dev.lanekeeper.core.receive.OrderFilter;
+import dev.lanekeeper.core.receive.PositionReporter;
+import dev.lanekeeper.core.receive.PullClient;
+import dev.lanekeeper.core.receive.PullDispatcher;
+import dev.lanekeeper.core.receive.PushReceiver;
+import dev.lanekeeper.core.receive.ReceiveEvents;
+import dev.lanekeeper.core.receive.ReceiveSettings;
+import dev.lanekeeper.core.receive.Receiver;
+import dev.lanekeeper.core.receive.SimpleReceiver;
+import dev.lanekeeper.core.receive.order.QueueOrder;
+import dev.lanekeeper.core.restore.QueueHistory;
+import dev.lanekeeper.core.schedule.Scheduler;
+import dev.lanekeeper.core.schedule.Threads;
+import dev.lanekeeper.core.shared.Member;
+import dev.lanekeeper.core.trace.MessageTraces;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.apache.rocketmq.client.apis.ClientConfiguration;
+
+/** Creates the receiver that a {@link Transport} asks for. Thread-safe. */
+public final class ReceiverFactory {
+  private final ConsumerDefinition consumer;
+  private final Member member;
+  private final LaneScheduler lanes;
+  private final QueueOrder order;
+  private final QueueHistory history;
+  private final Supplier<Set<String>> gone;
+  private final ReceiveEvents events;
+  private final MessageTraces traces;
+  private final Scheduler scheduler;
+  private final Threads threads;
+  private final Consumer<Throwable> onFatal;
+  private final ReceiveSettings settings;
+  private final ClientConfiguration client;
+  private final ClientStart start;
+  private final long maxBytes;
+  private final LongSupplier nanoTime;
+
+  ReceiverFactory(
+      ConsumerDefinition consumer,
+      Member member,
+      LaneScheduler lanes,
+      QueueOrder order,
+      QueueHistory history,
+      Supplier<Set<String>> gone,
+      ReceiveEvents events,
+      MessageTraces traces,
+      Scheduler scheduler,
+      Threads threads,
+      Consumer<Throwable> onFatal) {
+    this.consumer = consumer;
+    this.member = member;
+    this.lanes = lanes;
+    this.order = order;
+    this.history = history;
+    this.gone = gone;
+    this.events = events;
+    this.traces = traces;
+    this.scheduler = scheduler;
+    this.threads = threads;
+    this.onFatal = onFatal;
+    this.settings = consumer.receiveSettings();
+    this.client = consumer.requireBroker().clientConfiguration();
+    this.start =
+        ClientStart.ofConsumer(
+            consumer.requireBroker(), settings.topic(), settings.consumerGroup());
+    this.maxBytes = BodyLimits.received(consumer.consumerCount());
+    this.nanoTime = scheduler.time()::nanoTime;
+  }
+
+  Receiver simple() {
+    return simple(
+        SimpleReceiver.proxyConnector(client, start, settings), new ReceiveBudget(maxBytes));
+  }
+
+  public Receiver simple(
+      Function<ReceiveBudget, SimpleReceiver.Connection> connector, ReceiveBudget budget) {
+    return new SimpleReceiver(
+        connector, budget, scheduler.timer(), settings, dispatchers(), events, nanoTime, onFatal);
+  }
+
+  Receiver push(Optional<Duration> longPoll) {
+    return push(
+        PushReceiver.proxyClients(client, settings, longPoll),
+        longPoll.orElse(PushReceiver.LONG_POLL),
+        new ReceiveBudget(maxBytes));
+  }
+
+  public Receiver push(
+      BiFunction<ReceiveBudget, PushClient.Listener, PushClient> clients,
+      Duration longPoll,
+      ReceiveBudget budget) {
+    return new PushReceiver(
+        clients,
+        longPoll,
+        scheduler.timer(),
+        start,
+        budget,
+        settings,
+        dispatchers(),
+        events,
+        nanoTime);
+  }
+
+  private DispatcherFactory dispatchers() {
+    var filter =
+        new OrderFilter(
+            order, lanes::isHalted, settings.invisibleTime(), scheduler.timer(), nanoTime, events);
+    return new DispatcherFactory(
+        client.getRequestTimeout(),
+        new PositionReporter(filter, history.guard()),
+        lanes,
+        member.gate(),
+        events,
+        traces,
+        nanoTime,
+        onFatal);
+  }
+
+  Receiver pull() {
+    var pulling =
+        new PullClient.Settings(
+            settings,
+            client,
+            start,
+            consumer.nameServers().orElseThrow(),
+            consumer.subscriptions(),
+            member.id(),
+            maxBytes);
+    return PullClient.load()
+        .receiver(
+            pulling,
+            new PullDispatcher(settings, lanes, events, traces, order, history),
+            events,
+            gone,
+            scheduler,
+            onFatal);
+  }
+
+  Receiver local(Supplier<Instant> clock) {
+    return new LocalReceiver(settings, lanes, events, traces, threads.onDemand("local"), clock);
+  }
+}

@@ -1,0 +1,144 @@
+package dev.lanekeeper.core.consumer;
+
+import static dev.lanekeeper.core.consumer.Task.SECOND;
+import static dev.lanekeeper.core.consumer.Task.background;
+import static dev.lanekeeper.core.consumer.Task.urgent;
+
+import dev.lanekeeper.core.lane.LaneScheduler;
+import dev.lanekeeper.core.process.Processing;
+import dev.lanekeeper.core.shared.Member;
+import dev.lanekeeper.core.store.consumer.PendingWork.Kind;
+import dev.lanekeeper.core.store.group.GroupCounts;
+import dev.lanekeeper.core.store.group.GroupQueries;
+import dev.lanekeeper.core.store.group.GroupState;
+import dev.lanekeeper.core.store.group.LongestBlockedGroup;
+import dev.lanekeeper.core.telemetry.ConsumerEvents;
+import dev.lanekeeper.core.telemetry.HeadOfLine;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import org.jdbi.v3.core.Jdbi;
+
+/**
+ * Continues and counts the messages that wait in the database: deferred, held and parked ones.
+ * Thread-safe.
+ */
+final class StoredWork {
+  /** Counting reads every held message, so it becomes rarer as they grow, up to a limit. */
+  private static final int COUNTED_PER_SECOND = 4_000;
+
+  private static final int MAX_COUNT_SECONDS = 15;
+
+  /** An idle consumer counts at most once in so many intervals. */
+  private static final int IDLE_COUNT_ROUNDS = 4;
+
+  private final Member member;
+  private final Jdbi polling;
+  private final Processing processing;
+  private final LaneScheduler lanes;
+  private final ConsumerEvents events;
+  private final Routine routine;
+  private volatile GroupCounts counts = GroupCounts.EMPTY;
+  private volatile List<LongestBlockedGroup> slowestHeld = List.of();
+
+  StoredWork(
+      Member member,
+      Jdbi polling,
+      Processing processing,
+      LaneScheduler lanes,
+      ConsumerEvents events,
+      Routine routine) {
+    this.member = member;
+    this.polling = polling;
+    this.processing = processing;
+    this.lanes = lanes;
+    this.events = events;
+    this.routine = routine;
+  }
+
+  List<Task> tasks() {
+    BooleanSupplier isDue = routine.isDue(IDLE_COUNT_ROUNDS);
+    return List.of(
+        urgent("deferred messages", SECOND, lanes::continueDeferred)
+            .onlyIf(this::hasDeferredWork)
+            .atStop(this::releaseClaims),
+        urgent("messages for other workers", SECOND, this::offerDeferred)
+            .always()
+            .onlyIf(
+                () -> member.gate().state().yieldsToPeers() && !processing.deferrals().isEmpty()),
+        background(
+                "held messages",
+                SECOND,
+                processing.gapTimeout()::resumeClosedGaps,
+                () -> processing.waiting().groupsToDrain().forEach(lanes::drain))
+            .onlyIf(() -> member.has(Kind.NEXT_HELD)),
+        // During a pause too, because they end the claims on calls that have not started.
+        background("pending writes", SECOND.multipliedBy(2), processing.pendingWrites()::flush)
+            .always(),
+        new Task("blocked groups", false, this::countInterval, this::parkOverdueGaps, this::count)
+            .onlyIf(() -> isDue.getAsBoolean() || areCountsChanging()));
+  }
+
+  /** Returns the counts of blocked groups and stored messages, as last read from the database. */
+  GroupCounts counts() {
+    return counts;
+  }
+
+  /** Returns the groups whose messages have waited longest, in memory or in the database. */
+  HeadOfLine slowest() {
+    return HeadOfLine.of(
+        lanes.slowest(HeadOfLine.MAX_GROUPS),
+        slowestHeld,
+        processing.deferrals().backlog().groups());
+  }
+
+  /** Parked groups alone change rarely, so idle consumers seldom count them. */
+  private boolean areCountsChanging() {
+    boolean hasBlocked = !counts.groups().isEmpty() || counts.dead() > 0;
+    return member.has(Kind.BLOCKED) != hasBlocked
+        || counts.groups().containsKey(GroupState.WAITING)
+        || member.has(Kind.REQUEST);
+  }
+
+  private boolean hasDeferredWork() {
+    return member.has(Kind.DEFERRED)
+        || !processing.deferrals().isEmpty()
+        || processing.deferrals().backlog().hasOlderWorker();
+  }
+
+  /**
+   * Frees the deferred groups. The new totals let a kept batch follow as other workers make room.
+   */
+  private void offerDeferred() {
+    if (lanes.lanes() == 0) {
+      releaseClaims();
+    }
+    processing.deferrals().refresh();
+  }
+
+  private void releaseClaims() {
+    if (!processing.deferrals().isEmpty()) {
+      processing.deferrals().releaseAll();
+    }
+  }
+
+  /** Parks groups that have waited too long for a missing message. */
+  private void parkOverdueGaps() {
+    if (counts.groups().containsKey(GroupState.WAITING)
+        && member.gate().state().expectsMessages()) {
+      processing.gapTimeout().confirmReceiving();
+      processing.gapTimeout().parkOverdue();
+    }
+  }
+
+  private Duration countInterval() {
+    return Duration.ofSeconds(Math.min(2 + counts.held() / COUNTED_PER_SECOND, MAX_COUNT_SECONDS));
+  }
+
+  private void count() {
+    GroupQueries queries = new GroupQueries(polling, member.consumerGroup());
+    counts = queries.counts();
+    events.counted(counts);
+    slowestHeld = counts.held() == 0 ? List.of() : queries.longestBlocked(HeadOfLine.MAX_GROUPS);
+  }
+}

@@ -1,0 +1,26 @@
+package dev.lanekeeper.core.message;
+
+/**
+ * Derives from the size of the heap how many bytes of message bodies a worker keeps in memory. The
+ * shares are small, because a body exists in several copies while it is processed, and its JSON
+ * tree can be twenty times as large as its text.
+ */
+public final class BodyLimits {
+  private static final int RECEIVED_HEAP_DIVISOR = 64;
+  private static final int DEFERRED_HEAP_DIVISOR = 64;
+  private static final long MIN_RECEIVED_BYTES = 1L << 20;
+  private static final long MAX_DEFERRED_BYTES = 32L << 20;
+
+  private BodyLimits() {}
+
+  /** Returns the limit for the unacknowledged messages of each of the consumers in this process. */
+  public static long received(int consumers) {
+    return Math.max(
+        MIN_RECEIVED_BYTES, Runtime.getRuntime().maxMemory() / RECEIVED_HEAP_DIVISOR / consumers);
+  }
+
+  /** Returns the limit for the deferred messages of one consumer. */
+  public static long deferred() {
+    return Math.min(MAX_DEFERRED_BYTES, Runtime.getRuntime().maxMemory() / DEFERRED_HEAP_DIVISOR);
+  }
+}

@@ -1,0 +1,201 @@
+package dev.lanekeeper.core.process;
+
+import dev.lanekeeper.api.BrokerMessage;
+import dev.lanekeeper.api.Message;
+import dev.lanekeeper.core.message.Decoder;
+import dev.lanekeeper.core.message.RawMessage;
+import dev.lanekeeper.core.process.effect.EffectResult;
+import dev.lanekeeper.core.store.GroupKey;
+import dev.lanekeeper.core.store.IncomingMessage;
+import dev.lanekeeper.core.store.held.HeldRow;
+import dev.lanekeeper.core.store.inbox.InboxBody;
+import io.opentelemetry.api.trace.Span;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One attempt on a message, and how far it has come. It exists only during {@link
+ * Processor#process}. Not thread-safe: if its handler times out, another thread takes it over.
+ */
+final class Attempt {
+
+  private final Envelope envelope;
+  private final IncomingMessage message;
+  private int number;
+  private boolean recorded;
+  private boolean handlerStarted;
+  private boolean atFault;
+  private Optional<Decision> duplicate = Optional.empty();
+  private @Nullable Attempt original;
+  private Optional<String> result = Optional.empty();
+  private Span span = Span.getInvalid();
+  private volatile boolean partlyApplied;
+  private @Nullable EffectResult effect;
+
+  Attempt(Envelope envelope, Decoder decoder) {
+    this.envelope = envelope;
+    IncomingMessage decoded =
+        envelope.source() instanceof Source.Stored stored
+            ? IncomingMessage.held(
+                decoder.decode(envelope.raw(), stored.row().message().keys()), stored.row())
+            : IncomingMessage.of(decoder.decode(envelope.raw()), envelope.lease()::sinceDelivery);
+    this.message = envelope.failures().isTooLarge() ? InboxBody.HASH.of(decoded) : decoded;
+  }
+
+  Envelope envelope() {
+    return envelope;
+  }
+
+  GroupKey key() {
+    return envelope.key();
+  }
+
+  /** Returns the message at its current position among the deferred messages. */
+  IncomingMessage message() {
+    return message.isHeld() ? message : message.atDeferredPosition(envelope.lease().position());
+  }
+
+  /** Returns the message as the handler sees it. */
+  Message forHandler() {
+    return message.message().withAttempt(number).withOriginal(original());
+  }
+
+  private BrokerMessage original() {
+    RawMessage raw = envelope.raw();
+    OptionalLong offset =
+        envelope.source() instanceof Source.Stored stored
+            ? stored.row().queueOffset()
+            : raw.queueOffset()
+                .map(it -> OptionalLong.of(it.offset()))
+                .orElse(OptionalLong.empty());
+    return new BrokerMessage(
+        Optional.ofNullable(raw.tag()),
+        raw.keys(),
+        raw.properties(),
+        raw.body(),
+        raw.bornAt(),
+        raw.queue(),
+        offset);
+  }
+
+  /** Returns whether a transaction of its own must decide if, and as which attempt, it may run. */
+  boolean needsPreparation() {
+    return envelope.isSuspect()
+        || message.decoded().isIgnored()
+        || message.decoded().problem().isPresent();
+  }
+
+  /**
+   * Returns whether neither the broker's lease nor a claim keeps other workers from the message.
+   */
+  boolean mayBeCalledElsewhere() {
+    return effect == null
+        && !message.isHeld()
+        && (envelope.isSuspect() || envelope.lease().isDeferred());
+  }
+
+  /** Throws if the lease has ended, which can happen while the transaction waits for a lock. */
+  void requireLease() {
+    if (!envelope.lease().isValid()) {
+      throw new LostLeaseException();
+    }
+  }
+
+  /** Returns the number of this attempt, from 1; 0 until it has begun. */
+  int number() {
+    return number;
+  }
+
+  /** Begins the attempt as the first, unless the database has a record of its number. */
+  void begin() {
+    number = Math.max(number, 1);
+  }
+
+  void setNumber(int given, boolean isRecorded) {
+    number = given;
+    recorded = isRecorded;
+  }
+
+  /** Returns whether the start of this attempt is recorded in the database. */
+  boolean isRecorded() {
+    return recorded;
+  }
+
+  /** Returns the count that a stored message's row has, unless another process has changed it. */
+  int recordedNumber(HeldRow read) {
+    return recorded ? number : read.message().attempts();
+  }
+
+  /** Notes that the handler has started. It is not the cause of an earlier failure. */
+  void markHandlerStarted() {
+    handlerStarted = true;
+  }
+
+  boolean hasHandlerStarted() {
+    return handlerStarted;
+  }
+
+  /**
+   * Notes that the message is a duplicate in its batch, so that no handler gets it.
+   *
+   * @param inBatch the earlier message of the batch that it repeats, if any
+   */
+  void markDuplicate(Decision decision, @Nullable Attempt inBatch) {
+    duplicate = Optional.of(decision);
+    original = inBatch;
+  }
+
+  Optional<Decision> duplicate() {
+    return duplicate;
+  }
+
+  /** Returns the outcome of a duplicate, once the handlers of its batch have returned. */
+  Optional<Outcome.Duplicate> duplicateOutcome() {
+    return duplicate.map(
+        decision ->
+            original == null
+                ? (Outcome.Duplicate) decision.outcome()
+                : new Outcome.Duplicate(original.result));
+  }
+
+  void setResult(Optional<String> returned) {
+    result = returned;
+  }
+
+  /** Returns the message's own span, which is invalid if it has none. */
+  Span span() {
+    return span;
+  }
+
+  void setSpan(Span started) {
+    span = started;
+  }
+
+  /** Notes that this message keeps its batch from being committed. */
+  void markAtFault() {
+    atFault = true;
+  }
+
+  boolean isAtFault() {
+    return atFault;
+  }
+
+  /** Notes that the message is held because a handler has committed. Any thread may call this. */
+  void markPartlyApplied() {
+    partlyApplied = true;
+  }
+
+  boolean isPartlyApplied() {
+    return partlyApplied;
+  }
+
+  /** Returns the result of the message's call to another service, if that has happened. */
+  Optional<EffectResult> effect() {
+    return Optional.ofNullable(effect);
+  }
+
+  void setEffect(@Nullable EffectResult result) {
+    effect = result;
+  }
+}

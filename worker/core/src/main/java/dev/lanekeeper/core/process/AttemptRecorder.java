@@ -1,0 +1,168 @@
+package dev.lanekeeper.core.process;
+
+import dev.lanekeeper.core.fault.FaultPoints;
+import dev.lanekeeper.core.fault.Step;
+import dev.lanekeeper.core.message.ErrorText;
+import dev.lanekeeper.core.process.effect.ClaimedEffectException;
+import dev.lanekeeper.core.process.failure.RetryPolicy;
+import dev.lanekeeper.core.process.transaction.MessageTransaction;
+import dev.lanekeeper.core.store.IncomingMessage;
+import dev.lanekeeper.core.store.effect.CallClaims;
+import dev.lanekeeper.core.store.effect.Effect;
+import dev.lanekeeper.core.store.effect.EffectKey;
+import dev.lanekeeper.core.store.effect.Effects;
+import dev.lanekeeper.core.store.group.GroupEvent;
+import dev.lanekeeper.core.store.group.GroupHistory;
+import dev.lanekeeper.core.store.held.Reason;
+import dev.lanekeeper.core.store.inbox.Attempts;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.Jdbi;
+
+/**
+ * Records attempts in the database (ops/adr/0003). A failed attempt is recorded afterwards. If the
+ * message may have crashed a worker before, its attempt is recorded in advance, so that another
+ * crash counts too. Such a record is <em>released</em> (undone) if the environment causes the
+ * failure, as in a database outage. Thread-safe.
+ */
+final class AttemptRecorder {
+  private static final Duration RECHECK_INTERVAL = Duration.ofMillis(50);
+
+  private final GroupHistory history = new GroupHistory();
+  private final Jdbi jdbi;
+  private final RetryPolicy retryPolicy;
+  private final FaultPoints faults;
+  private final SuspectSlot suspects;
+  private final String self;
+
+  /**
+   * @param self the unique id of this process
+   */
+  AttemptRecorder(
+      Jdbi jdbi, RetryPolicy retryPolicy, FaultPoints faults, SuspectSlot suspects, String self) {
+    this.jdbi = jdbi;
+    this.retryPolicy = retryPolicy;
+    this.faults = faults;
+    this.suspects = suspects;
+    this.self = self;
+  }
+
+  /**
+   * Records the attempt that is about to start on a message that is next in its group.
+   *
+   * @return an outcome if the attempt must not start; empty if it may start after the commit
+   */
+  Optional<Outcome> start(GroupOrder.NextMessage next, Attempt attempt) {
+    Handle handle = next.handle();
+    Envelope envelope = attempt.envelope();
+    IncomingMessage message = attempt.message();
+    if (message.decoded().problem().isPresent()) {
+      return Optional.of(
+          next.giveUp(Reason.REJECTED, 0, ErrorText.of(message.decoded().problem().get())));
+    }
+    Attempts.Recorded known = new Attempts(message).read(handle);
+    boolean hasUnknownAttempts = known.started() > envelope.failures().counted();
+    if (hasUnknownAttempts && known.owner().is(self)) {
+      // The commit of this process's earlier record has succeeded despite an error.
+      attempt.setNumber(known.started(), true);
+      return Optional.empty();
+    }
+    if (known.owner().isOtherLiveProcess(self)) {
+      return Optional.of(Outcome.TryAgain.elsewhere(envelope));
+    }
+    boolean wasInterrupted = known.owner().process().isPresent() && !known.owner().is(self);
+    requireUnclaimed(handle, message);
+    int before = Math.max(known.started(), envelope.failures().counted());
+    if (!envelope.source().getsOneAttempt()) {
+      if (retryPolicy.isExhaustedAfter(before)) {
+        attempt.setNumber(before, false);
+        String error =
+            envelope
+                .failures()
+                .lastError()
+                .or(() -> known.lastError().filter(last -> !wasInterrupted))
+                .orElseGet(() -> unfinished(known));
+        return Optional.of(next.giveUp(Reason.ATTEMPTS, before, error));
+      }
+      if (wasInterrupted && !suspects.tryEnter(attempt)) {
+        String reason = "another message suspected of crashing a worker is running in isolation";
+        return Optional.of(
+            new Outcome.TryAgain(RECHECK_INTERVAL, new IllegalStateException(reason), envelope));
+      }
+    }
+    if (wasInterrupted) {
+      history.record(handle, message, GroupEvent.FAILED, "", known.started(), unfinished(known));
+    }
+    // A crash counts only against a message that ran in isolation, so its neighbours lose nothing.
+    boolean countsCrash = wasInterrupted || envelope.source().getsOneAttempt();
+    new Attempts(message)
+        .start(handle, countsCrash ? before + 1 : before, envelope.failures().lastError(), self);
+    handle.afterCommit(
+        () -> {
+          attempt.setNumber(before + 1, true);
+          faults.passed(Step.ATTEMPT_RECORDED);
+        });
+    return Optional.empty();
+  }
+
+  /**
+   * Another process may still be making the call, even if this handler has no effects. An
+   * unfinished attempt is then no sign of a crash.
+   */
+  private static void requireUnclaimed(Handle handle, IncomingMessage message) {
+    Optional<Duration> left =
+        new Effects().find(handle, EffectKey.of(message.message())).flatMap(Effect::claimLeft);
+    if (left.isPresent()) {
+      throw ClaimedEffectException.busy(left.get());
+    }
+  }
+
+  /**
+   * Throws if another process has claimed the call of a message that a handler is about to get. A
+   * non-transactional listener can do so until the group is locked, so this runs in the handler's
+   * transaction.
+   */
+  static void requireUnclaimed(Handle handle, List<Attempt> batch) {
+    List<IncomingMessage> messages =
+        batch.stream().filter(Attempt::mayBeCalledElsewhere).map(Attempt::message).toList();
+    if (messages.size() <= 1 || CallClaims.hasCall(handle, batch.get(0).key().consumerGroup())) {
+      messages.forEach(message -> requireUnclaimed(handle, message));
+    }
+  }
+
+  private static String unfinished(Attempts.Recorded known) {
+    return (known.started() == 0 ? "an attempt" : "attempt " + known.started())
+        + " did not end: the worker stopped or crashed"
+        + known.lastError().map(error -> "\nbefore that: " + error).orElse("");
+  }
+
+  /** Lets the next suspect run, if this attempt was the running suspect. */
+  void ended(Attempt attempt) {
+    suspects.leave(attempt);
+  }
+
+  /** Releases a recorded attempt that does not count. Idempotent. */
+  void release(Attempt attempt) {
+    MessageTransaction.run(
+        jdbi, handle -> new Attempts(attempt.message()).release(handle, attempt.number(), self));
+  }
+
+  /** Records that an attempt has failed, and that its message is not given up. */
+  void fail(Attempt attempt, Throwable failure) {
+    String error = ErrorText.of(failure);
+    try {
+      MessageTransaction.run(
+          jdbi,
+          handle -> {
+            new Attempts(attempt.message()).fail(handle, attempt.number(), error, self);
+            history.record(
+                handle, attempt.message(), GroupEvent.FAILED, "", attempt.number(), error);
+          });
+    } catch (RuntimeException unavailable) {
+      // The next envelope keeps the error, which is recorded when the next attempt starts.
+      failure.addSuppressed(unavailable);
+    }
+  }
+}

@@ -1,0 +1,66 @@
+package dev.lanekeeper.core.process;
+
+import dev.lanekeeper.core.message.RawMessage;
+import dev.lanekeeper.core.process.failure.FailureClassifier;
+import dev.lanekeeper.core.process.failure.LostConnectionException;
+import dev.lanekeeper.core.process.transaction.MessageTransaction;
+import dev.lanekeeper.core.store.sql.Dialect;
+import java.util.Locale;
+import org.jdbi.v3.core.Jdbi;
+import org.jdbi.v3.core.JdbiException;
+
+/**
+ * Distinguishes an unavailable database from a message whose processing causes its connection to be
+ * closed. With MariaDB and MySQL, a closed connection is the only sign of an idle timeout, an
+ * update that ran too long, or an oversized packet. Thread-safe.
+ */
+record ConnectionLosses(Jdbi jdbi, Dialect dialect) {
+  /** An upper bound for the size of an SQL statement without the message body. */
+  private static final int STATEMENT_OVERHEAD_BYTES = 32 * 1024;
+
+  /**
+   * Returns a {@link LostConnectionException} if the failure is a lost connection and the database
+   * is still reachable, otherwise the failure itself.
+   */
+  Throwable explain(Envelope envelope, Throwable failure) {
+    RawMessage message = envelope.raw();
+    FailureClassifier classifier = new FailureClassifier();
+    boolean isLost =
+        MessageTransaction.lostConnection(failure) && classifier.isConnectionFailure(failure);
+    if (!isLost && !classifier.isPacketTooLarge(failure)) {
+      return failure;
+    }
+    long maxPacket;
+    try {
+      maxPacket =
+          jdbi.withHandle(
+              handle -> {
+                handle.execute("select 1");
+                return dialect.maxPacketBytes(handle).orElse(Long.MAX_VALUE);
+              });
+    } catch (JdbiException unavailable) {
+      return failure;
+    }
+    String name = "message " + message.messageId() + " of group " + message.messageGroup();
+    if (message.body().length + STATEMENT_OVERHEAD_BYTES > maxPacket) {
+
+      return new LostConnectionException(
+          String.format(
+              Locale.ROOT,
+              "%s has %d bytes, too many for max_allowed_packet = %d; raise it on the server",
+              name,
+              message.body().length,
+              maxPacket),
+          failure,
+          true);
+    }
+    // A closed connection does not show who closed it. Only a repetition points to the message.
+    String cause =
+        envelope.failures().timeouts().length() == 0
+            ? "; an administrator, a proxy, another worker or a limit of the server ended the session"
+            : ", and not for the first time; its handler may exceed --idle-in-transaction-timeout,"
+                + " --statement-timeout or the server's packet size";
+    return new LostConnectionException(
+        name + " lost its connection although the database is reachable" + cause, failure, false);
+  }
+}

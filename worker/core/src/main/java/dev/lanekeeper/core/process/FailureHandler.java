@@ -1,0 +1,293 @@
+package dev.lanekeeper.core.process;
+
+import dev.lanekeeper.api.ConflictingMessageException;
+import dev.lanekeeper.common.Listeners;
+import dev.lanekeeper.core.message.ErrorText;
+import dev.lanekeeper.core.process.effect.UnknownEffectException;
+import dev.lanekeeper.core.process.failure.CircuitBreaker;
+import dev.lanekeeper.core.process.failure.FailureClassifier;
+import dev.lanekeeper.core.process.failure.GroupFullException;
+import dev.lanekeeper.core.process.failure.HandlerTimeoutException;
+import dev.lanekeeper.core.process.failure.LostConnectionException;
+import dev.lanekeeper.core.process.failure.RetryPolicy;
+import dev.lanekeeper.core.process.failure.UnusableTablesException;
+import dev.lanekeeper.core.store.held.Reason;
+import dev.lanekeeper.core.store.inbox.Fate;
+import dev.lanekeeper.core.store.sql.EnvironmentFailure;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.LongAdder;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/**
+ * Chooses and records what follows a failure: a batch is split, and a single message waits, is
+ * retried or is given up (worker/design.md, "Failures"). Thread-safe.
+ */
+final class FailureHandler {
+
+  private static final Logger log = LoggerFactory.getLogger(FailureHandler.class);
+
+  /** A few deadlocks or lock timeouts of one message are normal under load. */
+  private static final int UNREPORTED_LOCK_FAILURES = 2;
+
+  /** A larger batch is divided into four, so that less work is rolled back again. */
+  private static final int MAX_HALVED = 32;
+
+  private final FailureClassifier classifier = new FailureClassifier();
+  private final LongAdder settled = new LongAdder();
+  private final Set<Class<?>> loggedFailures = ConcurrentHashMap.newKeySet();
+  private final GroupOrder order;
+  private final AttemptRecorder attempts;
+  private final EffectCalls effects;
+  private final PendingWrites pendingWrites;
+  private final ConnectionLosses connectionLosses;
+  private final RetryPolicy retryPolicy;
+  private final CircuitBreaker breaker;
+  private final FailureRun run;
+  private final Listeners<ProcessListener> listeners;
+
+  FailureHandler(
+      GroupOrder order,
+      AttemptRecorder attempts,
+      EffectCalls effects,
+      PendingWrites pendingWrites,
+      ConnectionLosses connectionLosses,
+      RetryPolicy retryPolicy,
+      CircuitBreaker breaker,
+      FailureRun run,
+      Listeners<ProcessListener> listeners) {
+    this.order = order;
+    this.attempts = attempts;
+    this.effects = effects;
+    this.pendingWrites = pendingWrites;
+    this.connectionLosses = connectionLosses;
+    this.retryPolicy = retryPolicy;
+    this.breaker = breaker;
+    this.run = run;
+    this.listeners = listeners;
+  }
+
+  /** Counts a message whose result was committed, as evidence that the database works. */
+  void settled(Outcome.Settled outcome) {
+    settled.increment();
+    breaker.succeeded();
+    if (outcome instanceof Outcome.Applied) {
+      run.applied();
+    }
+  }
+
+  /** Returns the outcome of attempts that threw. Their transaction has rolled back. */
+  Outcome outcome(List<Attempt> batch, Exception thrown) {
+    Attempt first = batch.get(0);
+    first.effect().ifPresent(effect -> pendingWrites.add(first.key(), () -> effects.record(first)));
+    Exception failure = thrown;
+    if (first.number() > 0) {
+      try {
+        // This finds out whether a handler has committed, and stores the result of a call.
+        batch.forEach(attempt -> pendingWrites.flush(attempt.key()));
+      } catch (RuntimeException unavailable) {
+        unavailable.addSuppressed(thrown);
+        failure = unavailable;
+      }
+    }
+    if (batch.stream().allMatch(Attempt::isPartlyApplied)) {
+      return new Outcome.Parked(Fate.HELD, Reason.PARTLY_APPLIED);
+    }
+    return batch.size() > 1 ? split(batch, failure) : judge(first, failure);
+  }
+
+  /**
+   * Narrows a batch down. The messages at fault get transactions of their own; if it is unknown
+   * which they are, the batch is divided.
+   */
+  Outcome.Split split(List<Attempt> batch) {
+    boolean isCauseKnown = batch.stream().anyMatch(Attempt::isAtFault);
+    int parts = batch.size() > MAX_HALVED ? 4 : 2;
+    List<Envelope> next = new ArrayList<>();
+    for (Attempt attempt : batch) {
+      int others =
+          isCauseKnown ? attempt.envelope().maxBatch() : (batch.size() + parts - 1) / parts;
+      next.add(attempt.envelope().limitedTo(attempt.isAtFault() ? 1 : others));
+    }
+    return new Outcome.Split(next);
+  }
+
+  /** Splitting is safe even if the commit has succeeded, because the inbox finds the duplicates. */
+  private Outcome split(List<Attempt> batch, Exception failure) {
+    // A failure that occurs only in shared transactions is reported nowhere else.
+    boolean isNew =
+        !(failure instanceof LostLeaseException) && loggedFailures.add(failure.getClass());
+    log.atLevel(isNew ? Level.INFO : Level.DEBUG)
+        .log(
+            "{} messages could not share a transaction, so they are tried separately. This is logged"
+                + " once for each kind of failure: {}",
+            batch.size(),
+            ErrorText.brief(failure));
+    boolean hasWaited =
+        failure instanceof HandlerTimeoutException
+            || classifier.classify(failure) == FailureClassifier.Kind.ENVIRONMENT;
+    if (classifier.isOutage(failure)
+        || (hasWaited && batch.stream().noneMatch(Attempt::isAtFault))) {
+      batch.forEach(Attempt::markAtFault); // Each part would wait for the same timeout.
+    }
+    return new Outcome.Split(
+        split(batch).next(), classifier.isCausedBy(EnvironmentFailure.CONTENTION, failure));
+  }
+
+  private Outcome judge(Attempt attempt, Exception thrown) {
+    if (thrown instanceof BehindDeferredException || thrown instanceof LostLeaseException) {
+      release(attempt, thrown);
+      return thrown instanceof LostLeaseException
+          ? new Outcome.Unprocessed()
+          : new Outcome.BehindDeferred();
+    }
+    if (attempt.number() == 0) {
+      return waitForDatabase(attempt, attempt.envelope().failures(), thrown);
+    }
+    Failures before = attempt.envelope().failures();
+    Throwable explained = connectionLosses.explain(attempt.envelope(), thrown);
+    Throwable failure =
+        attempt.hasHandlerStarted() ? explained : UnusableTablesException.explain(explained);
+    FailureClassifier.Kind kind = classifier.classify(failure);
+    TimeoutStreak timeouts = streakAfter(before, failure);
+    if (kind == FailureClassifier.Kind.ENVIRONMENT
+        && classifier.isTimeoutOrLostConnection(failure)) {
+      timeouts = before.timeouts().next(settled.sum());
+      kind = timeouts.hasReachedThreshold(settled.sum()) ? FailureClassifier.Kind.FAILED : kind;
+    }
+    report(attempt, kind, failure);
+    if (kind == FailureClassifier.Kind.ENVIRONMENT) {
+      if (before.waits() == 0 && failure instanceof UnusableTablesException) {
+        listeners.notifyListeners(listener -> listener.internalStatementFailed(failure));
+      }
+      if (before.waits() >= UNREPORTED_LOCK_FAILURES
+          && attempt.hasHandlerStarted()
+          && classifier.isCausedBy(EnvironmentFailure.CONTENTION, failure)) {
+        listeners.notifyListeners(it -> it.waitsForLock(attempt.envelope().raw(), failure));
+      }
+      release(attempt, thrown);
+      return waitFor(attempt, before, timeouts, failure, thrown);
+    }
+    run.failed(attempt.envelope(), failure);
+    int number = attempt.number();
+    Failures after =
+        new Failures(
+            number, Optional.of(ErrorText.of(failure)), 0, timeouts, isTooLarge(before, failure));
+    Source source = attempt.envelope().source();
+    boolean isRejected = kind == FailureClassifier.Kind.REJECTED;
+    boolean isLast = isRejected || source.getsOneAttempt() || retryPolicy.isExhaustedAfter(number);
+    if (isLast && !(source instanceof Source.DeadLetter)) {
+      return isRejected
+          ? giveUp(attempt, before, rejection(failure), failure)
+          : giveUp(attempt, after, Reason.ATTEMPTS, failure);
+    }
+    attempts.fail(attempt, failure);
+    return new Outcome.TryAgain(delay(failure, number), thrown, attempt.envelope().after(after));
+  }
+
+  private Outcome giveUp(Attempt attempt, Failures soFar, Reason reason, Throwable failure) {
+    boolean mayRecover = reason == Reason.ATTEMPTS || !classifier.isDeliberateRejection(failure);
+    try {
+      return order
+          .ifNext(
+              attempt,
+              next ->
+                  Optional.of(
+                      next.giveUp(reason, attempt.number(), ErrorText.of(failure), mayRecover)))
+          .orElseThrow();
+    } catch (BehindDeferredException behind) {
+      return new Outcome.BehindDeferred();
+    } catch (RuntimeException unavailable) {
+      unavailable.addSuppressed(failure);
+      return waitForDatabase(attempt, soFar, unavailable);
+    }
+  }
+
+  /** Schedules a retry after one of the worker's own statements failed, which is no attempt. */
+  private Outcome waitForDatabase(Attempt attempt, Failures soFar, Exception thrown) {
+    Throwable failure = connectionLosses.explain(attempt.envelope(), thrown);
+    report(attempt, FailureClassifier.Kind.ENVIRONMENT, UnusableTablesException.explain(failure));
+    if (soFar.waits() == 0 && classifier.classify(failure) != FailureClassifier.Kind.ENVIRONMENT) {
+      listeners.notifyListeners(listener -> listener.internalStatementFailed(failure));
+    }
+    return waitFor(attempt, soFar, streakAfter(soFar, failure), failure, failure);
+  }
+
+  private Outcome waitFor(
+      Attempt attempt, Failures soFar, TimeoutStreak timeouts, Throwable failure, Throwable cause) {
+    int waits = soFar.waits() + 1;
+    Failures after =
+        new Failures(
+            soFar.counted(), soFar.lastError(), waits, timeouts, isTooLarge(soFar, failure));
+    return new Outcome.TryAgain(delay(failure, waits), cause, attempt.envelope().after(after));
+  }
+
+  /** Undoes the record of an attempt that does not count, now or when the database is back. */
+  private void release(Attempt attempt, Exception failure) {
+    if (attempt.isRecorded()) {
+      pendingWrites.add(attempt.key(), () -> attempts.release(attempt));
+      try {
+        pendingWrites.flush(attempt.key());
+      } catch (RuntimeException unavailable) {
+        failure.addSuppressed(unavailable);
+      }
+    }
+  }
+
+  private void report(Attempt attempt, FailureClassifier.Kind kind, Throwable failure) {
+    if (failure instanceof LostConnectionException) {
+      listeners.notifyListeners(it -> it.connectionLost(attempt.envelope().raw(), failure));
+    } else if (failure instanceof GroupFullException) {
+      listeners.notifyListeners(it -> it.groupFull(attempt.key()));
+    }
+    listeners.notifyListeners(it -> it.failed(kind, failure));
+    if (classifier.isServiceOutage(failure)) {
+      breaker.serviceFailed(attempt.key(), failure);
+    } else if (classifier.isOutage(failure)) {
+      breaker.failed(failure);
+    }
+  }
+
+  /**
+   * Ends a streak of timeouts, unless the failure is lock contention. On MySQL, an update that
+   * timed out in an earlier attempt can still hold its locks.
+   */
+  private TimeoutStreak streakAfter(Failures before, Throwable failure) {
+    return classifier.isCausedBy(EnvironmentFailure.CONTENTION, failure)
+        ? before.timeouts()
+        : TimeoutStreak.NONE;
+  }
+
+  private static boolean isTooLarge(Failures before, Throwable failure) {
+    return before.isTooLarge()
+        || (failure instanceof LostConnectionException lost && lost.isTooLarge());
+  }
+
+  private Duration delay(Throwable failure, int failures) {
+    if (classifier.isCausedBy(EnvironmentFailure.TABLE_CHANGED, failure)) {
+      // Do not increase the retry delay. Repeated failures are expected after a table was altered,
+      // because each pooled connection can fail once on an outdated prepared statement.
+      return retryPolicy.delayAfter(1);
+    }
+    return classifier
+        .requestedDelay(failure)
+        .map(retryPolicy::bounded)
+        .orElseGet(() -> retryPolicy.delayAfter(failures));
+  }
+
+  private static Reason rejection(Throwable failure) {
+    if (failure instanceof MisroutedMessageException) {
+      return Reason.MISROUTED;
+    }
+    if (failure instanceof UnknownEffectException) {
+      return Reason.UNKNOWN_EFFECT;
+    }
+    return failure instanceof ConflictingMessageException ? Reason.CONFLICT : Reason.REJECTED;
+  }
+}

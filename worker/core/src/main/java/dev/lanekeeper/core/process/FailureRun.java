@@ -1,0 +1,136 @@
+package dev.lanekeeper.core.process;
+
+import dev.lanekeeper.core.message.ErrorText;
+import dev.lanekeeper.core.store.GroupKey;
+import dev.lanekeeper.core.store.blocked.RedriveSchedule;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.Jdbi;
+
+/**
+ * The failures since this worker last applied a message. If many different groups are among them,
+ * the worker is <em>failing</em>: the cause is then probably its release rather than the messages.
+ * Groups that use up their attempts in such a run, or whose bodies the handler cannot read, are
+ * marked for automatic redrives. Thread-safe.
+ */
+public final class FailureRun {
+  /** How many different groups must fail. */
+  public static final int MIN_GROUPS = 10;
+
+  /** How long running attempts then have to succeed. Failures are often quicker than successes. */
+  public static final Duration GRACE_PERIOD = Duration.ofSeconds(2);
+
+  private static final int MAX_SAMPLES = 100;
+
+  private final RedriveSchedule schedule = new RedriveSchedule();
+  private final Map<GroupKey, String> errors = new HashMap<>();
+
+  /** The groups that were parked in this run before the worker counted as failing. */
+  private final Set<GroupKey> unmarked = ConcurrentHashMap.newKeySet();
+
+  private final Jdbi jdbi;
+  private OptionalLong manyGroupsSince = OptionalLong.empty();
+  private volatile long failures;
+  private volatile long receivedFailures;
+  private volatile boolean isFailing;
+  private volatile boolean hasApplied;
+
+  FailureRun(Jdbi jdbi) {
+    this.jdbi = jdbi;
+  }
+
+  /** Counts a failure that has used an attempt. */
+  synchronized void failed(Envelope message, Throwable failure) {
+    failures++;
+    if (!message.source().getsOneAttempt()) {
+      receivedFailures++;
+    }
+    // Retries and redrives are no evidence: once the healthy messages are done, only broken ones
+    // are left.
+    boolean isFirst = message.failures().counted() == 0 && !message.source().getsOneAttempt();
+    if (isFirst && errors.size() < MAX_SAMPLES) {
+      errors.putIfAbsent(message.key(), ErrorText.brief(failure));
+    }
+  }
+
+  /** Ends the run. */
+  void applied() {
+    hasApplied = true;
+    if (failures > 0) {
+      end();
+    }
+  }
+
+  private synchronized void end() {
+    errors.clear();
+    unmarked.clear();
+    manyGroupsSince = OptionalLong.empty();
+    failures = 0;
+    receivedFailures = 0;
+    isFailing = false;
+  }
+
+  /** Notes that the transaction has parked a group for a failure that a bad release can cause. */
+  void parked(Handle handle, GroupKey key) {
+    if (isFailing) {
+      schedule.markForRecovery(handle, key);
+    } else {
+      handle.afterCommit(() -> unmarked.add(key));
+    }
+  }
+
+  /**
+   * Decides whether the worker is failing, and if so marks the groups that it has parked so far.
+   *
+   * @param now a monotonic time, in nanoseconds
+   * @param hasMarkedGroups whether another worker has been failing. If this one has never applied a
+   *     message, it probably has the same release, so its groups are marked however few they are
+   */
+  public void evaluate(long now, boolean hasMarkedGroups) {
+    for (GroupKey key : decide(now, hasMarkedGroups)) {
+      jdbi.useTransaction(handle -> schedule.markForRecovery(handle, key));
+      unmarked.remove(key);
+    }
+  }
+
+  private synchronized List<GroupKey> decide(long now, boolean hasMarkedGroups) {
+    if (errors.size() >= MIN_GROUPS) {
+      manyGroupsSince = OptionalLong.of(manyGroupsSince.orElse(now));
+      isFailing = now - manyGroupsSince.getAsLong() >= GRACE_PERIOD.toNanos();
+    }
+    return isFailing || (hasMarkedGroups && !hasApplied) ? List.copyOf(unmarked) : List.of();
+  }
+
+  public boolean isFailing() {
+    return isFailing;
+  }
+
+  /** Returns whether the worker is failing, or has had nothing but failures since its start. */
+  public boolean isInDoubt() {
+    return isFailing || (!hasApplied && failures > 0);
+  }
+
+  /** Returns whether the worker has ever applied a message. */
+  public boolean hasApplied() {
+    return hasApplied;
+  }
+
+  /**
+   * Returns the failed attempts of this run without redrives. A parked message that fails again
+   * says nothing about the worker.
+   */
+  public long receivedFailures() {
+    return receivedFailures;
+  }
+
+  /** Returns the errors of the first groups of this run. */
+  public synchronized Map<GroupKey, String> errors() {
+    return Map.copyOf(errors);
+  }
+}

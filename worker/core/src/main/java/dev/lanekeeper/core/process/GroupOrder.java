@@ -1,0 +1,249 @@
+package dev.lanekeeper.core.process;
+
+import dev.lanekeeper.core.fault.FaultPoints;
+import dev.lanekeeper.core.fault.Step;
+import dev.lanekeeper.core.process.transaction.MessageTransaction;
+import dev.lanekeeper.core.store.GroupKey;
+import dev.lanekeeper.core.store.IncomingMessage;
+import dev.lanekeeper.core.store.blocked.BlockedGroup;
+import dev.lanekeeper.core.store.blocked.RedriveSchedule;
+import dev.lanekeeper.core.store.deferred.DeferredCopy;
+import dev.lanekeeper.core.store.deferred.DeferredMessages;
+import dev.lanekeeper.core.store.effect.Effect;
+import dev.lanekeeper.core.store.effect.EffectKey;
+import dev.lanekeeper.core.store.effect.Effects;
+import dev.lanekeeper.core.store.group.GroupState;
+import dev.lanekeeper.core.store.group.MessageGroup;
+import dev.lanekeeper.core.store.group.MessageGroups;
+import dev.lanekeeper.core.store.held.HeldMessages;
+import dev.lanekeeper.core.store.held.Reason;
+import dev.lanekeeper.core.store.inbox.Attempts;
+import dev.lanekeeper.core.store.inbox.Fate;
+import dev.lanekeeper.core.store.inbox.Inbox;
+import dev.lanekeeper.core.store.inbox.KnownMessage;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.Jdbi;
+
+/**
+ * The general way to find out whether a message is next in its group. It locks the group's row,
+ * reads what is recorded, and lets the {@link GroupRules} decide. A message that is not next gets
+ * its fate in the same transaction. Thread-safe.
+ */
+final class GroupOrder {
+
+  private final MessageGroups groups = new MessageGroups();
+  private final Inbox inbox = new Inbox();
+  private final HeldMessages held = new HeldMessages();
+  private final DeferredMessages deferred = new DeferredMessages();
+  private final Jdbi jdbi;
+  private final GroupRules rules;
+  private final GroupStore store;
+  private final FailureRun failureRun;
+  private final FaultPoints faults;
+
+  GroupOrder(
+      Jdbi jdbi, GroupRules rules, GroupStore store, FailureRun failureRun, FaultPoints faults) {
+    this.jdbi = jdbi;
+    this.rules = rules;
+    this.store = store;
+    this.failureRun = failureRun;
+    this.faults = faults;
+  }
+
+  /** A message that is next in its locked group. Valid until the transaction ends. */
+  final class NextMessage {
+    private final Handle handle;
+    private final Attempt attempt;
+    private final MessageGroup group;
+    private final Decision decision;
+
+    private NextMessage(Handle handle, Attempt attempt, MessageGroup group, Decision decision) {
+      this.handle = handle;
+      this.attempt = attempt;
+      this.group = group;
+      this.decision = decision;
+    }
+
+    Handle handle() {
+      return handle;
+    }
+
+    /** Records the message as applied. Its handler must run in this transaction. */
+    Outcome apply() {
+      IncomingMessage message = attempt.message();
+      Source source = attempt.envelope().source();
+      if (source instanceof Source.DeadLetter letter) {
+        inbox
+            .find(handle, message)
+            .ifPresent(row -> inbox.delete(handle, message.key().consumerGroup(), row.dedupKey()));
+        letter.onApplied().accept(handle);
+      } else if (source instanceof Source.Stored stored
+          && GroupRules.hasParked(stored.row().message())) {
+        // The operator's decision to apply it out of order covers the other overtaken messages.
+        group.origin().ifPresent(newest -> held.markOvertaken(handle, message.key(), newest));
+      }
+      store.write(handle, message, group, decision, attempt.number());
+      updateReason(handle, attempt, decision);
+      return decision.outcome();
+    }
+
+    /**
+     * Settles the message without applying it.
+     *
+     * @param attempts how often its handler was started
+     */
+    Outcome giveUp(Reason cause, int attempts, String error) {
+      return giveUp(cause, attempts, error, cause == Reason.ATTEMPTS);
+    }
+
+    /**
+     * Settles the message without applying it.
+     *
+     * @param mayRecover whether a bad release can be the cause
+     */
+    Outcome giveUp(Reason cause, int attempts, String error, boolean mayRecover) {
+      IncomingMessage message = attempt.message();
+      // If the outcome of the message's call is unknown, an operator must resolve that first.
+      boolean hasOpenEffect =
+          (cause == Reason.ATTEMPTS || cause == Reason.REJECTED)
+              && new Effects()
+                  .find(handle, EffectKey.of(message.message()))
+                  .filter(Effect::isOpen)
+                  .isPresent();
+      Reason reason = hasOpenEffect ? Reason.UNKNOWN_EFFECT : cause;
+      Decision givenUp = rules.giveUp(rules.start(group, message), message, reason, error, false);
+      Outcome outcome = settle(handle, attempt, group, givenUp.after(attempts));
+      if (outcome instanceof Outcome.Parked) {
+        if (mayRecover && group.isActive()) {
+          failureRun.parked(handle, attempt.key());
+        } else if (!mayRecover && reason == Reason.REJECTED && !group.isActive()) {
+          new RedriveSchedule().endRecovery(handle, attempt.key());
+        }
+      }
+      return outcome;
+    }
+  }
+
+  /** Calls {@link #ifNext(Handle, Attempt, Function)} in a new transaction. */
+  Optional<Outcome> ifNext(Attempt attempt, Function<NextMessage, Optional<Outcome>> action) {
+    return MessageTransaction.call(jdbi, it -> ifNext(it.handle(), attempt, action));
+  }
+
+  /**
+   * Locks the message's group. If the message is next, runs the action and returns its result.
+   * Otherwise settles the message, unless another process has taken care of it.
+   *
+   * @throws BehindDeferredException if deferred messages precede the message
+   */
+  Optional<Outcome> ifNext(
+      Handle handle, Attempt attempt, Function<NextMessage, Optional<Outcome>> action) {
+    MessageGroup group = lock(handle, attempt);
+    if (!isStillWaiting(handle, attempt, group)) {
+      return Optional.of(new Outcome.Unprocessed());
+    }
+    Decision decision = decide(handle, attempt.envelope().source(), attempt.message(), group);
+    return decision.runsHandler()
+        ? action.apply(new NextMessage(handle, attempt, group, decision))
+        : Optional.of(settle(handle, attempt, group, decision));
+  }
+
+  private MessageGroup lock(Handle handle, Attempt attempt) {
+    long position = attempt.message().deferredPosition();
+    Optional<MessageGroup> group = groups.lockIfFirst(handle, attempt.key(), position);
+    if (group.isPresent()) {
+      faults.passed(Step.GROUP_LOCKED);
+      return group.get();
+    }
+    if (attempt.message().deferredPosition() == position) {
+      throw new BehindDeferredException();
+    }
+    // The message was deferred meanwhile, so its own row may have been taken for a predecessor.
+    return lock(handle, attempt);
+  }
+
+  /** Returns whether a message that was read from the database is still there, and unchanged. */
+  private boolean isStillWaiting(Handle handle, Attempt attempt, MessageGroup group) {
+    Source source = attempt.envelope().source();
+    GroupKey key = attempt.key();
+    if (source instanceof Source.DeadLetter letter) {
+      return held.isDead(handle, key, letter.row().position())
+          && inbox
+              .find(handle, attempt.message())
+              .filter(it -> it.fate() == Fate.APPLIED)
+              .isEmpty();
+    }
+    if (source instanceof Source.Stored stored) {
+      return (source instanceof Source.Held ? group.isActive() : group.state() == GroupState.PARKED)
+          && held.next(handle, key, group.lastSequence())
+              .filter(now -> now.isSameAs(stored.row()))
+              // Of two concurrent redrives, only one makes an attempt.
+              .filter(
+                  now ->
+                      source instanceof Source.Held
+                          || now.message().attempts() == attempt.recordedNumber(stored.row()))
+              .isPresent();
+    }
+    MessageLease lease = attempt.envelope().lease();
+    return !lease.isDeferred() || deferred.contains(handle, key, lease.copy().orElseThrow());
+  }
+
+  /** Reads what is recorded about a message, and decides about it. */
+  Decision decide(Handle handle, Source source, IncomingMessage message, MessageGroup row) {
+    if (source instanceof Source.DeadLetter) {
+      return new Decision(new Outcome.Applied(false), row, true, "");
+    }
+    MessageGroup group = rules.start(row, message);
+    Optional<KnownMessage> settled = inbox.find(handle, message);
+    long sequence = message.message().sequence().orElse(Long.MAX_VALUE);
+    if (settled.isEmpty()
+        && rules.sequences().isConsecutive()
+        && sequence <= group.lastSequence()) {
+      settled = inbox.findBySequence(handle, message.key(), sequence);
+    }
+    if (source instanceof Source.Stored stored) {
+      return rules.resume(group, message, stored, new GroupRules.Known(settled, List.of()));
+    }
+    List<KnownMessage> copies =
+        held.find(handle, message.key(), message.message().dedupKey()).stream()
+            .map(KnownMessage::held)
+            .toList();
+    return rules.arrive(group, message, new GroupRules.Known(settled, copies));
+  }
+
+  private Outcome settle(Handle handle, Attempt attempt, MessageGroup group, Decision decision) {
+    store.write(handle, attempt.message(), group, decision, 0);
+    updateReason(handle, attempt, decision);
+    if (decision.outcome() instanceof Outcome.Duplicate && attempt.envelope().isSuspect()) {
+      // The worker that applied the message may not have known of the recorded attempt.
+      new Attempts(attempt.message()).delete(handle);
+    }
+    removeDeferred(handle, List.of(attempt));
+    return decision.outcome();
+  }
+
+  /** Replaces a group's reason once a redrive has processed the messages that parked it. */
+  private void updateReason(Handle handle, Attempt attempt, Decision decision) {
+    MessageGroup group = decision.next();
+    String reason = group.reason().orElse("");
+    if (attempt.envelope().source() instanceof Source.Redrive
+        && group.state() == GroupState.PARKED
+        && !reason.equals(BlockedGroup.UNFINISHED_REDRIVE)
+        && !held.hasReason(handle, attempt.key(), reason)) {
+      GroupStore.change(
+          handle, attempt.key(), group.park(BlockedGroup.UNFINISHED_REDRIVE), Optional.empty());
+    }
+  }
+
+  /** Deletes the rows of those messages that are deferred. */
+  static void removeDeferred(Handle handle, List<Attempt> batch) {
+    List<Map.Entry<GroupKey, DeferredCopy>> rows = new ArrayList<>();
+    batch.forEach(
+        it -> it.envelope().lease().copy().ifPresent(copy -> rows.add(Map.entry(it.key(), copy))));
+    new DeferredMessages().remove(handle, rows);
+  }
+}

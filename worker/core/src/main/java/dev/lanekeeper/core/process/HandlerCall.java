@@ -1,0 +1,174 @@
+package dev.lanekeeper.core.process;
+
+import dev.lanekeeper.api.BatchHandler;
+import dev.lanekeeper.api.Message;
+import dev.lanekeeper.api.MessageHandler;
+import dev.lanekeeper.api.internal.EventIds;
+import dev.lanekeeper.common.Listeners;
+import dev.lanekeeper.core.fault.FaultPoints;
+import dev.lanekeeper.core.fault.Step;
+import dev.lanekeeper.core.process.effect.HandlerResults;
+import dev.lanekeeper.core.process.transaction.MessageTransaction;
+import dev.lanekeeper.core.store.inbox.Attempts;
+import dev.lanekeeper.core.store.inbox.Inbox;
+import dev.lanekeeper.core.store.sql.TransactionCheck;
+import io.opentelemetry.context.Scope;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jdbi.v3.core.Handle;
+
+/**
+ * Runs the handler in the transaction of its messages, and verifies that it has left the
+ * transaction intact. Thread-safe.
+ */
+record HandlerCall(
+    MessageHandler handler,
+    EffectCalls effects,
+    HandlerWatchdog watchdog,
+    TransactionCheck check,
+    PartialCommits partialCommits,
+    CulpritSearch culprits,
+    Listeners<ProcessListener> listeners,
+    FaultPoints faults) {
+
+  /**
+   * Runs the handler for messages whose inbox rows are written, except for duplicates.
+   *
+   * @throws Exception what the handler threw, or why the transaction cannot commit
+   */
+  void run(MessageTransaction transaction, List<Attempt> entered, HandlerThread thread)
+      throws Exception {
+    List<Attempt> batch = entered.stream().filter(it -> it.duplicate().isEmpty()).toList();
+    if (batch.isEmpty()) {
+      GroupOrder.removeDeferred(transaction.handle(), entered);
+      return;
+    }
+    Consumer<Throwable> onUnverified = failure -> partialCommits.suspect(batch, failure);
+    HandlerWatchdog.Call call =
+        new HandlerWatchdog.Call(
+            thread,
+            Optional.empty(),
+            failure -> {
+              transaction.abort();
+              onUnverified.accept(failure);
+            });
+    // A framework's before-commit actions can send too, so ids stay derived until the end.
+    transaction.onEnd(EventIds::clear);
+    transaction.runHandlers(
+        check,
+        batch.get(0).message(),
+        handle -> {
+          if (batch.size() > 1 && handler instanceof BatchHandler batches) {
+            culprits.call(
+                handle.getConnection(), batch, part -> runBatch(batches, handle, part, call));
+          } else {
+            forEach(batch, attempt -> run(handle, attempt, call));
+          }
+          if (batch.size() > 1) {
+            EventIds.clear(); // Later sends could belong to any of the messages.
+          }
+          // The rows of deferred messages go last, so that they are not locked while handlers run.
+          GroupOrder.removeDeferred(handle, entered);
+        },
+        onUnverified);
+  }
+
+  private interface Action {
+    void run(Attempt attempt) throws Exception;
+  }
+
+  /** Runs an action for each message, and marks the message for which it fails. */
+  @SuppressWarnings("try") // The scope only sets the current span.
+  private static void forEach(List<Attempt> batch, Action action) throws Exception {
+    for (Attempt attempt : batch) {
+      try (Scope scope = AttemptSpans.enter(attempt)) {
+        action.run(attempt);
+      } catch (Exception failure) {
+        attempt.markAtFault();
+        throw failure;
+      }
+    }
+  }
+
+  private void runBatch(
+      BatchHandler batches, Handle handle, List<Attempt> batch, HandlerWatchdog.Call call)
+      throws Exception {
+    faults.passed(Step.INBOX_WRITTEN);
+    List<Message> messages = batch.stream().map(Attempt::forHandler).toList();
+    watchdog.watch(
+        batch.get(0),
+        call,
+        () -> {
+          forEach(
+              batch,
+              attempt -> {
+                attempt.requireLease();
+                MisroutedMessageException.requireOwnGroup(handler, attempt.forHandler());
+              });
+          return watchdog.timed(
+              () -> {
+                batches.handleBatch(messages, handle);
+                return true;
+              });
+        });
+    faults.passed(Step.HANDLER_RAN);
+  }
+
+  private void run(Handle handle, Attempt attempt, HandlerWatchdog.Call call) throws Exception {
+    Message message = attempt.forHandler();
+    EventIds.deriveFrom(message, attempt.message().fingerprint());
+    faults.passed(Step.INBOX_WRITTEN);
+    if (attempt.effect().isEmpty()) {
+      attempt.requireLease();
+    }
+    attempt.markHandlerStarted();
+    Optional<String> result =
+        watchdog.watch(
+            attempt,
+            call,
+            () ->
+                attempt.effect().isPresent()
+                    ? effects.settle(handle, attempt)
+                    : handle(handle, message));
+    faults.passed(Step.HANDLER_RAN);
+    if (result.isPresent()) {
+      HandlerResults.problem(result.get())
+          .ifPresent(
+              problem -> {
+                throw new IllegalStateException(problem);
+              });
+      new Inbox().storeResult(handle, message, result.get());
+      attempt.setResult(result);
+    }
+    // To save a statement, the count of attempts is deleted only if it can exist: the attempt was
+    // counted in advance, or the message has an effect, which another worker may have attempted.
+    if (attempt.isRecorded() || attempt.effect().isPresent()) {
+      new Attempts(attempt.message()).delete(handle);
+    }
+  }
+
+  private Optional<String> handle(Handle handle, Message message) throws Exception {
+    MisroutedMessageException.requireOwnGroup(handler, message);
+    return watchdog.timed(() -> handler.handle(message, handle));
+  }
+
+  /** Returns whether the handler gets the messages of a transaction in one call. */
+  boolean takesBatches() {
+    return handler instanceof BatchHandler;
+  }
+
+  /** Passes the stored result of a duplicate to the handler. A failure is only reported. */
+  void repeated(Attempt attempt, String result) {
+    Message message = attempt.message().message();
+    try {
+      HandlerCode.guarded(
+          () -> {
+            handler.repeated(message, result);
+            return true;
+          });
+    } catch (Exception failure) {
+      listeners.notifyListeners(listener -> listener.duplicateCallbackFailed(message, failure));
+    }
+  }
+}

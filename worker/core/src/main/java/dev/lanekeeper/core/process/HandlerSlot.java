@@ -1,0 +1,32 @@
+package dev.lanekeeper.core.process;
+
+import java.util.concurrent.Callable;
+import java.util.function.Supplier;
+
+/** The resources of a running attempt: its thread, and its permit to use a database connection. */
+public interface HandlerSlot {
+
+  /** The slot for attempts that run outside a worker, as in a command. It has no effect. */
+  HandlerSlot NONE = new HandlerSlot() {};
+
+  /** Runs a handler's code in the current thread, and adds its duration to that of the attempt. */
+  default <T> T time(Callable<T> code) throws Exception {
+    return code.call();
+  }
+
+  /** Releases the connection permit while the handler calls an external service. */
+  default void releaseConnection() {}
+
+  /** Waits for a connection permit after the external call has ended. */
+  default void acquireConnection() {}
+
+  /**
+   * Lets another thread end an attempt whose handler hangs.
+   *
+   * @param ending handles the failure, and returns the attempt's outcome
+   * @return false if no other thread can take over
+   */
+  default boolean abandon(Supplier<Outcome> ending) {
+    return false;
+  }
+}

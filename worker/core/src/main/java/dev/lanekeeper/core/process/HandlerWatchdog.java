@@ -1,0 +1,189 @@
+package dev.lanekeeper.core.process;
+
+import dev.lanekeeper.common.Listeners;
+import dev.lanekeeper.common.output.DurationText;
+import dev.lanekeeper.core.message.RawMessage;
+import dev.lanekeeper.core.process.transaction.MessageTransaction;
+import dev.lanekeeper.core.store.GroupKey;
+import dev.lanekeeper.core.store.group.MessageGroups;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import org.jdbi.v3.core.Jdbi;
+import org.jdbi.v3.core.statement.SqlStatements;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reports handlers that hang, and fails their attempts. Thread-safe; one thread calls {@link
+ * #check} every second.
+ */
+public final class HandlerWatchdog {
+
+  private static final Logger log = LoggerFactory.getLogger(HandlerWatchdog.class);
+
+  /** The number of unresponsive handler threads at which the process must be restarted. */
+  private static final int MAX_STUCK_THREADS = 16;
+
+  private static final int PROBE_TIMEOUT_SECONDS = 1;
+
+  /**
+   * The number of checks after which a handler in one statement is reported. The lock timeout does
+   * not cover this: a second connection of the handler has none.
+   */
+  private static final int LOCK_WAIT_CHECKS = 6;
+
+  /**
+   * The time limits of a handler.
+   *
+   * @param reportAfter the time after which the handler counts as hanging. From then on, the
+   *     attempt also fails if the database has ended its transaction
+   * @param timeout the time after which the attempt fails
+   */
+  public record Limits(Duration reportAfter, Duration timeout) {
+
+    private static final Duration REPORT_AFTER = Duration.ofMinutes(1);
+
+    public static Limits of(Duration timeout) {
+      return new Limits(REPORT_AFTER, timeout);
+    }
+  }
+
+  /**
+   * How a handler is called.
+   *
+   * @param externalTime how long its call to another service may take; empty in a transaction
+   * @param abort ends the handler's transaction
+   */
+  record Call(HandlerThread thread, Optional<Duration> externalTime, Consumer<Throwable> abort) {}
+
+  private final Set<RunningHandler> running = ConcurrentHashMap.newKeySet();
+  private final MessageGroups groups = new MessageGroups();
+  private final Jdbi jdbi;
+  private final Listeners<ProcessListener> listeners;
+  private final LongSupplier nanoTime;
+
+  HandlerWatchdog(Jdbi jdbi, Listeners<ProcessListener> listeners, LongSupplier nanoTime) {
+    this.jdbi = jdbi;
+    this.listeners = listeners;
+    this.nanoTime = nanoTime;
+  }
+
+  /** Runs a handler's code and monitors its duration. */
+  <T> T watch(Attempt attempt, Call call, Callable<T> code) throws Exception {
+    RunningHandler handler = new RunningHandler(attempt.message(), call, nanoTime.getAsLong());
+    running.add(handler);
+    try {
+      return call.thread().slot().time(() -> HandlerCode.guarded(code));
+    } finally {
+      running.remove(handler);
+      handler.finish();
+    }
+  }
+
+  /** Checks all running handlers. May wait for the database. */
+  public void check(Limits limits) {
+    running.stream()
+        .filter(handler -> !handler.hasTimedOut())
+        .forEach(handler -> check(handler, limits));
+  }
+
+  private void check(RunningHandler handler, Limits limits) {
+    long now = nanoTime.getAsLong();
+    if (handler.isInTransaction()
+        && handler.age(now).toSeconds() >= 1
+        && handler.sampleStatement() == LOCK_WAIT_CHECKS) {
+      Throwable stack =
+          handler.snapshot("a statement has not returned for " + LOCK_WAIT_CHECKS + " s");
+      listeners.notifyListeners(listener -> listener.waitsForLock(handler.message().raw(), stack));
+    }
+    if (handler.exceeds(limits.reportAfter(), now)) {
+      report(handler);
+    }
+    if (handler.exceeds(limits.timeout(), now)) {
+      timeOut(
+          handler,
+          "the handler did not return within --handler-timeout ("
+              + DurationText.of(limits.timeout())
+              + ")");
+    } else if (handler.isInTransaction()
+        && handler.isHanging()
+        && isUnlocked(handler.message().key())) {
+      timeOut(
+          handler,
+          "the database ended the transaction while the handler was running; see --idle-in-transaction-timeout");
+    }
+  }
+
+  private void timeOut(RunningHandler handler, String reason) {
+    report(handler);
+    handler.timeOut(reason);
+  }
+
+  private void report(RunningHandler handler) {
+    if (running.contains(handler) && handler.markHanging()) {
+      Throwable stack =
+          handler.snapshot(
+              "the handler has been running for "
+                  + handler.age(nanoTime.getAsLong()).toSeconds()
+                  + " s");
+      listeners.notifyListeners(listener -> listener.handlerHangs(handler.message().raw(), stack));
+    }
+  }
+
+  /**
+   * Returns whether a message group's row can be locked. A handler's transaction holds that lock,
+   * so success proves that the transaction has ended. Uses a separate connection, because a query
+   * on the handler's connection would restart that connection's idle timeout.
+   */
+  private boolean isUnlocked(GroupKey key) {
+    try {
+      return MessageTransaction.call(
+          jdbi,
+          transaction -> {
+            transaction.setRollbackOnly();
+            transaction
+                .handle()
+                .getConfig(SqlStatements.class)
+                .setQueryTimeout(PROBE_TIMEOUT_SECONDS);
+            groups.lock(transaction.handle(), key);
+            return true;
+          });
+    } catch (RuntimeException locked) {
+      log.debug("{} is still locked", key, locked);
+      return false;
+    }
+  }
+
+  /** Returns the messages whose handlers hang, including those whose attempts have failed. */
+  public List<RawMessage> hanging() {
+    return running.stream()
+        .filter(RunningHandler::isHanging)
+        .map(handler -> handler.message().raw())
+        .toList();
+  }
+
+  /**
+   * Returns whether the number of threads that are stuck in timed-out handlers requires a restart.
+   */
+  public boolean hasLostTooManyThreads() {
+    return running.stream().filter(RunningHandler::hasTimedOut).count() >= MAX_STUCK_THREADS;
+  }
+
+  /** Runs the code, and reports its start and duration to each listener. */
+  <T> T timed(Callable<T> code) throws Exception {
+    listeners.notifyListeners(ProcessListener::handlerStarted);
+    long startedAt = nanoTime.getAsLong();
+    try {
+      return code.call();
+    } finally {
+      Duration duration = Duration.ofNanos(nanoTime.getAsLong() - startedAt);
+      listeners.notifyListeners(listener -> listener.handlerEnded(duration));
+    }
+  }
+}

@@ -1,0 +1,87 @@
+package dev.lanekeeper.core.process;
+
+import dev.lanekeeper.core.message.Decoder;
+import dev.lanekeeper.core.process.transaction.MessageTransaction;
+import dev.lanekeeper.core.store.GroupKey;
+import dev.lanekeeper.core.store.group.GroupAction;
+import dev.lanekeeper.core.store.group.GroupState;
+import dev.lanekeeper.core.store.group.MessageGroup;
+import dev.lanekeeper.core.store.group.MessageGroups;
+import dev.lanekeeper.core.store.held.HeldMessages;
+import dev.lanekeeper.core.store.held.HeldRow;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.Jdbi;
+
+/**
+ * Gives stored messages one attempt each, at an operator's request. Thread-safe; several processes
+ * may also do so concurrently.
+ */
+public record Redrives(Jdbi jdbi, Decoder decoder, WaitingMessages waiting, Processor processor) {
+
+  /**
+   * Attempts the next held message of a parked group. The group stays parked until its last held
+   * message is applied, so that no new message overtakes the held ones.
+   *
+   * @param author the operator's name
+   * @return {@link Outcome.Parked} with the new reason if the message failed again, another {@link
+   *     Outcome.Settled} if it was processed, {@link Outcome.Unprocessed} if the group is not or no
+   *     longer parked, or {@link Outcome.TryAgain} after a failure such as a database outage
+   */
+  public Outcome redriveNext(GroupKey key, String author, HandlerSlot slot) {
+    return redriveNext(key, author, slot, group -> true);
+  }
+
+  /** Does the same, but leaves a group unprocessed unless it matches the condition. */
+  public Outcome redriveNext(
+      GroupKey key, String author, HandlerSlot slot, Predicate<MessageGroup> condition) {
+    Optional<HeldRow> next =
+        waiting.nextHeld(key, condition.and(group -> group.state() == GroupState.PARKED));
+    if (next.isPresent()) {
+      return process(key, new Source.Redrive(next.get()), slot);
+    }
+    // The remaining messages wait for their predecessors.
+    MessageTransaction.run(
+        jdbi,
+        handle -> {
+          MessageGroup group = new MessageGroups().lock(handle, key);
+          if (GroupAction.UNPARK.isPossibleIn(group.state())
+              && new HeldMessages().next(handle, key, group.lastSequence()).isEmpty()) {
+            GroupStore.change(handle, key, group.after(GroupAction.UNPARK), Optional.of(author));
+          }
+        });
+    return new Outcome.Unprocessed();
+  }
+
+  /**
+   * Applies a dead letter.
+   *
+   * @param onApplied runs in the transaction that applies the message
+   * @return false, without any change, if the message is no longer a dead letter or another message
+   *     was applied with its dedup key
+   * @throws Exception if the attempt fails; the message stays a dead letter
+   */
+  public boolean replay(GroupKey key, HeldRow row, HandlerSlot slot, Consumer<Handle> onApplied)
+      throws Exception {
+    decoder.decode(row.message().raw(), row.message().keys()).orThrow();
+    Outcome outcome = process(key, new Source.DeadLetter(row, onApplied), slot);
+    if (outcome instanceof Outcome.TryAgain failed) {
+      throw failed.cause() instanceof Exception cause
+          ? cause
+          : new IllegalStateException(failed.cause());
+    }
+    if (outcome instanceof Outcome.Parked) {
+      throw new IllegalStateException(
+          "the handler committed the transaction, so the message may be partly applied; it is held,"
+              + " and its group is parked");
+    }
+    return outcome instanceof Outcome.Applied;
+  }
+
+  private Outcome process(GroupKey key, Source.Stored source, HandlerSlot slot) {
+    return processor.process(List.of(Envelope.of(key, source)), slot);
+  }
+}

@@ -1,0 +1,78 @@
+package dev.lanekeeper.core.process.transaction;
+
+import dev.lanekeeper.common.Causes;
+import dev.lanekeeper.common.jdbc.ApplicationSql;
+import dev.lanekeeper.core.message.ErrorText;
+import dev.lanekeeper.core.process.failure.UnusableTablesException;
+import java.sql.SQLException;
+import org.jdbi.v3.core.statement.StatementException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Thrown if a handler has ended its transaction, or left it in a state in which it can only roll
+ * back.
+ */
+public final class BrokenTransactionException extends RuntimeException {
+  private static final long serialVersionUID = 1L;
+  private static final String INVALID_TRANSACTION_TERMINATION = "2D000";
+
+  /**
+   * The SQL state with which PostgreSQL rejects every statement after a failed one. The driver
+   * attaches the original failure as the cause.
+   */
+  private static final String IN_FAILED_TRANSACTION = "25P02";
+
+  private BrokenTransactionException(String message, @Nullable Throwable cause) {
+    super(message, cause);
+  }
+
+  static BrokenTransactionException ended() {
+    return new BrokenTransactionException(
+        "the transaction ended inside the handler: by a rollback, a commit, a stored procedure, a"
+            + " change of the schema or a caught deadlock. To undo work, use a savepoint or throw"
+            + " an exception",
+        null);
+  }
+
+  /** Returns the exception for a handler that caught the given SQL failure and continued. */
+  static BrokenTransactionException after(SQLException failure) {
+    String cause = ErrorText.brief(failure);
+    return new BrokenTransactionException(
+        INVALID_TRANSACTION_TERMINATION.equals(failure.getSQLState())
+            ? cause
+            : "the handler continued after a failed statement, so its work was rolled back: "
+                + cause
+                + ". Roll back to a savepoint after such a failure, or avoid it, for example with"
+                + " \"on conflict\"",
+        failure);
+  }
+
+  /**
+   * Converts a failure that is only a symptom of a broken transaction into this exception. Returns
+   * other failures unchanged.
+   */
+  static Exception explain(Exception failure) {
+    for (Throwable cause : Causes.of(failure)) {
+      if (cause instanceof StatementException statement && lacksOwnTable(statement)) {
+        return new BrokenTransactionException(
+            ErrorText.brief(statement) + "; " + UnusableTablesException.SEARCH_PATH_ADVICE,
+            failure);
+      }
+      if (cause instanceof SQLException sql) {
+        if (IN_FAILED_TRANSACTION.equals(sql.getSQLState())) {
+          return after(sql.getCause() instanceof SQLException first ? first : sql);
+        }
+        if (INVALID_TRANSACTION_TERMINATION.equals(sql.getSQLState())) {
+          return after(sql);
+        }
+      }
+    }
+    return failure;
+  }
+
+  private static boolean lacksOwnTable(StatementException failure) {
+    return failure.getCause() instanceof SQLException sql
+        && UnusableTablesException.UNDEFINED_TABLE.equals(sql.getSQLState())
+        && ApplicationSql.isFromLanekeeper(failure);
+  }
+}

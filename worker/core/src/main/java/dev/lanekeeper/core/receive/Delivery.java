@@ -1,0 +1,40 @@
+package dev.lanekeeper.core.receive;
+
+import dev.lanekeeper.common.broker.Lease;
+import dev.lanekeeper.core.lane.DeliveredMessage;
+import dev.lanekeeper.core.message.RawMessage;
+import dev.lanekeeper.core.trace.DeliveryTrace;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.apache.rocketmq.client.apis.message.MessageView;
+
+/**
+ * A received message that is neither acknowledged nor returned to the broker yet. Thread-safe.
+ *
+ * @param lease keeps the message invisible to other consumers; empty with a PushConsumer, for which
+ *     the RocketMQ proxy does that
+ */
+record Delivery(MessageView view, RawMessage raw, Optional<Lease> lease, DeliveryTrace trace) {
+
+  /** Returns the message in the form that lanes accept. */
+  DeliveredMessage forLane() {
+    return new DeliveredMessage(raw, this::hasLease, trace);
+  }
+
+  /** Returns this delivery of a refused message with the body of its complete copy. */
+  Delivery withBodyOf(MessageView complete) {
+    return new Delivery(view, MessageViews.raw(complete), lease, trace);
+  }
+
+  boolean hasLease() {
+    return lease.isEmpty() || lease.get().isValid();
+  }
+
+  /**
+   * Stops extending the lease. The returned future completes when the last extension request has
+   * finished; until then, the message's receipt handle may change.
+   */
+  CompletableFuture<?> release() {
+    return lease.isPresent() ? lease.get().release() : CompletableFuture.completedFuture(true);
+  }
+}

@@ -1,0 +1,345 @@
+package dev.lanekeeper.core.receive;
+
+import dev.lanekeeper.common.broker.Lease;
+import dev.lanekeeper.common.broker.ReceiveBudget;
+import dev.lanekeeper.core.lane.DeliveredMessage;
+import dev.lanekeeper.core.lane.LaneScheduler;
+import dev.lanekeeper.core.lane.Submission;
+import dev.lanekeeper.core.message.RawMessage;
+import dev.lanekeeper.core.store.queue.QueueKey;
+import dev.lanekeeper.core.trace.MessageTraces;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import org.apache.rocketmq.client.apis.message.MessageView;
+
+/**
+ * Submits received messages to the lanes, and then acknowledges them or passes them to {@link
+ * Returns}, in both simple and push mode. A queue with unfinished messages gets its own thread, so
+ * it blocks nothing else. The broker delivers one batch of a queue at a time, which bounds the
+ * threads. The {@link ReceiveBudget} bounds the memory. Thread-safe.
+ *
+ * <p>Messages finish in any order, but are acknowledged in the order of receipt. Otherwise, if the
+ * broker had lost its lock on the queue, acknowledging a later message would move the offset past
+ * an unfinished one.
+ */
+final class Dispatcher {
+
+  /** How often finished messages are acknowledged while the rest of their batch is unfinished. */
+  private static final Duration ACKNOWLEDGE_INTERVAL = Duration.ofMillis(250);
+
+  /**
+   * How long the finished queues of a batch wait for the others, to share their acknowledgement.
+   */
+  private static final Duration QUICK_TIME = Duration.ofMillis(15);
+
+  /** How long an unfinished batch delays the next receive call while handlers are idle. */
+  private static final Duration MAX_BATCH_WAIT = Duration.ofMillis(250);
+
+  private final ExecutorService threads =
+      Executors.newCachedThreadPool(
+          task -> {
+            Thread thread = new Thread(task, "dispatcher");
+            thread.setDaemon(true);
+            return thread;
+          });
+  private final AtomicInteger running = new AtomicInteger();
+  private final AtomicInteger batchesNearLimit = new AtomicInteger();
+  private final Returns returns;
+  private final BrokerCalls calls;
+  private final ReceiveBudget budget;
+  private final Acknowledger acknowledger;
+  private final Function<MessageView, Optional<Lease>> leases;
+  private final LaneScheduler lanes;
+  private final MessageTraces traces;
+  private final LongSupplier nanoTime;
+  private final Consumer<Throwable> onFatal;
+  private volatile boolean interruptedBatch;
+
+  /**
+   * Creates a dispatcher.
+   *
+   * @param leases starts to extend the lease (invisible time) of a message, unless the proxy does
+   *     that
+   */
+  Dispatcher(
+      BrokerCalls calls,
+      ReceiveBudget budget,
+      Function<MessageView, Optional<Lease>> leases,
+      Acknowledger acknowledger,
+      Returns returns,
+      LaneScheduler lanes,
+      MessageTraces traces,
+      LongSupplier nanoTime,
+      Consumer<Throwable> onFatal) {
+    this.calls = calls;
+    this.budget = budget;
+    this.leases = leases;
+    this.lanes = lanes;
+    this.traces = traces;
+    this.nanoTime = nanoTime;
+    this.onFatal = onFatal;
+    this.acknowledger = acknowledger;
+    this.returns = returns;
+  }
+
+  /**
+   * Submits the result of a receive call to the lanes, and waits until the next receive call should
+   * start. The wait normally lasts until the messages are acknowledged, which unlocks their queue.
+   * This is faster than receiving earlier: a receive call that finds the queue locked sleeps at the
+   * broker, and may keep sleeping for up to 100 ms after the queue is unlocked. After {@link
+   * #MAX_BATCH_WAIT}, the wait also ends if a handler is idle. While all handlers are busy, the
+   * backlog stays in the broker.
+   *
+   * @param requestedAt the start of the receive call, for traces
+   * @return whether all messages are acknowledged or returned
+   */
+  boolean dispatch(List<MessageView> received, Instant requestedAt) throws InterruptedException {
+    CompletableFuture<Void> completed;
+    running.incrementAndGet(); // Finding the groups of large messages can take seconds.
+    try {
+      completed = submit(byQueue(received, requestedAt));
+    } finally {
+      finished();
+    }
+    while (true) {
+      try {
+        completed.get(MAX_BATCH_WAIT.toMillis(), TimeUnit.MILLISECONDS);
+        return true;
+      } catch (TimeoutException slow) {
+        if (lanes.idleHandlers() > 0) {
+          return false;
+        }
+      } catch (ExecutionException failure) {
+        throw new IllegalStateException(failure);
+      }
+    }
+  }
+
+  /** Divides the messages that the filter admits by queue, and starts their leases. */
+  private List<QueueBatch> byQueue(List<MessageView> received, Instant requestedAt)
+      throws InterruptedException {
+    List<MessageView> admitted = calls.admit(received);
+    if (admitted.size() < received.size()) {
+      budget.release(received.stream().filter(view -> !admitted.contains(view)).toList());
+    }
+    Map<Optional<QueueKey>, List<Delivery>> queues = new LinkedHashMap<>();
+    for (MessageView view : admitted) {
+      RawMessage raw = MessageViews.raw(view);
+      queues
+          .computeIfAbsent(MessageViews.queue(view), queue -> new ArrayList<>())
+          .add(new Delivery(view, raw, leases.apply(view), traces.received(raw, requestedAt)));
+    }
+    Set<QueueKey> overtaking = calls.overtaking(admitted);
+    List<QueueBatch> batches = new ArrayList<>();
+    queues.forEach(
+        (queue, messages) ->
+            batches.add(
+                new QueueBatch(messages, queue.filter(overtaking::contains).isEmpty(), budget)));
+    return batches;
+  }
+
+  /** Calls {@link #dispatch} in another thread. The result completes when that call returns. */
+  CompletableFuture<Void> dispatchAsync(List<MessageView> received) {
+    return start(() -> dispatch(received, traces.now()));
+  }
+
+  /**
+   * Returns messages to the broker if they arrived after their receive call was abandoned. Does not
+   * block.
+   */
+  // The future from start() is ignored, because a task that fails stops the worker.
+  @SuppressWarnings("FutureReturnValueIgnored")
+  void handBackLate(List<MessageView> received) {
+    start(
+        () -> {
+          for (QueueBatch batch : byQueue(received, traces.now())) {
+            settle(batch, () -> returns.handBack(batch, ReturnReason.UNPROCESSED));
+          }
+        });
+  }
+
+  /**
+   * Submits the messages of each queue. The queues that finish quickly are acknowledged in one
+   * request, and each of the others gets its own thread.
+   */
+  private CompletableFuture<Void> submit(List<QueueBatch> batches) {
+    List<CompletableFuture<Void>> settled = new ArrayList<>();
+    List<QueueBatch> ready = new ArrayList<>();
+    for (QueueBatch batch : batches) {
+      batch
+          .obstacle(lanes.isHalted())
+          .ifPresentOrElse(
+              reason -> settled.add(settle(batch, () -> returns.handBack(batch, reason))),
+              () -> ready.add(batch));
+    }
+    List<Submission> submissions =
+        lanes.submitAll(ready.stream().map(Dispatcher::forLanes).toList());
+    if (submissions.size() > 1) {
+      awaitQuickMessages(submissions);
+    }
+    List<Delivery> finished = new ArrayList<>();
+    for (int i = 0; i < ready.size(); i++) {
+      QueueBatch batch = ready.get(i);
+      Submission submission = submissions.get(i);
+      if (submission.durableCount() == batch.size()) {
+        finished.addAll(batch.release(batch.remove(batch.size())));
+      } else {
+        settled.add(settle(batch, () -> acknowledgeOrHandBack(batch, submission)));
+      }
+    }
+    if (!finished.isEmpty()) {
+      settled.add(start(() -> acknowledger.acknowledge(finished)));
+    }
+    return CompletableFuture.allOf(settled.toArray(CompletableFuture<?>[]::new));
+  }
+
+  private static void awaitQuickMessages(List<Submission> submissions) {
+    try {
+      Submission.awaitQuickMessages(submissions, QUICK_TIME);
+    } catch (InterruptedException stopped) {
+      Thread.currentThread().interrupt(); // The submitted messages must still be settled.
+    }
+  }
+
+  private static List<DeliveredMessage> forLanes(QueueBatch batch) {
+    return batch.accepted().stream().map(Delivery::forLane).toList();
+  }
+
+  /** Gives a batch its own thread until it is empty. A kept batch enters its lanes again. */
+  private CompletableFuture<Void> settle(QueueBatch batch, Task firstStep) {
+    int nearLimit = returns.isNearLimit(batch) ? 1 : 0;
+    batchesNearLimit.addAndGet(nearLimit);
+    return start(
+        () -> {
+          try {
+            firstStep.run();
+            while (!batch.isEmpty()) {
+              acknowledgeOrHandBack(batch, lanes.submit(forLanes(batch)));
+            }
+          } catch (InterruptedException stopped) {
+            if (!batch.isEmpty()) {
+              interruptedBatch = true;
+              returns.handBack(batch, ReturnReason.UNPROCESSED);
+            }
+          } finally {
+            batchesNearLimit.addAndGet(-nearLimit);
+          }
+        });
+  }
+
+  private void acknowledgeOrHandBack(QueueBatch batch, Submission submission)
+      throws InterruptedException {
+    List<Delivery> acknowledged = new ArrayList<>();
+    for (boolean ended = false; !ended; ) {
+      ended = submission.awaitOrDefer(ACKNOWLEDGE_INTERVAL);
+      List<Delivery> durable = batch.remove(submission.durableCount() - acknowledged.size());
+      acknowledged.addAll(durable);
+      if (ended) {
+        batch.release(acknowledged);
+      }
+      acknowledger.acknowledge(durable);
+    }
+    if (!batch.isEmpty()) {
+      returns.handBack(batch, batch.obstacle(lanes.isHalted()).orElse(ReturnReason.UNPROCESSED));
+    }
+  }
+
+  /** Returns how many messages the handlers need from the next receive calls. */
+  int demand() {
+    return lanes.demand();
+  }
+
+  /** Returns the time for traces. */
+  Instant now() {
+    return traces.now();
+  }
+
+  boolean hasMessagesNearLimit() {
+    return batchesNearLimit.get() > 0;
+  }
+
+  boolean awaitsRedelivery() {
+    return returns.awaitsRedelivery();
+  }
+
+  private interface Task {
+    void run() throws InterruptedException;
+  }
+
+  private CompletableFuture<Void> start(Task task) {
+    running.incrementAndGet();
+    try {
+      return CompletableFuture.runAsync(() -> run(task), threads);
+    } catch (RejectedExecutionException closed) {
+      finished(); // The dispatcher is closed. The messages are redelivered when their leases end.
+      return CompletableFuture.completedFuture(null);
+    }
+  }
+
+  private void run(Task task) {
+    try {
+      task.run();
+    } catch (InterruptedException stopped) {
+      Thread.currentThread().interrupt();
+    } catch (Throwable failure) {
+      // Stop the worker, because messages that are neither acknowledged nor returned to the broker
+      // would block their queues.
+      onFatal.accept(failure);
+    } finally {
+      finished();
+    }
+  }
+
+  private synchronized void finished() {
+    running.decrementAndGet();
+    notifyAll();
+  }
+
+  /** Returns whether all messages are acknowledged or returned. */
+  boolean isIdle() {
+    return running.get() == 0;
+  }
+
+  /** Waits until the dispatcher is idle. Returns false after the time limit or an interrupt. */
+  synchronized boolean awaitIdle(Duration limit) {
+    long deadline = nanoTime.getAsLong() + limit.toNanos();
+    try {
+      for (long left = limit.toNanos();
+          !isIdle() && left > 0;
+          left = deadline - nanoTime.getAsLong()) {
+        TimeUnit.NANOSECONDS.timedWait(this, left);
+      }
+    } catch (InterruptedException stopped) {
+      Thread.currentThread().interrupt();
+    }
+    return isIdle();
+  }
+
+  /**
+   * Returns all unfinished messages to the broker, although their handlers may be running, and ends
+   * the threads.
+   *
+   * @return false if there were such messages
+   */
+  boolean close(Duration limit) {
+    threads.shutdownNow();
+    return awaitIdle(limit) && !interruptedBatch;
+  }
+}

@@ -1,0 +1,83 @@
+package dev.lanekeeper.core.receive;
+
+import dev.lanekeeper.common.broker.Lease;
+import dev.lanekeeper.common.broker.PushClient;
+import dev.lanekeeper.common.broker.ReceiveBudget;
+import dev.lanekeeper.core.gate.Gate;
+import dev.lanekeeper.core.lane.LaneScheduler;
+import dev.lanekeeper.core.trace.MessageTraces;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.IntSupplier;
+import java.util.function.LongSupplier;
+import org.apache.rocketmq.client.apis.consumer.SimpleConsumer;
+import org.apache.rocketmq.client.apis.message.MessageView;
+import org.apache.rocketmq.client.java.impl.ClientImpl;
+
+/** Creates the {@link Dispatcher} of a client, once that has connected. Thread-safe. */
+public final class DispatcherFactory {
+  private final Duration requestTimeout;
+  private final DeliveryFilter filter;
+  private final LaneScheduler lanes;
+  private final Gate gate;
+  private final ReceiveEvents events;
+  private final MessageTraces traces;
+  private final LongSupplier nanoTime;
+  private final Consumer<Throwable> onFatal;
+
+  public DispatcherFactory(
+      Duration requestTimeout,
+      DeliveryFilter filter,
+      LaneScheduler lanes,
+      Gate gate,
+      ReceiveEvents events,
+      MessageTraces traces,
+      LongSupplier nanoTime,
+      Consumer<Throwable> onFatal) {
+    this.requestTimeout = requestTimeout;
+    this.filter = filter;
+    this.lanes = lanes;
+    this.gate = gate;
+    this.events = events;
+    this.traces = traces;
+    this.nanoTime = nanoTime;
+    this.onFatal = onFatal;
+  }
+
+  BrokerCalls callsOf(SimpleConsumer client) {
+    return BrokerCalls.of(client, filter, requestTimeout);
+  }
+
+  BrokerCalls callsOf(PushClient client, String consumerGroup) {
+    return new BrokerCalls(
+        client,
+        client instanceof ClientImpl impl
+            ? Optional.of(new BatchAcknowledger(impl, consumerGroup))
+            : Optional.empty(),
+        filter,
+        requestTimeout);
+  }
+
+  Dispatcher create(
+      BrokerCalls calls,
+      ReceiveBudget budget,
+      Function<MessageView, Optional<Lease>> leases,
+      IntSupplier maxDeliveries,
+      ReceiveSwitch receiving,
+      Duration longPoll) {
+    var acknowledger =
+        new Acknowledger(
+            calls,
+            time -> TimeUnit.NANOSECONDS.sleep(time.toNanos()),
+            receiving::isStopped,
+            events);
+    var returns =
+        new Returns(
+            calls, acknowledger, maxDeliveries, receiving, longPoll, lanes, gate, events, nanoTime);
+    return new Dispatcher(
+        calls, budget, leases, acknowledger, returns, lanes, traces, nanoTime, onFatal);
+  }
+}

@@ -1,0 +1,54 @@
+package dev.lanekeeper.core.receive;
+
+import dev.lanekeeper.core.gate.Gate;
+import dev.lanekeeper.core.gate.Hindrance;
+import dev.lanekeeper.core.store.consumer.ConsumerListener;
+import dev.lanekeeper.core.store.consumer.ConsumerPause;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Polls the database to learn whether the consumer group is paused. If the database is unavailable,
+ * the last result stays valid, because the group may have been paused for database maintenance. One
+ * thread runs this task.
+ */
+public final class PauseWatch implements Runnable {
+  private static final Logger log = LoggerFactory.getLogger(PauseWatch.class);
+
+  private final Supplier<Optional<ConsumerPause>> database;
+  private final ConsumerListener listener;
+  private final Gate gate;
+  private volatile Optional<String> problem = Optional.empty();
+
+  /**
+   * @param database queries the consumer group's current pause; returns empty if it is not paused
+   */
+  public PauseWatch(
+      Supplier<Optional<ConsumerPause>> database, ConsumerListener listener, Gate gate) {
+    this.gate = gate;
+    this.database = database;
+    this.listener = listener;
+  }
+
+  @Override
+  public void run() {
+    Optional<ConsumerPause> current;
+    try {
+      current = database.get();
+    } catch (RuntimeException unavailable) {
+      log.debug("cannot read whether the consumer group is paused", unavailable);
+      return;
+    }
+    problem = current.filter(ConsumerPause::isAutomatic).map(ConsumerPause::reason);
+    if (gate.set(Hindrance.PAUSED, current.isPresent())) {
+      current.ifPresentOrElse(listener::paused, listener::resumed);
+    }
+  }
+
+  /** Returns the reason of a pause that no operator has asked for. */
+  public Optional<String> problem() {
+    return problem;
+  }
+}

@@ -1,0 +1,208 @@
+package dev.lanekeeper.core.receive;
+
+import dev.lanekeeper.common.broker.ClientStart;
+import dev.lanekeeper.common.broker.PushClient;
+import dev.lanekeeper.common.broker.ReceiveBudget;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.BiFunction;
+import java.util.function.LongSupplier;
+import org.apache.rocketmq.client.apis.ClientConfiguration;
+import org.apache.rocketmq.client.apis.message.MessageView;
+import org.apache.rocketmq.client.java.impl.consumer.OrderedPushConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The receiver for push mode. One PushConsumer receives from all assigned queues, and the RocketMQ
+ * proxy extends each message's lease (invisible time). It stays connected during a pause, so that
+ * the worker can keep a batch. Thread-safe; one thread pauses and resumes.
+ */
+public final class PushReceiver implements Receiver {
+  /**
+   * How long the proxy keeps a receive call open while there are no messages (ops/rocketmq.md,
+   * "Long polls"). The client's own timeout for the call is longer.
+   */
+  public static final Duration LONG_POLL = Duration.ofSeconds(20);
+
+  private static final Duration MAX_ANSWER_TIME = Duration.ofHours(1);
+
+  private final ClientStart start;
+  private final ReceiveBudget budget;
+  private final ReceiveSettings settings;
+  private final DispatcherFactory dispatchers;
+  private final ReceiveEvents events;
+  private final LongSupplier nanoTime;
+  private final Duration longPoll;
+  private final BiFunction<ReceiveBudget, PushClient.Listener, PushClient> clients;
+  private final ClientWatchdog watchdog;
+  private final ReceiveSwitch receiving;
+  private final BackgroundCloser closer = new BackgroundCloser();
+  private volatile @Nullable Connection connection;
+
+  /** The PushConsumer and its listener. */
+  private final class Connection implements PushClient.Listener, AutoCloseable {
+    private final PushClient client;
+    private final Dispatcher dispatcher;
+
+    Connection() {
+      client = clients.apply(budget, this);
+      BrokerCalls calls = dispatchers.callsOf(client, settings.consumerGroup());
+      dispatcher =
+          dispatchers.create(
+              calls, budget, view -> Optional.empty(), client::maxDeliveries, receiving, longPoll);
+    }
+
+    @Override
+    public boolean startReceive() {
+      boolean starts = receiving.startCall();
+      if (starts) {
+        events.receiveStarted();
+      }
+      return starts;
+    }
+
+    @Override
+    public CompletableFuture<Void> received(List<MessageView> batch) {
+      receiving.callEnded(true);
+      if (receiving.isStopped()) {
+        dispatcher.handBackLate(batch);
+        return CompletableFuture.completedFuture(null);
+      }
+      events.received(batch.size());
+      return dispatcher.dispatchAsync(batch);
+    }
+
+    @Override
+    public void receiveFailed(Throwable cause) {
+      receiving.callEnded(false);
+      if (receiving.state() == ReceiveSwitch.State.RECEIVING) {
+        events.receiveFailed(cause);
+      }
+    }
+
+    @Override
+    public void awaitAnswers() {
+      dispatcher.awaitIdle(MAX_ANSWER_TIME);
+    }
+
+    @Override
+    public void close() {
+      client.close();
+      dispatcher.close(Duration.ZERO);
+    }
+  }
+
+  /**
+   * Returns the source of clients for a RocketMQ proxy.
+   *
+   * @param longPoll how long the proxy waits for a message; empty for its maximum
+   */
+  public static BiFunction<ReceiveBudget, PushClient.Listener, PushClient> proxyClients(
+      ClientConfiguration configuration, ReceiveSettings settings, Optional<Duration> longPoll) {
+    return (budget, listener) ->
+        new OrderedPushConsumer(
+            configuration,
+            settings.consumerGroup(),
+            settings.topic(),
+            settings.filter(),
+            longPoll,
+            settings.batch(),
+            budget,
+            listener);
+  }
+
+  /** Creates a receiver that is not started, and whose client comes from the given function. */
+  public PushReceiver(
+      BiFunction<ReceiveBudget, PushClient.Listener, PushClient> clients,
+      Duration longPoll,
+      ScheduledExecutorService timer,
+      ClientStart start,
+      ReceiveBudget budget,
+      ReceiveSettings settings,
+      DispatcherFactory dispatchers,
+      ReceiveEvents events,
+      LongSupplier nanoTime) {
+    this.start = start;
+    this.budget = budget;
+    this.settings = settings;
+    this.dispatchers = dispatchers;
+    this.events = events;
+    this.nanoTime = nanoTime;
+    this.longPoll = longPoll;
+    this.clients = clients;
+    this.watchdog = new ClientWatchdog(nanoTime);
+    this.receiving = new ReceiveSwitch(watchdog, timer);
+  }
+
+  @Override
+  public void start() {
+    use(
+        start.start(
+            () -> {
+              Connection built = new Connection();
+              built.client.connect();
+              return built;
+            }));
+  }
+
+  private synchronized void use(Connection built) {
+    if (receiving.isStopped()) {
+      closer.add(built);
+    } else {
+      connection = built;
+    }
+  }
+
+  @Override
+  public boolean isReceiving() {
+    return (connection == null || connection.dispatcher.isIdle())
+        && watchdog.silentFor().compareTo(settings.watchdog()) < 0;
+  }
+
+  @Override
+  public boolean hasMessagesNearLimit() {
+    return connection != null && connection.dispatcher.hasMessagesNearLimit();
+  }
+
+  @Override
+  public boolean awaitsRedelivery() {
+    return connection != null && connection.dispatcher.awaitsRedelivery();
+  }
+
+  @Override
+  public void pause() {
+    receiving.pause();
+  }
+
+  @Override
+  public void resume() {
+    if (connection == null && !receiving.isStopped()) {
+      start();
+    }
+    receiving.resume();
+  }
+
+  @Override
+  public synchronized void stopReceiving() {
+    receiving.stop();
+    if (connection != null) {
+      closer.add(connection);
+    }
+  }
+
+  @Override
+  public boolean close(Duration work, Duration disconnectTimeout) {
+    Connection last = connection;
+    long start = nanoTime.getAsLong();
+    if (last != null) {
+      last.dispatcher.awaitIdle(work);
+    }
+    closer.await(work.minusNanos(nanoTime.getAsLong() - start));
+    boolean finished = last == null || last.dispatcher.close(disconnectTimeout.dividedBy(2));
+    return closer.await(work.plus(disconnectTimeout).minusNanos(nanoTime.getAsLong() - start))
+        && finished;
+  }
+}

@@ -1,0 +1,27 @@
+package dev.lanekeeper.core.receive;
+
+import java.time.Duration;
+import java.util.OptionalInt;
+import org.apache.rocketmq.client.apis.consumer.FilterExpression;
+
+/**
+ * The settings for receiving messages. Immutable.
+ *
+ * @param topic a FIFO or NORMAL topic
+ * @param consumerGroup the consumer group, which must be configured for ordered delivery
+ * @param filter the tags that the broker delivers
+ * @param loops the number of receive loops in simple mode
+ * @param batch how many messages to receive at once; empty for the mode's default
+ * @param invisibleTime how long the broker reserves a queue in this mode, unless the worker renews
+ *     that
+ * @param watchdog the time without a completed receive call after which a receiver in push mode is
+ *     considered disconnected
+ */
+public record ReceiveSettings(
+    String topic,
+    String consumerGroup,
+    FilterExpression filter,
+    int loops,
+    OptionalInt batch,
+    Duration invisibleTime,
+    Duration watchdog) {}

@@ -1,0 +1,43 @@
+package dev.lanekeeper.core.receive;
+
+import dev.lanekeeper.core.store.consumer.Mode;
+import java.time.Duration;
+import java.util.OptionalInt;
+
+/**
+ * The number of messages that a receive loop requests. Unless it is fixed, it starts at one,
+ * doubles after a full receive that was processed within a second, and halves after a slower
+ * receive. A worker with slow handlers thus leaves messages to other workers (ops/adr/0011). Not
+ * thread-safe.
+ */
+final class ReceiveSize {
+
+  private static final Duration SLOW_RECEIVE_TIME = Duration.ofSeconds(1);
+
+  private final int minSize;
+  private final int maxSize;
+  private int size;
+
+  /**
+   * @param fixed the configured size, from 1 to 32; empty for an adaptive size
+   */
+  ReceiveSize(OptionalInt fixed) {
+    this.minSize = fixed.orElse(1);
+    this.maxSize = fixed.orElse(Mode.SIMPLE.defaultBatch());
+    this.size = minSize;
+  }
+
+  /** Returns the size of the next request, given this loop's share of the handlers' demand. */
+  int next(int demand) {
+    return Math.min(maxSize, Math.max(size, demand));
+  }
+
+  /** Adapts the size to the messages and the duration of the last receive. */
+  void settled(int messages, Duration duration) {
+    if (duration.compareTo(SLOW_RECEIVE_TIME) > 0) {
+      size = Math.max(minSize, size / 2);
+    } else if (messages >= size) {
+      size = Math.min(maxSize, size * 2);
+    }
+  }
+}

@@ -1,0 +1,33 @@
+package dev.lanekeeper.core.schedule;
+
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadFactory;
+
+/**
+ * The time of an engine: its monotonic clock, and the timer that drives its {@link Scheduler}. A
+ * test steps both. Times that several workers compare come from the database. Thread-safe.
+ */
+public interface TimeSource {
+  /** The time of this machine. */
+  TimeSource SYSTEM =
+      new TimeSource() {
+        @Override
+        public long nanoTime() {
+          return System.nanoTime();
+        }
+
+        @Override
+        public ScheduledExecutorService newTimer(ThreadFactory threads) {
+          ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, threads);
+          timer.setRemoveOnCancelPolicy(true);
+          return timer;
+        }
+      };
+
+  /** Returns the nanoseconds since an arbitrary origin. */
+  long nanoTime();
+
+  /** Creates a timer that runs one task at a time, by this clock. */
+  ScheduledExecutorService newTimer(ThreadFactory threads);
+}

@@ -1,0 +1,78 @@
+package dev.lanekeeper.core.schema;
+
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.common.jdbc.SchemaName;
+import dev.lanekeeper.common.jdbc.SqlDatabase;
+import dev.lanekeeper.core.store.sql.Dialect;
+import java.util.List;
+import java.util.Set;
+import org.jdbi.v3.core.Handle;
+import org.jspecify.annotations.Nullable;
+
+/** Checks that Lanekeeper's tables can be created in a shared database. Changes nothing. */
+final class MigrationPrecheck {
+  private final SqlDatabase database;
+  private final Dialect dialect;
+
+  MigrationPrecheck(SqlDatabase database) {
+    this.database = database;
+    this.dialect = Dialect.of(database.product());
+  }
+
+  private @Nullable String configuredSchema() {
+    return database.schema().map(SchemaName::name).orElse(null);
+  }
+
+  /** Returns the schema for the tables, and throws if there is none. */
+  String requireSchema(Handle handle) {
+    return dialect
+        .schema(handle, configuredSchema())
+        .orElseThrow(
+            () ->
+                new ProgramException(
+                    ExitCode.CONFIGURATION,
+                    "the user's search path has no schema that exists and that the user may"
+                        + " use; name the schema for Lanekeeper's tables: --schema lanekeeper"));
+  }
+
+  /** Throws if the user may not create tables. */
+  void requireRights(Handle handle) {
+    dialect
+        .missingGrant(handle, configuredSchema())
+        .ifPresent(
+            statement -> {
+              throw new ProgramException(
+                  ExitCode.CONFIGURATION,
+                  "the database user may not create Lanekeeper's tables; as an administrator of the"
+                      + " database, run: "
+                      + statement);
+            });
+  }
+
+  /** Throws if the application uses a name that Lanekeeper needs. */
+  void requireFreeNames(Handle handle, String schema) {
+    Set<String> names = SchemaParts.ofMigrations(database.product()).names();
+    List<String> conflicts =
+        handle
+            .createQuery(dialect.conflictingNamesQuery())
+            .bind("schema", schema)
+            .bindList("names", List.copyOf(names))
+            .bind("history", Schema.HISTORY)
+            .mapTo(String.class)
+            .list();
+    if (!conflicts.isEmpty()) {
+      throw new ProgramException(
+          ExitCode.CONFIGURATION,
+          (database.isEmbedded() ? "the database" : "schema \"" + schema + "\"")
+              + " already has the "
+              + String.join(", the ", conflicts)
+              + ", and Lanekeeper needs the name; nothing was created. If it belongs to the"
+              + " application, "
+              + (database.isEmbedded()
+                  ? "name another file with --db"
+                  : "put Lanekeeper's tables into a schema of their own, here and with every other"
+                      + " command: --schema lanekeeper"));
+    }
+  }
+}

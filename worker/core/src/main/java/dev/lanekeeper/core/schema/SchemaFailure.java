@@ -1,0 +1,71 @@
+package dev.lanekeeper.core.schema;
+
+import dev.lanekeeper.common.Causes;
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.common.jdbc.SchemaName;
+import dev.lanekeeper.common.jdbc.SqlDatabase;
+import dev.lanekeeper.common.jdbc.SqlFailures;
+import dev.lanekeeper.core.store.sql.Dialect;
+import dev.lanekeeper.core.store.sql.EnvironmentFailure;
+import java.sql.SQLException;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Explains in one line why the schema cannot be read or migrated, and what to do. */
+final class SchemaFailure {
+  private final SqlDatabase database;
+  private final Dialect dialect;
+
+  SchemaFailure(SqlDatabase database) {
+    this.database = database;
+    this.dialect = Dialect.of(database.product());
+  }
+
+  /** Returns an exception whose message starts with {@code summary} and adds the cause. */
+  ProgramException explain(String summary, Exception failure) {
+    for (Throwable cause : Causes.of(failure)) {
+      if (cause instanceof SQLException sql) {
+        return explain(summary, sql, failure);
+      }
+    }
+    return new ProgramException(
+        ExitCode.CONFIGURATION, summary + ": " + firstLine(failure.getMessage()), failure);
+  }
+
+  private ProgramException explain(String summary, SQLException sql, Exception failure) {
+    String reason = summary + ": " + firstLine(sql.getMessage());
+    Optional<String> grants = dialect.isPermissionDenied(sql) ? grants() : Optional.empty();
+    if (grants.isPresent()) {
+      return new ProgramException(
+          ExitCode.CONFIGURATION,
+          reason
+              + "; this database user lacks a right. To create or change Lanekeeper's tables, a user needs all rights on their schema. To use them, this user needs: "
+              + grants.get(),
+          failure);
+    }
+    if (dialect.environmentFailure(sql).equals(Optional.of(EnvironmentFailure.CONTENTION))) {
+      reason +=
+          "; run the command again when long transactions have ended, or raise --lock-timeout";
+    }
+    boolean unavailable =
+        sql.getSQLState() == null
+            || SqlFailures.isUnavailable(sql)
+            || dialect.environmentFailure(sql).isPresent();
+    return new ProgramException(
+        unavailable ? ExitCode.UNAVAILABLE : ExitCode.CONFIGURATION, reason, failure);
+  }
+
+  private Optional<String> grants() {
+    String schema = database.schema().map(SchemaName::name).orElse(null);
+    return database.reading().withHandle(handle -> dialect.grants(handle, schema));
+  }
+
+  private static String firstLine(@Nullable String message) {
+    return String.valueOf(message)
+        .lines()
+        .filter(line -> !line.isBlank())
+        .findFirst()
+        .orElse("no reason given");
+  }
+}

@@ -1,0 +1,227 @@
+package dev.lanekeeper.core.store.consumer;
+
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ProgramException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.Jdbi;
+
+/**
+ * Assigns the names under which the topics of one consumer group are stored, in the column {@code
+ * consumer_group} of every table. One topic has the group's own name, and each further topic has
+ * {@code GROUP@TOPIC}, which RocketMQ allows for no group. The database decides, so the order of
+ * the configured topics does not matter. Thread-safe.
+ *
+ * <p>A name is recorded as the rule {@code topic}, which earlier versions ignore.
+ */
+public final class ConsumerNames {
+  private static final char SEPARATOR = '@';
+
+  private static final String RECORDED_NAMES =
+      "select consumer_group from consumer_rule where name = 'topic'";
+
+  private static final String NAMES_OF_WORKERS = "select distinct consumer_group from worker";
+
+  private static final String RECORDED_TOPIC =
+      "select setting from consumer_rule where consumer_group = :consumer_group and name = 'topic'";
+
+  private static final String LOCK = RECORDED_TOPIC + " for update";
+
+  private static final String TOPIC_OF_LATEST_WORKER =
+      """
+      select topic
+        from worker
+       where consumer_group = :consumer_group
+       order by heartbeat_at desc
+       fetch first 1 row only
+      """;
+
+  private static final String INSERT =
+      """
+      insert into consumer_rule (consumer_group, name, setting, changed_at)
+      values (:consumer_group, 'topic', :topic, current_timestamp)
+      on conflict do nothing
+      """;
+
+  private static final String UPDATE =
+      """
+      update consumer_rule
+         set setting = :topic,
+             changed_at = current_timestamp
+       where consumer_group = :consumer_group and name = 'topic' and setting <> :topic
+      """;
+
+  private final String group;
+
+  /** Creates an instance for a RocketMQ consumer group. */
+  public ConsumerNames(String group) {
+    this.group = group;
+  }
+
+  /** Returns the RocketMQ consumer group of a stored name. */
+  public static String groupOf(String name) {
+    int separator = name.indexOf(SEPARATOR);
+    return separator < 0 ? name : name.substring(0, separator);
+  }
+
+  /** Returns {@code GROUP@TOPIC}. */
+  public static String qualified(String group, String topic) {
+    return group + SEPARATOR + topic;
+  }
+
+  /** Returns the topic of a stored name, or empty if no worker has used the name. */
+  public static Optional<String> topicOf(Handle handle, String name) {
+    ConsumerNames names = new ConsumerNames(groupOf(name));
+    return name.equals(names.group) ? names.ownTopic(handle) : Optional.of(names.suffix(name));
+  }
+
+  /** Returns the topic of a stored name, or empty if its consumer group has only one name. */
+  public static Optional<String> distinguishingTopic(Handle handle, String name) {
+    return new ConsumerNames(groupOf(name)).furtherNames(handle).isEmpty()
+        ? Optional.empty()
+        : topicOf(handle, name);
+  }
+
+  /** Returns the names of the group's topics, or its own name if it has none. */
+  public List<String> names(Handle handle) {
+    List<String> names = topics(handle).stream().map(TopicConsumer::name).distinct().toList();
+    return names.isEmpty() ? List.of(group) : names;
+  }
+
+  /**
+   * Returns the group's topics. Several have the group's own name if a group with one topic has
+   * moved to another.
+   */
+  public List<TopicConsumer> topics(Handle handle) {
+    Set<String> own = new TreeSet<>(new ConsumerGroups().topics(handle, group));
+    ownTopic(handle).ifPresent(own::add);
+    List<TopicConsumer> topics = new ArrayList<>();
+    own.forEach(topic -> topics.add(new TopicConsumer(group, topic)));
+    furtherNames(handle).forEach(name -> topics.add(new TopicConsumer(name, suffix(name))));
+    topics.removeIf(each -> isRemoved(handle, each.name(), each.topic()));
+    return topics;
+  }
+
+  private static boolean isRemoved(Handle handle, String name, String topic) {
+    return new RemovedTopics(name).list(handle).contains(topic);
+  }
+
+  /**
+   * Returns the name of a topic, and records it if it is new.
+   *
+   * @param configured all topics that this process receives with the group
+   * @throws ProgramException if several of them have rows under the group's own name
+   */
+  public String register(Jdbi jdbi, String topic, Collection<String> configured) {
+    String expected = jdbi.withHandle(handle -> find(handle, topic, configured));
+    jdbi.useTransaction(handle -> new RemovedTopics(expected).restore(handle, topic));
+    if (jdbi.withHandle(handle -> topic(handle, RECORDED_TOPIC, expected))
+        .equals(Optional.of(topic))) {
+      return expected;
+    }
+    // On MariaDB, two transactions that insert and then lock the same row would deadlock.
+    jdbi.useTransaction(
+        handle ->
+            write(handle, INSERT, group, ownTopic(handle).orElse(Collections.min(configured))));
+    return jdbi.inTransaction(handle -> assign(handle, topic, configured));
+  }
+
+  private String assign(Handle handle, String topic, Collection<String> configured) {
+    topic(handle, LOCK, group);
+    String name = find(handle, topic, configured);
+    if (name.equals(group)) {
+      write(handle, UPDATE, group, topic);
+    } else if (topic(handle, RECORDED_TOPIC, name).isEmpty()) {
+      inheritPause(handle, name);
+      write(handle, INSERT, name, topic);
+    }
+    return name;
+  }
+
+  /** Pauses a new topic if an operator has paused all the others. */
+  private void inheritPause(Handle handle, String name) {
+    ConsumerPauses pauses = new ConsumerPauses();
+    List<String> others = names(handle);
+    if (others.stream().allMatch(other -> pauses.current(handle, other).isPresent())
+        && new CommitLosses(others.get(0)).list(handle).isEmpty()) {
+      pauses
+          .current(handle, others.get(0))
+          .ifPresent(
+              pause -> pauses.begin(handle, name, pause.author(), pause.reason(), pause.until()));
+    }
+  }
+
+  /** Returns the name that {@link #register} would return now, and writes nothing. */
+  public String find(Handle handle, String topic, Collection<String> configured) {
+    Set<String> further = furtherNames(handle);
+    String name = qualified(group, topic);
+    if (further.contains(name)) {
+      return name;
+    }
+    if (configured.size() == 1
+        && further.stream().allMatch(other -> isRemoved(handle, other, suffix(other)))) {
+      // The events may have moved to another topic, so the inbox must still recognize them.
+      return group;
+    }
+    Set<String> inUse = topicsUnderOwnName(handle);
+    inUse.removeIf(
+        other -> !configured.contains(other) || further.contains(qualified(group, other)));
+    if (inUse.size() > 1) {
+      throw new ProgramException(
+          ExitCode.CONFIGURATION,
+          "consumer group "
+              + group
+              + " has received the topics "
+              + String.join(" and ", inUse)
+              + " with one inbox, so it cannot receive them at the same time;"
+              + " use another consumer group for one of them");
+    }
+    String owner =
+        inUse.stream().findAny().or(() -> ownTopic(handle)).orElse(Collections.min(configured));
+    return owner.equals(topic) ? group : name;
+  }
+
+  private Set<String> topicsUnderOwnName(Handle handle) {
+    Set<String> topics = new TreeSet<>(new ConsumerGroups().topics(handle, group));
+    new WorkerRows()
+        .list(handle, group).stream()
+            .filter(WorkerRow::isAlive)
+            .forEach(worker -> topics.add(worker.identity().topic()));
+    return topics;
+  }
+
+  /** Returns the topic that last had the group's own name, in this or an earlier version. */
+  private Optional<String> ownTopic(Handle handle) {
+    return topic(handle, RECORDED_TOPIC, group)
+        .or(() -> topic(handle, TOPIC_OF_LATEST_WORKER, group))
+        .or(() -> new ConsumerGroups().topics(handle, group).stream().findFirst());
+  }
+
+  /** After a restore from an older backup, only the rows of running workers have their names. */
+  private Set<String> furtherNames(Handle handle) {
+    Set<String> names = new TreeSet<>();
+    for (String query : List.of(RECORDED_NAMES, NAMES_OF_WORKERS)) {
+      names.addAll(handle.createQuery(query).mapTo(String.class).list());
+    }
+    names.removeIf(name -> !name.startsWith(group + SEPARATOR));
+    return names;
+  }
+
+  private String suffix(String furtherName) {
+    return furtherName.substring(group.length() + 1);
+  }
+
+  private static Optional<String> topic(Handle handle, String query, String name) {
+    return handle.createQuery(query).bind("consumer_group", name).mapTo(String.class).findOne();
+  }
+
+  private static void write(Handle handle, String sql, String name, String topic) {
+    handle.createUpdate(sql).bind("consumer_group", name).bind("topic", topic).execute();
+  }
+}

@@ -1,0 +1,28 @@
+package dev.lanekeeper.core.store.consumer;
+
+import java.time.Instant;
+import java.util.Optional;
+import org.jdbi.v3.core.mapper.reflect.ColumnName;
+
+/**
+ * A pause of all workers of a consumer group. Immutable.
+ *
+ * @param until when the pause ends automatically; empty if an operator must end it
+ */
+public record ConsumerPause(
+    String author,
+    String reason,
+    @ColumnName("paused_at") Instant since,
+    @ColumnName("paused_until") Optional<Instant> until) {
+
+  /** The author of the pauses that workers begin by themselves. */
+  public static final String WORKERS = "lanekeeper";
+
+  /**
+   * Returns whether workers have paused by themselves. Their reasons name a runbook, which tells
+   * them from an operator whose user has the same name.
+   */
+  public boolean isAutomatic() {
+    return author.equals(WORKERS) && reason.contains("; see ops/README.md#");
+  }
+}

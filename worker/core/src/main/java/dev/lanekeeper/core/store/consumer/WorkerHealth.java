@@ -1,0 +1,79 @@
+package dev.lanekeeper.core.store.consumer;
+
+import dev.lanekeeper.api.internal.JsonTrees;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The state that a worker reports with its heartbeat. It is stored as JSON, so that a new version
+ * can report more without a migration. Immutable.
+ *
+ * @param conditions the current problems, such as outages
+ * @param backlog the number of unacknowledged messages in the broker; empty if it is unknown
+ * @param rules the worker's rules; empty if its version does not report them
+ * @param advice how to go faster, if the worker is falling behind
+ * @param site where the worker writes and receives; empty if its version does not report that
+ * @param handler the worker's handlers; empty if it reports only their names
+ */
+public record WorkerHealth(
+    List<Condition> conditions,
+    OptionalLong backlog,
+    Optional<ConsumerRules> rules,
+    Optional<String> advice,
+    Optional<WorkerSite> site,
+    Optional<HandlerBuild> handler) {
+
+  /** The state of a worker that has no problems and whose backlog is unknown. */
+  public static final WorkerHealth GOOD = new WorkerHealth(List.of(), OptionalLong.empty());
+
+  public WorkerHealth {
+    conditions = List.copyOf(conditions);
+  }
+
+  public WorkerHealth(List<Condition> conditions, OptionalLong backlog) {
+    this(conditions, backlog, Optional.empty(), Optional.empty());
+  }
+
+  public WorkerHealth(
+      List<Condition> conditions,
+      OptionalLong backlog,
+      Optional<ConsumerRules> rules,
+      Optional<String> advice) {
+    this(conditions, backlog, rules, advice, Optional.empty(), Optional.empty());
+  }
+
+  /**
+   * Returns the condition of a worker that waits because its rules differ from those of another.
+   */
+  public Optional<Condition> differentRules() {
+    return conditions.stream()
+        .filter(condition -> condition.kind() == Condition.Kind.DIFFERENT_RULES)
+        .findFirst();
+  }
+
+  String toJson() {
+    ObjectNode json = JsonNodeFactory.instance.objectNode();
+    json.putArray("conditions").addAll(conditions.stream().map(Condition::toJson).toList());
+    backlog.ifPresent(messages -> json.put("backlog", messages));
+    rules.ifPresent(known -> json.set("rules", JsonTrees.object(known.byLabel())));
+    advice.ifPresent(text -> json.put("advice", text));
+    site.ifPresent(known -> json.set("site", known.toJson()));
+    handler.ifPresent(known -> json.set("handler", known.toJson()));
+    return JsonTrees.STANDARD.text(json);
+  }
+
+  static WorkerHealth fromJson(String text) {
+    JsonNode json = JsonTrees.STANDARD.read(text);
+    return new WorkerHealth(
+        json.path("conditions").valueStream().map(Condition::fromJson).toList(),
+        json.path("backlog").longValueOpt(),
+        json.optional("rules").map(JsonTrees::strings).map(ConsumerRules::ofLabels),
+        json.path("advice").stringValueOpt(),
+        json.optional("site").map(WorkerSite::fromJson),
+        json.optional("handler").map(HandlerBuild::fromJson));
+  }
+}

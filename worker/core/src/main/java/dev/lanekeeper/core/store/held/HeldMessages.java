@@ -1,0 +1,299 @@
+package dev.lanekeeper.core.store.held;
+
+import dev.lanekeeper.api.DedupKey;
+import dev.lanekeeper.core.message.ErrorText;
+import dev.lanekeeper.core.store.Columns;
+import dev.lanekeeper.core.store.GroupKey;
+import dev.lanekeeper.core.store.IncomingMessage;
+import dev.lanekeeper.core.store.Origin;
+import dev.lanekeeper.core.store.group.MessageGroups;
+import java.sql.Timestamp;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.statement.SqlStatement;
+
+/**
+ * The table of held messages and dead letters. The rows of each group are numbered; this number is
+ * the row's position. Every writer holds the lock on the group's row, so two writers cannot
+ * allocate the same position. Stateless and thread-safe.
+ */
+public final class HeldMessages {
+
+  /** The condition that selects one row of a group. */
+  public static final String AT_POSITION =
+      """
+       where consumer_group = :consumer_group and topic = :topic
+         and message_group = :message_group
+         and position = :position
+      """;
+
+  private static final String ALL_HELD =
+      """
+       where consumer_group = :consumer_group and topic = :topic
+         and message_group = :message_group and status = 'held'
+      """;
+
+  private static final String INSERT =
+      """
+      insert into held_message
+        (consumer_group, topic, message_group, position, status, why,
+         source, event_id, type, sequence, rising_sequence, message_format, fingerprint,
+         tag, message_keys, properties, body, message_id, delivery_attempt, born_at,
+         attempts, last_error, queue_name, queue_offset, received_at, held_at)
+      select consumer_group, topic, name, coalesce(:position, last_position), :status, :why,
+             :source, :event_id, :type, :sequence, :rising_sequence, :message_format, :fingerprint,
+             :tag, :message_keys, :properties, :body, :message_id, :delivery_attempt, :born_at,
+             :attempts, :last_error, :queue_name, :queue_offset,
+             current_timestamp - cast(:seconds_here as double precision) * interval '1' second,
+             current_timestamp
+        from message_group
+       where consumer_group = :consumer_group and topic = :topic and name = :message_group
+      """;
+
+  /**
+   * Finds rows by dedup key within one group only, so that a copy that was sent to the wrong group
+   * does not block a resend to the correct one.
+   */
+  private static final String FIND =
+      """
+      select *
+        from held_message
+       where consumer_group = :consumer_group and source = :source and event_id = :event_id
+         and topic = :topic
+         and message_group = :message_group
+       order by position
+      """;
+
+  /**
+   * Selects the next held message. Messages without a consecutive sequence number come first,
+   * because they wait for no predecessor, only for the group to be unblocked.
+   */
+  private static final String NEXT =
+      """
+      select * from held_message
+       where consumer_group = :consumer_group and topic = :topic
+         and message_group = :message_group and status = 'held'
+         and (sequence is null or sequence <= :next_sequence)
+       order by sequence nulls first, position
+       fetch first 1 row only
+      """;
+
+  private static final String COUNT_DEAD =
+      "select count(*) from held_message\n" + AT_POSITION + "   and status = 'dead'\n";
+
+  private static final String HELD_POSITIONS = "select position from held_message\n" + ALL_HELD;
+
+  private static final String REFUSE =
+      "update held_message set status = 'dead', why = 'ended'\n" + ALL_HELD;
+
+  private static final String REFUSE_CONFLICTS =
+      "update held_message set status = 'dead'\n" + ALL_HELD + "   and why = 'conflict'";
+
+  private static final String ANY_WITH_REASON =
+      "select 1 from held_message\n" + ALL_HELD + "   and why = :why fetch first 1 row only";
+
+  private static final String MARK_OVERTAKEN =
+      "update held_message set why = 'reordered'\n"
+          + ALL_HELD
+          + "   and why = 'behind' and queue_name != :queue_name and born_at < :born_at"
+          + " and sequence is null and rising_sequence is null";
+
+  private static final String DISCARD =
+      "update held_message set status = 'discarded', discarded_by = :discarded_by\n"
+          + AT_POSITION
+          + "   and status = 'dead'";
+
+  private static final String ANY_WITH_KEY =
+      "select 1 from held_message\n"
+          + ALL_HELD
+          + "   and source = :source and event_id = :event_id fetch first 1 row only";
+
+  private static final String REMOVE = "delete from held_message\n" + AT_POSITION;
+
+  private static final String REPLACE_BODY =
+      """
+      update held_message
+         set body = :body,
+             fingerprint = :fingerprint
+      """
+          + AT_POSITION;
+
+  private static final String CHANGE =
+      """
+      update held_message
+         set status = :status,
+             why = :why,
+             attempts = :attempts,
+             last_error = :last_error,
+             started_by = null
+      """
+          + AT_POSITION;
+
+  private final MessageGroups groups = new MessageGroups();
+
+  /**
+   * Adds a row.
+   *
+   * @param sinceDelivery how long ago the broker delivered the message
+   */
+  public void add(
+      Handle handle, GroupKey key, HeldStatus status, HeldMessage message, Duration sinceDelivery) {
+    groups.takePosition(handle, key);
+    insert(handle, key, OptionalLong.empty(), status, message, sinceDelivery);
+  }
+
+  /** Stores a formerly held message again at its old position, after its row was deleted. */
+  public void restore(Handle handle, IncomingMessage incoming) {
+
+    HeldMessage message = incoming.hold(Reason.BEHIND, 0, Optional.empty());
+    insert(
+        handle, incoming.key(), incoming.heldPosition(), HeldStatus.HELD, message, Duration.ZERO);
+  }
+
+  private void insert(
+      Handle handle,
+      GroupKey key,
+      OptionalLong position,
+      HeldStatus status,
+      HeldMessage message,
+      Duration sinceDelivery) {
+    Columns.bind(Columns.bindGroup(handle.createUpdate(INSERT), key), message)
+        .bind("position", position)
+        .bind("status", status.label())
+        .bind("seconds_here", sinceDelivery.toNanos() / 1e9)
+        .execute();
+  }
+
+  /**
+   * Stores a message that is not applied: adds a row for one that comes from the broker, and
+   * changes the row of one that is held already.
+   */
+  public void store(
+      Handle handle,
+      IncomingMessage incoming,
+      HeldStatus status,
+      Reason reason,
+      int attempts,
+      Optional<String> error) {
+    if (incoming.heldPosition().isPresent()) {
+      long position = incoming.heldPosition().getAsLong();
+      change(handle, incoming.key(), position, status, reason, attempts, error);
+      return;
+    }
+
+    HeldMessage message = incoming.hold(reason, attempts, error);
+    add(handle, incoming.key(), status, message, incoming.sinceDelivery().get());
+  }
+
+  /**
+   * Finds the held messages and dead letters with a dedup key. There can be several if messages
+   * with different content share the key.
+   */
+  public List<HeldMessage> find(Handle handle, GroupKey key, DedupKey dedupKey) {
+    return Columns.bindGroup(handle.createQuery(FIND), key)
+        .bind("source", dedupKey.source())
+        .bind("event_id", dedupKey.id())
+        .map((row, context) -> HeldRow.message(row))
+        .list();
+  }
+
+  /** Returns whether a message with this key still waits to be applied. */
+  public boolean isHeld(Handle handle, GroupKey key, DedupKey dedupKey) {
+    return Columns.bindGroup(handle.createQuery(ANY_WITH_KEY), key)
+        .bind("source", dedupKey.source())
+        .bind("event_id", dedupKey.id())
+        .mapTo(Integer.class)
+        .findOne()
+        .isPresent();
+  }
+
+  /** Returns the first held message of a group that does not wait for a predecessor. */
+  public Optional<HeldRow> next(Handle handle, GroupKey key, long lastSequence) {
+    return Columns.bindGroup(handle.createQuery(NEXT), key)
+        .bind("next_sequence", lastSequence + 1)
+        .map((row, context) -> HeldRow.read(row))
+        .findOne();
+  }
+
+  /** Turns the held messages of a group into dead letters, and returns their positions. */
+  public List<Long> deadLetterRemaining(Handle handle, GroupKey key) {
+    List<Long> positions =
+        Columns.bindGroup(handle.createQuery(HELD_POSITIONS), key).mapTo(Long.class).list();
+    Columns.bindGroup(handle.createUpdate(REFUSE), key).execute();
+    return positions;
+  }
+
+  /** Returns whether a message of the group is held for the reason with the given label. */
+  public boolean hasReason(Handle handle, GroupKey key, String why) {
+    return Columns.bindGroup(handle.createQuery(ANY_WITH_REASON), key)
+        .bind("why", why)
+        .mapTo(Integer.class)
+        .findOne()
+        .isPresent();
+  }
+
+  /**
+   * Turns the conflicts among a group's held messages into dead letters, and returns their number.
+   */
+  public int deadLetterConflicts(Handle handle, GroupKey key) {
+    return Columns.bindGroup(handle.createUpdate(REFUSE_CONFLICTS), key).execute();
+  }
+
+  /**
+   * Sets {@link Reason#REORDERED} on a group's overtaken held messages. A message was overtaken if
+   * it was sent before a message that is already applied, but to a different queue.
+   */
+  public void markOvertaken(Handle handle, GroupKey key, Origin applied) {
+    Columns.bindGroup(handle.createUpdate(MARK_OVERTAKEN), key)
+        .bind("queue_name", applied.queue())
+        .bind("born_at", new Timestamp(applied.millis()))
+        .execute();
+  }
+
+  /** Deletes the row of a held message or dead letter. */
+  public void remove(Handle handle, GroupKey key, long position) {
+    at(handle.createUpdate(REMOVE), key, position).execute();
+  }
+
+  /** Updates the status, reason, attempt count and error of a stored message. */
+  public void change(
+      Handle handle,
+      GroupKey key,
+      long position,
+      HeldStatus status,
+      Reason reason,
+      int attempts,
+      Optional<String> lastError) {
+    at(handle.createUpdate(CHANGE), key, position)
+        .bind("status", status.label())
+        .bind("why", reason.label())
+        .bind("attempts", attempts)
+        .bind("last_error", lastError.map(ErrorText::storable))
+        .execute();
+  }
+
+  /** Marks a dead letter as discarded by an operator's action. Returns false if it is none. */
+  public boolean discard(Handle handle, GroupKey key, long position, long action) {
+    return at(handle.createUpdate(DISCARD), key, position).bind("discarded_by", action).execute()
+        == 1;
+  }
+
+  private static <S extends SqlStatement<S>> S at(S statement, GroupKey key, long position) {
+    return Columns.bindGroup(statement, key).bind("position", position);
+  }
+
+  public boolean isDead(Handle handle, GroupKey key, long position) {
+    return at(handle.createQuery(COUNT_DEAD), key, position).mapTo(Long.class).one() > 0;
+  }
+
+  public void replaceBody(
+      Handle handle, GroupKey key, long position, byte[] body, String fingerprint) {
+    at(handle.createUpdate(REPLACE_BODY), key, position)
+        .bind("body", body)
+        .bind("fingerprint", fingerprint)
+        .execute();
+  }
+}

@@ -1,0 +1,52 @@
+package dev.lanekeeper.core.store.sql;
+
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import org.jdbi.v3.core.statement.ParsedParameters;
+import org.jdbi.v3.core.statement.ParsedSql;
+import org.jdbi.v3.core.statement.SqlParser;
+import org.jdbi.v3.core.statement.StatementContext;
+import org.jdbi.v3.core.statement.StatementCustomizer;
+import org.jdbi.v3.core.statement.Update;
+
+/**
+ * Sets the parameters of a statement through JDBC. With many parameters, Jdbi's parser and its
+ * search for argument types cost more than executing the statement. Stateless.
+ */
+final class DirectBinding {
+
+  /** Sets all parameters of a statement. */
+  interface Parameters {
+    void setIn(PreparedStatement statement) throws SQLException;
+  }
+
+  private DirectBinding() {}
+
+  /** Executes a statement whose parameters are question marks, and returns its number of rows. */
+  static int execute(Update update, Parameters parameters) {
+    return update
+        .setSqlParser(new Verbatim())
+        .addCustomizer(
+            new StatementCustomizer() {
+              @Override
+              public void beforeExecution(PreparedStatement statement, StatementContext context)
+                  throws SQLException {
+                parameters.setIn(statement);
+              }
+            })
+        .execute();
+  }
+
+  /** Passes a statement to the driver without looking for its parameters. */
+  private static final class Verbatim implements SqlParser {
+    @Override
+    public ParsedSql parse(String sql, StatementContext context) {
+      return ParsedSql.of(sql, ParsedParameters.positional(0));
+    }
+
+    @Override
+    public String nameParameter(String name, StatementContext context) {
+      throw new UnsupportedOperationException("named parameter " + name);
+    }
+  }
+}

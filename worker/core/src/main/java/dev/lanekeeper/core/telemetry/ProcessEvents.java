@@ -1,0 +1,478 @@
+package dev.lanekeeper.core.telemetry;
+
+import dev.lanekeeper.api.Message;
+import dev.lanekeeper.common.settings.Passwords;
+import dev.lanekeeper.core.message.ErrorText;
+import dev.lanekeeper.core.message.QueueGroup;
+import dev.lanekeeper.core.message.RawMessage;
+import dev.lanekeeper.core.process.DeferredBacklog;
+import dev.lanekeeper.core.process.Outcome;
+import dev.lanekeeper.core.process.ProcessListener;
+import dev.lanekeeper.core.process.Processing;
+import dev.lanekeeper.core.process.effect.EffectOutcome;
+import dev.lanekeeper.core.process.failure.FailureClassifier;
+import dev.lanekeeper.core.schedule.TimeSource;
+import dev.lanekeeper.core.store.GroupKey;
+import dev.lanekeeper.core.store.consumer.ConsumerNames;
+import dev.lanekeeper.core.store.group.GroupState;
+import dev.lanekeeper.core.store.held.Reason;
+import dev.lanekeeper.core.store.inbox.Fate;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Timer;
+import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.EnumSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntSupplier;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.slf4j.event.Level;
+import org.slf4j.spi.LoggingEventBuilder;
+
+/**
+ * Counts what happens to messages, and logs failures, state changes of groups and other unusual
+ * events. Successful messages are not logged. No label contains a message group, an id or an error
+ * text, so the number of series does not depend on the messages. Thread-safe.
+ */
+public final class ProcessEvents implements ProcessListener {
+  private static final Outcome.Settled EARLY = new Outcome.Held(Reason.EARLY);
+  private static final Set<Reason> PARKING_REASONS =
+      EnumSet.of(
+          Reason.ATTEMPTS,
+          Reason.REJECTED,
+          Reason.CONFLICT,
+          Reason.MISROUTED,
+          Reason.REORDERED,
+          Reason.GAP,
+          Reason.PARTLY_APPLIED,
+          Reason.UNKNOWN_EFFECT);
+
+  private final UnaryOperator<String> settingNames;
+  private final Activity activity;
+  private final Counters<Metric> counters;
+  private final Counters<Fate> messages;
+  private final Counters<FailureClassifier.Kind> failedAttempts;
+  private final Counters<Reason> parkings;
+  private final Counters<EffectOutcome> effects;
+  private final Counters<Boolean> sharedTransactions;
+  private final Timer handlerTime;
+  private final Timer endToEndTime;
+  private final AtomicLong lagMillis = new AtomicLong();
+
+  private final StackTraceLog stackTraces = new StackTraceLog();
+  private final AtomicBoolean loggedEarly = new AtomicBoolean();
+  private final AtomicBoolean loggedUngrouped = new AtomicBoolean();
+  private final AtomicBoolean loggedGroupedByQueue = new AtomicBoolean();
+  private final AtomicBoolean loggedMixedGroups = new AtomicBoolean();
+  private final LogThrottle staleLimiter;
+  private final LogThrottle reorderedLimiter;
+  private final LogThrottle resentLimiter;
+  private final LogThrottle differingLimiter;
+  private final LogThrottle connectionLostLimiter;
+  private final LogThrottle lockWaitLimiter;
+  private final LogThrottle refusalLimiter;
+  private final Set<String> loggedFullGroups = ConcurrentHashMap.newKeySet();
+  private volatile boolean hasAppliedByQueue;
+  private volatile boolean hasAppliedByGroup;
+
+  /**
+   * Registers the metrics.
+   *
+   * @param settingNames replaces command-line options in a log message, such as {@code --max-held},
+   *     with the names of these settings in the embedding application
+   */
+  public ProcessEvents(
+      MeterRegistry registry, UnaryOperator<String> settingNames, Activity activity) {
+    this.settingNames = settingNames;
+    this.activity = activity;
+    this.staleLimiter = new LogThrottle(activity.clock());
+    this.reorderedLimiter = new LogThrottle(activity.clock());
+    this.resentLimiter = new LogThrottle(activity.clock());
+    this.differingLimiter = new LogThrottle(activity.clock());
+    this.connectionLostLimiter = new LogThrottle(activity.clock());
+    this.lockWaitLimiter = new LogThrottle(activity.clock());
+    this.refusalLimiter = new LogThrottle(activity.clock());
+    this.counters =
+        Counters.of(
+            registry,
+            Metric.ATTEMPTS,
+            Metric.RESENT,
+            Metric.DIFFERING_DUPLICATES,
+            Metric.REORDERED,
+            Metric.EARLY_ARRIVALS,
+            Metric.GROUP_FULL,
+            Metric.DUPLICATE_CALLBACK_FAILURES,
+            Metric.DEFERRALS,
+            Metric.DEFERRALS_REFUSED);
+    this.messages = Counters.of(registry, Metric.MESSAGES, EnumSet.allOf(Fate.class), Fate::label);
+    this.failedAttempts =
+        Counters.of(registry, Metric.ATTEMPTS_FAILED, FailureClassifier.Kind.class);
+    this.parkings = Counters.of(registry, Metric.PARKINGS, PARKING_REASONS, Reason::label);
+    this.effects =
+        Counters.of(
+            registry, Metric.EFFECTS, EnumSet.allOf(EffectOutcome.class), EffectOutcome::label);
+    this.sharedTransactions =
+        Counters.of(registry, Metric.SHARED_TRANSACTIONS, "committed", "undone");
+    this.handlerTime = Metric.HANDLER.timer(registry);
+    this.endToEndTime = Metric.END_TO_END.timer(registry);
+    Metric.LAG.gauge(registry, () -> lagMillis.doubleValue() / 1000);
+  }
+
+  /** Returns an instance that only logs, for a command that runs a handler. */
+  public static ProcessEvents withoutMetrics() {
+    return new ProcessEvents(
+        new CompositeMeterRegistry(),
+        UnaryOperator.identity(),
+        new Activity(TimeSource.SYSTEM::nanoTime));
+  }
+
+  /** Registers the gauges of lanes, deferred messages and hanging handlers. */
+  public static void registerGauges(
+      MeterRegistry registry, Processing processing, IntSupplier lanes, IntSupplier busy) {
+    Metric.LANES.gauge(registry, lanes::getAsInt);
+    Metric.LANES_BUSY.gauge(registry, busy::getAsInt);
+    Supplier<DeferredBacklog> backlog = processing.deferrals()::backlog;
+    Metric.DEFERRED.gauge(registry, () -> backlog.get().messages());
+    Metric.DEFERRED_GROUPS.gauge(registry, () -> backlog.get().groups().size());
+    Metric.DEFERRED_LARGEST_GROUP.gauge(registry, () -> backlog.get().largestGroup());
+    Metric.DEFERRED_OLDEST.gauge(registry, () -> backlog.get().oldest().toMillis() / 1000.0);
+    Metric.HANDLERS_HANGING.gauge(registry, () -> processing.watchdog().hanging().size());
+  }
+
+  /** Returns the totals since the worker started. */
+  public Summary summary() {
+    return new Summary(
+        messages.counts(), counters.counts().getOrDefault(Metric.ATTEMPTS, 0L), activity.busy());
+  }
+
+  @Override
+  public void settled(RawMessage raw, int attempt, Outcome.Settled outcome) {
+    activity.settled();
+    messages.count(outcome.fate());
+    if (outcome.equals(EARLY)) {
+      counters.count(Metric.EARLY_ARRIVALS);
+    }
+    Duration age = Duration.between(raw.bornAt(), Instant.now());
+    lagMillis.set(Math.max(0, age.toMillis()));
+    endToEndTime.record(age.isNegative() ? Duration.ZERO : age);
+    if (!(outcome instanceof Outcome.Duplicate)) { // A full group settles duplicates too.
+      loggedFullGroups.remove(raw.messageGroup());
+    }
+    logUnusual(raw, outcome);
+    if (outcome instanceof Outcome.Applied) {
+      logMixedGroups(raw);
+    }
+  }
+
+  private void logMixedGroups(RawMessage applied) {
+    if (applied.isGroupedByQueue()) {
+      hasAppliedByQueue = true;
+    } else {
+      hasAppliedByGroup = true;
+    }
+    if (hasAppliedByQueue && hasAppliedByGroup && loggedMixedGroups.compareAndSet(false, true)) {
+      MessageFields.add(LogEvent.MIXED_GROUPS.line(), applied)
+          .log(
+              settingNames.apply(
+                  "mixed groups: topic={}: only some messages have a message group, and they can"
+                      + " overtake the others unnoticed. Set --group-key to the field with that group"),
+              applied.topic());
+    }
+  }
+
+  private void logUnusual(RawMessage raw, Outcome.Settled outcome) {
+
+    if (outcome.equals(EARLY) && loggedEarly.compareAndSet(false, true)) {
+      MessageFields.add(LogEvent.EARLY.line(), raw)
+          .log(
+              "early: topic={} message_group={} message_id={}: it is held until the missing"
+                  + " messages arrive. Check that they were sent, and not applied to another"
+                  + " database. If the broker reorders messages, make the consumer group orderly"
+                  + " (mqadmin updateSubGroup ... -o true) and restart every worker, because"
+                  + " clients read this only at their start",
+              raw.topic(),
+              raw.messageGroup(),
+              raw.messageId());
+    }
+    if (outcome instanceof Outcome.Skipped
+        && outcome.fate() == Fate.STALE
+        && staleLimiter.isDue()) {
+      MessageFields.add(LogEvent.STALE.line(), raw)
+          .log(
+              "stale: topic={} message_group={} message_id={}: its sequence number is not higher"
+                  + " than the last one of its group, so it is not applied. The inbox keeps its body",
+              raw.topic(),
+              raw.messageGroup(),
+              raw.messageId());
+    }
+    if (raw.isGroupedByQueue() && loggedGroupedByQueue.compareAndSet(false, true)) {
+      MessageFields.add(LogEvent.GROUPED_BY_QUEUE.line(), raw)
+          .log(
+              "no message group: topic={}: such messages keep the order of their queue. {}",
+              raw.topic(),
+              settingNames.apply(QueueGroup.ADVICE));
+    }
+    if (raw.isUngrouped() && loggedUngrouped.compareAndSet(false, true)) {
+      MessageFields.add(LogEvent.UNGROUPED.line(), raw)
+          .log(
+              settingNames.apply(
+                  "no message group: topic={} message_id={}: such messages are processed without an"
+                      + " order. Use --group-key queue to keep the order of each queue, or name the"
+                      + " field that contains the group"),
+              raw.topic(),
+              raw.messageId());
+    }
+  }
+
+  @Override
+  public void givenUp(RawMessage raw, Fate fate, Reason reason, int attempts, String error) {
+    MessageFields.add(LogEvent.GIVEN_UP.line(), raw)
+        .addKeyValue("fate", fate.label())
+        .addKeyValue("attempt", attempts)
+        .addKeyValue("error_code", reason.label())
+        .log(
+            "{}{}: {}: topic={} message_group={} message_id={}",
+            fate.label(),
+            fate.label().equals(reason.label()) ? "" : " (" + reason.label() + ")",
+            settingNames.apply(Passwords.masked(ErrorText.brief(error))),
+            raw.topic(),
+            raw.messageGroup(),
+            raw.messageId());
+    stackTraces.log(raw, settingNames.apply(error));
+  }
+
+  private static LoggingEventBuilder group(LoggingEventBuilder line, GroupKey key) {
+    return line.addKeyValue("consumer_group", ConsumerNames.groupOf(key.consumerGroup()))
+        .addKeyValue("topic", key.topic())
+        .addKeyValue("message_group", key.name());
+  }
+
+  private static LoggingEventBuilder message(LoggingEventBuilder line, Message message) {
+    return line.addKeyValue("topic", message.topic())
+        .addKeyValue("message_group", message.messageGroup())
+        .addKeyValue("message_id", message.messageId())
+        .addKeyValue("source", message.dedupKey().source())
+        .addKeyValue("event_id", message.dedupKey().id());
+  }
+
+  @Override
+  public void groupChanged(GroupKey key, GroupState from, GroupState to, Optional<String> reason) {
+    if (to == GroupState.PARKED) {
+      parkings.count(Reason.ofLabel(reason.orElse(Reason.BEHIND.label())));
+    } else {
+      loggedFullGroups.remove(key.name());
+    }
+    group(LogEvent.GROUP_CHANGED.line(to == GroupState.PARKED ? Level.WARN : Level.INFO), key)
+        .addKeyValue("state_before", from.label())
+        .addKeyValue("state", to.label())
+        .addKeyValue("error_code", reason.orElse(""))
+        .log(
+            "group {} -> {}: topic={} message_group={}{}",
+            from.label(),
+            to.label(),
+            key.topic(),
+            key.name(),
+            reason.map(text -> " reason=" + text).orElse(""));
+  }
+
+  @Override
+  public void groupFull(GroupKey key) {
+    counters.count(Metric.GROUP_FULL);
+    if (loggedFullGroups.add(key.name())) {
+      group(LogEvent.GROUP_FULL.line(), key)
+          .log(
+              settingNames.apply(
+                  "group full: topic={} message_group={}: it holds as many messages as --max-held"
+                      + " allows. Further messages stay in the broker and block their queue until the"
+                      + " group is redriven"),
+              key.topic(),
+              key.name());
+    }
+  }
+
+  @Override
+  public void connectionLost(RawMessage raw, Throwable cause) {
+    if (connectionLostLimiter.isDue()) {
+      MessageFields.add(LogEvent.CONNECTION_LOST.line(), raw)
+          .log("connection lost: {}. The message is tried again", ErrorText.brief(cause));
+    }
+  }
+
+  @Override
+  public void internalStatementFailed(Throwable cause) {
+    LogEvent.UNDECIDED
+        .line()
+        .log(
+            "a message can be neither applied nor held, and blocks its queue: {}. It is tried"
+                + " again with growing pauses. To check the schema and the worker's rights, run:"
+                + " worker.jar doctor",
+            ErrorText.brief(cause));
+  }
+
+  @Override
+  public void reordered(Message message, String explanation) {
+    counters.count(Metric.REORDERED);
+    if (reorderedLimiter.isDue()) {
+      message(LogEvent.REORDERED.line(), message)
+          .log(
+              "reordered: topic={} message_group={} message_id={}: {}. See"
+                  + " ops/README.md#messages-were-reordered",
+              message.topic(),
+              message.messageGroup(),
+              message.messageId(),
+              explanation);
+    }
+  }
+
+  @Override
+  public void resent(Message message) {
+    counters.count(Metric.RESENT);
+    if (resentLimiter.isDue()) {
+      message(LogEvent.RESENT.line(), message)
+          .log(
+              "resent: topic={} message_group={} message_id={}: an equal message with the id {}"
+                  + " was settled before, so this one is not applied. If these are two events,"
+                  + " give each its own id. The metric {} counts them",
+              message.topic(),
+              message.messageGroup(),
+              message.messageId(),
+              message.dedupKey().id(),
+              Metric.RESENT.prometheusName());
+    }
+  }
+
+  @Override
+  public void duplicateDiffers(Message message, String difference) {
+    counters.count(Metric.RESENT);
+    counters.count(Metric.DIFFERING_DUPLICATES);
+    if (differingLimiter.isDue()) {
+      message(LogEvent.DUPLICATE_DIFFERS.line(), message)
+          .log(
+              settingNames.apply(
+                  "duplicate differs: topic={} message_group={} message_id={}: it is not applied,"
+                      + " because a message with the id {} is known, but {}. If these are two events,"
+                      + " correct --dedup-key, and remove --dedup-compare id. The metric {} counts them"),
+              message.topic(),
+              message.messageGroup(),
+              message.messageId(),
+              message.dedupKey().id(),
+              difference,
+              Metric.DIFFERING_DUPLICATES.prometheusName());
+    }
+  }
+
+  @Override
+  public void duplicateCallbackFailed(Message message, Throwable cause) {
+    counters.count(Metric.DUPLICATE_CALLBACK_FAILURES);
+    message(LogEvent.RESULT_NOT_GIVEN_BACK.line(), message)
+        .log(
+            "result not returned: topic={} message_group={} message_id={}: the message was"
+                + " applied before, but the handler failed when it received the stored result: {}",
+            message.topic(),
+            message.messageGroup(),
+            message.messageId(),
+            ErrorText.brief(cause));
+  }
+
+  @Override
+  public void effect(Message message, EffectOutcome outcome) {
+    effects.count(outcome);
+    if (outcome == EffectOutcome.CLAIM_LOST) {
+      message(LogEvent.EFFECT_CLAIM_LOST.line(), message)
+          .log(
+              "effect claim lost: topic={} message_group={} message_id={}: the call took longer"
+                  + " than its handler declared, and another process took over. The call may have"
+                  + " been made twice, with the same idempotency key",
+              message.topic(),
+              message.messageGroup(),
+              message.messageId());
+    }
+    if (outcome == EffectOutcome.TAKEN_OVER) {
+      message(LogEvent.EFFECT_TAKEN_OVER.line(), message)
+          .log(
+              settingNames.apply(
+                  "effect taken over: topic={} message_group={} message_id={}: its claim ended"
+                      + " without a result. The process that made the call died, or the call takes"
+                      + " longer than its handler declared. --on-unknown-effect decides what happens"),
+              message.topic(),
+              message.messageGroup(),
+              message.messageId());
+    }
+  }
+
+  @Override
+  public void failed(FailureClassifier.Kind kind, Throwable cause) {
+    failedAttempts.count(kind);
+  }
+
+  @Override
+  public void shared(boolean committed) {
+    sharedTransactions.count(committed);
+  }
+
+  @Override
+  public void handlerStarted() {
+    counters.count(Metric.ATTEMPTS);
+  }
+
+  @Override
+  public void handlerEnded(Duration duration) {
+    handlerTime.record(duration);
+  }
+
+  @Override
+  public void deferred(int messages) {
+    counters.count(Metric.DEFERRALS, messages);
+  }
+
+  @Override
+  public void deferralRefused(GroupKey key, String reason) {
+    counters.count(Metric.DEFERRALS_REFUSED);
+    if (refusalLimiter.isDue()) {
+      LogEvent.DEFERRAL_REFUSED
+          .line()
+          .addKeyValue("topic", key.topic())
+          .addKeyValue("message_group", key.name())
+          .log(
+              "cannot defer: topic={} message_group={}: {}. Other groups of its queue wait",
+              key.topic(),
+              key.name(),
+              settingNames.apply(Passwords.masked(reason)));
+    }
+  }
+
+  @Override
+  public void waitsForLock(RawMessage raw, Throwable cause) {
+    if (lockWaitLimiter.isDue()) {
+      MessageFields.add(LogEvent.LOCK_WAIT.line(), raw)
+          .log(
+              "lock wait: topic={} message_group={} message_id={}: the handler keeps waiting for the"
+                  + " database: {}. The likely cause is a second transaction of the handler, such as"
+                  + " REQUIRES_NEW, on a row that the first has written. Otherwise, look for another"
+                  + " open transaction or a slow statement",
+              raw.topic(),
+              raw.messageGroup(),
+              raw.messageId(),
+              Passwords.masked(ErrorText.brief(cause)));
+      stackTraces.log(raw, ErrorText.of(cause));
+    }
+  }
+
+  @Override
+  public void handlerHangs(RawMessage raw, Throwable stack) {
+    MessageFields.add(LogEvent.HANDLER_HANGS.line(), raw)
+        .setCause(stack)
+        .log(
+            settingNames.apply(
+                "handler hangs: topic={} message_group={} message_id={}: {}. The attempt fails after --handler-timeout"),
+            raw.topic(),
+            raw.messageGroup(),
+            raw.messageId(),
+            stack.getMessage());
+  }
+}

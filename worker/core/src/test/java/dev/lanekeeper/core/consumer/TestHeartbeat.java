@@ -1,0 +1,83 @@
+package dev.lanekeeper.core.consumer;
+
+import dev.lanekeeper.core.gate.Gate;
+import dev.lanekeeper.core.shared.Member;
+import dev.lanekeeper.core.store.consumer.Admission;
+import dev.lanekeeper.core.store.consumer.Condition;
+import dev.lanekeeper.core.store.consumer.ConsumerListener;
+import dev.lanekeeper.core.store.consumer.ConsumerRules;
+import dev.lanekeeper.core.store.consumer.WorkerHealth;
+import dev.lanekeeper.core.store.consumer.WorkerRow;
+import dev.lanekeeper.core.store.consumer.WorkerSite;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.UnaryOperator;
+import org.jdbi.v3.core.Jdbi;
+
+/** The heartbeat of a worker without threads. Each {@link #beat} is five seconds after the last. */
+final class TestHeartbeat implements ConsumerListener {
+
+  final String id = UUID.randomUUID().toString();
+  final Set<String> disconnected = new HashSet<>();
+  final Gate gate = new Gate();
+  final Member member;
+  final Heartbeat heartbeat;
+  final PeerWatch peers;
+  final Admission admission;
+  final List<String> events = new ArrayList<>();
+  boolean paused;
+  int running = 3;
+  WorkerHealth health = WorkerHealth.GOOD;
+  private long now;
+
+  TestHeartbeat(Jdbi jdbi, String topic, ConsumerRules rules) {
+    WorkerRow.Identity identity =
+        new WorkerRow.Identity("shop", topic, "host", 17, "1.0", "simple", List.of());
+    admission =
+        new Admission(
+            identity,
+            rules,
+            new WorkerSite("", "", "", "", ""),
+            Optional.empty(),
+            UnaryOperator.identity(),
+            () -> events.add("admitted"),
+            this,
+            gate);
+    member = new Member("shop", id, gate, () -> now);
+    heartbeat = new Heartbeat(jdbi, jdbi, member, identity, admission);
+    peers = new PeerWatch(jdbi, member, heartbeat, Duration.ofMinutes(5), () -> now);
+  }
+
+  Heartbeat.Status status() {
+    return new Heartbeat.Status(paused, running, health);
+  }
+
+  void beat() {
+    now += Duration.ofSeconds(5).toNanos();
+    heartbeat.run(status());
+  }
+
+  /** Writes a heartbeat in each of several seconds, and then judges the other workers. */
+  void beatSteadily(int seconds) {
+    for (int second = 0; second < seconds; second++) {
+      now += Duration.ofSeconds(1).toNanos();
+      heartbeat.run(status());
+    }
+    peers.check(disconnected::contains);
+  }
+
+  boolean mayHaveCrashed() {
+    peers.check(disconnected::contains);
+    return !peers.crashed().isEmpty();
+  }
+
+  @Override
+  public void rulesDiffer(Condition disagreement) {
+    events.add(disagreement.detail());
+  }
+}

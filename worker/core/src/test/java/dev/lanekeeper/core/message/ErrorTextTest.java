@@ -1,0 +1,70 @@
+package dev.lanekeeper.core.message;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lanekeeper.api.RejectedMessageException;
+import java.io.IOException;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class ErrorTextTest {
+
+  @Test
+  void rejectionTextIsOnlyTheHandlersMessage() {
+    assertThat(ErrorText.of(new RejectedMessageException("the amount is negative")))
+        .isEqualTo("the amount is negative");
+  }
+
+  @Test
+  void wrapperWithoutItsOwnMessageIsOmitted() {
+    Exception wrapped = new IllegalStateException(new IOException("connection refused"));
+    assertThat(ErrorText.brief(wrapped)).isEqualTo("connection refused");
+  }
+
+  @Test
+  void causesAndTheStackTraceFollowTheMessage() {
+    Exception failure = new IllegalStateException("not booked", new IOException("disk full"));
+
+    assertThat(ErrorText.of(failure))
+        .startsWith(
+            "not booked\ncaused by disk full\nstack trace:\njava.lang.IllegalStateException\n  at ")
+        .contains("ErrorTextTest.java:", "caused by java.io.IOException");
+  }
+
+  @Test
+  void handlersFrameSurvivesALongMessageAndADeepFramework() {
+    Exception failure = new IllegalStateException("x".repeat(9000));
+    failure.setStackTrace(
+        IntStream.rangeClosed(0, 300)
+            .mapToObj(
+                line ->
+                    new StackTraceElement(
+                        line < 300 ? "org.orm.Session" : "com.shop.Handler", "run", "A.java", line))
+            .toArray(StackTraceElement[]::new));
+
+    assertThat(ErrorText.of(failure))
+        .hasSize(4000)
+        .startsWith("xxx")
+        .contains("(A.java:0)")
+        .endsWith("com.shop.Handler.run(A.java:300)");
+  }
+
+  @Test
+  void failureWithoutAMessageAndAMissingClassAreExplained() {
+    assertThat(ErrorText.brief(new NullPointerException()))
+        .isEqualTo("the handler failed without a message");
+    assertThat(ErrorText.brief(new NoClassDefFoundError("com/example/Points")))
+        .isEqualTo("a class is missing or does not fit: com/example/Points");
+  }
+
+  @Test
+  void errorsOfEarlierVersionsAreShownWithoutTheirClass() {
+    assertThat(
+            ErrorText.brief("dev.lanekeeper.api.RejectedMessageException: too late\ncaused by x"))
+        .isEqualTo("too late");
+    assertThat(ErrorText.brief("java.lang.NullPointerException"))
+        .isEqualTo("the handler failed without a message");
+    assertThat(ErrorText.brief("api.example.com: no answer"))
+        .isEqualTo("api.example.com: no answer");
+  }
+}

@@ -1,0 +1,78 @@
+package dev.lanekeeper.core.process;
+
+import static dev.lanekeeper.testing.Messages.sequenced;
+import static dev.lanekeeper.testing.Messages.unsequenced;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.core.message.RawMessage;
+import dev.lanekeeper.core.store.group.FirstSequence;
+import dev.lanekeeper.core.store.sql.Dialect;
+import dev.lanekeeper.testing.EachDatabase;
+import dev.lanekeeper.testing.Messages;
+import dev.lanekeeper.testing.ProcessingFixture;
+import dev.lanekeeper.testing.TestDatabase;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jdbi.v3.core.statement.SqlLogger;
+import org.jdbi.v3.core.statement.StatementContext;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+
+/** Counts the statements that the worker needs to record a new, in-order message. */
+@ParameterizedClass
+@EachDatabase
+class StatementsPerMessageTest {
+  private static final int HANDLER_STATEMENTS = 1;
+
+  private final DatabaseProduct product;
+  private final ProcessingFixture fixture;
+  private final AtomicInteger statements = new AtomicInteger();
+
+  StatementsPerMessageTest(DatabaseProduct product) {
+    this.product = product;
+    fixture = new ProcessingFixture(product, OnExhausted.SKIP, FirstSequence.ONE);
+    fixture.setSqlLogger(
+        new SqlLogger() {
+          @Override
+          public void logBeforeExecution(StatementContext context) {
+            statements.incrementAndGet();
+          }
+        });
+  }
+
+  @AfterEach
+  void close() {
+    fixture.close();
+  }
+
+  @Test
+  void messageTakesOneRoundTripAndANewGroupOneMore() {
+    int usual = TestDatabase.of(product).statementsPerMessage();
+    assertThat(statementsOf(sequenced("A", 1))).isBetween(usual, usual + 1);
+    assertThat(statementsOf(sequenced("A", 2))).isEqualTo(usual);
+    assertThat(statementsOf(unsequenced("B", "x"))).isBetween(usual, usual + 1);
+    assertThat(statementsOf(unsequenced("B", "y"))).isEqualTo(usual);
+  }
+
+  @Test
+  void checkForReorderedMessagesAddsNoStatement() {
+    int usual = TestDatabase.of(product).statementsPerMessage();
+    fixture.process(Messages.sentTo("a/0", 1, unsequenced("A", "x")));
+
+    assertThat(statementsOf(Messages.sentTo("a/0", 2, unsequenced("A", "y")))).isEqualTo(usual);
+    assertThat(statementsOf(Messages.sentTo("b/0", 3, unsequenced("A", "z")))).isEqualTo(usual);
+  }
+
+  private int statementsOf(RawMessage message) {
+    statements.set(0);
+    assertThat(fixture.process(message)).isInstanceOf(Outcome.Applied.class);
+    // Savepoints are plain JDBC statements, which Jdbi does not log. PostgreSQL needs no query.
+    int checkStatements =
+        switch (Dialect.of(product).transactionCheck()) {
+          case SAVEPOINT, INBOX_ROW -> 0;
+          case TABLE_LOCK -> 2;
+        };
+    return statements.get() - HANDLER_STATEMENTS - checkStatements;
+  }
+}

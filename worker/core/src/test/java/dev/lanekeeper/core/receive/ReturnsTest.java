@@ -1,0 +1,235 @@
+package dev.lanekeeper.core.receive;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.lanekeeper.common.Listeners;
+import dev.lanekeeper.common.broker.Lease;
+import dev.lanekeeper.common.broker.ReceiveBudget;
+import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.core.gate.Gate;
+import dev.lanekeeper.core.gate.Hindrance;
+import dev.lanekeeper.core.lane.LaneScheduler;
+import dev.lanekeeper.core.lane.LaneSettings;
+import dev.lanekeeper.core.process.DeferredBacklog;
+import dev.lanekeeper.core.process.OnExhausted;
+import dev.lanekeeper.core.store.group.FirstSequence;
+import dev.lanekeeper.core.trace.DeliveryTrace;
+import dev.lanekeeper.testing.DeferredRows;
+import dev.lanekeeper.testing.Messages;
+import dev.lanekeeper.testing.ProcessingFixture;
+import dev.lanekeeper.testing.TestEvents;
+import dev.lanekeeper.testing.TestParts;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import org.apache.rocketmq.client.apis.message.MessageView;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What becomes of a message that the worker does not finish. */
+class ReturnsTest {
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+  private static final Duration LEASE = ScriptedReceiver.LEASE;
+  private static final String ACKNOWLEDGED = "acknowledge handle-0";
+
+  @AutoClose
+  private final ProcessingFixture fixture =
+      new ProcessingFixture(DatabaseProduct.H2, OnExhausted.PARK, FirstSequence.ONE);
+
+  @AutoClose("shutdownNow")
+  private final ThreadPoolExecutor threads =
+      new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>());
+
+  @AutoClose("shutdownNow")
+  private final ManualTimer timer = new ManualTimer();
+
+  private final ScriptedConsumer consumer = new ScriptedConsumer();
+  private final BrokerCalls calls = BrokerCalls.of(consumer, (batch, unused) -> batch, TIMEOUT);
+  private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
+  private final Gate gate = new Gate();
+  private final ReceiveSwitch receiving =
+      new ReceiveSwitch(new ClientWatchdog(timer::nanoTime), timer);
+  private final LaneScheduler lanes =
+      new LaneScheduler(
+          ProcessingFixture.CONSUMER_GROUP,
+          new LaneSettings(1, Optional.empty(), /* maxDeferred= */ 1, OptionalDouble.empty()),
+          fixture.processing(),
+          TestParts.withoutCrashes(timer::nanoTime),
+          threads,
+          timer,
+          timer::nanoTime,
+          failure -> {});
+  private final ReceiveEvents events =
+      ScriptedReceiver.events(Listeners.of(TestEvents.broker(registry, timer::nanoTime)));
+  private int limit = DeliveryBudget.STOCK_LIMIT;
+  private final Returns returns =
+      new Returns(
+          calls,
+          new Acknowledger(calls, time -> {}, () -> false, events),
+          () -> limit,
+          receiving,
+          PushReceiver.LONG_POLL,
+          lanes,
+          gate,
+          events,
+          timer::nanoTime);
+
+  @BeforeEach
+  void halt() {
+    fixture.processing().deferrals().refresh();
+    lanes.pause();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, true, PT0.01S", "2, true, PT0.1S", "3, true, PT20S", "3, false, PT1S"})
+  void laterDelaysOutlastTheCallsOfADrainingReceiver(
+      int delivery, boolean hasOpenCall, Duration delay) throws InterruptedException {
+    if (hasOpenCall) {
+      receiving.startCall();
+    }
+    receiving.pause();
+
+    returns.handBack(batch(delivery), ReturnReason.UNPROCESSED);
+
+    assertThat(returns.awaitsRedelivery()).isTrue();
+    timer.advance(LEASE);
+    assertThat(returns.awaitsRedelivery()).isFalse();
+    assertThat(consumer.calls()).containsExactly("change handle-0 " + delay);
+    assertThat(count("lanekeeper.handed.back")).isOne();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"17, 5", "10001, 5", "0, 5", "11, 2", "6, 1"})
+  void messageNearItsLimitIsStoredForAnyWorker(int groupLimit, int delivery)
+      throws InterruptedException {
+    limit = groupLimit;
+
+    returns.handBack(batch(delivery), ReturnReason.UNPROCESSED);
+
+    assertThat(consumer.calls()).containsExactly(ACKNOWLEDGED);
+    DeferredBacklog stored = fixture.processing().deferrals().refresh();
+    assertThat(stored.messages()).isOne();
+    assertThat(stored.claims()).isEmpty();
+  }
+
+  @Test
+  void messageThatCannotBeStoredIsOfferedToOtherWorkers() throws InterruptedException {
+    fillGroup();
+
+    returns.handBack(batch(6), ReturnReason.UNPROCESSED);
+
+    assertThat(consumer.calls()).containsExactly("change handle-0 PT21S");
+  }
+
+  @Test
+  void overtakingMessageIsNeverStored() throws InterruptedException {
+    returns.handBack(batch(5, false), ReturnReason.OVERTAKING);
+
+    assertThat(consumer.calls()).containsExactly("change handle-0 PT16S");
+  }
+
+  @Test
+  void keptBatchStopsReceivingUntilItCanBeProcessed() {
+    QueueBatch batch = batch(7, false);
+    Future<?> keeping = keep(batch);
+    assertThat(gate.state().receives()).isFalse();
+
+    lanes.resume();
+
+    assertThat(keeping).succeedsWithin(TIMEOUT);
+    assertThat(gate.state().receives()).isTrue();
+    assertThat(batch.obstacle(false)).isEmpty();
+    assertThat(consumer.calls()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"room", "pause", "stop"})
+  void keptBatchIsStoredWhenThereIsRoomOrItCannotStay(String event) {
+    Future<?> keeping = keep(batch(7));
+
+    switch (event) {
+      case "room" -> execute("delete from deferred_message");
+      case "pause" -> gate.set(Hindrance.PAUSED, true);
+      default -> receiving.stop();
+    }
+
+    assertThat(keeping).succeedsWithin(TIMEOUT);
+    assertThat(consumer.calls()).containsExactly(ACKNOWLEDGED);
+    assertThat(fixture.query("select delivery_attempt from deferred_message")).contains("7");
+  }
+
+  @Test
+  void keptBatchDoesNotOutliveARewind() {
+    Future<?> keeping = keep(batch(7));
+    execute("alter table deferred_message rename to hidden");
+
+    gate.set(Hindrance.LOST_COMMITS, true);
+
+    assertThat(keeping).succeedsWithin(TIMEOUT);
+    assertThat(consumer.calls()).containsExactly("change handle-0 PT21S");
+  }
+
+  @Test
+  void keptBatchIsGivenUpWithItsLease() {
+    QueueBatch batch = batch(7);
+    Future<?> keeping = keep(batch);
+
+    timer.advanceWithoutRunningTasks(LEASE);
+    lanes.resume();
+
+    assertThat(keeping).succeedsWithin(TIMEOUT);
+    assertThat(batch.isEmpty()).isTrue();
+    assertThat(consumer.calls()).isEmpty();
+    assertThat(count("lanekeeper.handed.back")).isZero();
+    assertThat(count("lanekeeper.leases.lost")).isOne();
+  }
+
+  private Future<?> keep(QueueBatch batch) {
+    fillGroup();
+    Future<?> keeping =
+        threads.submit(
+            () -> {
+              returns.handBack(batch, ReturnReason.UNPROCESSED);
+              return true;
+            });
+    await().atMost(TIMEOUT).until(() -> gate.has(Hindrance.KEEPING));
+    return keeping;
+  }
+
+  private void fillGroup() {
+    DeferredRows.add(fixture, Messages.sequenced("A", 1));
+  }
+
+  private QueueBatch batch(int delivery) {
+    return batch(delivery, true);
+  }
+
+  private QueueBatch batch(int delivery, boolean isNext) {
+    MessageView view = TestViews.view(Messages.redelivered(Messages.sequenced("A", 2), delivery));
+    Lease lease =
+        new Lease(calls::changeInvisibleTime, view, LEASE, timer::nanoTime, timer, accepted -> {});
+    return new QueueBatch(
+        List.of(new Delivery(view, MessageViews.raw(view), Optional.of(lease), DeliveryTrace.NONE)),
+        isNext,
+        ReceiveBudget.unlimited());
+  }
+
+  private void execute(String sql) {
+    fixture.database().jdbi().useHandle(handle -> handle.execute(sql));
+  }
+
+  private double count(String name) {
+    return registry.get(name).counter().count();
+  }
+}

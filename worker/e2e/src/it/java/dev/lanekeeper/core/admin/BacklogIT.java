@@ -1,0 +1,182 @@
+package dev.lanekeeper.core.admin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assumptions.assumeThat;
+import static org.awaitility.Awaitility.await;
+
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import dev.lanekeeper.common.broker.NameServers;
+import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.testing.BrokerExtension;
+import dev.lanekeeper.testing.ClosedPort;
+import dev.lanekeeper.testing.HealthWatch;
+import dev.lanekeeper.testing.Incident;
+import dev.lanekeeper.testing.LedgerDatabase;
+import dev.lanekeeper.testing.LocalTestBroker;
+import dev.lanekeeper.testing.Programs;
+import dev.lanekeeper.testing.RunningProgram;
+import dev.lanekeeper.testing.Sender;
+import dev.lanekeeper.testing.TestBroker;
+import dev.lanekeeper.testing.TestEvents;
+import dev.lanekeeper.testing.TestLedger;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
+
+/** Tests reading the backlog from a broker and detecting a blocked queue. */
+@ExtendWith(BrokerExtension.class)
+class BacklogIT {
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
+  private static final String NAME = "backlog";
+  private static final Duration INVISIBLE = Duration.ofSeconds(30);
+
+  @TempDir Path folder = Path.of("");
+  private final Instant begin = Instant.now().truncatedTo(ChronoUnit.MILLIS);
+  private long now;
+  private Instant updatedAt = begin;
+
+  @Incident("a-queue-is-blocked")
+  @Test
+  void blockedQueueAndItsRecoveryAreEachLoggedOnce(TestBroker anyBroker) throws Exception {
+    assumeThat(anyBroker).isInstanceOf(LocalTestBroker.class); // Its NameServer can be reached.
+    LocalTestBroker broker = (LocalTestBroker) anyBroker;
+    broker.createTopic(NAME, 2);
+    broker.createGroup(NAME, true);
+    Programs programs = new Programs(folder, broker, NAME, NAME);
+    programs.replay(
+        new TestLedger()
+            .add("create", "A", "t1", 1, 100, "wait:go-on")
+            .add("add", "A", "t2", 2, 1, "")
+            .add("add", "A", "t3", 3, 1, ""));
+    BacklogReader reader =
+        new BacklogReader(NameServers.parse(broker.nameServer()), NAME, NAME, false);
+    BlockedQueues queues =
+        new BlockedQueues(
+            INVISIBLE,
+            this::nanoTime,
+            TestEvents.broker(new SimpleMeterRegistry(), NAME, () -> now));
+    ListAppender<ILoggingEvent> lines = new ListAppender<>();
+    lines.start();
+    Logger events = (Logger) LoggerFactory.getLogger("dev.lanekeeper.events");
+    events.addAppender(lines);
+
+    try (RunningProgram worker =
+            programs.faultyProcess( // The client's log belongs to the JVM.
+                new LedgerDatabase(DatabaseProduct.H2, folder),
+                "--admin-endpoint",
+                broker.nameServer(),
+                "--log-format=json",
+                "--client-log-dir=" + Files.createFile(folder.resolve("in-the-way")) + "/log");
+        HealthWatch health = HealthWatch.of(worker)) {
+      await().atMost(TIMEOUT).until(() -> health.metric("lanekeeper_backlog{") == 3);
+      assertThat(health.metric("lanekeeper_queues_blocked{")).isZero();
+      assertThat(backlog(reader)).isEqualTo(3).isEqualTo(broker.lag(NAME, NAME));
+
+      List<Instant> starts = new ArrayList<>();
+      // The watch reads in an outage, too.
+      new BacklogWatch(reader, queues, () -> true, (states, start) -> starts.add(start)).run();
+      assertThat(starts).singleElement().matches(updatedAt::isAfter, "precedes the reading");
+      assertThat(queues.backlog()).isEqualTo(3);
+      assertThat(queues.oldest()).hasValueSatisfying(this::assertSentInThisTest);
+      assertThat(health.metric("lanekeeper_backlog_oldest_seconds{")).isPositive();
+      now += INVISIBLE.plusMinutes(3).plusSeconds(1).toNanos();
+      queues.update(reader.read());
+      queues.update(reader.read());
+      assertThat(queues.blocked()).isEqualTo(1);
+      Files.createFile(folder.resolve("go-on"));
+      await().atMost(TIMEOUT).until(() -> backlog(reader) == 0);
+      queues.update(reader.read());
+      assertThat(queues.blocked()).isZero();
+      await().atMost(TIMEOUT).untilAsserted(() -> assertLogIsJson(worker.stderr()));
+      assertThat(worker.stderr())
+          .contains("'backlog' is new: it starts at the first of 3 messages");
+    } finally {
+      events.detachAppender(lines);
+    }
+    assertThat(lines.list)
+        .extracting(ILoggingEvent::getFormattedMessage)
+        .filteredOn(line -> line.contains("topic " + NAME)) // Other tests of this JVM log, too.
+        .satisfiesExactly(
+            begin -> assertThat(begin).startsWith("blocked queue ").contains("3 messages in it"),
+            end -> assertThat(end).contains("continues after"));
+  }
+
+  @Test
+  void groupCreatedAfterItsMessagesStartsAtTheFirstOne(TestBroker anyBroker) throws Exception {
+    assumeThat(anyBroker).isInstanceOf(LocalTestBroker.class); // Its NameServer can be reached.
+    LocalTestBroker broker = (LocalTestBroker) anyBroker;
+    String name = "start-offset";
+    broker.createTopic(name, 2);
+    try (Sender sender = new Sender(broker.endpoints(), name)) {
+      sender.send("A", 1, "test.v1", "{}");
+      sender.send("A", 2, "test.v1", "{}");
+    }
+    broker.createGroup(name, true);
+    NameServers nameServer = NameServers.parse(broker.nameServer());
+    Brokers brokers = new Brokers(nameServer, name);
+    Offsets offsets = new Offsets(name, name);
+    Brokers.BrokerQuery<OptionalLong> stored =
+        (at, queues, connection) ->
+            List.of(offsets.stored(connection, 0), offsets.stored(connection, 1));
+
+    assertThat(brokers.request(stored))
+        .as("creating a group stores no offset")
+        .containsExactly(OptionalLong.empty(), OptionalLong.empty());
+    assertThat(new StartOffsets(nameServer, name, name).store(StartFrom.FIRST)).isEqualTo(2);
+    assertThat(brokers.request(stored)).containsExactly(OptionalLong.of(0), OptionalLong.of(0));
+    assertThat(new StartOffsets(nameServer, name, name).store(StartFrom.FIRST)).isZero();
+  }
+
+  @Test
+  void unreachableOrInvalidNameServerIsReported(TestBroker broker) throws IOException {
+    try (ClosedPort closedPort = new ClosedPort()) {
+      assertThatThrownBy(() -> reader(closedPort.address()).read())
+          .isInstanceOf(IOException.class)
+          .hasMessageContaining("NameServer " + closedPort.address());
+    }
+    assertThatThrownBy(() -> reader(broker.endpoints()).read()).isInstanceOf(IOException.class);
+  }
+
+  /**
+   * Asserts that the worker keeps logging JSON although the client's log folder is not writable.
+   * Ignores the plain-text warnings that JDK 24 and later print about the client's Netty.
+   */
+  private static void assertLogIsJson(String log) {
+    assertThat(log.lines().filter(line -> !line.isBlank() && !line.startsWith("WARNING: ")))
+        .allSatisfy(line -> assertThat(line).startsWith("{\"timestamp\":").endsWith("}"))
+        .anySatisfy(line -> assertThat(line).contains("\"event\":\"receiving\""))
+        .anySatisfy(line -> assertThat(line).contains("the RocketMQ client writes no log"));
+  }
+
+  private long nanoTime() {
+    updatedAt = Instant.now();
+    return now;
+  }
+
+  private void assertSentInThisTest(Instant bornAt) {
+    assertThat(bornAt).isBetween(begin, Instant.now());
+  }
+
+  private static BacklogReader reader(String nameServer) {
+    return new BacklogReader(NameServers.parse(nameServer), NAME, NAME, false);
+  }
+
+  private static long backlog(BacklogReader reader) throws IOException {
+    List<QueueState> queues = reader.read();
+    return queues.stream().mapToLong(QueueState::backlog).sum();
+  }
+}

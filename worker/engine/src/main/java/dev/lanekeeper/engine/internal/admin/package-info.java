@@ -1,5 +1,0 @@
-/** The admin client: reads routes, settings and backlogs at the brokers, and resets offsets. */
-@NullMarked
-package dev.lanekeeper.engine.internal.admin;
-
-import org.jspecify.annotations.NullMarked;

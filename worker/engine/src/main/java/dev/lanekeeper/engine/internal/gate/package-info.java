@@ -1,5 +1,0 @@
-/** The reasons for which a consumer does not work, and what follows from them. */
-@NullMarked
-package dev.lanekeeper.engine.internal.gate;
-
-import org.jspecify.annotations.NullMarked;

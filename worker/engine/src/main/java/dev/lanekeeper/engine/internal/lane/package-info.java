@@ -1,5 +1,0 @@
-/** Schedules messages in lanes: one message of a group at a time, and many groups in parallel. */
-@NullMarked
-package dev.lanekeeper.engine.internal.lane;
-
-import org.jspecify.annotations.NullMarked;

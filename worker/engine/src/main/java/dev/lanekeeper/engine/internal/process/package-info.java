@@ -1,7 +1,0 @@
-/**
- * Processes messages: checks their order, runs the handler, counts attempts and handles failures.
- */
-@NullMarked
-package dev.lanekeeper.engine.internal.process;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * Detects that the database has lost commits, and keeps the queue offsets (checkpoints) from which
- * the lost messages must be redelivered (ops/adr/0014-checkpoints-from-recorded-offsets.md).
- */
-@NullMarked
-package dev.lanekeeper.engine.internal.restore;
-
-import org.jspecify.annotations.NullMarked;

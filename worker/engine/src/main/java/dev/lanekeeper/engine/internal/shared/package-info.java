@@ -1,7 +1,0 @@
-/**
- * What all consumers of a process share: for each database one heartbeat, one poll and one pool.
- */
-@NullMarked
-package dev.lanekeeper.engine.internal.shared;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Messages that were acknowledged before their turn, and the claims on their groups. */
-@NullMarked
-package dev.lanekeeper.engine.internal.store.deferred;
-
-import org.jspecify.annotations.NullMarked;

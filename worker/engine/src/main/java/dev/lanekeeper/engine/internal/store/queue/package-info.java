@@ -1,5 +1,0 @@
-/** How far each of the brokers' queues is processed. */
-@NullMarked
-package dev.lanekeeper.engine.internal.store.queue;
-
-import org.jspecify.annotations.NullMarked;

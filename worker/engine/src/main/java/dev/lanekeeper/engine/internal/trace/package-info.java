@@ -1,8 +1,0 @@
-/**
- * OpenTelemetry spans for receiving a message, processing it, and reporting its outcome to the
- * broker.
- */
-@NullMarked
-package dev.lanekeeper.engine.internal.trace;
-
-import org.jspecify.annotations.NullMarked;

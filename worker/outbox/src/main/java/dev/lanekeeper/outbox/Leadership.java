@@ -1,0 +1,104 @@
+package dev.lanekeeper.outbox;
+
+import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.common.output.DurationText;
+import java.util.OptionalLong;
+import org.jdbi.v3.core.JdbiException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Tracks whether this outbox relay is the active one for its topic, and logs each change. Only the
+ * active relay, which holds a lease in the database, sends the topic's outbox rows. Not
+ * thread-safe.
+ */
+final class Leadership {
+  private static final Logger log = LoggerFactory.getLogger(Relay.class);
+
+  private final OutboxDatabase database;
+  private final RelaySettings settings;
+  private final RelayLease lease;
+  private final IdleTimer idleTimer;
+  private OptionalLong epoch = OptionalLong.empty();
+  private boolean loggedStandby;
+  private long takeovers;
+
+  /**
+   * @param holder the unique id of this process
+   */
+  Leadership(OutboxDatabase database, RelaySettings settings, String holder, IdleTimer idleTimer) {
+    this.database = database;
+    this.settings = settings;
+    this.lease = new RelayLease(settings.topic(), holder, settings.selector(), settings.lease());
+    this.idleTimer = idleTimer;
+  }
+
+  /** Acquires or renews the lease, and returns whether this relay holds it. */
+  boolean acquire() throws UnreachableException {
+    RelayLease.Result result;
+    try {
+      result = database.execute(lease::acquire);
+    } catch (ProgramException refusal) {
+      new FailedSends(database, settings.topic()).add(1, refusal.getMessage());
+      throw refusal;
+    }
+    if (result instanceof RelayLease.Held held) {
+      becomeActive(held.epoch());
+      return true;
+    }
+    if (result instanceof RelayLease.HeldByAnother) {
+      standBy();
+    }
+    return false;
+  }
+
+  private void becomeActive(long newEpoch) {
+    if (epoch.isEmpty() || epoch.getAsLong() != newEpoch) {
+      log.info("relaying topic {}, epoch {}", settings.topic(), newEpoch);
+      takeovers++;
+      idleTimer.restart();
+      loggedStandby = false;
+    }
+    epoch = OptionalLong.of(newEpoch);
+  }
+
+  private void standBy() {
+    if (epoch.isPresent()) {
+      onLeaseLost();
+    } else if (!loggedStandby) {
+      log.info("another relay of topic {} is active; waiting", settings.topic());
+      loggedStandby = true;
+    }
+  }
+
+  private void onLeaseLost() {
+    log.warn(
+        "another relay of topic {} has taken over, because this one did not renew its lease for"
+            + " longer than {}. Both may have sent the same messages",
+        settings.topic(),
+        DurationText.of(settings.lease()));
+    epoch = OptionalLong.empty();
+    loggedStandby = true;
+  }
+
+  /** Returns whether this relay held the lease at its last attempt. */
+  boolean isActive() {
+    return epoch.isPresent();
+  }
+
+  /** Returns how often this relay has become active. */
+  long takeovers() {
+    return takeovers;
+  }
+
+  /** Releases the lease, so that another relay can take over at once. */
+  void release() {
+    if (epoch.isPresent()) {
+      try {
+        database.open().jdbi().useHandle(handle -> lease.release(handle, epoch.getAsLong()));
+      } catch (JdbiException | ProgramException failure) {
+        log.debug("the lease could not be released; it ends by itself", failure);
+      }
+    }
+  }
+}

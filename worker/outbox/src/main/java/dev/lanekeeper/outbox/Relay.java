@@ -1,0 +1,238 @@
+package dev.lanekeeper.outbox;
+
+import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.common.StopSignal;
+import dev.lanekeeper.common.broker.ClientFailure;
+import dev.lanekeeper.common.broker.ClientStart;
+import dev.lanekeeper.common.send.Backoff;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jdbi.v3.core.JdbiException;
+
+/**
+ * Sends the rows of the outbox table to RocketMQ. The relay repeatedly reads a page of rows, sends
+ * those that are next in their groups, and marks those that the broker confirms. It sends only
+ * while it holds the topic's lease, a database row that allows one active relay per topic. After a
+ * crash, at most one page is sent again, with the same dedup keys. No transaction is open while it
+ * sends or waits. Not thread-safe.
+ */
+public final class Relay {
+
+  private final OutboxDatabase database;
+  private final PageSender pageSender;
+  private final ClientStart start;
+  private final RelaySettings settings;
+  private final StopSignal stop;
+  private final Backoff brokerBackoff;
+  private final Backoff databaseBackoff;
+  private final IdleTimer idleTimer;
+  private final Leadership leadership;
+  private final OutboxRows rows;
+  private final SentRowMarker marks;
+  private final FailedSends failedSends;
+  private final BlockedGroups blocked;
+  private final OutboxMaintenance maintenance;
+  private Set<String> groupsNotDurable = Set.of();
+  private long sent;
+  private boolean idle;
+
+  /**
+   * @param start translates broker failures into errors for the user
+   * @param holder the unique id of this process
+   * @param nanoTime a monotonic clock
+   */
+  public Relay(
+      OutboxDatabase database,
+      PageSender pageSender,
+      ClientStart start,
+      RelaySettings settings,
+      String holder,
+      StopSignal stop,
+      LongSupplier nanoTime) {
+    this(
+        database, pageSender, start, settings, holder, stop, new BlockedGroups(nanoTime), nanoTime);
+  }
+
+  Relay(
+      OutboxDatabase database,
+      PageSender pageSender,
+      ClientStart start,
+      RelaySettings settings,
+      String holder,
+      StopSignal stop,
+      BlockedGroups blocked,
+      LongSupplier nanoTime) {
+    this.database = database;
+    this.pageSender = pageSender;
+    this.start = start;
+    this.settings = settings;
+    this.stop = stop;
+    this.brokerBackoff = new Backoff("sending to topic " + settings.topic(), stop, nanoTime);
+    this.databaseBackoff = new Backoff("reading and marking the outbox", stop, nanoTime);
+    this.idleTimer = new IdleTimer(settings.untilIdle(), nanoTime);
+    this.leadership = new Leadership(database, settings, holder, idleTimer);
+    this.rows = new OutboxRows(settings.topic());
+    this.marks = new SentRowMarker(settings.topic());
+    this.failedSends = new FailedSends(database, settings.topic());
+    this.blocked = blocked;
+    this.maintenance = new OutboxMaintenance(database, rows, blocked, settings, nanoTime);
+  }
+
+  public RelayCounts counts() {
+    SequenceGaps.GapCount waiting = maintenance.waiting();
+    return new RelayCounts(
+        sent, leadership.takeovers(), blocked.count(), waiting.groups(), waiting.first());
+  }
+
+  /**
+   * Relays until a stop is requested or there has been nothing to send for the configured idle
+   * time, if any.
+   *
+   * @throws ProgramException if the broker refuses all messages
+   */
+  public void run() throws InterruptedException {
+    run(stop::await);
+  }
+
+  /** Waits while the active relay has nothing to send. A stop request must end the wait. */
+  interface IdlePause {
+    void await(long time, TimeUnit unit) throws InterruptedException;
+  }
+
+  void run(IdlePause idlePause) throws InterruptedException {
+    try {
+      while (!stop.isRequested() && !idle) {
+        relayPageOrWait(idlePause);
+      }
+      maintenance.finish();
+    } finally {
+      leadership.release();
+    }
+  }
+
+  private void relayPageOrWait(IdlePause idlePause) throws InterruptedException {
+    try {
+      boolean busy = relayPage();
+      databaseBackoff.reset();
+      if (!busy && !idle) {
+        IdlePause pause = leadership.isActive() ? idlePause : stop::await;
+        pause.await(settings.pollInterval().toMillis(), TimeUnit.MILLISECONDS);
+      }
+    } catch (JdbiException failure) {
+      database.invalidate();
+      waitAfter(failure);
+    } catch (UnreachableException unreachable) {
+      waitAfter(unreachable.cause());
+    }
+  }
+
+  private void waitAfter(Throwable cause) throws InterruptedException {
+    databaseBackoff.awaitRetry(cause);
+    idleTimer.restart(); // A database outage does not count as idle time.
+  }
+
+  /** Relays one page, and returns whether to continue without a pause. */
+  private boolean relayPage() throws InterruptedException, UnreachableException {
+    if (!leadership.acquire()) {
+      return false;
+    }
+    // Checked before the read, so that the relay cannot exit on an outdated result.
+    boolean idleTimeElapsed = idleTimer.hasExpired();
+    List<OutboxRow> readyRows = nextReadyRows();
+    if (readyRows.isEmpty()) {
+      maintenance.countIfDue();
+      idle = idleTimeElapsed;
+      return maintenance.purge();
+    }
+    PageSender.Result result = send(readyRows);
+    database.execute(
+        handle -> {
+          marks.mark(handle, result.confirmed());
+          return true;
+        });
+    reportFailures(result);
+    record(result); // If the lease was lost meanwhile, the next renewal detects it.
+    Optional<Throwable> cause = transientFailure(result);
+    // Renew the lease before backing off. The failed send attempts have used up part of the lease,
+    // so it could otherwise expire during the backoff.
+    if (cause.isPresent() && leadership.acquire()) {
+      brokerBackoff.awaitRetry(cause.get());
+    }
+    maintenance.purge();
+    return true;
+  }
+
+  /** Sends a page, or only one of its rows while each attempt leaves a copy at the broker. */
+  private PageSender.Result send(List<OutboxRow> readyRows) {
+    PageSender.Result result =
+        readyRows.stream()
+            .filter(row -> groupsNotDurable.contains(row.messageGroup()))
+            .findFirst()
+            .map(pageSender::sendOnce)
+            .orElseGet(() -> pageSender.send(readyRows));
+    groupsNotDurable =
+        result.failures().stream()
+            .filter(failed -> ClientFailure.of(failed.cause()) == ClientFailure.NOT_DURABLE)
+            .map(failed -> failed.row().messageGroup())
+            .collect(Collectors.toSet());
+    return result;
+  }
+
+  /** Reads pages until one has rows that can be sent, or the outbox is exhausted. */
+  private List<OutboxRow> nextReadyRows() throws UnreachableException {
+    long after = 0;
+    while (true) {
+      long from = after;
+      List<OutboxRow> page =
+          database.execute(
+              handle -> rows.unsent(handle, from, settings.pageSize(), blocked.excluded()));
+      List<OutboxRow> readyRows = OutboxRows.readyRows(page);
+      if (!readyRows.isEmpty() || page.isEmpty() || stop.isRequested()) {
+        return readyRows;
+      }
+      after = page.get(page.size() - 1).number();
+    }
+  }
+
+  private void reportFailures(PageSender.Result result) {
+    List<String> errors =
+        Stream.concat(
+                result.unsendable().stream().map(row -> row.row() + ": " + row.problem()),
+                result.failures().stream().map(row -> start.explain(row.cause()).getMessage()))
+            .toList();
+    // A stopping relay does not retry, so its failures may be harmless.
+    if (!errors.isEmpty() && !stop.isRequested()) {
+      failedSends.add(errors.size(), errors.get(errors.size() - 1));
+    }
+  }
+
+  private void record(PageSender.Result result) {
+    result.confirmed().forEach(blocked::unblock);
+    sent += result.confirmed().size();
+    result.unsendable().forEach(row -> blocked.block(row.row(), row.problem()));
+    if (!result.confirmed().isEmpty()) {
+      idleTimer.restart();
+      brokerBackoff.reset();
+    }
+    for (PageSender.FailedRow failed : result.failures()) {
+      ClientFailure kind = ClientFailure.of(failed.cause());
+      if (kind == ClientFailure.REFUSED) {
+        blocked.block(failed.row(), start.explain(failed.cause()).getMessage());
+      } else if (!kind.isTransient()) {
+        throw start.explain(failed.cause());
+      }
+    }
+  }
+
+  private static Optional<Throwable> transientFailure(PageSender.Result result) {
+    return result.failures().stream()
+        .map(PageSender.FailedRow::cause)
+        .filter(cause -> ClientFailure.of(cause).isTransient())
+        .findFirst();
+  }
+}
