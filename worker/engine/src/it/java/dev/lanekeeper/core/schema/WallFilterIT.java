@@ -205,7 +205,8 @@ class WallFilterIT {
     for (JavaClass type :
         new ClassFileImporter()
             .withImportOption(new ProductClasses())
-            .withImportOption(location -> location.matches(Pattern.compile(".*(common|engine).*")))
+            .withImportOption(
+                location -> location.matches(Pattern.compile(".*(common|core|outbox|engine).*")))
             .importPackages("dev.lanekeeper")) {
       for (Field field : type.reflect().getDeclaredFields()) {
         if (Modifier.isStatic(field.getModifiers())
