@@ -9,7 +9,7 @@ import static org.awaitility.Awaitility.await;
 import dev.lanekeeper.api.Outbox;
 import dev.lanekeeper.api.OutboxMessage;
 import dev.lanekeeper.api.Receipt;
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.broker.ClientStart;
 import dev.lanekeeper.common.broker.Endpoints;
@@ -157,7 +157,7 @@ class EmbeddedOutboxIT {
             tables.database(),
             Set.of(),
             topic -> {
-              throw new ProgramException(ExitCode.UNAVAILABLE, "no such topic");
+              throw new ProgramException(ErrorCategory.UNAVAILABLE, "no such topic");
             },
             System::nanoTime)) {
       relay.start();

@@ -1,6 +1,6 @@
 package dev.lanekeeper.producer.balance;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.ledger.LedgerRecord;
 import dev.lanekeeper.producer.balance.OrderLedger.ImpossibleRecordException;
@@ -72,7 +72,7 @@ public final class Balances {
         }
       } catch (ImpossibleRecordException impossible) {
         throw new ProgramException(
-            ExitCode.DATA,
+            ErrorCategory.DATA,
             String.format(
                 Locale.ROOT,
                 "%s: %s of order '%s' %s",

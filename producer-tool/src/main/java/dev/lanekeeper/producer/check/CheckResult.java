@@ -1,6 +1,6 @@
 package dev.lanekeeper.producer.check;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.ledger.FileRecord;
 import dev.lanekeeper.ledger.Position;
@@ -119,7 +119,7 @@ public record CheckResult(
   public void requireBodiesFit(int maxBodyBytes) {
     Optional<String> problem = bodySizeProblem(maxBodyBytes);
     if (problem.isPresent()) {
-      throw new ProgramException(ExitCode.DATA, problem.get());
+      throw new ProgramException(ErrorCategory.DATA, problem.get());
     }
   }
 

@@ -1,6 +1,6 @@
 package dev.lanekeeper.producer.check;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.ledger.Notes;
 import dev.lanekeeper.producer.read.FileState;
@@ -75,7 +75,7 @@ public final class CheckedFile {
 
   ProgramException changed() {
     return new ProgramException(
-        ExitCode.TEMPORARY,
+        ErrorCategory.TEMPORARY,
         file.name()
             + ": changed after it was checked; run the command again when the file is complete."
             + " If it has a checkpoint, restore the earlier content, or delete the checkpoint to"

@@ -1,11 +1,11 @@
 package dev.lanekeeper.producer.cli;
 
-import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.output.OutputFormat;
 import dev.lanekeeper.producer.balance.Balances;
 import dev.lanekeeper.producer.balance.OrderBalance;
 import dev.lanekeeper.producer.check.CheckResult;
 import dev.lanekeeper.producer.journal.Destination;
+import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.ProgramCommand;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.output.Table;

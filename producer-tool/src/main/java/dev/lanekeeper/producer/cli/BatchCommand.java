@@ -1,6 +1,6 @@
 package dev.lanekeeper.producer.cli;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.broker.ClientStart;
 import dev.lanekeeper.common.broker.Names;
@@ -13,6 +13,7 @@ import dev.lanekeeper.producer.send.OutageLoggingSender;
 import dev.lanekeeper.producer.send.SendFailures;
 import dev.lanekeeper.producer.send.SendResult;
 import dev.lanekeeper.producer.send.SendResult.Failure;
+import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.ProgramCommand;
 import dev.lanekeeper.program.broker.BrokerOptions;
 import dev.lanekeeper.program.output.OutputOptions;
@@ -96,7 +97,7 @@ final class BatchCommand extends ProgramCommand {
     names.throwIfAny();
     if (records < 1 || records > MAX_RECORDS) {
       throw new ProgramException(
-          ExitCode.USAGE,
+          ErrorCategory.USAGE,
           String.format(
               Locale.ROOT, "--records %d: give a number from 1 to %d", records, MAX_RECORDS));
     }
@@ -105,7 +106,7 @@ final class BatchCommand extends ProgramCommand {
         || bytes > MAX_GROUP_BYTES
         || ledger.chars().anyMatch(Character::isISOControl)) {
       throw new ProgramException(
-          ExitCode.USAGE,
+          ErrorCategory.USAGE,
           String.format(
               Locale.ROOT,
               "--ledger: give 1 to %d bytes without control characters",
@@ -116,7 +117,7 @@ final class BatchCommand extends ProgramCommand {
   private static ProgramException explain(Failure failure, SendResult result, ClientStart start) {
     ProgramException cause = SendFailures.explain(start, failure.cause());
     return new ProgramException(
-        result.sent() == 0 ? cause.exitCode() : ExitCode.TEMPORARY,
+        result.sent() == 0 ? cause.category() : ErrorCategory.TEMPORARY,
         String.format(
             Locale.ROOT,
             "%s: the ledger message that begins here was not confirmed: %s; then run the command"

@@ -1,6 +1,6 @@
 package dev.lanekeeper.producer.cli;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.ledger.FieldMapping;
 import dev.lanekeeper.ledger.KeyFields;
@@ -113,6 +113,6 @@ final class CheckOptions {
   }
 
   private static ProgramException usage(String problem) {
-    return new ProgramException(ExitCode.USAGE, problem);
+    return new ProgramException(ErrorCategory.USAGE, problem);
   }
 }

@@ -1,6 +1,6 @@
 package dev.lanekeeper.producer.cli;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.producer.balance.Balances;
 import dev.lanekeeper.producer.generate.FaultInjector;
@@ -8,6 +8,7 @@ import dev.lanekeeper.producer.generate.FaultRates;
 import dev.lanekeeper.producer.generate.LedgerFormat;
 import dev.lanekeeper.producer.generate.LedgerGenerator;
 import dev.lanekeeper.producer.generate.LedgerWriter;
+import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.ProgramCommand;
 import dev.lanekeeper.program.output.OutputOptions;
 import java.io.IOException;
@@ -128,7 +129,7 @@ final class GenerateCommand extends ProgramCommand {
       }
     } catch (IOException failure) {
       throw new ProgramException(
-          ExitCode.IO, "cannot write " + out + ": " + failure.getMessage(), failure);
+          ErrorCategory.IO, "cannot write " + out + ": " + failure.getMessage(), failure);
     }
     if (balances) {
       BalancesCommand.print(result.list(), standardOutput, output.format());
@@ -142,12 +143,12 @@ final class GenerateCommand extends ProgramCommand {
     requireShare("--bad", bad);
     if (!(skew >= 0 && skew <= MAX_SKEW)) {
       throw new ProgramException(
-          ExitCode.USAGE,
+          ErrorCategory.USAGE,
           String.format(Locale.ROOT, "--skew %s: give a number from 0 to %d", skew, MAX_SKEW));
     }
     if (orders < 1 || operations < orders) {
       throw new ProgramException(
-          ExitCode.USAGE,
+          ErrorCategory.USAGE,
           String.format(
               Locale.ROOT,
               "--orders %d --operations %d: write at least 1 order and 1 operation for each",
@@ -156,14 +157,15 @@ final class GenerateCommand extends ProgramCommand {
     }
     if (balances && out == null) {
       throw new ProgramException(
-          ExitCode.USAGE, "--balances needs --out FILE, since both would go to standard output");
+          ErrorCategory.USAGE,
+          "--balances needs --out FILE, since both would go to standard output");
     }
   }
 
   private static void requireShare(String option, double share) {
     if (!(share >= 0 && share <= 1)) {
       throw new ProgramException(
-          ExitCode.USAGE,
+          ErrorCategory.USAGE,
           String.format(Locale.ROOT, "%s %s: give a share from 0 to 1", option, share));
     }
   }

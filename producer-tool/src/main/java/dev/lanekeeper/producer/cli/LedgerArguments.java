@@ -1,6 +1,6 @@
 package dev.lanekeeper.producer.cli;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.output.CountText;
 import dev.lanekeeper.ledger.FieldMapping;
@@ -98,7 +98,7 @@ final class LedgerArguments {
   private static CheckResult skipOrRefuse(
       CheckResult result, Optional<SkippedOrders> skippedOrders, PrintWriter err) {
     if (skippedOrders.isEmpty() && result.problemCount() == 1) {
-      throw new ProgramException(ExitCode.DATA, result.problems().get(0));
+      throw new ProgramException(ErrorCategory.DATA, result.problems().get(0));
     }
     result.problems().forEach(err::println);
     long more = result.problemCount() - result.problems().size();
@@ -120,7 +120,7 @@ final class LedgerArguments {
     boolean suggestsOption =
         result.problems().stream().anyMatch(problem -> OPTION.matcher(problem).find());
     return new ProgramException(
-        ExitCode.DATA,
+        ErrorCategory.DATA,
         CountText.of(result.problemCount(), "problem")
             + (suggestsOption
                 ? "; add the options that are named above, or correct the files, and run the command"

@@ -1,6 +1,6 @@
 package dev.lanekeeper.producer.cli;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.ledger.Cleanup;
 import dev.lanekeeper.ledger.DateFormat;
@@ -155,7 +155,7 @@ final class ReadingOptions {
   ReadingRules rules(Optional<FieldMapping> genericData, Destination destination) {
     if (repeatedHour == RepeatedHour.FILE_ORDER && isNewestFirst()) {
       throw new ProgramException(
-          ExitCode.USAGE,
+          ErrorCategory.USAGE,
           "--repeated-hour file-order needs the oldest record first; with --newest-first, write earlier or later");
     }
     return new ReadingRules(

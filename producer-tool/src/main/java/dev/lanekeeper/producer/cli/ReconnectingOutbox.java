@@ -1,6 +1,6 @@
 package dev.lanekeeper.producer.cli;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.jdbc.SqlDatabase;
 import dev.lanekeeper.common.output.ShellCommand;
@@ -42,7 +42,7 @@ public final class ReconnectingOutbox implements OutboxDatabase, AutoCloseable {
 
   private ProgramException noOutbox(@Nullable Throwable cause) {
     return new ProgramException(
-        ExitCode.CONFIGURATION,
+        ErrorCategory.CONFIGURATION,
         "the database "
             + settings
             + " has no outbox; create it: "

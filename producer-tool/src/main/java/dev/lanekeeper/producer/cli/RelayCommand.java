@@ -1,6 +1,6 @@
 package dev.lanekeeper.producer.cli;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.StopSignal;
 import dev.lanekeeper.common.broker.ClientStart;
@@ -14,6 +14,7 @@ import dev.lanekeeper.outbox.PageSender;
 import dev.lanekeeper.outbox.Relay;
 import dev.lanekeeper.outbox.RelayCounts;
 import dev.lanekeeper.outbox.RelaySettings;
+import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.ProgramCommand;
 import dev.lanekeeper.program.broker.BrokerOptions;
 import dev.lanekeeper.program.database.DatabaseOptions;
@@ -132,7 +133,7 @@ final class RelayCommand extends ProgramCommand {
               counts.firstMissing()));
     }
     if (!left.isEmpty()) {
-      throw new ProgramException(ExitCode.DATA, String.join("; ", left));
+      throw new ProgramException(ErrorCategory.DATA, String.join("; ", left));
     }
   }
 }

@@ -1,6 +1,6 @@
 package dev.lanekeeper.producer.cli;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.StopSignal;
 import dev.lanekeeper.common.broker.ClientStart;
@@ -16,6 +16,7 @@ import dev.lanekeeper.producer.journal.SendSettings;
 import dev.lanekeeper.producer.message.RecordMessages;
 import dev.lanekeeper.producer.send.OutageLoggingSender;
 import dev.lanekeeper.producer.send.Progress;
+import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.ProgramCommand;
 import dev.lanekeeper.program.broker.BrokerOptions;
 import dev.lanekeeper.program.output.OutputOptions;
@@ -104,7 +105,7 @@ final class ReplayCommand extends ProgramCommand implements ValidatingCommand {
     SendPolicy policy = sendOptions.policy();
     if (onError == OnError.SKIP_ORDER && ledger.reading().isNewestFirst()) {
       throw new ProgramException(
-          ExitCode.USAGE,
+          ErrorCategory.USAGE,
           "--on-error skip-order and --newest-first cannot be combined; leave one out");
     }
     CheckResult check =

@@ -1,6 +1,6 @@
 package dev.lanekeeper.producer.cli;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.StopSignal;
 import dev.lanekeeper.common.broker.ClientStart;
@@ -108,9 +108,9 @@ record ReplayRun(
             failure.orderId(),
             failure.sequence());
     return result.confirmed() == 0
-        ? new ProgramException(cause.exitCode(), record + ": " + cause.getMessage(), cause)
+        ? new ProgramException(cause.category(), record + ": " + cause.getMessage(), cause)
         : new ProgramException(
-            ExitCode.TEMPORARY,
+            ErrorCategory.TEMPORARY,
             String.format(
                 Locale.ROOT,
                 "%s, after %s: %s; then %s",
@@ -123,11 +123,11 @@ record ReplayRun(
 
   private ProgramException aborted(SendResult result, ProgramException cause, String message) {
     // Errors with the exit code TEMPORARY already say how to resume, so do not repeat that advice.
-    String advice = cause.exitCode() == ExitCode.TEMPORARY ? "" : "; then " + rerunAdvice();
+    String advice = cause.category() == ErrorCategory.TEMPORARY ? "" : "; then " + rerunAdvice();
     return result.confirmed() == 0
         ? cause
         : new ProgramException(
-            ExitCode.TEMPORARY,
+            ErrorCategory.TEMPORARY,
             String.format(
                 Locale.ROOT, "stopped after %s: %s%s", confirmed(result), message, advice),
             cause);
@@ -139,7 +139,7 @@ record ReplayRun(
    */
   private static ProgramException skippedOrders(ReplaySummary summary) {
     return new ProgramException(
-        summary.result().hasConfirmed() ? ExitCode.TEMPORARY : ExitCode.DATA,
+        summary.result().hasConfirmed() ? ErrorCategory.TEMPORARY : ErrorCategory.DATA,
         String.format(
             Locale.ROOT,
             "%d of %s left out, in %s; correct the files and run the command"
@@ -155,7 +155,7 @@ record ReplayRun(
 
   private ProgramException stoppedBySignal(SendResult result) {
     return new ProgramException(
-        ExitCode.TEMPORARY,
+        ErrorCategory.TEMPORARY,
         String.format(
             Locale.ROOT, "stopped by a signal after %s; %s", confirmed(result), rerunAdvice()));
   }

@@ -1,6 +1,6 @@
 package dev.lanekeeper.producer.cli;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.StopSignal;
 import dev.lanekeeper.common.broker.Names;
@@ -110,7 +110,7 @@ final class SendOptions {
   static SendPolicy policy(int inFlight) {
     if (inFlight < 1 || inFlight > MAX_IN_FLIGHT) {
       throw new ProgramException(
-          ExitCode.USAGE,
+          ErrorCategory.USAGE,
           String.format(
               Locale.ROOT, "--in-flight %d: give a number from 1 to %d", inFlight, MAX_IN_FLIGHT));
     }
@@ -222,7 +222,8 @@ final class SendOptions {
   private Optional<Path> checkpoint(CheckResult check) {
     if (noCheckpoint && checkpoint != null) {
       throw new ProgramException(
-          ExitCode.USAGE, "--checkpoint and --no-checkpoint contradict each other; leave one out");
+          ErrorCategory.USAGE,
+          "--checkpoint and --no-checkpoint contradict each other; leave one out");
     }
     if (noCheckpoint) {
       return Optional.empty();

@@ -1,6 +1,6 @@
 package dev.lanekeeper.producer.cli;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.StopSignal;
 import dev.lanekeeper.common.broker.ClientStart;
@@ -17,6 +17,7 @@ import dev.lanekeeper.producer.split.SplitCounts;
 import dev.lanekeeper.producer.split.SplitLoop;
 import dev.lanekeeper.producer.split.SplitOutcome;
 import dev.lanekeeper.producer.split.UnorderedLedgers;
+import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.ProgramCommand;
 import dev.lanekeeper.program.broker.BrokerOptions;
 import dev.lanekeeper.program.output.OutputOptions;
@@ -67,7 +68,7 @@ final class SplitCommand extends ProgramCommand {
     Optional<Path> saved = unordered.findSaved();
     if (saved.isPresent()) {
       throw new ProgramException(
-          ExitCode.TEMPORARY, "a ledger message" + unorderedAdvice(saved.get()));
+          ErrorCategory.TEMPORARY, "a ledger message" + unorderedAdvice(saved.get()));
     }
     StopSignal stop = new StopSignal();
     stop.install();
@@ -114,17 +115,17 @@ final class SplitCommand extends ProgramCommand {
   private ProgramException explain(SplitLoop.Termination end, ClientStart start) {
     LedgerBatch batch = end.batch();
     if (end.saved().isPresent()) {
-      ExitCode exitCode = ExitCode.TEMPORARY;
+      ErrorCategory category = ErrorCategory.TEMPORARY;
       if (end.outcome() instanceof SplitOutcome.Refused refused) {
         refused.problems().forEach(err()::println);
-        exitCode = ExitCode.DATA;
+        category = ErrorCategory.DATA;
       }
-      return new ProgramException(exitCode, batch + unorderedAdvice(end.saved().get()));
+      return new ProgramException(category, batch + unorderedAdvice(end.saved().get()));
     }
     if (end.outcome() instanceof SplitOutcome.Refused refused) {
       refused.problems().forEach(err()::println);
       return new ProgramException(
-          ExitCode.DATA,
+          ErrorCategory.DATA,
           String.format(
               Locale.ROOT,
               "%s of message group '%s' is wrong. None of its records was sent, and it stays in"
@@ -137,7 +138,7 @@ final class SplitCommand extends ProgramCommand {
       Failure failure = failed.result().failure().orElseThrow();
       ProgramException cause = start.explain(failure.cause());
       return new ProgramException(
-          failed.result().hasConfirmed() ? ExitCode.TEMPORARY : cause.exitCode(),
+          failed.result().hasConfirmed() ? ErrorCategory.TEMPORARY : cause.category(),
           String.format(
               Locale.ROOT,
               "%s: order '%s' seq %d was not confirmed: %s; then run 'split' again, and the"
@@ -148,7 +149,7 @@ final class SplitCommand extends ProgramCommand {
               cause.getMessage()),
           cause);
     }
-    return new ProgramException(ExitCode.SOFTWARE, "ended at " + batch + " without a reason");
+    return new ProgramException(ErrorCategory.SOFTWARE, "ended at " + batch + " without a reason");
   }
 
   /**

@@ -1,6 +1,6 @@
 package dev.lanekeeper.producer.cli;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.broker.Names;
 import dev.lanekeeper.common.send.SendPolicy;
@@ -111,7 +111,7 @@ final class SplitOptions {
   Duration invisibleTime() {
     if (invisibleTime.compareTo(MIN_INVISIBLE_TIME) < 0
         || invisibleTime.compareTo(MAX_INVISIBLE_TIME) > 0) {
-      throw new ProgramException(ExitCode.USAGE, "--invisible-time has to be from 10s to 12h");
+      throw new ProgramException(ErrorCategory.USAGE, "--invisible-time has to be from 10s to 12h");
     }
     return invisibleTime;
   }

@@ -1,9 +1,10 @@
 package dev.lanekeeper.producer.cli;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.producer.check.CheckResult;
 import dev.lanekeeper.producer.check.UnreadFile;
+import dev.lanekeeper.program.ExitCode;
 import java.util.List;
 import java.util.Optional;
 import tools.jackson.databind.node.ArrayNode;
@@ -22,8 +23,8 @@ record UnsentSummary(boolean dryRun, ProgramException failure, Optional<CheckRes
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     json.put("dry_run", dryRun);
     json.put("complete", false);
-    json.put("outcome", outcome(failure.exitCode()));
-    json.put("exit_code", failure.exitCode().code());
+    json.put("outcome", outcome(failure.category()));
+    json.put("exit_code", ExitCode.of(failure.category()).code());
     json.put("error", failure.getMessage());
     json.put("sent", 0);
     json.put("problems", check.map(CheckResult::problemCount).orElse(0L));
@@ -33,13 +34,13 @@ record UnsentSummary(boolean dryRun, ProgramException failure, Optional<CheckRes
     return json;
   }
 
-  private static String outcome(ExitCode code) {
-    return switch (code) {
+  private static String outcome(ErrorCategory category) {
+    return switch (category) {
       case USAGE, CONFIGURATION -> "wrong_settings";
       case DATA -> "bad_input";
-      case UNAVAILABLE -> "unavailable";
+      case UNAVAILABLE, INCONCLUSIVE -> "unavailable";
       case IO -> "file_failed";
-      case OK, SOFTWARE, TEMPORARY -> "not_sent";
+      case SOFTWARE, TEMPORARY -> "not_sent";
     };
   }
 }

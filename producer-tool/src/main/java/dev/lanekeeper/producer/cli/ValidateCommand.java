@@ -1,10 +1,10 @@
 package dev.lanekeeper.producer.cli;
 
-import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.output.CountText;
 import dev.lanekeeper.producer.check.CheckResult;
 import dev.lanekeeper.producer.check.LedgerCheck;
 import dev.lanekeeper.producer.journal.Destination;
+import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.ProgramCommand;
 import java.io.PrintWriter;
 import java.util.Locale;

@@ -2,7 +2,7 @@ package dev.lanekeeper.producer.journal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.program.ResultFile;
 import java.io.IOException;
@@ -64,7 +64,7 @@ final class AppendOnlyFile implements AutoCloseable {
       }
       return lines;
     } catch (IOException failure) {
-      throw new ProgramException(ExitCode.IO, path + ": cannot be read: " + failure, failure);
+      throw new ProgramException(ErrorCategory.IO, path + ": cannot be read: " + failure, failure);
     }
   }
 
@@ -118,7 +118,7 @@ final class AppendOnlyFile implements AutoCloseable {
 
   static ProgramException unwritable(Path path, IOException failure) {
     return new ProgramException(
-        ExitCode.IO,
+        ErrorCategory.IO,
         path
             + ": cannot be written ("
             + failure

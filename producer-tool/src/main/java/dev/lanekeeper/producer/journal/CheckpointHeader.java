@@ -1,7 +1,7 @@
 package dev.lanekeeper.producer.journal;
 
 import dev.lanekeeper.api.internal.CanonicalJson;
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.producer.check.CheckedFile;
 import java.nio.charset.StandardCharsets;
@@ -90,7 +90,7 @@ record CheckpointHeader(
   void requireMatch(Path checkpoint, CheckpointHeader stored) {
     if (!stored.endpoints().equals(endpoints) || !stored.topic().equals(topic)) {
       throw new ProgramException(
-          ExitCode.CONFIGURATION,
+          ErrorCategory.CONFIGURATION,
           String.format(
               Locale.ROOT,
               "%s: this checkpoint is for topic '%s' at %s; use that topic and endpoint, or send"
@@ -120,7 +120,7 @@ record CheckpointHeader(
         .ifPresent(
             difference -> {
               throw new ProgramException(
-                  ExitCode.CONFIGURATION,
+                  ErrorCategory.CONFIGURATION,
                   String.format(
                       Locale.ROOT,
                       "%s: the first run was %s; run the command as the first time, or delete the"
@@ -132,7 +132,7 @@ record CheckpointHeader(
 
   private static ProgramException changed(Path checkpoint, String format, Object... values) {
     return new ProgramException(
-        ExitCode.DATA,
+        ErrorCategory.DATA,
         checkpoint
             + ": a part of this ledger was sent before, and "
             + String.format(Locale.ROOT, format, values)
@@ -141,7 +141,7 @@ record CheckpointHeader(
 
   static ProgramException notACheckpoint(Path checkpoint) {
     return new ProgramException(
-        ExitCode.DATA,
+        ErrorCategory.DATA,
         checkpoint
             + ": not a checkpoint; delete it to send from the beginning, or name another with"
             + " --checkpoint FILE");
@@ -149,7 +149,7 @@ record CheckpointHeader(
 
   private static ProgramException otherVersion(Path checkpoint, int version) {
     return new ProgramException(
-        ExitCode.DATA,
+        ErrorCategory.DATA,
         String.format(
             Locale.ROOT,
             "%s: the checkpoint has version %d, and this program reads version %d; finish with"

@@ -1,7 +1,7 @@
 package dev.lanekeeper.producer.journal;
 
 import dev.lanekeeper.api.Receipt;
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.ledger.Position;
 import dev.lanekeeper.producer.read.EarlierRuns;
@@ -62,10 +62,10 @@ public final class EarlierReceipts {
         add(Position.ofLine(file, number), ReceiptLine.read(line));
       }
     } catch (IOException failure) {
-      throw new ProgramException(ExitCode.IO, file + ": cannot be read: " + failure, failure);
+      throw new ProgramException(ErrorCategory.IO, file + ": cannot be read: " + failure, failure);
     } catch (IllegalArgumentException | IndexOutOfBoundsException invalid) {
       throw new ProgramException(
-          ExitCode.DATA,
+          ErrorCategory.DATA,
           String.format(
               Locale.ROOT,
               "%s: line %d: not a receipt (%s); name a file that --receipts has written",
@@ -80,7 +80,7 @@ public final class EarlierReceipts {
     Optional<String> conflict = destination.conflictWith(line.destination());
     if (conflict.isPresent()) {
       throw new ProgramException(
-          ExitCode.DATA,
+          ErrorCategory.DATA,
           position + ": " + conflict.get() + "; leave this file out of --continue-from");
     }
     Receipt receipt = line.receipt();

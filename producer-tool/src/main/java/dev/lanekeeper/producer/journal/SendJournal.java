@@ -1,7 +1,7 @@
 package dev.lanekeeper.producer.journal;
 
 import dev.lanekeeper.api.Receipt;
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.send.EventMessage;
 import dev.lanekeeper.producer.check.CheckedFile;
@@ -88,7 +88,7 @@ public final class SendJournal implements Confirmations, AutoCloseable {
     if (before < confirmed) {
       checkpoint.close();
       throw new ProgramException(
-          ExitCode.USAGE,
+          ErrorCategory.USAGE,
           String.format(
               Locale.ROOT,
               "--receipts %s: the file has %d receipts, and %d records were confirmed; name the file of the"
@@ -108,7 +108,7 @@ public final class SendJournal implements Confirmations, AutoCloseable {
   public static SendJournal ofDryRun(Path receipts, LongSupplier nanoTime) {
     if (Files.isRegularFile(receipts) && beginsWithConfirmedReceipt(receipts)) {
       throw new ProgramException(
-          ExitCode.USAGE,
+          ErrorCategory.USAGE,
           "--receipts "
               + receipts
               + " has the receipts of sent messages, which a dry run would overwrite; name another file");

@@ -1,6 +1,6 @@
 package dev.lanekeeper.producer.read;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.ledger.Field;
 import dev.lanekeeper.ledger.FieldNames;
@@ -129,7 +129,8 @@ public final class LedgerFile {
       Notes notes,
       Supplier<List<NumberFormat>> otherFormats) {
     if (path().filter(LedgerFile::cannotBeReadTwice).isPresent()) {
-      throw new ProgramException(ExitCode.IO, name + ": not a regular file; save it as one first");
+      throw new ProgramException(
+          ErrorCategory.IO, name + ": not a regular file; save it as one first");
     }
     InputFormat format = format();
     try {
@@ -139,7 +140,7 @@ public final class LedgerFile {
               new ReadingContext(name, rules, new MemoizingSupplier<>(otherFormats), notes),
               StrictReader.of(plain, rules.encoding())));
     } catch (NoSuchFileException missing) {
-      throw new ProgramException(ExitCode.IO, name + ": there is no such file", missing);
+      throw new ProgramException(ErrorCategory.IO, name + ": there is no such file", missing);
     } catch (IOException unreadable) {
       throw unreadable(unreadable);
     }
@@ -226,7 +227,9 @@ public final class LedgerFile {
         .format()
         .or(() -> InputFormat.ofName(name))
         .orElseThrow(
-            () -> new ProgramException(ExitCode.USAGE, name + ": " + FolderEntries.advice(name)));
+            () ->
+                new ProgramException(
+                    ErrorCategory.USAGE, name + ": " + FolderEntries.advice(name)));
   }
 
   /**
@@ -254,7 +257,7 @@ public final class LedgerFile {
   public ProgramException unreadable(IOException failure) {
     if (failure instanceof ZipException) {
       return new ProgramException(
-          ExitCode.DATA,
+          ErrorCategory.DATA,
           String.format(
               Locale.ROOT,
               "%s: damaged gzip: %s; copy or compress the file again",
@@ -263,6 +266,6 @@ public final class LedgerFile {
           failure);
     }
     return new ProgramException(
-        ExitCode.IO, name + ": cannot be read: " + failure.getMessage(), failure);
+        ErrorCategory.IO, name + ": cannot be read: " + failure.getMessage(), failure);
   }
 }

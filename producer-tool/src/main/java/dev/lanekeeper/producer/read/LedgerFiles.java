@@ -1,6 +1,6 @@
 package dev.lanekeeper.producer.read;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -47,25 +47,26 @@ public final class LedgerFiles {
               .toList();
       if (files.isEmpty()) {
         throw new ProgramException(
-            ExitCode.DATA, folder + ": no ledger file in this folder; name them .csv or .jsonl");
+            ErrorCategory.DATA,
+            folder + ": no ledger file in this folder; name them .csv or .jsonl");
       }
       return files;
     } catch (IOException failure) {
       throw new ProgramException(
-          ExitCode.IO, folder + ": cannot be read: " + failure.getMessage(), failure);
+          ErrorCategory.IO, folder + ": cannot be read: " + failure.getMessage(), failure);
     }
   }
 
   private static LedgerFile spoolStandardInput(ReadingRules rules, InputStream input) {
     if (rules.format().isEmpty()) {
       throw new ProgramException(
-          ExitCode.USAGE, "-: the format of standard input is unknown; add --input-format");
+          ErrorCategory.USAGE, "-: the format of standard input is unknown; add --input-format");
     }
     try {
       return LedgerFile.ofStandardInput(Spool.of(input), rules);
     } catch (IOException failure) {
       throw new ProgramException(
-          ExitCode.IO,
+          ErrorCategory.IO,
           "cannot store standard input in "
               + System.getProperty("java.io.tmpdir")
               + ": "

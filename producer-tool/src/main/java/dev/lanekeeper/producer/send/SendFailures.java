@@ -1,6 +1,6 @@
 package dev.lanekeeper.producer.send;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.broker.ClientFailure;
 import dev.lanekeeper.common.broker.ClientStart;
@@ -21,7 +21,7 @@ public final class SendFailures {
       return start.explain(failure);
     }
     return new ProgramException(
-        ExitCode.UNAVAILABLE,
+        ErrorCategory.UNAVAILABLE,
         String.format(
             Locale.ROOT,
             "a broker of topic '%s', or the proxy %s, does not answer in time; to find the broker: %s",

@@ -1,6 +1,6 @@
 package dev.lanekeeper.producer.split;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.ledger.NumberFormat;
 import dev.lanekeeper.producer.read.InputFormat;
@@ -55,7 +55,7 @@ final class BatchFile implements AutoCloseable {
       return file;
     } catch (IOException failure) {
       throw new ProgramException(
-          ExitCode.IO,
+          ErrorCategory.IO,
           String.format(
               Locale.ROOT,
               "%s: the body of %s cannot be written into it: %s",

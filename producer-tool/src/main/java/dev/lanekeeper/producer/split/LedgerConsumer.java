@@ -1,6 +1,6 @@
 package dev.lanekeeper.producer.split;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.StallDetector;
 import dev.lanekeeper.common.broker.BoundedClose;
@@ -119,7 +119,7 @@ public final class LedgerConsumer implements AutoCloseable {
       }
     }
     throw new ProgramException(
-        ExitCode.UNAVAILABLE,
+        ErrorCategory.UNAVAILABLE,
         String.format(
             Locale.ROOT,
             "a receive has not returned for %s; stopping, so that the supervisor starts this"

@@ -2,7 +2,7 @@ package dev.lanekeeper.producer.split;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.broker.ReceiptHandle;
 import dev.lanekeeper.producer.read.InputFormat;
@@ -67,7 +67,7 @@ public final class UnorderedLedgers {
       return Files.write(file, batch.body(), StandardOpenOption.WRITE, StandardOpenOption.SYNC);
     } catch (IOException failure) {
       throw new ProgramException(
-          ExitCode.IO,
+          ErrorCategory.IO,
           String.format(
               Locale.ROOT,
               "%s was delivered unordered, and cannot be saved in %s (%s); see"
@@ -93,7 +93,7 @@ public final class UnorderedLedgers {
     try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, prefix + "*")) {
       return StreamSupport.stream(files.spliterator(), false).filter(this::isBody).findFirst();
     } catch (IOException failure) {
-      throw new ProgramException(ExitCode.IO, folder + " cannot be read: " + failure, failure);
+      throw new ProgramException(ErrorCategory.IO, folder + " cannot be read: " + failure, failure);
     }
   }
 

@@ -3,7 +3,7 @@ package dev.lanekeeper.producer.check;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -72,6 +72,7 @@ class BlockChecksumsTest {
 
   private static InputStream comparing(BlockChecksums sums, byte[] bytes) {
     return sums.verifying(
-        new ByteArrayInputStream(bytes), () -> new ProgramException(ExitCode.TEMPORARY, "changed"));
+        new ByteArrayInputStream(bytes),
+        () -> new ProgramException(ErrorCategory.TEMPORARY, "changed"));
   }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.outbox.RelayCounts;
 import org.junit.jupiter.api.Test;
@@ -21,7 +21,8 @@ class RelayCommandTest {
   void groupsThatWaitForAMissingNumberCauseAnError() {
     assertThatThrownBy(() -> RelayCommand.requireNothingLeft(new RelayCounts(5, 1, 0, 2, 7), 2))
         .isInstanceOfSatisfying(
-            ProgramException.class, left -> assertThat(left.exitCode()).isEqualTo(ExitCode.DATA))
+            ProgramException.class,
+            left -> assertThat(left.category()).isEqualTo(ErrorCategory.DATA))
         .hasMessageStartingWith(
             "waiting for a missing sequence number: 2 message groups, the first for 7");
     assertThatCode(() -> RelayCommand.requireNothingLeft(new RelayCounts(5, 1, 0, 0, 0), 0))

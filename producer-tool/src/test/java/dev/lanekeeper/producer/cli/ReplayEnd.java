@@ -10,6 +10,7 @@ import dev.lanekeeper.producer.check.CheckResult;
 import dev.lanekeeper.producer.journal.SendJournal;
 import dev.lanekeeper.producer.journal.SendSettings;
 import dev.lanekeeper.producer.send.Progress;
+import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.broker.BrokerOptions;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -43,7 +44,7 @@ record ReplayEnd(int code, String error, String summary) {
       journal.close();
     }
     return new ReplayEnd(
-        problem.map(failure -> failure.exitCode().code()).orElse(0),
+        problem.map(failure -> ExitCode.of(failure.category()).code()).orElse(0),
         problem.map(ProgramException::getMessage).orElse(""),
         out.toString());
   }

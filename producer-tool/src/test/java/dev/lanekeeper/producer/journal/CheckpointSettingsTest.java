@@ -15,6 +15,7 @@ import dev.lanekeeper.producer.check.LedgerCheck;
 import dev.lanekeeper.producer.read.InputFormat;
 import dev.lanekeeper.producer.read.LedgerFile;
 import dev.lanekeeper.producer.read.ReadingRules;
+import dev.lanekeeper.program.ExitCode;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
@@ -152,7 +153,8 @@ class CheckpointSettingsTest {
   private AbstractThrowableAssert<?, ?> assertOther(CheckResult check, SendSettings settings) {
     return assertThatThrownBy(() -> fixture.open(check, settings))
         .isInstanceOfSatisfying(
-            ProgramException.class, failure -> assertThat(failure.exitCode().code()).isEqualTo(78));
+            ProgramException.class,
+            failure -> assertThat(ExitCode.of(failure.category()).code()).isEqualTo(78));
   }
 
   private CheckResult other(String group, String id, Optional<String> sequence, String type) {

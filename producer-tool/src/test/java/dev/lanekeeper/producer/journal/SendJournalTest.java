@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.lanekeeper.api.Receipt;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.producer.LedgerFiles;
+import dev.lanekeeper.program.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -85,7 +86,8 @@ class SendJournalTest {
   private void assertReceiptsRefused(int before) {
     assertThatThrownBy(fixture::open)
         .isInstanceOfSatisfying(
-            ProgramException.class, failure -> assertThat(failure.exitCode().code()).isEqualTo(64))
+            ProgramException.class,
+            failure -> assertThat(ExitCode.of(failure.category()).code()).isEqualTo(64))
         .hasMessageStartingWith(
             "--receipts " + receipts + ": the file has " + before + " receipts, and 2")
         .hasMessageContaining("or delete the checkpoint to send everything again, with receipts");
@@ -112,7 +114,8 @@ class SendJournalTest {
 
     assertThatThrownBy(fixture::open)
         .isInstanceOfSatisfying(
-            ProgramException.class, failure -> assertThat(failure.exitCode().code()).isEqualTo(65))
+            ProgramException.class,
+            failure -> assertThat(ExitCode.of(failure.category()).code()).isEqualTo(65))
         .hasMessageContaining("l.csv has changed since")
         .hasMessageContaining("restore the earlier files, or delete the checkpoint");
   }
@@ -125,7 +128,8 @@ class SendJournalTest {
 
     assertThatThrownBy(() -> fixture.open("other", Optional.empty()))
         .isInstanceOfSatisfying(
-            ProgramException.class, failure -> assertThat(failure.exitCode().code()).isEqualTo(78))
+            ProgramException.class,
+            failure -> assertThat(ExitCode.of(failure.category()).code()).isEqualTo(78))
         .hasMessageContaining("this checkpoint is for topic 'topic' at e:1");
   }
 
@@ -135,7 +139,8 @@ class SendJournalTest {
 
     assertThatThrownBy(fixture::open)
         .isInstanceOfSatisfying(
-            ProgramException.class, failure -> assertThat(failure.exitCode().code()).isEqualTo(65))
+            ProgramException.class,
+            failure -> assertThat(ExitCode.of(failure.category()).code()).isEqualTo(65))
         .hasMessageContaining("the checkpoint has version 1, and this program reads version 2")
         .hasMessageContaining("delete the checkpoint to send everything again");
     assertThat(checkpoint).exists();

@@ -8,6 +8,7 @@ import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.ledger.NumberFormat;
 import dev.lanekeeper.producer.check.CheckResult;
 import dev.lanekeeper.producer.check.LedgerCheck;
+import dev.lanekeeper.program.ExitCode;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -182,7 +183,8 @@ class InputTest {
     write("a.csv.gz", bytes);
     assertThatThrownBy(() -> check(List.of(folder), rules(null, UTF_8), ""))
         .isInstanceOfSatisfying(
-            ProgramException.class, failure -> assertThat(failure.exitCode().code()).isEqualTo(65))
+            ProgramException.class,
+            failure -> assertThat(ExitCode.of(failure.category()).code()).isEqualTo(65))
         .hasMessageContaining("a.csv.gz: damaged gzip: " + problem)
         .hasMessageEndingWith("; copy or compress the file again");
   }

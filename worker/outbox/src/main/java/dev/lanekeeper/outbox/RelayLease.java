@@ -1,6 +1,6 @@
 package dev.lanekeeper.outbox;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.jdbc.Rows;
 import dev.lanekeeper.common.send.QueueSelector;
@@ -124,7 +124,7 @@ record RelayLease(String topic, String holder, QueueSelector selector, Duration 
     boolean wasOrderly = lastHolder.startsWith(ORDERLY_PREFIX);
     if (wasOrderly != (selector == QueueSelector.ORDERLY)) {
       throw new ProgramException(
-          ExitCode.CONFIGURATION,
+          ErrorCategory.CONFIGURATION,
           String.format(
               Locale.ROOT,
               "the last relay of topic %1$s chose queues as %2$s does, so this one would reorder"

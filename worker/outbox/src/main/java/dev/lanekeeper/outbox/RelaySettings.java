@@ -1,6 +1,6 @@
 package dev.lanekeeper.outbox;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.send.QueueSelector;
 import dev.lanekeeper.common.settings.Durations;
@@ -95,7 +95,7 @@ public record RelaySettings(
 
   private static void require(boolean condition, String option, String bounds) {
     if (!condition) {
-      throw new ProgramException(ExitCode.USAGE, option + " has to be " + bounds);
+      throw new ProgramException(ErrorCategory.USAGE, option + " has to be " + bounds);
     }
   }
 }

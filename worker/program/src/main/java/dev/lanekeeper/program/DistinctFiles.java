@@ -1,6 +1,6 @@
 package dev.lanekeeper.program;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,7 +22,7 @@ public final class DistinctFiles {
   public static void require(Path written, String writtenLabel, Path other, String otherLabel) {
     if (isSameFile(written, other)) {
       throw new ProgramException(
-          ExitCode.USAGE,
+          ErrorCategory.USAGE,
           String.format(
               Locale.ROOT,
               "%s %s is %s too, and would be overwritten; name another file",
@@ -44,7 +44,7 @@ public final class DistinctFiles {
     Path parent = written.toAbsolutePath().normalize().getParent();
     if (isSameFile(written, folder) || (parent != null && isSameFile(parent, folder))) {
       throw new ProgramException(
-          ExitCode.USAGE,
+          ErrorCategory.USAGE,
           String.format(
               Locale.ROOT,
               "%s %s is in %s %s, which is read completely; name a file elsewhere",

@@ -1,6 +1,5 @@
 package dev.lanekeeper.program;
 
-import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.jdbc.SqlFailures;
 import dev.lanekeeper.common.settings.Passwords;
@@ -28,7 +27,7 @@ final class FailureReport {
           .getMessage()
           .lines()
           .forEach(problem -> err.println("error: " + Passwords.masked(problem)));
-      exitCode = expected.exitCode();
+      exitCode = ExitCode.of(expected.category());
     } else if (SqlFailures.isUnavailable(failure)) {
       err.println(
           "error: the database became unavailable ("

@@ -1,6 +1,6 @@
 package dev.lanekeeper.program;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 
 /** A command that only has subcommands. */
@@ -14,6 +14,6 @@ public abstract class ParentCommand extends ProgramCommand {
 
   @Override
   public final Integer call() {
-    throw new ProgramException(ExitCode.USAGE, "no command given; " + advice);
+    throw new ProgramException(ErrorCategory.USAGE, "no command given; " + advice);
   }
 }

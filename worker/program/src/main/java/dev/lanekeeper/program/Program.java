@@ -2,7 +2,6 @@ package dev.lanekeeper.program;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.broker.ClientThreads;
 import dev.lanekeeper.program.help.HelpText;
 import dev.lanekeeper.program.settings.DurationConverter;

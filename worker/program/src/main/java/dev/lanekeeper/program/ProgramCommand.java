@@ -1,6 +1,5 @@
 package dev.lanekeeper.program;
 
-import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.output.Table;
 import java.io.PrintWriter;

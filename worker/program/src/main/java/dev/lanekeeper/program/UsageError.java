@@ -1,6 +1,5 @@
 package dev.lanekeeper.program;
 
-import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.settings.Passwords;
 import dev.lanekeeper.program.settings.Setting;
 import dev.lanekeeper.program.settings.Settings;

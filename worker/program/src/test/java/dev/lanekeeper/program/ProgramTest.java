@@ -3,7 +3,7 @@ package dev.lanekeeper.program;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintWriter;
@@ -112,5 +112,10 @@ class ProgramTest {
 
   private static RunOfProgram run(String... arguments) {
     return RunOfProgram.of(new Sample(), Map.of(), arguments);
+  }
+
+  @Test
+  void inconclusiveCheckExitsLikeAnOutage() {
+    assertThat(ExitCode.of(ErrorCategory.INCONCLUSIVE)).isEqualTo(ExitCode.UNAVAILABLE);
   }
 }

@@ -1,6 +1,6 @@
 package dev.lanekeeper.program;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import java.time.Duration;
 import java.util.List;
@@ -48,7 +48,7 @@ final class Sample {
       }
       if (expect != null) {
         throw new ProgramException(
-            ExitCode.valueOf(expect), "it is " + expect, new RuntimeException("because"));
+            ErrorCategory.valueOf(expect), "it is " + expect, new RuntimeException("because"));
       }
       spec.commandLine()
           .getOut()

@@ -2,7 +2,6 @@ package dev.lanekeeper.program;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.settings.Passwords;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.database.DatabaseOptions;

@@ -1,6 +1,6 @@
 package dev.lanekeeper.pull;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.broker.ClassifiedException;
 import dev.lanekeeper.common.broker.ClientFailure;
@@ -83,7 +83,7 @@ public final class ClassicClient implements PullClient, ClassicSenders {
     } catch (ProgramException failure) {
       if (failure.getCause() instanceof TimeoutException late) { // Its explanation names a proxy.
         throw new ProgramException(
-            ExitCode.UNAVAILABLE,
+            ErrorCategory.UNAVAILABLE,
             "NameServer " + nameServers.endpoints() + " or its brokers do not answer in time",
             late);
       }

@@ -1,6 +1,6 @@
 package dev.lanekeeper.pull;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.core.receive.PullClient;
 import dev.lanekeeper.core.receive.PullDispatcher;
@@ -137,7 +137,7 @@ final class PullReceiver implements Receiver {
     awaitClosed(settings.client().getRequestTimeout());
     if (!closing.isEmpty()) {
       throw new ProgramException(
-          ExitCode.UNAVAILABLE, "the previous client has not disconnected yet");
+          ErrorCategory.UNAVAILABLE, "the previous client has not disconnected yet");
     }
   }
 

@@ -1,11 +1,12 @@
 package dev.lanekeeper.worker.cli;
 
 import dev.lanekeeper.api.HandlerProvider;
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.StopSignal;
 import dev.lanekeeper.core.store.consumer.ConsumerNames;
 import dev.lanekeeper.engine.internal.operate.request.RequestClient;
+import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.help.InSection;
 import dev.lanekeeper.program.help.Section;
@@ -92,7 +93,7 @@ final class ConsoleCommand extends ConsumerGroupCommand {
     if (publicUrl != null
         && (publicUrl.getHost() == null || !publicUrl.toString().matches("(?i)https?://.*"))) {
       throw new ProgramException(
-          ExitCode.CONFIGURATION, "--public-url has to be http://HOST... or https://HOST...");
+          ErrorCategory.CONFIGURATION, "--public-url has to be http://HOST... or https://HOST...");
     }
     Optional<Login> authentication = login.login(publicUrl != null);
     if (authentication.isEmpty()) {
@@ -130,7 +131,7 @@ final class ConsoleCommand extends ConsumerGroupCommand {
         false,
         () -> {
           throw new ProgramException(
-              ExitCode.CONFIGURATION,
+              ErrorCategory.CONFIGURATION,
               "no worker of consumer group "
                   + consumerGroup
                   + " takes requests. Start or resume one, or start the console with --group and the handler options");

@@ -13,6 +13,7 @@ import dev.lanekeeper.engine.internal.doctor.Doctor;
 import dev.lanekeeper.engine.internal.doctor.DoctorSettings;
 import dev.lanekeeper.engine.internal.doctor.Finding;
 import dev.lanekeeper.engine.internal.doctor.Severity;
+import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.ProgramCommand;
 import dev.lanekeeper.program.broker.BrokerOptions;
 import dev.lanekeeper.program.database.Database;
@@ -127,7 +128,7 @@ final class DoctorCommand extends ProgramCommand {
             .forEach(finding -> explain(out, finding));
       }
     }
-    return diagnosis.exitCode().code();
+    return diagnosis.failure().map(ExitCode::of).orElse(ExitCode.OK).code();
   }
 
   /** Names the topics of a finding that does not apply to all of them. */
@@ -137,7 +138,8 @@ final class DoctorCommand extends ProgramCommand {
         finding.severity(),
         String.join(", ", topics) + ": " + finding.what(),
         finding.why(),
-        finding.remedy());
+        finding.remedy(),
+        finding.basis());
   }
 
   private List<Finding> examine(TopicSettings topic, List<String> allTopics) {

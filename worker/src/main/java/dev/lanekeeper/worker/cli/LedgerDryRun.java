@@ -1,7 +1,8 @@
 package dev.lanekeeper.worker.cli;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.program.ExitCode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.URI;
@@ -81,7 +82,7 @@ final class LedgerDryRun implements AutoCloseable {
       }
     } catch (IOException failure) {
       throw new ProgramException(
-          ExitCode.IO, "the dry run of the ledger failed: " + failure.getMessage(), failure);
+          ErrorCategory.IO, "the dry run of the ledger failed: " + failure.getMessage(), failure);
     }
   }
 
@@ -131,10 +132,10 @@ final class LedgerDryRun implements AutoCloseable {
 
   private static ProgramException refused(int code) {
     return new ProgramException(
-        Arrays.stream(ExitCode.values())
-            .filter(known -> known.code() == code)
+        Arrays.stream(ErrorCategory.values())
+            .filter(known -> ExitCode.of(known).code() == code)
             .findFirst()
-            .orElse(ExitCode.SOFTWARE),
+            .orElse(ErrorCategory.SOFTWARE),
         String.format(
             Locale.ROOT, "the producer-tool would not send this ledger (exit code %d)", code));
   }
@@ -150,7 +151,7 @@ final class LedgerDryRun implements AutoCloseable {
     return jar.orElseThrow(
         () ->
             new ProgramException(
-                ExitCode.CONFIGURATION,
+                ErrorCategory.CONFIGURATION,
                 String.format(
                     Locale.ROOT,
                     "no %s next to %s; name it with --producer-tool JAR",
@@ -173,7 +174,7 @@ final class LedgerDryRun implements AutoCloseable {
       Files.deleteIfExists(receipts);
     } catch (IOException failure) {
       throw new ProgramException(
-          ExitCode.IO, receipts + ": cannot be removed: " + failure.getMessage(), failure);
+          ErrorCategory.IO, receipts + ": cannot be removed: " + failure.getMessage(), failure);
     }
   }
 }

@@ -1,7 +1,7 @@
 package dev.lanekeeper.worker.cli;
 
-import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.core.schema.Schema;
+import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.ProgramCommand;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.database.DatabaseOptions;

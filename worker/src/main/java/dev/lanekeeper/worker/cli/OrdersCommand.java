@@ -1,7 +1,7 @@
 package dev.lanekeeper.worker.cli;
 
-import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.core.store.consumer.ConsumerNames;
+import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.worker.cli.groups.ConsumerGroupCommand;
 import dev.lanekeeper.worker.cli.groups.TopicTable;

@@ -2,12 +2,13 @@ package dev.lanekeeper.worker.cli;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.broker.NameServers;
 import dev.lanekeeper.common.output.CountText;
 import dev.lanekeeper.core.schema.Schema;
 import dev.lanekeeper.engine.internal.operate.NotPossibleException;
+import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.ProgramCommand;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.database.DatabaseOptions;
@@ -97,10 +98,10 @@ final class ResyncOutbox extends ProgramCommand {
       resync(new OutboxResync(open.jdbi(), nameServers, topic));
       return ExitCode.OK.code();
     } catch (NotPossibleException refusal) {
-      throw new ProgramException(ExitCode.DATA, refusal.getMessage(), refusal);
+      throw new ProgramException(ErrorCategory.DATA, refusal.getMessage(), refusal);
     } catch (IOException unavailable) {
       throw new ProgramException(
-          ExitCode.UNAVAILABLE,
+          ErrorCategory.UNAVAILABLE,
           "topic "
               + topic
               + " cannot be read ("

@@ -171,7 +171,7 @@ final class RunCommand extends ProgramCommand implements ValidatingCommand {
         throw topics.size() == 1
             ? invalid
             : new ProgramException(
-                invalid.exitCode(),
+                invalid.category(),
                 "topic " + topic.topic() + ": " + invalid.getMessage(),
                 invalid);
       }

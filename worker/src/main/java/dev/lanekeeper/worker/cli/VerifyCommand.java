@@ -1,9 +1,10 @@
 package dev.lanekeeper.worker.cli;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.core.store.consumer.TopicConsumer;
 import dev.lanekeeper.program.DistinctFiles;
+import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.worker.cli.groups.ConsumerGroupCommand;
@@ -70,7 +71,7 @@ final class VerifyCommand extends ConsumerGroupCommand {
   public Integer call() throws Exception {
     if ((receipts == null) == ledger.isEmpty()) {
       throw new ProgramException(
-          ExitCode.USAGE, "name what was sent, with either --receipts FILE or --ledger FILE");
+          ErrorCategory.USAGE, "name what was sent, with either --receipts FILE or --ledger FILE");
     }
     requireDistinctFiles();
     if (receipts != null) {

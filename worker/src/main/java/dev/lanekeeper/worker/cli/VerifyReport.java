@@ -2,7 +2,7 @@ package dev.lanekeeper.worker.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.output.OutputFormat;
 import dev.lanekeeper.program.ResultFile;
@@ -144,7 +144,7 @@ final class VerifyReport implements AutoCloseable {
 
   private static ProgramException unwritable(@Nullable Path path, IOException failure) {
     return new ProgramException(
-        ExitCode.IO, path + ": cannot be written: " + failure.getMessage(), failure);
+        ErrorCategory.IO, path + ": cannot be written: " + failure.getMessage(), failure);
   }
 
   @Override

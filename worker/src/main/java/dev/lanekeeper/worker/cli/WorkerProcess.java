@@ -1,6 +1,5 @@
 package dev.lanekeeper.worker.cli;
 
-import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.StallDetector;
 import dev.lanekeeper.common.StopSignal;
@@ -18,8 +17,10 @@ import dev.lanekeeper.core.telemetry.HeadOfLine;
 import dev.lanekeeper.core.telemetry.LogEvent;
 import dev.lanekeeper.core.telemetry.Summary;
 import dev.lanekeeper.engine.LanekeeperException;
+import dev.lanekeeper.engine.internal.runtime.ApiFailures;
 import dev.lanekeeper.engine.internal.runtime.EngineBuilder;
 import dev.lanekeeper.engine.internal.runtime.EngineRuntime;
+import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.database.EmbeddedServer;
 import dev.lanekeeper.worker.config.LifecycleOptions;
@@ -93,17 +94,14 @@ final class WorkerProcess implements Host {
         server.ifPresent(EmbeddedServer::close);
       }
     } catch (LanekeeperException failure) {
-      throw withExitCode(failure);
+      throw unwrap(failure);
     }
   }
 
-  private static RuntimeException withExitCode(LanekeeperException failure) {
+  /** Returns the engine's own exception, whose category is finer than that of the public API. */
+  private static RuntimeException unwrap(LanekeeperException failure) {
     if (failure.getCause() instanceof JdbiException cause) {
-      boolean isUnavailable = failure.category() == LanekeeperException.Category.UNAVAILABLE;
-      return new ProgramException(
-          isUnavailable ? ExitCode.UNAVAILABLE : ExitCode.CONFIGURATION,
-          String.valueOf(failure.getMessage()),
-          cause);
+      return ApiFailures.explain(cause);
     }
     return failure.getCause() instanceof RuntimeException cause ? cause : failure;
   }

@@ -1,6 +1,6 @@
 package dev.lanekeeper.worker.config;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.program.help.InSection;
 import dev.lanekeeper.program.help.Section;
@@ -155,6 +155,6 @@ public final class HttpOptions {
 
   private static ProgramException configurationError(
       String explanation, @Nullable Throwable cause) {
-    return new ProgramException(ExitCode.CONFIGURATION, explanation, cause);
+    return new ProgramException(ErrorCategory.CONFIGURATION, explanation, cause);
   }
 }

@@ -1,6 +1,6 @@
 package dev.lanekeeper.worker.config;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.program.help.InSection;
 import dev.lanekeeper.program.help.Section;
@@ -85,7 +85,7 @@ public final class LoginOptions {
 
   private static void require(boolean condition, String explanation) {
     if (!condition) {
-      throw new ProgramException(ExitCode.CONFIGURATION, explanation);
+      throw new ProgramException(ErrorCategory.CONFIGURATION, explanation);
     }
   }
 }

@@ -1,6 +1,6 @@
 package dev.lanekeeper.worker.config;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.broker.Endpoints;
 import dev.lanekeeper.common.broker.NameServers;
@@ -59,7 +59,7 @@ public final class NameServerOptions {
     Endpoints endpoints = nameServer == null ? adminEndpoint : nameServer;
     if (endpoints == null) {
       throw new ProgramException(
-          ExitCode.USAGE, "--name-server is missing; write the HOST:PORT of a NameServer");
+          ErrorCategory.USAGE, "--name-server is missing; write the HOST:PORT of a NameServer");
     }
     Tls protection = new Tls(tls == null ? tlsCa != null : tls, Optional.ofNullable(tlsCa));
     return BrokerOptions.nameServers(endpoints, protection, System.getenv())

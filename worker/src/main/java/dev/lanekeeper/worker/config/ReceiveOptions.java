@@ -1,6 +1,6 @@
 package dev.lanekeeper.worker.config;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.core.settings.ConsumerSettings;
 import dev.lanekeeper.program.help.InSection;
@@ -62,7 +62,7 @@ public final class ReceiveOptions {
     for (Setting setting : source.ofTopics()) {
       if (known.stream().noneMatch(name -> setting.name().startsWith("topics." + name + "."))) {
         throw new ProgramException(
-            ExitCode.CONFIGURATION,
+            ErrorCategory.CONFIGURATION,
             setting.origin()
                 + " belongs to none of the topics "
                 + String.join(", ", known)

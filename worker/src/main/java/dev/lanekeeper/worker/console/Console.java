@@ -1,6 +1,6 @@
 package dev.lanekeeper.worker.console;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.broker.Endpoints;
 import dev.lanekeeper.engine.internal.operate.CommandHints;
@@ -82,7 +82,7 @@ public final class Console implements AutoCloseable {
       queries.shutdownNow();
       quickQueries.shutdownNow();
       throw new ProgramException(
-          ExitCode.UNAVAILABLE,
+          ErrorCategory.UNAVAILABLE,
           "cannot listen on "
               + settings.host()
               + ":"

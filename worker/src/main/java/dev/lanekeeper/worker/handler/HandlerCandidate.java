@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.lanekeeper.api.HandlerProvider;
 import dev.lanekeeper.api.HandlerSettings;
 import dev.lanekeeper.api.MessageHandler;
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.broker.BoundedClose;
 import dev.lanekeeper.common.output.DurationText;
@@ -71,7 +71,7 @@ record HandlerCandidate(
     try {
       int version = provider.apiVersion();
       if (version < MIN_API_VERSION || version > HandlerProvider.API_VERSION) {
-        throw new ProgramException(ExitCode.CONFIGURATION, versionMismatchMessage(version));
+        throw new ProgramException(ErrorCategory.CONFIGURATION, versionMismatchMessage(version));
       }
       if (code.isEmpty()) {
         return requireNonNull(provider.create(), "create() returned null");
@@ -82,7 +82,7 @@ record HandlerCandidate(
       throw expected;
     } catch (Exception | LinkageError failure) {
       throw new ProgramException(
-          ExitCode.CONFIGURATION, this + " cannot be created: " + reason(failure), failure);
+          ErrorCategory.CONFIGURATION, this + " cannot be created: " + reason(failure), failure);
     }
   }
 

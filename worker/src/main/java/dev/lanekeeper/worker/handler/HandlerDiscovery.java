@@ -1,7 +1,7 @@
 package dev.lanekeeper.worker.handler;
 
 import dev.lanekeeper.api.HandlerProvider;
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.settings.Suggestion;
 import java.io.IOException;
@@ -52,7 +52,7 @@ final class HandlerDiscovery implements AutoCloseable {
       }
     } catch (ServiceConfigurationError | LinkageError | RuntimeException failure) {
       throw new ProgramException(
-          ExitCode.CONFIGURATION,
+          ErrorCategory.CONFIGURATION,
           String.format(
               Locale.ROOT,
               "--handlers-path %s: a handler is broken: %s",
@@ -105,7 +105,7 @@ final class HandlerDiscovery implements AutoCloseable {
     if (named.isEmpty()) {
       List<HandlerCandidate> known = known();
       throw new ProgramException(
-          ExitCode.CONFIGURATION,
+          ErrorCategory.CONFIGURATION,
           String.format(
               Locale.ROOT,
               "--handler %s: there is no such handler; found: %s%s",
@@ -115,7 +115,7 @@ final class HandlerDiscovery implements AutoCloseable {
     }
     if (named.size() > 1) {
       throw new ProgramException(
-          ExitCode.CONFIGURATION,
+          ErrorCategory.CONFIGURATION,
           String.format(
               Locale.ROOT,
               "--handler %s: several have this name: %s; leave only one under --handlers-path",
@@ -155,7 +155,7 @@ final class HandlerDiscovery implements AutoCloseable {
       }
     } catch (LinkageError broken) {
       throw new ProgramException(
-          ExitCode.CONFIGURATION, "--handler " + name + ": " + reason(broken), broken);
+          ErrorCategory.CONFIGURATION, "--handler " + name + ": " + reason(broken), broken);
     }
     return found;
   }

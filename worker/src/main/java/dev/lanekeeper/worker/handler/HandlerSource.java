@@ -1,6 +1,6 @@
 package dev.lanekeeper.worker.handler;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.output.ShellWord;
 import dev.lanekeeper.program.FileNames;
@@ -66,6 +66,6 @@ record HandlerSource(Path file) {
   }
 
   private ProgramException invalid(String reason) {
-    return new ProgramException(ExitCode.CONFIGURATION, "--handler " + file + ": " + reason);
+    return new ProgramException(ErrorCategory.CONFIGURATION, "--handler " + file + ": " + reason);
   }
 }

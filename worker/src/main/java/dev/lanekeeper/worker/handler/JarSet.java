@@ -1,6 +1,6 @@
 package dev.lanekeeper.worker.handler;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.ShortDigest;
 import java.io.IOException;
@@ -118,6 +118,6 @@ record JarSet(Path origin, List<Path> jars) {
 
   private static ProgramException invalidPath(Path origin, String reason) {
     return new ProgramException(
-        ExitCode.CONFIGURATION, "--handlers-path " + origin + ": " + reason);
+        ErrorCategory.CONFIGURATION, "--handlers-path " + origin + ": " + reason);
   }
 }

@@ -6,7 +6,7 @@ import dev.lanekeeper.api.Message;
 import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.api.Reconciliation;
 import dev.lanekeeper.api.RejectedMessageException;
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import java.time.Duration;
 import java.util.List;
@@ -60,7 +60,7 @@ final class RoutedHandler implements EffectHandler {
   }
 
   private static ProgramException configurationError(String reason) {
-    return new ProgramException(ExitCode.CONFIGURATION, "--handler: " + reason);
+    return new ProgramException(ErrorCategory.CONFIGURATION, "--handler: " + reason);
   }
 
   @Override

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.sun.source.tree.CompilationUnitTree;
 import com.sun.source.util.JavacTask;
 import dev.lanekeeper.api.MessageHandler;
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.ShortDigest;
 import java.io.ByteArrayOutputStream;
@@ -77,7 +77,7 @@ final class SourceCompiler {
         files = new ProjectFiles(workerJars, libraryJars, main);
         List<String> errors = run(compiler, files, main);
         if (!errors.isEmpty()) {
-          throw new ProgramException(ExitCode.CONFIGURATION, String.join("\n", errors));
+          throw new ProgramException(ErrorCategory.CONFIGURATION, String.join("\n", errors));
         }
       }
       CompiledClasses loader = new CompiledClasses(file, files.classes, libraries, shared);
@@ -86,7 +86,7 @@ final class SourceCompiler {
           loader.classesOf(main));
     } catch (LinkageError unusable) {
       throw new ProgramException(
-          ExitCode.CONFIGURATION,
+          ErrorCategory.CONFIGURATION,
           "--handler " + file + ": " + HandlerCandidate.reason(unusable),
           unusable);
     } catch (IOException | URISyntaxException | ClassNotFoundException failure) {

@@ -2,7 +2,7 @@ package dev.lanekeeper.worker.monitor;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.broker.Endpoints;
 import dev.lanekeeper.core.telemetry.HeadOfLine;
@@ -122,7 +122,7 @@ public final class HttpEndpoints implements AutoCloseable {
       return endpoints;
     } catch (BindException taken) {
       throw new ProgramException(
-          ExitCode.UNAVAILABLE,
+          ErrorCategory.UNAVAILABLE,
           "port "
               + port
               + " on "
@@ -132,7 +132,7 @@ public final class HttpEndpoints implements AutoCloseable {
           taken);
     } catch (IOException failure) {
       throw new ProgramException(
-          ExitCode.UNAVAILABLE,
+          ErrorCategory.UNAVAILABLE,
           "cannot listen on " + host + ":" + port + " (" + failure.getMessage() + ")",
           failure);
     }

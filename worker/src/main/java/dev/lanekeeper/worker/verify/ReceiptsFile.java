@@ -1,7 +1,7 @@
 package dev.lanekeeper.worker.verify;
 
 import dev.lanekeeper.api.Receipt;
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
@@ -42,7 +42,7 @@ public final class ReceiptsFile implements Closeable {
       file.requireNotEmpty();
       return file;
     } catch (NoSuchFileException missing) {
-      throw new ProgramException(ExitCode.IO, path + ": there is no such file", missing);
+      throw new ProgramException(ErrorCategory.IO, path + ": there is no such file", missing);
     } catch (IOException failure) {
       throw unreadable(path, failure);
     }
@@ -54,7 +54,7 @@ public final class ReceiptsFile implements Closeable {
     if (in.read() < 0) {
       in.close();
       throw new ProgramException(
-          ExitCode.DATA,
+          ErrorCategory.DATA,
           path
               + ": the file contains no receipts; name the file that 'producer-tool.jar replay"
               + " --receipts' wrote");
@@ -96,7 +96,7 @@ public final class ReceiptsFile implements Closeable {
 
   private ProgramException invalidReceipt(String problem) {
     return new ProgramException(
-        ExitCode.DATA,
+        ErrorCategory.DATA,
         String.format(
             Locale.ROOT,
             "%s: line %d is not a receipt (%s); name a complete file of 'producer-tool.jar replay"
@@ -108,7 +108,7 @@ public final class ReceiptsFile implements Closeable {
 
   private static ProgramException unreadable(Path path, IOException failure) {
     return new ProgramException(
-        ExitCode.IO, path + ": cannot be read: " + failure.getMessage(), failure);
+        ErrorCategory.IO, path + ": cannot be read: " + failure.getMessage(), failure);
   }
 
   @Override

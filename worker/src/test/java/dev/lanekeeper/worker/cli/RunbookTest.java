@@ -3,10 +3,10 @@ package dev.lanekeeper.worker.cli;
 import static dev.lanekeeper.testing.Messages.sequenced;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.core.process.OnExhausted;
 import dev.lanekeeper.core.store.group.FirstSequence;
+import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.testing.Messages;
 import dev.lanekeeper.testing.ProcessingFixture;
 import java.io.IOException;

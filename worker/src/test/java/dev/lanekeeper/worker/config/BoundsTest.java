@@ -3,7 +3,7 @@ package dev.lanekeeper.worker.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.core.receive.ReceiveSettings;
 import dev.lanekeeper.core.settings.ConsumerSettings;
@@ -134,7 +134,7 @@ class BoundsTest {
     assertThatThrownBy(call)
         .isInstanceOfSatisfying(
             ProgramException.class,
-            failure -> assertThat(failure.exitCode()).isEqualTo(ExitCode.USAGE))
+            failure -> assertThat(failure.category()).isEqualTo(ErrorCategory.USAGE))
         .hasMessageContaining(part);
   }
 }

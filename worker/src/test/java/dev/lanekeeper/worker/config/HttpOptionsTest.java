@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.program.settings.DurationConverter;
 import java.nio.file.Files;
@@ -113,7 +113,7 @@ class HttpOptionsTest {
     assertThatThrownBy(() -> options.check(options.names()))
         .isInstanceOfSatisfying(
             ProgramException.class,
-            failure -> assertThat(failure.exitCode()).isEqualTo(ExitCode.CONFIGURATION))
+            failure -> assertThat(failure.category()).isEqualTo(ErrorCategory.CONFIGURATION))
         .hasMessageContaining(message);
   }
 

@@ -3,7 +3,7 @@ package dev.lanekeeper.worker.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.core.settings.ConsumerSettings;
@@ -36,7 +36,7 @@ class RetentionOptionsTest {
     assertThatThrownBy(options::retention)
         .isInstanceOfSatisfying(
             ProgramException.class,
-            failure -> assertThat(failure.exitCode()).isEqualTo(ExitCode.CONFIGURATION))
+            failure -> assertThat(failure.category()).isEqualTo(ErrorCategory.CONFIGURATION))
         .hasMessageStartingWith(start + " is shorter than --redelivery-horizon")
         .hasMessageContaining("--no-purge");
   }
@@ -59,7 +59,7 @@ class RetentionOptionsTest {
     assertThatThrownBy(() -> pool("--db-pool-size", "1"))
         .isInstanceOfSatisfying(
             ProgramException.class,
-            failure -> assertThat(failure.exitCode()).isEqualTo(ExitCode.USAGE))
+            failure -> assertThat(failure.category()).isEqualTo(ErrorCategory.USAGE))
         .hasMessage("--db-pool-size has to be at least 2, not 1");
   }
 

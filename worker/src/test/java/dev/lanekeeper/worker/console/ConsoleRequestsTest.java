@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.api.RejectedMessageException;
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.core.consumer.WorkerSettings;
@@ -125,7 +125,7 @@ class ConsoleRequestsTest {
             CONSUMER_GROUP,
             false,
             () -> {
-              throw new ProgramException(ExitCode.CONFIGURATION, "start a worker");
+              throw new ProgramException(ErrorCategory.CONFIGURATION, "start a worker");
             });
     return new Console(
         new ConsoleSettings(

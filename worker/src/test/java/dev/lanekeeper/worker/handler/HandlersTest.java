@@ -8,7 +8,7 @@ import dev.lanekeeper.api.HandlerProvider;
 import dev.lanekeeper.api.MessageBuilder;
 import dev.lanekeeper.api.RejectedMessageException;
 import dev.lanekeeper.api.internal.SettingLookup;
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.testing.HandlerJar;
 import dev.lanekeeper.worker.handler.ledger.LedgerProvider;
@@ -338,7 +338,7 @@ class HandlersTest {
     assertThatThrownBy(() -> new Handlers(BUILT_IN, paths, names, SettingLookup.of(Map.of())))
         .isInstanceOfSatisfying(
             ProgramException.class,
-            failure -> assertThat(failure.exitCode()).isEqualTo(ExitCode.CONFIGURATION))
+            failure -> assertThat(failure.category()).isEqualTo(ErrorCategory.CONFIGURATION))
         .message()
         .contains(parts)
         .hasLineCount(1);

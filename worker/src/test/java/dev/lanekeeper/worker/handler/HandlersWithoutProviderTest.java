@@ -9,7 +9,7 @@ import dev.lanekeeper.api.EffectHandler;
 import dev.lanekeeper.api.Message;
 import dev.lanekeeper.api.MessageBuilder;
 import dev.lanekeeper.api.internal.SettingLookup;
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.testing.HandlerJar;
 import dev.lanekeeper.worker.handler.ledger.LedgerProvider;
@@ -252,7 +252,7 @@ class HandlersWithoutProviderTest {
     assertThatThrownBy(load::call)
         .isInstanceOfSatisfying(
             ProgramException.class,
-            failure -> assertThat(failure.exitCode()).isEqualTo(ExitCode.CONFIGURATION))
+            failure -> assertThat(failure.category()).isEqualTo(ErrorCategory.CONFIGURATION))
         .hasMessageContaining(reason);
   }
 }

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.core.gate.Gate;
@@ -337,7 +337,7 @@ class HttpEndpointsTest {
                     HttpEndpointsTest::headOfLine))
         .isInstanceOfSatisfying(
             ProgramException.class,
-            failure -> assertThat(failure.exitCode()).isEqualTo(ExitCode.UNAVAILABLE))
+            failure -> assertThat(failure.category()).isEqualTo(ErrorCategory.UNAVAILABLE))
         .hasMessageContaining("--http-port");
   }
 

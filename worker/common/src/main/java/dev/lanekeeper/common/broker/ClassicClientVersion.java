@@ -1,6 +1,6 @@
 package dev.lanekeeper.common.broker;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -33,7 +33,7 @@ public final class ClassicClientVersion {
     if (Set.copyOf(versions.values()).size() > 1
         || versions.values().stream().anyMatch(TOO_OLD.asMatchPredicate())) {
       throw new ProgramException(
-          ExitCode.CONFIGURATION,
+          ErrorCategory.CONFIGURATION,
           "RocketMQ's classic client must have one version, 5.2 or newer, but the class path has "
               + versions
               + ". Add these lines to <dependencyManagement> in your own pom.xml, where they overrule"

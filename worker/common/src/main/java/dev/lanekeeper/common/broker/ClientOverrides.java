@@ -1,6 +1,6 @@
 package dev.lanekeeper.common.broker;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -74,7 +74,7 @@ public final class ClientOverrides {
             .toList();
     if (!lost.isEmpty()) {
       throw new ProgramException(
-          ExitCode.CONFIGURATION,
+          ErrorCategory.CONFIGURATION,
           String.format(
               Locale.ROOT,
               "rocketmq-client-java %s has changed what Lanekeeper overrides in %s; declare version %s in the application's dependency management",

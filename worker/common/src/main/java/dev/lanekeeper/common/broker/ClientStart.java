@@ -1,6 +1,6 @@
 package dev.lanekeeper.common.broker;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import java.time.Duration;
 import java.util.Optional;
@@ -89,7 +89,8 @@ public record ClientStart(
       }
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
-      throw new ProgramException(ExitCode.TEMPORARY, "interrupted while connecting", interrupted);
+      throw new ProgramException(
+          ErrorCategory.TEMPORARY, "interrupted while connecting", interrupted);
     }
   }
 

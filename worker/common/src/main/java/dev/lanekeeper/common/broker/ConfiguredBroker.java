@@ -1,6 +1,6 @@
 package dev.lanekeeper.common.broker;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import java.lang.module.ModuleDescriptor;
 import java.time.Duration;
@@ -17,7 +17,7 @@ record ConfiguredBroker(Endpoints endpoints, ClientConfiguration clientConfigura
                 .compareTo(ModuleDescriptor.Version.parse(ClientOverrides.TESTED_VERSION))
             < 0) {
       throw new ProgramException(
-          ExitCode.CONFIGURATION,
+          ErrorCategory.CONFIGURATION,
           "rocketmq-client-java "
               + version
               + " is on the class path; declare version "
@@ -45,7 +45,7 @@ record ConfiguredBroker(Endpoints endpoints, ClientConfiguration clientConfigura
           copy.build());
     } catch (IllegalArgumentException invalid) {
       throw new ProgramException(
-          ExitCode.CONFIGURATION, "--endpoints: " + invalid.getMessage(), invalid);
+          ErrorCategory.CONFIGURATION, "--endpoints: " + invalid.getMessage(), invalid);
     }
   }
 

@@ -1,6 +1,6 @@
 package dev.lanekeeper.common.broker;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import java.util.List;
 import java.util.Locale;
@@ -31,14 +31,16 @@ record FailureExplanation(ClientStart start) {
             .filter(known -> known.kind() != ClientFailure.TOPIC_NOT_FOUND);
     if (classified.isPresent()) {
       return new ProgramException(
-          classified.get().kind().isTransient() ? ExitCode.UNAVAILABLE : ExitCode.CONFIGURATION,
+          classified.get().kind().isTransient()
+              ? ErrorCategory.UNAVAILABLE
+              : ErrorCategory.CONFIGURATION,
           String.valueOf(classified.get().getMessage()),
           failure);
     }
     return switch (ClientFailure.of(failure)) {
       case TOPIC_NOT_FOUND ->
           new ProgramException(
-              ExitCode.UNAVAILABLE,
+              ErrorCategory.UNAVAILABLE,
               String.format(
                   Locale.ROOT,
                   "topic '%s' does not exist at %s, or no broker that has it is running; start its"
@@ -49,7 +51,7 @@ record FailureExplanation(ClientStart start) {
               failure);
       case NO_QUEUE ->
           new ProgramException(
-              ExitCode.UNAVAILABLE,
+              ErrorCategory.UNAVAILABLE,
               String.format(
                   Locale.ROOT,
                   "topic '%s' has no queue to %s at the moment, as during a failover; if this"
@@ -114,7 +116,7 @@ record FailureExplanation(ClientStart start) {
     String reason = reason(failure);
     Matcher address = ADDRESS.matcher(reason);
     return new ProgramException(
-        ExitCode.UNAVAILABLE,
+        ErrorCategory.UNAVAILABLE,
         String.format(
             Locale.ROOT,
             "%s behind the proxy %s failed (%s); check the brokers: %s",
@@ -164,7 +166,7 @@ record FailureExplanation(ClientStart start) {
 
   private ProgramException unavailable(String reason, Throwable failure) {
     return new ProgramException(
-        ExitCode.UNAVAILABLE,
+        ErrorCategory.UNAVAILABLE,
         String.format(
             Locale.ROOT,
             "no RocketMQ proxy at %s (%s); is the proxy running? check --endpoints, --tls",
@@ -174,7 +176,7 @@ record FailureExplanation(ClientStart start) {
   }
 
   private static ProgramException configuration(String message, Throwable failure) {
-    return new ProgramException(ExitCode.CONFIGURATION, message, failure);
+    return new ProgramException(ErrorCategory.CONFIGURATION, message, failure);
   }
 
   /** Returns the first line of the innermost message, which is closest to the cause. */

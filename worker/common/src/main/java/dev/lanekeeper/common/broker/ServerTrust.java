@@ -1,6 +1,6 @@
 package dev.lanekeeper.common.broker;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -56,7 +56,7 @@ final class ServerTrust extends X509ExtendedTrustManager {
       String problem =
           failure instanceof IOException ? "cannot be read" : "has no valid certificate";
       throw new ProgramException(
-          ExitCode.CONFIGURATION,
+          ErrorCategory.CONFIGURATION,
           "--tls-ca: "
               + file
               + " "

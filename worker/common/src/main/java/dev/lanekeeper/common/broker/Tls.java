@@ -1,6 +1,6 @@
 package dev.lanekeeper.common.broker;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -26,7 +26,7 @@ public record Tls(boolean isEnabled, Optional<Path> caFile) {
   public Tls {
     if (!isEnabled && caFile.isPresent()) {
       throw new ProgramException(
-          ExitCode.CONFIGURATION,
+          ErrorCategory.CONFIGURATION,
           "--tls-ca is set, but TLS is off; remove one of the two settings");
     }
   }

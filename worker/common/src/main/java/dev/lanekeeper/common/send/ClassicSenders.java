@@ -1,6 +1,6 @@
 package dev.lanekeeper.common.send;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.broker.ClassicClientVersion;
 import dev.lanekeeper.common.broker.ClientStart;
@@ -38,7 +38,7 @@ public interface ClassicSenders {
         .orElseThrow(
             () ->
                 new ProgramException(
-                    ExitCode.CONFIGURATION,
+                    ErrorCategory.CONFIGURATION,
                     "sending without a proxy needs the dependency dev.lanekeeper:lanekeeper-pull"));
   }
 }

@@ -1,7 +1,7 @@
 package dev.lanekeeper.common.send;
 
 import dev.lanekeeper.api.Receipt;
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.broker.ClientFailure;
 import java.time.Duration;
@@ -130,7 +130,7 @@ public final class GroupDispatcher<T extends Dispatchable> {
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
       throw new ProgramException(
-          ExitCode.TEMPORARY, "interrupted while sending; run the command again", interrupted);
+          ErrorCategory.TEMPORARY, "interrupted while sending; run the command again", interrupted);
     }
   }
 

@@ -1,6 +1,6 @@
 package dev.lanekeeper.common.settings;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +25,7 @@ public final class Problems {
     return collect(
         () -> {
           if (!condition) {
-            throw new ProgramException(ExitCode.USAGE, message);
+            throw new ProgramException(ErrorCategory.USAGE, message);
           }
         });
   }
@@ -37,17 +37,17 @@ public final class Problems {
   /**
    * Reports all recorded problems, one per line.
    *
-   * @throws ProgramException if there are any; the exit code of a usage error takes precedence
+   * @throws ProgramException if there are any; the category of a usage error takes precedence
    */
   public void throwIfAny() {
     if (found.size() == 1) {
       throw found.get(0);
     }
     if (!found.isEmpty()) {
-      boolean usage = found.stream().anyMatch(it -> it.exitCode() == ExitCode.USAGE);
+      boolean usage = found.stream().anyMatch(it -> it.category() == ErrorCategory.USAGE);
       ProgramException all =
           new ProgramException(
-              usage ? ExitCode.USAGE : found.get(0).exitCode(),
+              usage ? ErrorCategory.USAGE : found.get(0).category(),
               found.stream().map(ProgramException::getMessage).collect(Collectors.joining("\n")));
       found.forEach(all::addSuppressed);
       throw all;

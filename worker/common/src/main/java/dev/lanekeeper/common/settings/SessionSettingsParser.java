@@ -1,6 +1,6 @@
 package dev.lanekeeper.common.settings;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.jdbc.SchemaName;
 import dev.lanekeeper.common.jdbc.SessionMark;
@@ -52,7 +52,7 @@ public final class SessionSettingsParser {
     try {
       return Optional.ofNullable(schema).map(SchemaName::new);
     } catch (IllegalArgumentException invalid) {
-      throw new ProgramException(ExitCode.USAGE, "--schema " + invalid.getMessage(), invalid);
+      throw new ProgramException(ErrorCategory.USAGE, "--schema " + invalid.getMessage(), invalid);
     }
   }
 
@@ -66,7 +66,7 @@ public final class SessionSettingsParser {
           : SessionTimeZone.of(ZoneId.of(timeZone));
     } catch (DateTimeException invalid) {
       throw new ProgramException(
-          ExitCode.USAGE,
+          ErrorCategory.USAGE,
           "--session-time-zone \""
               + timeZone
               + "\" is not a time zone; write it like +08:00 or Asia/Shanghai, or use keep",
@@ -77,7 +77,7 @@ public final class SessionSettingsParser {
   private static void requireValidTimeout(String option, Duration timeout) {
     if (timeout.toMillis() < 1 || timeout.toMillis() > Integer.MAX_VALUE) {
       throw new ProgramException(
-          ExitCode.USAGE,
+          ErrorCategory.USAGE,
           option + " has to be from 1ms to 24d; for PostgreSQL, 0 means no timeout");
     }
   }

@@ -3,7 +3,7 @@ package dev.lanekeeper.core.schema;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.database.EmbeddedServer;
@@ -39,7 +39,7 @@ class DatabaseIT {
     assertThatThrownBy(() -> Database.open(TestDatabases.settings(url)))
         .isInstanceOfSatisfying(
             ProgramException.class,
-            failure -> assertThat(failure.exitCode()).isEqualTo(ExitCode.IO))
+            failure -> assertThat(failure.category()).isEqualTo(ErrorCategory.IO))
         .hasMessageContaining("is damaged; restore it from a backup");
     assertThat(Files.readAllBytes(file)).isEqualTo(damaged);
   }
@@ -60,7 +60,7 @@ class DatabaseIT {
           .as("truncated to %d of %d bytes", length, whole.length)
           .isInstanceOfSatisfying(
               ProgramException.class,
-              failure -> assertThat(failure.exitCode()).isEqualTo(ExitCode.IO))
+              failure -> assertThat(failure.category()).isEqualTo(ErrorCategory.IO))
           .hasMessageContaining("is damaged");
       assertThat(Files.readAllBytes(file)).isEqualTo(truncated);
     }
@@ -91,7 +91,7 @@ class DatabaseIT {
       } catch (
           ProgramException
               failure) { // The exit code depends on whether all or only some tables are missing.
-        assertThat(failure.exitCode()).isIn(ExitCode.IO, ExitCode.CONFIGURATION);
+        assertThat(failure.category()).isIn(ErrorCategory.IO, ErrorCategory.CONFIGURATION);
         refused++;
       }
     }

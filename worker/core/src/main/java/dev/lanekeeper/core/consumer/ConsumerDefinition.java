@@ -1,7 +1,7 @@
 package dev.lanekeeper.core.consumer;
 
 import dev.lanekeeper.api.MessageHandler;
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.broker.BrokerConnection;
 import dev.lanekeeper.common.broker.NameServers;
@@ -74,7 +74,7 @@ public record ConsumerDefinition(
 
   public static ProgramException missingBroker() {
     return new ProgramException(
-        ExitCode.CONFIGURATION, "no broker is set; call broker(...) on the builder");
+        ErrorCategory.CONFIGURATION, "no broker is set; call broker(...) on the builder");
   }
 
   /** Asks for the route of the topic. */

@@ -1,6 +1,6 @@
 package dev.lanekeeper.core.fault;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import java.io.IOException;
 import java.util.Locale;
@@ -64,7 +64,7 @@ public final class FaultPoints {
 
   private static ProgramException unknown(String setting) {
     return new ProgramException(
-        ExitCode.USAGE,
+        ErrorCategory.USAGE,
         String.format(
             Locale.ROOT,
             "-D%s=%s: write STEP or STEP:N, with N from 1 and a step of %s",

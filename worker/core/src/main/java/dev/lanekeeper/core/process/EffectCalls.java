@@ -21,6 +21,7 @@ import dev.lanekeeper.core.process.effect.OnUnknownEffect;
 import dev.lanekeeper.core.process.effect.UnknownEffectException;
 import dev.lanekeeper.core.process.transaction.MessageTransaction;
 import dev.lanekeeper.core.store.GroupKey;
+import dev.lanekeeper.core.store.MessageQueries;
 import dev.lanekeeper.core.store.effect.CallClaims;
 import dev.lanekeeper.core.store.effect.ClaimResult;
 import dev.lanekeeper.core.store.effect.EffectKey;
@@ -200,7 +201,7 @@ record EffectCalls(
   private static UnknownEffectException unknown(Message message, String why) {
     IdempotencyKey key = EffectKey.of(message).idempotencyKey();
     return new UnknownEffectException(
-        "it is unknown whether the effect " + key + " happened; " + why);
+        MessageQueries.UNKNOWN_EFFECT.replace("%", key.toString()) + "; " + why);
   }
 
   private EffectResult callAgain(Attempt attempt, long epoch, boolean mayHaveHappened)

@@ -1,6 +1,6 @@
 package dev.lanekeeper.core.receive;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.send.EventMessage;
 import dev.lanekeeper.core.lane.DeliveredMessage;
@@ -47,7 +47,7 @@ public final class LocalReceiver implements Receiver {
       Supplier<Instant> clock) {
     if (settings.filter().getFilterExpressionType() != FilterExpressionType.TAG) {
       throw new ProgramException(
-          ExitCode.CONFIGURATION,
+          ErrorCategory.CONFIGURATION,
           "local delivery cannot evaluate an SQL filter; remove the filter, or use a broker");
     }
     this.settings = settings;

@@ -1,6 +1,6 @@
 package dev.lanekeeper.core.receive;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.broker.ClassicClientVersion;
 import dev.lanekeeper.common.broker.ClientStart;
@@ -79,7 +79,7 @@ public interface PullClient {
         .orElseThrow(
             () ->
                 new ProgramException(
-                    ExitCode.CONFIGURATION,
+                    ErrorCategory.CONFIGURATION,
                     "pull mode needs the dependency dev.lanekeeper:lanekeeper-pull"));
   }
 }

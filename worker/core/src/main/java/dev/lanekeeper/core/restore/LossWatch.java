@@ -30,9 +30,11 @@ public final class LossWatch implements Runnable {
 
   public static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
-  private static final String RUNBOOK = "; see ops/README.md#the-database-was-restored";
+  /** Ends the reason of a pause that an automatic rewind may end. A stored format. */
+  private static final String RUNBOOK = ConsumerPause.SEE_RUNBOOK + "the-database-was-restored";
+
   private static final String DEAD_LETTER_RUNBOOK =
-      "; see ops/README.md#rocketmq-has-dead-lettered-messages";
+      ConsumerPause.SEE_RUNBOOK + "rocketmq-has-dead-lettered-messages";
 
   /** The name that is recorded as the author of the pause and of an automatic rewind. */
   public static final String AUTHOR = ConsumerPause.WORKERS;

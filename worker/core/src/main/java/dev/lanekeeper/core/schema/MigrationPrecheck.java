@@ -1,6 +1,6 @@
 package dev.lanekeeper.core.schema;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.jdbc.SchemaName;
 import dev.lanekeeper.common.jdbc.SqlDatabase;
@@ -31,7 +31,7 @@ final class MigrationPrecheck {
         .orElseThrow(
             () ->
                 new ProgramException(
-                    ExitCode.CONFIGURATION,
+                    ErrorCategory.CONFIGURATION,
                     "the user's search path has no schema that exists and that the user may"
                         + " use; name the schema for Lanekeeper's tables: --schema lanekeeper"));
   }
@@ -43,7 +43,7 @@ final class MigrationPrecheck {
         .ifPresent(
             statement -> {
               throw new ProgramException(
-                  ExitCode.CONFIGURATION,
+                  ErrorCategory.CONFIGURATION,
                   "the database user may not create Lanekeeper's tables; as an administrator of the"
                       + " database, run: "
                       + statement);
@@ -63,7 +63,7 @@ final class MigrationPrecheck {
             .list();
     if (!conflicts.isEmpty()) {
       throw new ProgramException(
-          ExitCode.CONFIGURATION,
+          ErrorCategory.CONFIGURATION,
           (database.isEmbedded() ? "the database" : "schema \"" + schema + "\"")
               + " already has the "
               + String.join(", the ", conflicts)

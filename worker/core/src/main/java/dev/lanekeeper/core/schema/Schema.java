@@ -1,6 +1,6 @@
 package dev.lanekeeper.core.schema;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.jdbc.SchemaName;
 import dev.lanekeeper.common.jdbc.SqlDatabase;
@@ -106,7 +106,7 @@ public final class Schema {
     List<Migration> pending = isCurrent(history) ? List.of() : pendingIn(history);
     if (!pending.isEmpty()) {
       throw new ProgramException(
-          ExitCode.CONFIGURATION,
+          ErrorCategory.CONFIGURATION,
           String.format(
               Locale.ROOT,
               "the schema lacks %s, the first is %s; %s",
@@ -133,7 +133,7 @@ public final class Schema {
     Optional<Migration> mismatch = history.firstMismatch(known);
     if (mismatch.isPresent()) {
       throw new ProgramException(
-          ExitCode.CONFIGURATION,
+          ErrorCategory.CONFIGURATION,
           "the schema is not the one that this version needs: migration "
               + mismatch.get()
               + " is missing in "
@@ -161,7 +161,7 @@ public final class Schema {
             .orElse(newer.version());
     if (oldest.isAfter(own)) {
       throw new ProgramException(
-          ExitCode.CONFIGURATION,
+          ErrorCategory.CONFIGURATION,
           String.format(
               Locale.ROOT,
               "the schema is newer than this program: a newer version applied migration %s;"
@@ -225,7 +225,7 @@ public final class Schema {
     List<SchemaPart> missing =
         missing().stream().filter(part -> part.kind() != SchemaPart.Kind.INDEX).toList();
     if (!missing.isEmpty()) {
-      throw new ProgramException(ExitCode.CONFIGURATION, "the schema lacks " + missing);
+      throw new ProgramException(ErrorCategory.CONFIGURATION, "the schema lacks " + missing);
     }
   }
 

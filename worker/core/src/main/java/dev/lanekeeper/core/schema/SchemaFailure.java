@@ -1,7 +1,7 @@
 package dev.lanekeeper.core.schema;
 
 import dev.lanekeeper.common.Causes;
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.jdbc.SchemaName;
 import dev.lanekeeper.common.jdbc.SqlDatabase;
@@ -30,7 +30,7 @@ final class SchemaFailure {
       }
     }
     return new ProgramException(
-        ExitCode.CONFIGURATION, summary + ": " + firstLine(failure.getMessage()), failure);
+        ErrorCategory.CONFIGURATION, summary + ": " + firstLine(failure.getMessage()), failure);
   }
 
   private ProgramException explain(String summary, SQLException sql, Exception failure) {
@@ -38,7 +38,7 @@ final class SchemaFailure {
     Optional<String> grants = dialect.isPermissionDenied(sql) ? grants() : Optional.empty();
     if (grants.isPresent()) {
       return new ProgramException(
-          ExitCode.CONFIGURATION,
+          ErrorCategory.CONFIGURATION,
           reason
               + "; this database user lacks a right. To create or change Lanekeeper's tables, a user needs all rights on their schema. To use them, this user needs: "
               + grants.get(),
@@ -53,7 +53,7 @@ final class SchemaFailure {
             || SqlFailures.isUnavailable(sql)
             || dialect.environmentFailure(sql).isPresent();
     return new ProgramException(
-        unavailable ? ExitCode.UNAVAILABLE : ExitCode.CONFIGURATION, reason, failure);
+        unavailable ? ErrorCategory.UNAVAILABLE : ErrorCategory.CONFIGURATION, reason, failure);
   }
 
   private Optional<String> grants() {

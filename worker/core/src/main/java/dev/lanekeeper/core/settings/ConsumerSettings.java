@@ -2,7 +2,7 @@ package dev.lanekeeper.core.settings;
 
 import dev.lanekeeper.api.BatchHandler;
 import dev.lanekeeper.api.MessageHandler;
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.broker.BrokerConnection;
 import dev.lanekeeper.common.broker.Endpoints;
@@ -297,7 +297,7 @@ public record ConsumerSettings(Map<EngineSetting, String> values) {
       return text.equalsIgnoreCase("off") ? Optional.empty() : Optional.of(Durations.parse(text));
     } catch (IllegalArgumentException invalid) {
       throw new ProgramException(
-          ExitCode.USAGE, "--defer-after has to be off, or a duration such as 50ms", invalid);
+          ErrorCategory.USAGE, "--defer-after has to be off, or a duration such as 50ms", invalid);
     }
   }
 
@@ -318,7 +318,7 @@ public record ConsumerSettings(Map<EngineSetting, String> values) {
     Duration total = withDefaultOfAtLeast(EngineSetting.DRAIN_TIMEOUT, minimum);
     if (total.compareTo(minimum) < 0) {
       throw new ProgramException(
-          ExitCode.USAGE,
+          ErrorCategory.USAGE,
           String.format(
               Locale.ROOT,
               "--drain-timeout has to be at least %ds in this mode: a receive can take %ds, and"
@@ -368,7 +368,7 @@ public record ConsumerSettings(Map<EngineSetting, String> values) {
           duration(EngineSetting.TRY_AGAIN_MAX));
     } catch (IllegalArgumentException invalid) {
       throw new ProgramException(
-          ExitCode.USAGE,
+          ErrorCategory.USAGE,
           "--max-attempts, --backoff-initial, --backoff-max, --try-again-max: "
               + invalid.getMessage(),
           invalid);
@@ -410,7 +410,8 @@ public record ConsumerSettings(Map<EngineSetting, String> values) {
     try {
       rules.keys();
     } catch (IllegalArgumentException invalid) {
-      throw new ProgramException(ExitCode.USAGE, String.valueOf(invalid.getMessage()), invalid);
+      throw new ProgramException(
+          ErrorCategory.USAGE, String.valueOf(invalid.getMessage()), invalid);
     }
   }
 
@@ -440,7 +441,7 @@ public record ConsumerSettings(Map<EngineSetting, String> values) {
   private void requireHorizon(EngineSetting retention) {
     if (retentionTime(retention).compareTo(duration(EngineSetting.REDELIVERY_HORIZON)) < 0) {
       throw new ProgramException(
-          ExitCode.CONFIGURATION,
+          ErrorCategory.CONFIGURATION,
           retention.option()
               + " "
               + DurationText.of(duration(retention))
@@ -458,7 +459,8 @@ public record ConsumerSettings(Map<EngineSetting, String> values) {
         SettingValues.durations(values.getOrDefault(EngineSetting.REDRIVE_AFTER, ""));
     if (delays.stream().anyMatch(delay -> delay.toSeconds() < 1)) {
       throw new ProgramException(
-          ExitCode.USAGE, "--redrive-after: each time has to be at least 1s, such as 5m,30m,2h");
+          ErrorCategory.USAGE,
+          "--redrive-after: each time has to be at least 1s, such as 5m,30m,2h");
     }
     return delays;
   }

@@ -1,6 +1,6 @@
 package dev.lanekeeper.core.settings;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.broker.Endpoints;
 import dev.lanekeeper.common.settings.SessionSettingsParser;
@@ -137,7 +137,8 @@ public enum EngineSetting {
     try {
       return SettingValues.parse(type, text);
     } catch (IllegalArgumentException invalid) {
-      throw new ProgramException(ExitCode.USAGE, option() + ": " + invalid.getMessage(), invalid);
+      throw new ProgramException(
+          ErrorCategory.USAGE, option() + ": " + invalid.getMessage(), invalid);
     }
   }
 }

@@ -1,6 +1,6 @@
 package dev.lanekeeper.core.settings;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.core.store.sql.Dialect;
@@ -43,7 +43,7 @@ public final class PoolSizes {
   static int requireValid(int size) {
     if (size < MIN_SIZE) {
       throw new ProgramException(
-          ExitCode.USAGE, "--db-pool-size has to be at least " + MIN_SIZE + ", not " + size);
+          ErrorCategory.USAGE, "--db-pool-size has to be at least " + MIN_SIZE + ", not " + size);
     }
     return size;
   }

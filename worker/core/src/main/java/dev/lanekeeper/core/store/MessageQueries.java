@@ -20,6 +20,12 @@ import org.jdbi.v3.core.statement.Query;
 /** Reads the dead letters, effects and inbox of a consumer group. Takes no locks. Thread-safe. */
 public record MessageQueries(Jdbi jdbi, String consumerGroup) {
   /**
+   * The error of a call with an unknown outcome, where % stands for the idempotency key. A stored
+   * format: {@link #MAY_CALL_AGAIN} finds it in the rows of all versions.
+   */
+  public static final String UNKNOWN_EFFECT = "it is unknown whether the effect % happened";
+
+  /**
    * An SQL condition that is true if the policy allows repeating a held message's external call.
    * The query must give the message's row the alias {@code held}. With the policy {@code auto}, the
    * handler decides. SQL cannot ask the handler, so the condition is then false only if the
@@ -34,8 +40,10 @@ public record MessageQueries(Jdbi jdbi, String consumerGroup) {
                  and (recorded.setting = 'again'
                       or (recorded.setting = 'auto'
                           and coalesce(held.last_error, '')
-                              not like '%it is unknown whether the effect % happened%')))
-      """;
+      """
+          + " not like '%"
+          + UNKNOWN_EFFECT
+          + "%')))\n";
 
   private static final String DEAD_LETTERS =
       """

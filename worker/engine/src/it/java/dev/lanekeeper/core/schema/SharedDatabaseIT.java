@@ -3,7 +3,7 @@ package dev.lanekeeper.core.schema;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.jdbc.ApplicationSql;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
@@ -173,7 +173,7 @@ class SharedDatabaseIT {
       assertThatThrownBy(() -> new Schema(database).migrate())
           .isInstanceOfSatisfying(
               ProgramException.class,
-              refusal -> assertThat(refusal.exitCode()).isEqualTo(ExitCode.CONFIGURATION))
+              refusal -> assertThat(refusal.category()).isEqualTo(ErrorCategory.CONFIGURATION))
           .hasMessageContainingAll(
               "schema \"public\"", taken.split("\\|")[1], "--schema lanekeeper");
       assertThat(

@@ -1,6 +1,6 @@
 package dev.lanekeeper.program.broker;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.program.settings.Secret;
 import java.time.Duration;
@@ -51,7 +51,7 @@ final class CurrentCredentials implements SessionCredentialsProvider {
     Optional<String> secretKey = Secret.SECRET_KEY.read(environment);
     if (accessKey.isPresent() != secretKey.isPresent()) {
       throw new ProgramException(
-          ExitCode.CONFIGURATION,
+          ErrorCategory.CONFIGURATION,
           "only one of LANEKEEPER_ACCESS_KEY and LANEKEEPER_SECRET_KEY is set; set both or"
               + " neither");
     }

@@ -3,7 +3,7 @@ package dev.lanekeeper.program.database;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.pool.HikariPool;
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.common.jdbc.SessionSettings;
@@ -53,7 +53,7 @@ public final class Database extends SqlDatabase implements AutoCloseable {
   public static Database openShared(DatabaseSettings settings) {
     if (isMissingEmbeddedFile(settings.url())) {
       throw new ProgramException(
-          ExitCode.CONFIGURATION,
+          ErrorCategory.CONFIGURATION,
           "there is no database "
               + nameOf(settings.url())
               + "; name the one that the worker uses with --db URL");
@@ -104,7 +104,7 @@ public final class Database extends SqlDatabase implements AutoCloseable {
         .orElseThrow(
             () ->
                 new ProgramException(
-                    ExitCode.CONFIGURATION,
+                    ErrorCategory.CONFIGURATION,
                     "--db \""
                         + Passwords.masked(url)
                         + "\" is not a JDBC URL of H2, PostgreSQL, MariaDB or MySQL; write"
@@ -161,7 +161,7 @@ public final class Database extends SqlDatabase implements AutoCloseable {
     if (isEmbedded() && EmbeddedServer.hasStopped(pool.getJdbcUrl())) {
       return Optional.of(
           new ProgramException(
-              ExitCode.UNAVAILABLE,
+              ErrorCategory.UNAVAILABLE,
               "the worker that served the embedded database has stopped; start it, and then this command again"));
     }
     return serialConnections()

@@ -1,7 +1,7 @@
 package dev.lanekeeper.program.database;
 
 import dev.lanekeeper.common.Causes;
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.common.jdbc.SqlFailures;
@@ -30,7 +30,7 @@ public final class DatabaseFailure {
   private static ProgramException explain(DatabaseSettings settings, SQLException refusal) {
     if (String.valueOf(refusal.getSQLState()).startsWith(INVALID_AUTHORIZATION)) {
       return new ProgramException(
-          ExitCode.CONFIGURATION,
+          ErrorCategory.CONFIGURATION,
           "the database "
               + settings
               + " refuses the user or the password ("
@@ -43,7 +43,7 @@ public final class DatabaseFailure {
 
   static ProgramException unknownTimeZone(DatabaseSettings settings, SQLException refusal) {
     return new ProgramException(
-        ExitCode.CONFIGURATION,
+        ErrorCategory.CONFIGURATION,
         "the database "
             + settings
             + " does not know the --session-time-zone ("
@@ -55,7 +55,7 @@ public final class DatabaseFailure {
   /** Returns the error for a URL that no driver accepts. */
   static ProgramException invalidUrl(DatabaseSettings settings, RuntimeException refusal) {
     return new ProgramException(
-        ExitCode.CONFIGURATION,
+        ErrorCategory.CONFIGURATION,
         "the database "
             + settings
             + " cannot be opened ("
@@ -67,7 +67,7 @@ public final class DatabaseFailure {
   private static ProgramException unavailable(
       DatabaseSettings settings, @Nullable String reason, Throwable failure) {
     return new ProgramException(
-        ExitCode.UNAVAILABLE,
+        ErrorCategory.UNAVAILABLE,
         "the database "
             + settings
             + " cannot be reached ("

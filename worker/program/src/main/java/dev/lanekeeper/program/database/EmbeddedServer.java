@@ -3,7 +3,7 @@ package dev.lanekeeper.program.database;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -74,7 +74,7 @@ public final class EmbeddedServer implements AutoCloseable {
       return new EmbeddedServer(server, accessFile, token);
     } catch (SQLException | IOException failure) {
       throw new ProgramException(
-          ExitCode.IO,
+          ErrorCategory.IO,
           "cannot open the database for operator commands, with the access file "
               + accessFile
               + ": "
@@ -113,7 +113,7 @@ public final class EmbeddedServer implements AutoCloseable {
           : Optional.empty();
     } catch (IOException | IndexOutOfBoundsException | NumberFormatException unreadable) {
       throw new ProgramException(
-          ExitCode.IO,
+          ErrorCategory.IO,
           "cannot read "
               + accessFile
               + "; run this command as the worker's user, or stop the worker",
@@ -155,7 +155,7 @@ public final class EmbeddedServer implements AutoCloseable {
     try {
       Files.deleteIfExists(accessFile);
     } catch (IOException failure) {
-      throw new ProgramException(ExitCode.IO, "cannot remove " + accessFile, failure);
+      throw new ProgramException(ErrorCategory.IO, "cannot remove " + accessFile, failure);
     }
   }
 }

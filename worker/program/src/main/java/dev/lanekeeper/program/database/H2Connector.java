@@ -3,7 +3,7 @@ package dev.lanekeeper.program.database;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.lanekeeper.common.Causes;
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.jdbc.H2SessionSetup;
 import dev.lanekeeper.common.settings.Passwords;
@@ -38,7 +38,7 @@ final class H2Connector implements Connector {
     System.setProperty("h2.bindAddress", "127.0.0.1");
     if (H2Url.isServerUrl(settings.url()) && EmbeddedServer.token(settings.url()).isEmpty()) {
       throw new ProgramException(
-          ExitCode.CONFIGURATION,
+          ErrorCategory.CONFIGURATION,
           "--db \""
               + Passwords.masked(settings.url())
               + "\": an H2 server may keep half a transaction when it is killed. For several"
@@ -76,7 +76,7 @@ final class H2Connector implements Connector {
       case ALREADY_OPEN ->
           Optional.of(
               new ProgramException(
-                  ExitCode.UNAVAILABLE,
+                  ErrorCategory.UNAVAILABLE,
                   "the H2 database "
                       + settings
                       + " is open in another process; stop that one, or use PostgreSQL for several"
@@ -85,7 +85,7 @@ final class H2Connector implements Connector {
       case CORRUPT ->
           Optional.of(
               new ProgramException(
-                  ExitCode.IO,
+                  ErrorCategory.IO,
                   "the H2 database "
                       + settings
                       + " is damaged; restore it from a backup. It was not changed, because with"

@@ -3,7 +3,7 @@ package dev.lanekeeper.program.database;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.lanekeeper.common.Causes;
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.jdbc.SqlFailures;
 import java.io.IOException;
@@ -61,7 +61,7 @@ final class H2File {
         throw damaged(file, "it was cut off at " + length + " bytes");
       }
     } catch (IOException failure) {
-      throw new ProgramException(ExitCode.IO, "cannot read " + file, failure);
+      throw new ProgramException(ErrorCategory.IO, "cannot read " + file, failure);
     }
   }
 
@@ -82,7 +82,7 @@ final class H2File {
   static ProgramException unwritable(String file, Throwable failure) {
     List<Throwable> causes = Causes.of(failure);
     return new ProgramException(
-        ExitCode.IO,
+        ErrorCategory.IO,
         "the H2 database "
             + file
             + " cannot be written ("
@@ -93,7 +93,7 @@ final class H2File {
 
   private static ProgramException damaged(Path file, String reason) {
     return new ProgramException(
-        ExitCode.IO,
+        ErrorCategory.IO,
         String.format(
             Locale.ROOT,
             "the H2 database %s is damaged: %s; restore it from a backup. No tables were created,"

@@ -1,6 +1,6 @@
 package dev.lanekeeper.program.database;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.program.FileNames;
 import java.nio.file.Files;
@@ -53,7 +53,7 @@ final class H2Url {
           .toUpperCase(Locale.ROOT)
           .equals(needed.toUpperCase(Locale.ROOT))) {
         throw new ProgramException(
-            ExitCode.CONFIGURATION,
+            ErrorCategory.CONFIGURATION,
             "--db: an H2 database needs " + needed + "; leave " + name + "... out of the URL");
       }
     }
@@ -100,7 +100,7 @@ final class H2Url {
 
   private static ProgramException unrepresentablePath(String file, @Nullable Exception refused) {
     return new ProgramException(
-        ExitCode.CONFIGURATION,
+        ErrorCategory.CONFIGURATION,
         "the H2 database "
             + file
             + " cannot be opened, because this locale cannot represent its path; "

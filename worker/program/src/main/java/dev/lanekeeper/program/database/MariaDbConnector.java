@@ -1,7 +1,7 @@
 package dev.lanekeeper.program.database;
 
 import com.zaxxer.hikari.HikariConfig;
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.settings.Passwords;
 import java.sql.SQLException;
@@ -38,7 +38,7 @@ final class MariaDbConnector implements Connector {
   public void check(DatabaseSettings settings) {
     if (USE_AFFECTED_ROWS.matcher(settings.url()).find()) {
       throw new ProgramException(
-          ExitCode.CONFIGURATION,
+          ErrorCategory.CONFIGURATION,
           "--db \""
               + Passwords.masked(settings.url())
               + "\": with useAffectedRows a worker cannot tell a known message from a new one;"
@@ -68,7 +68,7 @@ final class MariaDbConnector implements Connector {
         jdbi.withHandle(handle -> handle.createQuery("select version()").mapTo(String.class).one());
     if (isTooOld(version)) {
       throw new ProgramException(
-          ExitCode.CONFIGURATION,
+          ErrorCategory.CONFIGURATION,
           "the database "
               + settings
               + " has version "
@@ -96,7 +96,7 @@ final class MariaDbConnector implements Connector {
     return refusal.getErrorCode() == UNKNOWN_DATABASE
         ? Optional.of(
             new ProgramException(
-                ExitCode.CONFIGURATION,
+                ErrorCategory.CONFIGURATION,
                 "the database of " + settings + " does not exist; create it: create database NAME",
                 refusal))
         : Optional.empty();

@@ -1,7 +1,7 @@
 package dev.lanekeeper.program.database;
 
 import com.zaxxer.hikari.HikariConfig;
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.settings.Passwords;
 import java.sql.SQLException;
@@ -22,7 +22,7 @@ final class PostgresConnector implements Connector {
   public void check(DatabaseSettings settings) {
     if (USER_BEFORE_HOST.matcher(settings.url()).find()) {
       throw new ProgramException(
-          ExitCode.CONFIGURATION,
+          ErrorCategory.CONFIGURATION,
           "--db \""
               + Passwords.masked(settings.url())
               + "\": the URL must not contain a user; name it with --db-user, and the password in"
@@ -49,7 +49,7 @@ final class PostgresConnector implements Connector {
     return INVALID_CATALOG_NAME.equals(refusal.getSQLState())
         ? Optional.of(
             new ProgramException(
-                ExitCode.CONFIGURATION,
+                ErrorCategory.CONFIGURATION,
                 "the database of " + settings + " does not exist; create it: createdb NAME",
                 refusal))
         : Optional.empty();

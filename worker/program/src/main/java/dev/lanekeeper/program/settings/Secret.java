@@ -1,6 +1,6 @@
 package dev.lanekeeper.program.settings;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -66,7 +66,7 @@ public enum Secret {
     Optional<String> file = present(environment, fileVariable);
     if (value.isPresent() && file.isPresent()) {
       throw new ProgramException(
-          ExitCode.CONFIGURATION,
+          ErrorCategory.CONFIGURATION,
           String.format(Locale.ROOT, "both %s and %s are set; unset one", variable, fileVariable));
     }
     return value.or(() -> file.map(name -> content(fileVariable, name)));
@@ -85,7 +85,7 @@ public enum Secret {
       return content;
     } catch (IOException | InvalidPathException unreadable) {
       throw new ProgramException(
-          ExitCode.CONFIGURATION,
+          ErrorCategory.CONFIGURATION,
           String.format(
               Locale.ROOT,
               "cannot read the file that %s names, %s: %s",

@@ -1,6 +1,6 @@
 package dev.lanekeeper.program.settings;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
@@ -46,7 +46,7 @@ public record SecretFile(String option, Path file) {
    */
   public ProgramException unusable(String reason) {
     return new ProgramException(
-        ExitCode.CONFIGURATION,
+        ErrorCategory.CONFIGURATION,
         String.format(Locale.ROOT, "%s %s cannot be used: %s", option, file, reason));
   }
 }

@@ -1,6 +1,6 @@
 package dev.lanekeeper.program.settings;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.program.FileNames;
 import java.io.IOException;
@@ -72,7 +72,7 @@ final class SettingsFile {
 
   private static ProgramException unreadable(Object path, String reason, Exception cause) {
     return new ProgramException(
-        ExitCode.CONFIGURATION,
+        ErrorCategory.CONFIGURATION,
         "cannot read the settings in " + path + ": " + reason + "; check --config or " + VARIABLE,
         cause);
   }

@@ -1,6 +1,6 @@
 package dev.lanekeeper.program.sort;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -82,7 +82,7 @@ final class SpilledRuns implements AutoCloseable {
 
   static ProgramException failed(IOException failure) {
     return new ProgramException(
-        ExitCode.IO,
+        ErrorCategory.IO,
         "a temporary file cannot be used ("
             + failure
             + "); free space in "

@@ -1,6 +1,6 @@
 package dev.lanekeeper.program.tracing;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.tracing.MessageSpans;
 import io.opentelemetry.sdk.OpenTelemetrySdk;
@@ -83,7 +83,7 @@ public final class Tracing implements AutoCloseable {
       // Do not pass on the exception's cause, and mask any configured value that its message
       // quotes. Both may contain the API key of the OpenTelemetry collector.
       throw new ProgramException(
-          ExitCode.CONFIGURATION,
+          ErrorCategory.CONFIGURATION,
           "tracing: "
               + VALUE.matcher(String.valueOf(wrong.getMessage())).replaceAll("=***")
               + "; set the OTEL_ variables to the exporter otlp and the protocol http/protobuf,"

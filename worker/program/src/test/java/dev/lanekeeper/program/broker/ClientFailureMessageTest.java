@@ -2,7 +2,7 @@ package dev.lanekeeper.program.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.broker.ClientStart;
 import dev.lanekeeper.common.broker.Endpoints;
@@ -33,7 +33,7 @@ class ClientFailureMessageTest {
         start(8081, Optional.empty())
             .explain(new NotFoundException(40402, "r", "No topic route info"));
 
-    assertThat(failure.exitCode()).isEqualTo(ExitCode.UNAVAILABLE);
+    assertThat(failure.category()).isEqualTo(ErrorCategory.UNAVAILABLE);
     assertThat(failure)
         .hasMessage(
             "topic 'ledger' does not exist at 127.0.0.1:8081, or no broker that has it is running;"
@@ -47,7 +47,7 @@ class ClientFailureMessageTest {
         start(8081, Optional.empty())
             .explain(new ForbiddenException(40300, "r", "no writable queue"));
 
-    assertThat(failure.exitCode()).isEqualTo(ExitCode.UNAVAILABLE);
+    assertThat(failure.category()).isEqualTo(ErrorCategory.UNAVAILABLE);
     assertThat(failure)
         .hasMessageStartingWith("topic 'ledger' has no queue to write at the moment")
         .hasMessageEndingWith("updateTopicPerm -n NAMESERVER:9876 -c CLUSTER -t ledger -p 6");
@@ -62,7 +62,7 @@ class ClientFailureMessageTest {
                 new IllegalArgumentException(
                     "Current message type not match with topic accept message types"));
 
-    assertThat(failure.exitCode()).isEqualTo(ExitCode.CONFIGURATION);
+    assertThat(failure.category()).isEqualTo(ErrorCategory.CONFIGURATION);
     assertThat(failure)
         .hasMessageStartingWith("topic 'ledger' does not take FIFO messages")
         .hasMessageContaining("-t NEW_TOPIC")
@@ -75,7 +75,7 @@ class ClientFailureMessageTest {
         start(8081, Optional.of("orders"))
             .explain(new IllegalStateException("Stream is already completed"));
 
-    assertThat(failure.exitCode()).isEqualTo(ExitCode.CONFIGURATION);
+    assertThat(failure.category()).isEqualTo(ErrorCategory.CONFIGURATION);
     assertThat(failure)
         .hasMessageContaining("consumer group 'orders' probably does not exist")
         .hasMessageContaining("mqadmin updateSubGroup")

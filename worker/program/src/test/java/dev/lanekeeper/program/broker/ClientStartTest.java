@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.broker.BoundedClose;
 import dev.lanekeeper.common.broker.ClientStart;
@@ -46,7 +46,7 @@ class ClientStartTest {
 
     ProgramException failure = startFailure(port, false);
 
-    assertThat(failure.exitCode()).isEqualTo(ExitCode.UNAVAILABLE);
+    assertThat(failure.category()).isEqualTo(ErrorCategory.UNAVAILABLE);
     assertThat(failure)
         .hasMessageStartingWith("no RocketMQ proxy at 127.0.0.1:" + port + " (")
         .hasMessageContaining("(Connection refused)")
@@ -58,7 +58,7 @@ class ClientStartTest {
     try (ServerSocket silent = listen()) {
       ProgramException failure = startFailure(silent.getLocalPort(), false, Duration.ofSeconds(2));
 
-      assertThat(failure.exitCode()).isEqualTo(ExitCode.UNAVAILABLE);
+      assertThat(failure.category()).isEqualTo(ErrorCategory.UNAVAILABLE);
       assertThat(failure).hasMessageContaining("(no answer in time)");
     }
   }
@@ -93,8 +93,8 @@ class ClientStartTest {
                             throw new NoSuchMethodError("setNamespaceV2");
                           }))
           .hasMessageContaining("setNamespaceV2")
-          .extracting("exitCode")
-          .isEqualTo(ExitCode.CONFIGURATION);
+          .extracting("category")
+          .isEqualTo(ErrorCategory.CONFIGURATION);
       assertThat(starts).hasValue(1);
     }
   }
@@ -150,7 +150,7 @@ class ClientStartTest {
 
       ProgramException failure = startFailure(tls.getLocalPort(), false);
 
-      assertThat(failure.exitCode()).isEqualTo(ExitCode.CONFIGURATION);
+      assertThat(failure.category()).isEqualTo(ErrorCategory.CONFIGURATION);
       assertThat(failure).hasMessageEndingWith("requires it; use --tls");
     }
   }
@@ -162,7 +162,7 @@ class ClientStartTest {
 
       ProgramException failure = startFailure(plain.getLocalPort(), true);
 
-      assertThat(failure.exitCode()).isEqualTo(ExitCode.CONFIGURATION);
+      assertThat(failure.category()).isEqualTo(ErrorCategory.CONFIGURATION);
       assertThat(failure).hasMessageEndingWith("does not support it; use --no-tls");
     }
   }
@@ -176,7 +176,7 @@ class ClientStartTest {
         catchThrowableOfType(
             ProgramException.class, () -> start.start(() -> never.await(1, TimeUnit.HOURS)));
 
-    assertThat(failure.exitCode()).isEqualTo(ExitCode.UNAVAILABLE);
+    assertThat(failure.category()).isEqualTo(ErrorCategory.UNAVAILABLE);
   }
 
   /** Otherwise an orphaned consumer would keep receiving messages. */
@@ -196,7 +196,7 @@ class ClientStartTest {
                       goOn.await();
                       return client;
                     }));
-    assertThat(failure.exitCode()).isEqualTo(ExitCode.UNAVAILABLE);
+    assertThat(failure.category()).isEqualTo(ErrorCategory.UNAVAILABLE);
     assertThat(closed.getCount()).isEqualTo(1);
     goOn.countDown();
     assertThat(closed.await(10, TimeUnit.SECONDS)).isTrue();

@@ -2,7 +2,7 @@ package dev.lanekeeper.program.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.broker.ClientStart;
 import dev.lanekeeper.common.broker.Endpoints;
@@ -42,7 +42,7 @@ class RefusedCredentialsTest {
             Optional.of("orders"),
             Duration.ofSeconds(1));
     ProgramException failure = start.explain(new UnauthorizedException(40100, "r", told));
-    assertThat(failure.exitCode()).isEqualTo(ExitCode.CONFIGURATION);
+    assertThat(failure.category()).isEqualTo(ErrorCategory.CONFIGURATION);
     return failure;
   }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.tracing.MessageSpans;
 import dev.lanekeeper.common.tracing.SendSpan;
@@ -90,7 +90,7 @@ class TracingTest {
     assertThatThrownBy(() -> Tracing.open("tests", SOON, Map.of("OTEL_TRACES_EXPORTER", "zipkin")))
         .isInstanceOfSatisfying(
             ProgramException.class,
-            wrong -> assertThat(wrong.exitCode()).isEqualTo(ExitCode.CONFIGURATION))
+            wrong -> assertThat(wrong.category()).isEqualTo(ErrorCategory.CONFIGURATION))
         .hasMessageContaining("zipkin")
         .hasMessageContaining("http/protobuf");
     assertThatThrownBy(

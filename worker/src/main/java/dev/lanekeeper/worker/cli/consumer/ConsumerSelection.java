@@ -1,6 +1,6 @@
 package dev.lanekeeper.worker.cli.consumer;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.output.OutputFormat;
 import dev.lanekeeper.core.store.consumer.ConsumerNames;
@@ -35,7 +35,7 @@ final class ConsumerSelection {
 
   boolean isAll() {
     if (all && spec.commandLine().getParseResult().hasMatchedOption("--group")) {
-      throw new ProgramException(ExitCode.USAGE, "use either --all or --group");
+      throw new ProgramException(ErrorCategory.USAGE, "use either --all or --group");
     }
     return all;
   }

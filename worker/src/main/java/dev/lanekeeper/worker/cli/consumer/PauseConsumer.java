@@ -1,10 +1,11 @@
 package dev.lanekeeper.worker.cli.consumer;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.engine.internal.operate.ConsumerOperations;
 import dev.lanekeeper.engine.internal.operate.ConsumerStatus;
 import dev.lanekeeper.engine.internal.operate.Operator;
+import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.ProgramCommand;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.settings.DurationConverter;
@@ -87,7 +88,7 @@ public final class PauseConsumer extends ProgramCommand {
     ZonedDateTime now = ZonedDateTime.now(ZoneId.systemDefault());
     Optional<Instant> until = end.from(now);
     if (until.filter(time -> !time.isAfter(now.toInstant())).isPresent()) {
-      throw new ProgramException(ExitCode.USAGE, "--until " + until.get() + " is in the past");
+      throw new ProgramException(ErrorCategory.USAGE, "--until " + until.get() + " is in the past");
     }
     return selection.run(
         database -> {

@@ -1,11 +1,12 @@
 package dev.lanekeeper.worker.cli.consumer;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.engine.internal.operate.ConsumerOperations;
 import dev.lanekeeper.engine.internal.operate.ConsumerStatus;
 import dev.lanekeeper.engine.internal.operate.LossDecision;
 import dev.lanekeeper.engine.internal.operate.Operator;
+import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.ProgramCommand;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.worker.cli.groups.OperatorOptions;
@@ -66,7 +67,8 @@ public final class ResumeConsumer extends ProgramCommand {
 
   private LossDecision decision() {
     if (acceptLoss && offsetsReset) {
-      throw new ProgramException(ExitCode.USAGE, "use either --offsets-reset or --accept-loss");
+      throw new ProgramException(
+          ErrorCategory.USAGE, "use either --offsets-reset or --accept-loss");
     }
     if (acceptLoss) {
       return LossDecision.ACCEPT;

@@ -1,10 +1,11 @@
 package dev.lanekeeper.worker.cli.consumer;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.broker.NameServers;
 import dev.lanekeeper.core.store.consumer.TopicConsumer;
 import dev.lanekeeper.engine.internal.operate.Rewind;
+import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.worker.cli.groups.ConsumerGroupCommand;
@@ -130,7 +131,7 @@ public final class RewindConsumer extends ConsumerGroupCommand {
       return deleted > 0 || lossRemains ? ExitCode.DATA : ExitCode.OK;
     } catch (IOException unavailable) {
       throw new ProgramException(
-          ExitCode.UNAVAILABLE,
+          ErrorCategory.UNAVAILABLE,
           "the consumer group could not be reset (" + unavailable.getMessage() + "); run it again",
           unavailable);
     }

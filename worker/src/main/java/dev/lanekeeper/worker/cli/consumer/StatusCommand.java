@@ -1,7 +1,7 @@
 package dev.lanekeeper.worker.cli.consumer;
 
-import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.engine.internal.operate.ConsumerOperations;
+import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.ProgramCommand;
 import dev.lanekeeper.program.output.OutputOptions;
 import picocli.CommandLine.Command;

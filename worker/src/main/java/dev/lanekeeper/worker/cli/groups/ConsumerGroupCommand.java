@@ -1,6 +1,6 @@
 package dev.lanekeeper.worker.cli.groups;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.core.store.GroupKey;
 import dev.lanekeeper.core.store.MessageQueries;
@@ -64,7 +64,7 @@ public abstract class ConsumerGroupCommand extends ProgramCommand {
     String allTopics = topics.stream().map(TopicConsumer::topic).collect(Collectors.joining(","));
     GroupKey key = new GroupKey(topics.get(0).name(), allTopics, "");
     return new ProgramException(
-        ExitCode.DATA,
+        ErrorCategory.DATA,
         "no dead letter \"" + name + "\"; see: " + hints().topic("dead-letters list", key));
   }
 

@@ -1,6 +1,6 @@
 package dev.lanekeeper.worker.cli.groups;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.core.message.ErrorText;
 import dev.lanekeeper.core.schema.Schema;
@@ -231,10 +231,10 @@ public final class ConsumerGroupOptions {
       new Schema(open).requireCurrent();
       return callback.apply(open);
     } catch (NotPossibleException notPossible) {
-      throw new ProgramException(ExitCode.DATA, notPossible.getMessage(), notPossible);
+      throw new ProgramException(ErrorCategory.DATA, notPossible.getMessage(), notPossible);
     } catch (JdbiException failure) {
       throw new ProgramException(
-          ExitCode.TEMPORARY,
+          ErrorCategory.TEMPORARY,
           "the database failed ("
               + ErrorText.brief(failure)
               + "). Finished steps are kept, and the rest was rolled back. Run the command again",

@@ -1,9 +1,9 @@
 package dev.lanekeeper.worker.cli.groups;
 
-import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.output.OutputFormat;
 import dev.lanekeeper.engine.internal.operate.DeadLetters;
 import dev.lanekeeper.engine.internal.operate.Operator;
+import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.output.Table;
 import java.io.PrintWriter;

@@ -1,7 +1,7 @@
 package dev.lanekeeper.worker.cli.groups;
 
-import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.engine.internal.operate.DeadLetters;
+import dev.lanekeeper.program.ExitCode;
 import picocli.CommandLine.Command;
 
 /** Exports dead letters as JSON Lines. */

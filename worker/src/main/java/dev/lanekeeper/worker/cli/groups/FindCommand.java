@@ -2,7 +2,7 @@ package dev.lanekeeper.worker.cli.groups;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.output.OutputFormat;
 import dev.lanekeeper.core.message.BodyText;
@@ -10,6 +10,7 @@ import dev.lanekeeper.core.message.IdText;
 import dev.lanekeeper.core.store.consumer.ConsumerNames;
 import dev.lanekeeper.core.store.sql.Dialect;
 import dev.lanekeeper.engine.internal.operate.ConsumerOperations;
+import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.worker.config.PointInTime;
@@ -80,7 +81,7 @@ public final class FindCommand extends ConsumerGroupCommand {
   public Integer call() throws Exception {
     if (limit < 1 || limit > MAX_LIMIT) {
       throw new ProgramException(
-          ExitCode.USAGE, "--limit has to be 1 or more, and at most " + MAX_LIMIT);
+          ErrorCategory.USAGE, "--limit has to be 1 or more, and at most " + MAX_LIMIT);
     }
     return groupOptions.hasExplicitConsumerGroup(spec)
         ? groupOptions.read(

@@ -1,12 +1,12 @@
 package dev.lanekeeper.worker.cli.groups;
 
-import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.core.message.ErrorText;
 import dev.lanekeeper.engine.internal.operate.request.ItemResult;
 import dev.lanekeeper.engine.internal.operate.request.Request;
 import dev.lanekeeper.engine.internal.operate.request.RequestClient;
 import dev.lanekeeper.engine.internal.operate.request.RequestItem;
 import dev.lanekeeper.engine.internal.operate.request.RequestProgress;
+import dev.lanekeeper.program.ExitCode;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;

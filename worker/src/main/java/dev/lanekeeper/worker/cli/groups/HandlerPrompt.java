@@ -1,6 +1,6 @@
 package dev.lanekeeper.worker.cli.groups;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.program.UserTerminal;
 import java.io.Console;
@@ -24,7 +24,7 @@ final class HandlerPrompt {
     isOpen = false;
     if (answer == null || !answer.strip().matches("(?i)y|yes")) {
       throw new ProgramException(
-          ExitCode.TEMPORARY,
+          ErrorCategory.TEMPORARY,
           "the handler was not run; start or resume a worker, and repeat the command");
     }
   }

@@ -1,6 +1,6 @@
 package dev.lanekeeper.worker.cli.groups;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.output.OutputFormat;
 import dev.lanekeeper.core.store.GroupKey;
@@ -64,11 +64,11 @@ public final class HistoryCommand extends ConsumerGroupCommand {
   @Override
   public Integer call() throws Exception {
     if (repeats == (name != null)) {
-      throw new ProgramException(ExitCode.USAGE, "name a message group, or use --repeats");
+      throw new ProgramException(ErrorCategory.USAGE, "name a message group, or use --repeats");
     }
     if (limit < 1 || limit > MAX_ROWS) {
       throw new ProgramException(
-          ExitCode.USAGE, "--limit has to be 1 or more, and at most " + MAX_ROWS);
+          ErrorCategory.USAGE, "--limit has to be 1 or more, and at most " + MAX_ROWS);
     }
     Table table = name == null ? repeats() : history(name);
     return succeed(table, output);

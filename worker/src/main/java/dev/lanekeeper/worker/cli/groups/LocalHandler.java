@@ -2,7 +2,7 @@ package dev.lanekeeper.worker.cli.groups;
 
 import dev.lanekeeper.api.HandlerProvider;
 import dev.lanekeeper.api.MessageHandler;
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.Listeners;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.core.consumer.WorkerSettings;
@@ -145,7 +145,7 @@ public final class LocalHandler implements AutoCloseable {
       throw options.areOnCommandLine(command)
           ? invalid
           : new ProgramException(
-              invalid.exitCode(),
+              invalid.category(),
               "no worker takes the request, and this process cannot run the handler: "
                   + invalid.getMessage(),
               invalid);
@@ -201,7 +201,7 @@ public final class LocalHandler implements AutoCloseable {
             : current;
     if (!allowed.isEmpty() && !allowed.containsAll(names)) {
       throw new ProgramException(
-          ExitCode.CONFIGURATION,
+          ErrorCategory.CONFIGURATION,
           String.format(
               Locale.ROOT,
               "the workers of consumer group %s process messages with --handler %s, and this"

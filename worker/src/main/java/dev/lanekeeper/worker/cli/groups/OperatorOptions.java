@@ -1,6 +1,6 @@
 package dev.lanekeeper.worker.cli.groups;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.engine.internal.operate.Operator;
 import picocli.CommandLine.Option;
@@ -34,7 +34,7 @@ public final class OperatorOptions {
   public Operator operatorWithReason() {
     if (reason.isBlank()) {
       throw new ProgramException(
-          ExitCode.USAGE, "a reason is required, and is recorded: --reason TEXT");
+          ErrorCategory.USAGE, "a reason is required, and is recorded: --reason TEXT");
     }
     return operator();
   }

@@ -1,13 +1,13 @@
 package dev.lanekeeper.worker.cli.groups;
 
 import dev.lanekeeper.api.HandlerProvider;
-import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.core.store.MessageQueries;
 import dev.lanekeeper.core.store.consumer.TopicConsumer;
 import dev.lanekeeper.core.store.effect.EffectRow;
 import dev.lanekeeper.engine.internal.operate.request.ItemResult;
 import dev.lanekeeper.engine.internal.operate.request.Request;
 import dev.lanekeeper.engine.internal.operate.request.RequestItem;
+import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.output.Table;

@@ -1,7 +1,7 @@
 package dev.lanekeeper.worker.cli.groups;
 
 import dev.lanekeeper.api.HandlerProvider;
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.output.ShellWord;
 import dev.lanekeeper.core.store.blocked.BlockedGroup;
@@ -12,6 +12,7 @@ import dev.lanekeeper.engine.internal.operate.request.ItemResult;
 import dev.lanekeeper.engine.internal.operate.request.Request;
 import dev.lanekeeper.engine.internal.operate.request.RequestItem;
 import dev.lanekeeper.engine.internal.operate.request.RequestProgress;
+import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.worker.operate.KnownGroups;
@@ -95,13 +96,14 @@ final class RedriveGroups extends RequestCommand {
   public Integer call() throws Exception {
     if (errorLike != null && !names.isEmpty()) {
       throw new ProgramException(
-          ExitCode.USAGE, "--error-like selects the groups: say --all-parked, and name no GROUP");
+          ErrorCategory.USAGE,
+          "--error-like selects the groups: say --all-parked, and name no GROUP");
     }
     if (names.isEmpty() != allParked) {
-      throw new ProgramException(ExitCode.USAGE, "name either the groups or --all-parked");
+      throw new ProgramException(ErrorCategory.USAGE, "name either the groups or --all-parked");
     }
     if (rate != null && !(rate > 0)) {
-      throw new ProgramException(ExitCode.USAGE, "--rate has to be above 0");
+      throw new ProgramException(ErrorCategory.USAGE, "--rate has to be above 0");
     }
     return super.call();
   }
@@ -212,7 +214,7 @@ final class RedriveGroups extends RequestCommand {
         && !reason.equals(reasonIs)
         && !reason.equals(BlockedGroup.UNFINISHED_REDRIVE)) {
       throw new ProgramException(
-          ExitCode.USAGE,
+          ErrorCategory.USAGE,
           "group "
               + ShellWord.of(group.key().name())
               + " is parked for the reason "

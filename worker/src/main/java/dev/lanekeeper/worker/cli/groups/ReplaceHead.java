@@ -1,6 +1,6 @@
 package dev.lanekeeper.worker.cli.groups;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.core.store.held.HeldMessage;
 import dev.lanekeeper.engine.internal.operate.CommandHints;
@@ -59,7 +59,7 @@ final class ReplaceHead extends MessageGroupCommand {
     try {
       return Files.readAllBytes(file);
     } catch (IOException failure) {
-      throw new ProgramException(ExitCode.IO, "cannot read " + file, failure);
+      throw new ProgramException(ErrorCategory.IO, "cannot read " + file, failure);
     }
   }
 }

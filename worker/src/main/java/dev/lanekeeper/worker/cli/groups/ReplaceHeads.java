@@ -1,11 +1,12 @@
 package dev.lanekeeper.worker.cli.groups;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.output.OutputFormat;
 import dev.lanekeeper.core.store.consumer.TopicConsumer;
 import dev.lanekeeper.engine.internal.operate.BlockedGroups;
 import dev.lanekeeper.engine.internal.operate.Operator;
+import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.output.Table;
@@ -68,7 +69,7 @@ final class ReplaceHeads extends ConsumerGroupCommand {
     try {
       replacements = heads.check(topic.name(), topic.topic(), file);
     } catch (IOException failure) {
-      throw new ProgramException(ExitCode.IO, "cannot read " + file, failure);
+      throw new ProgramException(ErrorCategory.IO, "cannot read " + file, failure);
     }
     if (replacements.isEmpty()) {
       err().println(file + " changes the first message of no parked group");

@@ -1,11 +1,11 @@
 package dev.lanekeeper.worker.cli.groups;
 
 import dev.lanekeeper.api.HandlerProvider;
-import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.engine.internal.operate.Operator;
 import dev.lanekeeper.engine.internal.operate.request.ItemResult;
 import dev.lanekeeper.engine.internal.operate.request.Request;
 import dev.lanekeeper.engine.internal.operate.request.RequestItem;
+import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.database.Database;
 import java.io.PrintWriter;
 import java.util.ArrayList;

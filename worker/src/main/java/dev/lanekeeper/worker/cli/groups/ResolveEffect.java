@@ -1,7 +1,7 @@
 package dev.lanekeeper.worker.cli.groups;
 
 import dev.lanekeeper.api.Reconciliation;
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.core.store.effect.EffectRow;
 import dev.lanekeeper.engine.internal.operate.EffectOperations;
@@ -58,7 +58,7 @@ final class ResolveEffect extends ConsumerGroupCommand {
   public Integer call() throws Exception {
     if (happened == didNotHappen || (didNotHappen && result != null)) {
       throw new ProgramException(
-          ExitCode.USAGE,
+          ErrorCategory.USAGE,
           "specify either --happened (optionally with --result TEXT) or --did-not-happen");
     }
     Operator author = operator.operatorWithReason();

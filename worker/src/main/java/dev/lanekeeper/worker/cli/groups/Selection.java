@@ -1,12 +1,13 @@
 package dev.lanekeeper.worker.cli.groups;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.output.OutputFormat;
 import dev.lanekeeper.core.store.GroupKey;
 import dev.lanekeeper.core.store.blocked.BlockedGroup;
 import dev.lanekeeper.core.store.consumer.TopicConsumer;
 import dev.lanekeeper.engine.internal.operate.BlockedGroups;
+import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.worker.operate.SelectedGroups;
@@ -61,14 +62,14 @@ final class Selection {
       throws Exception {
     if ((name == null) == (errorLike == null)) {
       throw new ProgramException(
-          ExitCode.USAGE,
+          ErrorCategory.USAGE,
           "name one GROUP, or select parked groups with --error-like TEXT, one of the two");
     }
     if (name == null) {
       return groupOptions.run(database -> changeMany(command, database, bulkChange));
     }
     if (dryRun) {
-      throw new ProgramException(ExitCode.USAGE, "--dry-run needs --error-like TEXT");
+      throw new ProgramException(ErrorCategory.USAGE, "--dry-run needs --error-like TEXT");
     }
     String group = name;
     SelectedGroups.Result done =

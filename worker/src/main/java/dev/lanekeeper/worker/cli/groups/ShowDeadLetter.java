@@ -2,9 +2,9 @@ package dev.lanekeeper.worker.cli.groups;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.core.message.BodyText;
 import dev.lanekeeper.engine.internal.operate.DeadLetters;
+import dev.lanekeeper.program.ExitCode;
 import java.io.PrintWriter;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;

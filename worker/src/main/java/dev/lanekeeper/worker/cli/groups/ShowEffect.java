@@ -1,9 +1,9 @@
 package dev.lanekeeper.worker.cli.groups;
 
-import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.core.message.IdText;
 import dev.lanekeeper.core.store.MessageQueries;
 import dev.lanekeeper.core.store.effect.EffectRow;
+import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.worker.operate.EffectAdvice;
 import java.io.PrintWriter;
 import org.jdbi.v3.core.Jdbi;

@@ -2,12 +2,12 @@ package dev.lanekeeper.worker.cli.groups;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.common.output.OutputFormat;
 import dev.lanekeeper.core.message.BodyText;
 import dev.lanekeeper.core.message.ErrorText;
 import dev.lanekeeper.core.message.IdText;
 import dev.lanekeeper.engine.internal.operate.OperatorActions;
+import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.output.Table;
 import dev.lanekeeper.worker.operate.Explanation;

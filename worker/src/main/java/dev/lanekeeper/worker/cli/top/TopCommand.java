@@ -1,9 +1,10 @@
 package dev.lanekeeper.worker.cli.top;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.output.OutputFormat;
 import dev.lanekeeper.core.telemetry.HeadOfLine;
+import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.ProgramCommand;
 import dev.lanekeeper.program.UserTerminal;
 import dev.lanekeeper.program.output.OutputOptions;
@@ -60,7 +61,7 @@ public final class TopCommand extends ProgramCommand {
   @Override
   public Integer call() throws InterruptedException {
     if (limit < 0) {
-      throw new ProgramException(ExitCode.USAGE, "--limit must not be negative");
+      throw new ProgramException(ErrorCategory.USAGE, "--limit must not be negative");
     }
     WorkerPoller workers = new WorkerPoller(urls);
     PrintWriter out = out();
@@ -80,7 +81,7 @@ public final class TopCommand extends ProgramCommand {
     result.failures().forEach(err()::println);
     if (result.failures().size() == urls.size()) {
       throw new ProgramException(
-          ExitCode.UNAVAILABLE,
+          ErrorCategory.UNAVAILABLE,
           "no worker responded; specify the metrics address with --url http://HOST:PORT");
     }
     table(result).print(out, output.format());

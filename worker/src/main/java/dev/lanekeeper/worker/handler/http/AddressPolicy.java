@@ -1,7 +1,7 @@
 package dev.lanekeeper.worker.handler.http;
 
 import dev.lanekeeper.api.EnvironmentException;
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import java.net.InetAddress;
 import java.net.URI;
@@ -37,7 +37,7 @@ final class AddressPolicy {
     try {
       for (InetAddress address : resolver.addressesOf(target.getHost())) {
         if (!isAllowed(address)) {
-          throw new ProgramException(ExitCode.CONFIGURATION, refusal(target, address));
+          throw new ProgramException(ErrorCategory.CONFIGURATION, refusal(target, address));
         }
       }
     } catch (UnknownHostException unresolved) {

@@ -4,7 +4,7 @@ import static dev.lanekeeper.testing.Messages.sequenced;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.core.process.OnExhausted;
@@ -63,7 +63,7 @@ class AddressPolicyTest {
     assertThatThrownBy(() -> handler(URI.create(url), resolver))
         .isInstanceOfSatisfying(
             ProgramException.class,
-            failure -> assertThat(failure.exitCode()).isEqualTo(ExitCode.CONFIGURATION))
+            failure -> assertThat(failure.category()).isEqualTo(ErrorCategory.CONFIGURATION))
         .hasMessageContaining("is not a public address")
         .hasMessageContaining("--http-allow-private");
   }

@@ -1,6 +1,6 @@
 package dev.lanekeeper.testing.reference;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.program.ExitCode;
 
 /** Formats the exit codes of all programs as Markdown. Stateless. */
 public final class ExitCodeTable {

@@ -1,6 +1,6 @@
 package dev.lanekeeper.core.store.consumer;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -174,7 +174,7 @@ public final class ConsumerNames {
         other -> !configured.contains(other) || further.contains(qualified(group, other)));
     if (inUse.size() > 1) {
       throw new ProgramException(
-          ExitCode.CONFIGURATION,
+          ErrorCategory.CONFIGURATION,
           "consumer group "
               + group
               + " has received the topics "

@@ -18,11 +18,14 @@ public record ConsumerPause(
   /** The author of the pauses that workers begin by themselves. */
   public static final String WORKERS = "lanekeeper";
 
+  /** Precedes the anchor of a runbook in the reason of such a pause. A stored format. */
+  public static final String SEE_RUNBOOK = "; see ops/README.md#";
+
   /**
    * Returns whether workers have paused by themselves. Their reasons name a runbook, which tells
    * them from an operator whose user has the same name.
    */
   public boolean isAutomatic() {
-    return author.equals(WORKERS) && reason.contains("; see ops/README.md#");
+    return author.equals(WORKERS) && reason.contains(SEE_RUNBOOK);
   }
 }

@@ -3,7 +3,7 @@ package dev.lanekeeper.engine.internal.doctor;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.common.jdbc.SessionTimeZone;
@@ -114,7 +114,7 @@ class DatabaseChecksIT {
         assertThatThrownBy(use::run)
             .isInstanceOfSatisfying(
                 ProgramException.class,
-                refusal -> assertThat(refusal.exitCode()).isEqualTo(ExitCode.CONFIGURATION))
+                refusal -> assertThat(refusal.category()).isEqualTo(ErrorCategory.CONFIGURATION))
             .hasMessageContaining("newer");
       }
     }

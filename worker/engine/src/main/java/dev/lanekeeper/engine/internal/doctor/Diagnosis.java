@@ -1,6 +1,6 @@
 package dev.lanekeeper.engine.internal.doctor;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import java.util.List;
 import java.util.Optional;
 
@@ -21,15 +21,17 @@ public record Diagnosis(List<Finding> findings) {
     return findings.stream().filter(found -> !found.severity().allowsStart()).toList();
   }
 
-  /**
-   * Returns the exit code: 0 if a worker may start, 69 if a dependency is unreachable, and 78 if a
-   * start would be unsafe.
-   */
-  public ExitCode exitCode() {
-    return worstBlockingFinding()
-        .map(
-            worst ->
-                worst.severity() == Severity.ERROR ? ExitCode.CONFIGURATION : ExitCode.UNAVAILABLE)
-        .orElse(ExitCode.OK);
+  /** Returns the category of the worst finding, or empty if a worker may start. */
+  public Optional<ErrorCategory> failure() {
+    return worstBlockingFinding().map(Diagnosis::category);
+  }
+
+  private static ErrorCategory category(Finding blocking) {
+    if (blocking.basis() == Finding.Basis.THROWN) {
+      return ErrorCategory.INCONCLUSIVE;
+    }
+    return blocking.severity() == Severity.ERROR
+        ? ErrorCategory.CONFIGURATION
+        : ErrorCategory.UNAVAILABLE;
   }
 }

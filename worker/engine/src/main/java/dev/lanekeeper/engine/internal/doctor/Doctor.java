@@ -1,6 +1,6 @@
 package dev.lanekeeper.engine.internal.doctor;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.broker.BrokerConnection;
 import dev.lanekeeper.common.broker.NameServers;
@@ -21,8 +21,6 @@ import org.apache.rocketmq.client.apis.consumer.FilterExpressionType;
  * remaining checks still run. Writes nothing to the broker or the database. Not thread-safe.
  */
 public final class Doctor {
-  /** Precedes the exception in the finding of a check that has thrown one. */
-  public static final String CHECK_FAILED = "the check failed: ";
 
   private final List<Check> checks;
 
@@ -225,7 +223,7 @@ public final class Doctor {
       } catch (ProgramException failure) {
         findings.add(failed(check.name(), failure));
       } catch (RuntimeException failure) { // One failed check must not hide the others.
-        findings.add(Finding.unknown(check.name(), CHECK_FAILED + failure, "it may be wrong"));
+        findings.add(Finding.thrown(check.name(), failure));
       }
     }
     return new Diagnosis(findings);
@@ -234,7 +232,7 @@ public final class Doctor {
   private static Finding failed(String check, ProgramException failure) {
     return new Finding(
         check,
-        failure.exitCode() == ExitCode.UNAVAILABLE ? Severity.UNREACHABLE : Severity.ERROR,
+        failure.category() == ErrorCategory.UNAVAILABLE ? Severity.UNREACHABLE : Severity.ERROR,
         failure.getMessage(),
         "a worker fails in the same way",
         "see what was found");

@@ -12,9 +12,21 @@ import java.util.Locale;
  * @param why the consequence or explanation of the problem; empty when all is well
  * @param remedy the command or the option that fixes the problem; empty when all is well
  */
-public record Finding(String check, Severity severity, String what, String why, String remedy) {
+public record Finding(
+    String check, Severity severity, String what, String why, String remedy, Basis basis) {
 
-  private static final String OTHER_PROBLEM = "fix the other problem first";
+  /** How far the check has come. */
+  public enum Basis {
+    COMPLETED,
+    /** Another check's problem has prevented it. */
+    SKIPPED,
+    /** It has ended with an unexpected exception. */
+    THROWN
+  }
+
+  public Finding(String check, Severity severity, String what, String why, String remedy) {
+    this(check, severity, what, why, remedy, Basis.COMPLETED);
+  }
 
   static Finding ok(String check, String what) {
     return new Finding(check, Severity.OK, what, "", "");
@@ -51,12 +63,22 @@ public record Finding(String check, Severity severity, String what, String why, 
 
   /** Returns the finding of a check that was skipped because of another check's problem. */
   static Finding notChecked(String check, String cause) {
-    return note(check, "not checked: " + cause, "it may be wrong", OTHER_PROBLEM);
+    return note(check, "not checked: " + cause, "it may be wrong", "fix the other problem first")
+        .with(Basis.SKIPPED);
+  }
+
+  /** Returns the finding of a check that has thrown an unexpected exception. */
+  static Finding thrown(String check, RuntimeException failure) {
+    return unknown(check, "the check failed: " + failure, "it may be wrong").with(Basis.THROWN);
+  }
+
+  private Finding with(Basis other) {
+    return new Finding(check, severity, what, why, remedy, other);
   }
 
   /** Returns whether this finding is only a consequence of another one. */
   public boolean isConsequence() {
-    return remedy.equals(OTHER_PROBLEM);
+    return basis == Basis.SKIPPED;
   }
 
   /**

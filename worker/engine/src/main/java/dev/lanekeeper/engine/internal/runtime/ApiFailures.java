@@ -1,5 +1,6 @@
 package dev.lanekeeper.engine.internal.runtime;
 
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.jdbc.SqlFailures;
 import dev.lanekeeper.core.message.ErrorText;
@@ -11,7 +12,7 @@ import java.util.function.UnaryOperator;
 import org.jdbi.v3.core.JdbiException;
 
 /** Converts internal exceptions into those of the public API. Stateless. */
-final class ApiFailures {
+public final class ApiFailures {
   private ApiFailures() {}
 
   interface Call<T, X extends Exception> {
@@ -33,14 +34,20 @@ final class ApiFailures {
     } catch (NotPossibleException refusal) {
       throw new LanekeeperException(Category.NOT_POSSIBLE, refusal.getMessage(), refusal);
     } catch (JdbiException failure) {
-      boolean isTemporary =
-          new FailureClassifier().classify(failure) == FailureClassifier.Kind.ENVIRONMENT;
-      throw new LanekeeperException(
-          isTemporary ? Category.UNAVAILABLE : Category.CONFIGURATION,
-          "the database failed: "
-              + SqlFailures.reason(failure).orElseGet(() -> ErrorText.brief(failure)),
-          failure);
+      ProgramException explained = explain(failure);
+      throw new LanekeeperException(category(explained), explained.getMessage(), failure);
     }
+  }
+
+  /** Returns a failure of the database with its category. */
+  public static ProgramException explain(JdbiException failure) {
+    boolean isTemporary =
+        new FailureClassifier().classify(failure) == FailureClassifier.Kind.ENVIRONMENT;
+    return new ProgramException(
+        isTemporary ? ErrorCategory.UNAVAILABLE : ErrorCategory.CONFIGURATION,
+        "the database failed: "
+            + SqlFailures.reason(failure).orElseGet(() -> ErrorText.brief(failure)),
+        failure);
   }
 
   static void run(UnaryOperator<String> spelling, Runnable action) {
@@ -53,11 +60,11 @@ final class ApiFailures {
   }
 
   private static Category category(ProgramException failure) {
-    return switch (failure.exitCode()) {
+    return switch (failure.category()) {
       case USAGE, CONFIGURATION -> Category.CONFIGURATION;
-      case UNAVAILABLE, TEMPORARY, IO -> Category.UNAVAILABLE;
+      case UNAVAILABLE, INCONCLUSIVE, TEMPORARY, IO -> Category.UNAVAILABLE;
       case DATA -> Category.NOT_POSSIBLE;
-      case OK, SOFTWARE -> throw failure;
+      case SOFTWARE -> throw failure;
     };
   }
 }

@@ -2,7 +2,7 @@ package dev.lanekeeper.engine.internal.runtime;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.jdbc.SessionMark;
 import dev.lanekeeper.common.jdbc.SqlDatabase;
@@ -27,10 +27,10 @@ public record ApplicationHost(DataSource dataSource) implements Host {
       return SqlDatabase.borrowing(dataSource, settings.session().markedWith(mark));
     } catch (IllegalArgumentException unsupported) {
       throw new ProgramException(
-          ExitCode.CONFIGURATION, String.valueOf(unsupported.getMessage()), unsupported);
+          ErrorCategory.CONFIGURATION, String.valueOf(unsupported.getMessage()), unsupported);
     } catch (SQLException failure) {
       throw new ProgramException(
-          ExitCode.UNAVAILABLE,
+          ErrorCategory.UNAVAILABLE,
           "the data source provides no connection: "
               + SqlFailures.reason(failure).orElse("no reason given"),
           failure);

@@ -2,6 +2,7 @@ package dev.lanekeeper.engine.internal.runtime;
 
 import dev.lanekeeper.api.BatchHandler;
 import dev.lanekeeper.api.MessageHandler;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.Listeners;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.broker.ClientFailure;
@@ -37,7 +38,6 @@ import dev.lanekeeper.engine.LaneConsumer;
 import dev.lanekeeper.engine.LanekeeperException;
 import dev.lanekeeper.engine.Operations;
 import dev.lanekeeper.engine.TransactionProvider;
-import dev.lanekeeper.engine.internal.doctor.Doctor;
 import dev.lanekeeper.engine.internal.operate.BlockedGroups;
 import dev.lanekeeper.engine.internal.operate.Operator;
 import dev.lanekeeper.engine.internal.operate.RewindFeature;
@@ -329,7 +329,8 @@ public final class EngineConsumer implements LaneConsumer {
    */
   boolean isBrokerOutage(LanekeeperException failure) {
     if (failure.category() != LanekeeperException.Category.UNAVAILABLE
-        || String.valueOf(failure.getMessage()).contains(Doctor.CHECK_FAILED)) {
+        || (failure.getCause() instanceof ProgramException cause
+            && cause.category() == ErrorCategory.INCONCLUSIVE)) {
       return false;
     }
     try {

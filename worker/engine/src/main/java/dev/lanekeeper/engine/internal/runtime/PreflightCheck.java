@@ -50,6 +50,7 @@ record PreflightCheck(Preflight mode, UnaryOperator<String> spelling) {
     String more =
         others == 0 ? "" : " (" + CountText.of(others, "more finding") + ": see worker.jar doctor)";
     return new ProgramException(
-        diagnosis.exitCode(), diagnosis.worstBlockingFinding().orElseThrow().line() + more);
+        diagnosis.failure().orElseThrow(),
+        diagnosis.worstBlockingFinding().orElseThrow().line() + more);
   }
 }

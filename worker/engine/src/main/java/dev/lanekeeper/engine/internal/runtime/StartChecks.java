@@ -1,6 +1,6 @@
 package dev.lanekeeper.engine.internal.runtime;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.broker.BrokerConnection;
 import dev.lanekeeper.common.broker.NameServers;
@@ -90,7 +90,7 @@ final class StartChecks implements Feature {
               definition.settings().startFrom(), new ReceiveHistory(database, checkContext));
     } catch (IOException failure) {
       throw new ProgramException(
-          ExitCode.UNAVAILABLE, "--name-server: " + failure.getMessage(), failure);
+          ErrorCategory.UNAVAILABLE, "--name-server: " + failure.getMessage(), failure);
     }
   }
 }

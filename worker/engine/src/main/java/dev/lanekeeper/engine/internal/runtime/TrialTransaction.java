@@ -1,7 +1,7 @@
 package dev.lanekeeper.engine.internal.runtime;
 
 import dev.lanekeeper.api.MessageAttributes;
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.jdbc.SqlDatabase;
 import dev.lanekeeper.core.message.Decoder;
@@ -48,7 +48,7 @@ public final class TrialTransaction {
             });
     if (!succeeded) {
       throw new ProgramException(
-          ExitCode.CONFIGURATION,
+          ErrorCategory.CONFIGURATION,
           "the statements of a trial message did not run in one transaction; use a data source"
               + " that passes them to one connection of one database");
     }

@@ -2,7 +2,7 @@ package dev.lanekeeper.engine.internal.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.broker.BrokerConnection;
 import dev.lanekeeper.common.broker.ClientFailure;
@@ -50,13 +50,13 @@ class DoctorTest {
         new Doctor(
                 List.of(
                     new FailingCheck(new IllegalStateException("odd")),
-                    new FailingCheck(new ProgramException(ExitCode.UNAVAILABLE, "away")),
+                    new FailingCheck(new ProgramException(ErrorCategory.UNAVAILABLE, "away")),
                     new InvisibleTimeCheck(NEEDS)))
             .examine();
     assertThat(diagnosis.findings())
         .extracting(Finding::severity)
         .containsExactly(Severity.UNREACHABLE, Severity.UNREACHABLE, Severity.OK);
-    assertThat(diagnosis.exitCode()).isEqualTo(ExitCode.UNAVAILABLE);
+    assertThat(diagnosis.failure()).contains(ErrorCategory.INCONCLUSIVE);
   }
 
   @Test
@@ -64,10 +64,9 @@ class DoctorTest {
     Finding unreachable = Finding.unreachable("a", "away", "", "");
     Finding unsafe = Finding.error("b", "unsafe", "", "");
     Diagnosis diagnosis = new Diagnosis(List.of(unreachable, unsafe));
-    assertThat(diagnosis.exitCode()).isEqualTo(ExitCode.CONFIGURATION);
+    assertThat(diagnosis.failure()).contains(ErrorCategory.CONFIGURATION);
     assertThat(diagnosis.worstBlockingFinding()).contains(unsafe);
-    assertThat(new Diagnosis(List.of(Finding.warning("c", "so so", "", ""))).exitCode())
-        .isEqualTo(ExitCode.OK);
+    assertThat(new Diagnosis(List.of(Finding.warning("c", "so so", "", ""))).failure()).isEmpty();
   }
 
   @ParameterizedTest
@@ -147,8 +146,8 @@ class DoctorTest {
                         new TopicCheck(responses.route(), NEEDS),
                         new GroupCheck(responses, NEEDS, () -> false)))
                 .examine()
-                .exitCode())
-        .isEqualTo(ExitCode.UNAVAILABLE);
+                .failure())
+        .contains(ErrorCategory.UNAVAILABLE);
   }
 
   /** A proxy that has lost its broker still knows the topic for a while. */
@@ -309,5 +308,16 @@ class DoctorTest {
               assertThat(finding.severity()).isEqualTo(Severity.WARNING);
               assertThat(finding.remedy()).contains("--name-server", "-g shop -t bills");
             });
+  }
+
+  @Test
+  void thrownExceptionIsToldFromAnOutageWhateverItsWords() {
+    Check broken = new FailingCheck(new IllegalStateException("down"));
+    Check outage =
+        new FailingCheck(new ProgramException(ErrorCategory.UNAVAILABLE, "the check failed: down"));
+
+    assertThat(new Doctor(List.of(broken)).examine().failure())
+        .contains(ErrorCategory.INCONCLUSIVE);
+    assertThat(new Doctor(List.of(outage)).examine().failure()).contains(ErrorCategory.UNAVAILABLE);
   }
 }

@@ -1,6 +1,6 @@
 package dev.lanekeeper.engine.internal.operate.request;
 
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.jdbc.SqlDatabase;
 import dev.lanekeeper.core.consumer.WorkerSettings;
@@ -178,7 +178,7 @@ public final class RequestClient implements AutoCloseable {
                 .orElseThrow(
                     () ->
                         new ProgramException(
-                            ExitCode.TEMPORARY,
+                            ErrorCategory.TEMPORARY,
                             "the database no longer has the request; run the command again"));
         List<ItemResult> results = requests.results(progress, reported);
         results.forEach(listener);
@@ -212,7 +212,7 @@ public final class RequestClient implements AutoCloseable {
         requests.stop(request.id());
       } else if (waited.compareTo(HANDOVER_TIMEOUT) > 0) {
         throw new ProgramException(
-            ExitCode.TEMPORARY,
+            ErrorCategory.TEMPORARY,
             "the workers are paused or not running. Request "
                 + request.id()
                 + " stays open, and the next worker continues it; 'stop-request' ends it");

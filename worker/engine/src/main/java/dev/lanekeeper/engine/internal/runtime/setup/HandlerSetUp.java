@@ -1,7 +1,7 @@
 package dev.lanekeeper.engine.internal.runtime.setup;
 
 import dev.lanekeeper.api.MessageHandler;
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.jdbc.SqlDatabase;
 import dev.lanekeeper.common.jdbc.SqlFailures;
@@ -61,7 +61,7 @@ public record HandlerSetUp(SqlDatabase database, String consumerGroup) {
       try {
         if (database.jdbi().inTransaction(handle -> session(handle).isReserved(table))) {
           throw new ProgramException(
-              ExitCode.CONFIGURATION,
+              ErrorCategory.CONFIGURATION,
               "the handler's set-up creates the table "
                   + table.name()
                   + ", and Lanekeeper needs this name in the same schema; rename the handler's table");
@@ -130,7 +130,7 @@ public record HandlerSetUp(SqlDatabase database, String consumerGroup) {
         SqlFailures.isUnavailable(failure)
             || Dialect.of(database.product()).environmentFailure(failure).isPresent();
     return new ProgramException(
-        canPass ? ExitCode.UNAVAILABLE : ExitCode.CONFIGURATION,
+        canPass ? ErrorCategory.UNAVAILABLE : ErrorCategory.CONFIGURATION,
         "the handler's set-up failed at \""
             + statement.firstLine()
             + "\": "

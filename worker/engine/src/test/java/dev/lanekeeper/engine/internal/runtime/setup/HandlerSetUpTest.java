@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.api.Message;
 import dev.lanekeeper.api.MessageHandler;
-import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.core.schema.Schema;
@@ -44,7 +44,7 @@ class HandlerSetUpTest {
       assertThatThrownBy(() -> setUp(database, "create tabel x"))
           .isInstanceOfSatisfying(
               ProgramException.class,
-              failure -> assertThat(failure.exitCode()).isEqualTo(ExitCode.CONFIGURATION))
+              failure -> assertThat(failure.category()).isEqualTo(ErrorCategory.CONFIGURATION))
           .hasMessageContaining("create tabel x");
     }
   }

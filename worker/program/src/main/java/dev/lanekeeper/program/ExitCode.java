@@ -1,4 +1,6 @@
-package dev.lanekeeper.common;
+package dev.lanekeeper.program;
+
+import dev.lanekeeper.common.ErrorCategory;
 
 /** The exit codes of commands, as defined in BSD's {@code sysexits.h}. */
 public enum ExitCode {
@@ -17,6 +19,19 @@ public enum ExitCode {
   ExitCode(int code, String meaning) {
     this.code = code;
     this.meaning = meaning;
+  }
+
+  /** Returns the exit code of a command that has failed. */
+  public static ExitCode of(ErrorCategory category) {
+    return switch (category) {
+      case USAGE -> USAGE;
+      case DATA -> DATA;
+      case UNAVAILABLE, INCONCLUSIVE -> UNAVAILABLE;
+      case SOFTWARE -> SOFTWARE;
+      case IO -> IO;
+      case TEMPORARY -> TEMPORARY;
+      case CONFIGURATION -> CONFIGURATION;
+    };
   }
 
   /** Returns the numeric exit status of the process. */
