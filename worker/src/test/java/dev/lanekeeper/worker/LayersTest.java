@@ -60,7 +60,8 @@ class LayersTest {
           CORE + "admin",
           CORE + "gate",
           CORE + "schedule",
-          CORE + "fault");
+          CORE + "fault",
+          CORE + "config");
 
   private static final Pattern MODULE =
       Pattern.compile(".*[/-]([a-z]+)(?:/target/classes/|-\\d[^/]*\\.jar!).*");
@@ -144,7 +145,7 @@ class LayersTest {
           .should()
           .dependOnClassesThat()
           .haveNameMatching(
-              "dev\\.lanekeeper\\.(?!common\\.(jdbc\\.|Causes$|settings\\.Passwords$)).*");
+              "dev\\.lanekeeper\\.(?!common\\.(jdbc\\.|Causes$|settings\\.(Passwords|ConnectionAdvice)$)).*");
 
   /** A short invisible time returns a message too, so only leases may get that call. */
   @ArchTest
@@ -174,6 +175,15 @@ class LayersTest {
           .accessTargetWhere(
               target(owner(assignableTo(JsonNode.class)))
                   .and(target(nameMatching("toString|toPrettyString"))));
+
+  @ArchTest
+  static final ArchRule librariesHaveNoExitCodes =
+      noClasses()
+          .that(describe("are in a library", LayersTest::isInLibrary))
+          .should()
+          .haveSimpleNameContaining("ExitCode")
+          .orShould()
+          .callMethod(System.class, "exit", int.class);
 
   private static boolean isInLibrary(JavaClass type) {
     return List.of("api", "common", "core", "outbox", "engine").contains(moduleOf(type));

@@ -2,10 +2,10 @@ package dev.lanekeeper.producer.cli;
 
 import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.common.settings.Section;
 import dev.lanekeeper.ledger.FieldMapping;
 import dev.lanekeeper.ledger.KeyFields;
 import dev.lanekeeper.program.help.InSection;
-import dev.lanekeeper.program.help.Section;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;

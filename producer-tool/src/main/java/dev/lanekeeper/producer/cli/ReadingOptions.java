@@ -2,6 +2,7 @@ package dev.lanekeeper.producer.cli;
 
 import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.common.settings.Section;
 import dev.lanekeeper.ledger.Cleanup;
 import dev.lanekeeper.ledger.DateFormat;
 import dev.lanekeeper.ledger.FieldMapping;
@@ -15,7 +16,6 @@ import dev.lanekeeper.producer.read.EarlierRuns;
 import dev.lanekeeper.producer.read.InputFormat;
 import dev.lanekeeper.producer.read.ReadingRules;
 import dev.lanekeeper.program.help.InSection;
-import dev.lanekeeper.program.help.Section;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

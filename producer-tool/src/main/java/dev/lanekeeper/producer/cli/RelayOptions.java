@@ -6,6 +6,7 @@ import dev.lanekeeper.common.broker.Names;
 import dev.lanekeeper.common.send.QueueSelector;
 import dev.lanekeeper.common.send.SendPolicy;
 import dev.lanekeeper.common.settings.Problems;
+import dev.lanekeeper.common.settings.SettingName;
 import dev.lanekeeper.outbox.RelaySettings;
 import dev.lanekeeper.program.broker.EndpointsConverter;
 import dev.lanekeeper.program.settings.Settings;
@@ -130,15 +131,24 @@ final class RelayOptions {
         !orderly || nameServer != null,
         "--orderly needs --name-server, because a proxy chooses the queues itself");
     problems.throwIfAny();
-    return RelaySettings.checked(
-        "--",
-        topic,
-        selector(),
-        batch,
-        poll,
-        Settings.isGiven(spec.findOption("--lease")) ? lease : RelaySettings.defaultLease(poll),
-        retention,
-        Optional.ofNullable(groupRetention),
-        Optional.ofNullable(untilIdle));
+    try {
+      return RelaySettings.checked(
+          topic,
+          selector(),
+          batch,
+          poll,
+          Settings.isGiven(spec.findOption("--lease")) ? lease : RelaySettings.defaultLease(poll),
+          retention,
+          Optional.ofNullable(groupRetention),
+          Optional.ofNullable(untilIdle));
+    } catch (ProgramException invalid) {
+      throw new ProgramException(
+          invalid.category(), invalid.phrase().render(RelayOptions::option), invalid);
+    }
+  }
+
+  /** Returns the option for a setting of the relay. This command needs no prefix. */
+  private static String option(SettingName name) {
+    return "--" + name.key().replaceFirst("^relay-", "");
   }
 }

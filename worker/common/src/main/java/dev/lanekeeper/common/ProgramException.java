@@ -1,5 +1,6 @@
 package dev.lanekeeper.common;
 
+import dev.lanekeeper.common.settings.Phrase;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,12 +11,12 @@ public final class ProgramException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   private final ErrorCategory category;
-  private final String message;
+  private final Phrase phrase;
 
   /**
    * @param message one line per problem, which says what is wrong and what to do about it
    */
-  public ProgramException(ErrorCategory category, String message) {
+  public ProgramException(ErrorCategory category, CharSequence message) {
     this(category, message, null);
   }
 
@@ -23,18 +24,23 @@ public final class ProgramException extends RuntimeException {
    * @param message one line per problem, which says what is wrong and what to do about it
    * @param cause shown only with {@code --verbose}
    */
-  public ProgramException(ErrorCategory category, String message, @Nullable Throwable cause) {
-    super(message, cause);
+  public ProgramException(ErrorCategory category, CharSequence message, @Nullable Throwable cause) {
+    super(message.toString(), cause);
     this.category = category;
-    this.message = message;
+    this.phrase = Phrase.of(message);
   }
 
   public ErrorCategory category() {
     return category;
   }
 
+  /** Returns the message, with the settings that it names as values. */
+  public Phrase phrase() {
+    return phrase;
+  }
+
   @Override
   public String getMessage() {
-    return message;
+    return phrase.toString();
   }
 }

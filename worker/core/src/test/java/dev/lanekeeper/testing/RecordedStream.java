@@ -2,10 +2,11 @@ package dev.lanekeeper.testing;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.lanekeeper.common.settings.Setting;
+import dev.lanekeeper.core.config.CoreSettings;
 import dev.lanekeeper.core.message.QueueGroup;
 import dev.lanekeeper.core.message.RawMessage;
 import dev.lanekeeper.core.settings.ConsumerSettings;
-import dev.lanekeeper.core.settings.EngineSetting;
 import dev.lanekeeper.core.store.consumer.ConsumerRules;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -51,12 +52,12 @@ public final class RecordedStream {
 
   /** Parses rules that are written as on the command line. */
   public static ConsumerRules rules(String options) {
-    Map<EngineSetting, String> values = new HashMap<>();
+    Map<Setting<?>, String> values = new HashMap<>();
     for (String option : options.split("(^| )--")) {
       if (!option.isEmpty()) {
         String[] words = option.strip().split("[ =]", 2);
         values.put(
-            EngineSetting.named(words[0]).orElseThrow(), words.length == 1 ? "true" : words[1]);
+            CoreSettings.named(words[0]).orElseThrow(), words.length == 1 ? "true" : words[1]);
       }
     }
     ConsumerSettings settings = new ConsumerSettings(values);

@@ -1,21 +1,21 @@
 package dev.lanekeeper.testing;
 
-import dev.lanekeeper.core.restore.OnLostCommits;
-import dev.lanekeeper.core.store.consumer.Mode;
+import dev.lanekeeper.common.settings.Spelling;
+import dev.lanekeeper.core.config.Mode;
+import dev.lanekeeper.core.config.OnLostCommits;
 import dev.lanekeeper.core.telemetry.Activity;
 import dev.lanekeeper.core.telemetry.BrokerEvents;
 import dev.lanekeeper.core.telemetry.ConsumerEvents;
 import dev.lanekeeper.core.telemetry.ProcessEvents;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.function.LongSupplier;
-import java.util.function.UnaryOperator;
 
 /** Creates the observers of a worker. */
 public final class TestEvents {
   private TestEvents() {}
 
   public static ProcessEvents process(MeterRegistry registry) {
-    return new ProcessEvents(registry, UnaryOperator.identity(), new Activity(System::nanoTime));
+    return new ProcessEvents(registry, Spelling.COMMAND_LINE, new Activity(System::nanoTime));
   }
 
   public static BrokerEvents broker(MeterRegistry registry, LongSupplier nanoTime) {

@@ -2,9 +2,9 @@ package dev.lanekeeper.engine;
 
 import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.api.Outbox;
-import dev.lanekeeper.core.settings.EngineSetting;
 import dev.lanekeeper.engine.internal.runtime.ApplicationHost;
 import dev.lanekeeper.engine.internal.runtime.EngineBuilder;
+import dev.lanekeeper.engine.internal.runtime.EngineSettings;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.opentelemetry.api.OpenTelemetry;
 import java.util.List;
@@ -45,7 +45,7 @@ public interface Lanekeeper extends AutoCloseable {
 
   /** Returns the names of all settings, each with its default value if it has a fixed one. */
   static Map<String, Optional<String>> settings() {
-    return EngineSetting.defaults();
+    return EngineSettings.defaults();
   }
 
   /**

@@ -4,6 +4,7 @@ import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.jdbc.Rows;
 import dev.lanekeeper.common.send.QueueSelector;
+import dev.lanekeeper.common.settings.CommandOption;
 import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
@@ -128,11 +129,12 @@ record RelayLease(String topic, String holder, QueueSelector selector, Duration 
           String.format(
               Locale.ROOT,
               "the last relay of topic %1$s chose queues as %2$s does, so this one would reorder"
-                  + " groups. Give all relays the same relay-orderly-topics, or relay --orderly. To"
+                  + " groups. Give all relays the same relay-orderly-topics, or relay %3$s. To"
                   + " change it, stop them, let the consumers catch up, and run: delete from"
                   + " outbox_relay where topic = '%1$s'",
               topic,
-              wasOrderly ? "syncSendOrderly" : "a proxy"));
+              wasOrderly ? "syncSendOrderly" : "a proxy",
+              CommandOption.ORDERLY));
     }
   }
 

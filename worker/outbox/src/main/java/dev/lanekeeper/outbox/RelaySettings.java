@@ -4,7 +4,13 @@ import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.send.QueueSelector;
 import dev.lanekeeper.common.settings.Durations;
+import dev.lanekeeper.common.settings.Phrase;
+import dev.lanekeeper.common.settings.Range;
+import dev.lanekeeper.common.settings.Section;
+import dev.lanekeeper.common.settings.Setting;
+import dev.lanekeeper.common.settings.ValueType;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -33,20 +39,74 @@ public record RelaySettings(
   public static final String DEFAULT_IN_FLIGHT = "16";
   public static final String DEFAULT_RETENTION = "7d";
 
-  private static final int MAX_ROWS = 10_000;
-  private static final Duration MIN_LEASE = Duration.ofSeconds(2);
   private static final Duration MAX_DURATION = Duration.ofDays(3650);
+
+  public static final Setting<Duration> RELAY_POLL =
+      Setting.of("relay-poll", ValueType.DURATION)
+          .byDefault(DEFAULT_POLL)
+          .range(from(Duration.ofMillis(1), "at least 1ms"))
+          .help(
+              Section.RARE,
+              "How long the relay waits if there is nothing to send, or if another relay is active.");
+
+  public static final Setting<Duration> RELAY_LEASE =
+      Setting.of("relay-lease", ValueType.DURATION)
+          .byDefault(DEFAULT_LEASE)
+          .range(from(Duration.ofSeconds(2), "at least 2s"))
+          .help(
+              Section.RARE,
+              "How long the active relay may be silent before another one takes over.");
+
+  public static final Setting<Integer> RELAY_BATCH =
+      Setting.of("relay-batch", ValueType.COUNT)
+          .byDefault(DEFAULT_BATCH)
+          .range(Range.between(1, 10_000))
+          .help(Section.RARE, "How many outbox rows to read, send and mark together.");
+
+  public static final Setting<Integer> RELAY_IN_FLIGHT =
+      Setting.of("relay-in-flight", ValueType.COUNT)
+          .byDefault(DEFAULT_IN_FLIGHT)
+          .range(Range.between(1, 1024))
+          .help(Section.RARE, "How many message groups may have an unconfirmed message.");
+
+  public static final Setting<String> RELAY_ORDERLY_TOPICS =
+      Setting.of("relay-orderly-topics", ValueType.text("TOPICS"))
+          .help(
+              Section.RARE,
+              "The topics for which the relay chooses queues as syncSendOrderly does, separated by commas. Needs pull mode.");
+
+  public static final Setting<Duration> OUTBOX_GROUP_RETENTION =
+      Setting.of("outbox-group-retention", ValueType.DURATION)
+          .defaultInWords("for ever")
+          .help(
+              Section.RARE,
+              "How long to keep the sequence counter of a group after its last row was deleted. A group that returns later starts at 1 again, which its consumers may refuse.");
+
+  public static final Setting<Duration> OUTBOX_RETENTION =
+      Setting.of("outbox-retention", ValueType.DURATION)
+          .byDefault(DEFAULT_RETENTION)
+          .range(from(Duration.ZERO, "from 0s to 3650d"))
+          .help(
+              Section.RARE, "How long to keep sent outbox rows. With 0s, they are never deleted.");
+
+  /** The settings of the relays in an application. */
+  public static final List<Setting<?>> ALL =
+      List.of(
+          RELAY_POLL,
+          RELAY_LEASE,
+          RELAY_BATCH,
+          RELAY_IN_FLIGHT,
+          RELAY_ORDERLY_TOPICS,
+          OUTBOX_GROUP_RETENTION,
+          OUTBOX_RETENTION);
 
   /**
    * Validates a user's values.
    *
-   * @param prefix the prefix of the option names in error messages, such as "--" for {@code
-   *     --batch}
    * @param retention how long sent rows are kept; zero to keep them forever
    * @throws ProgramException if a value is out of range
    */
   public static RelaySettings checked(
-      String prefix,
       String topic,
       QueueSelector selector,
       int batch,
@@ -55,27 +115,22 @@ public record RelaySettings(
       Duration retention,
       Optional<Duration> groupRetention,
       Optional<Duration> untilIdle) {
-    require(batch >= 1 && batch <= MAX_ROWS, prefix + "batch", "from 1 to " + MAX_ROWS);
-    require(
-        poll.toMillis() >= 1 && poll.compareTo(MAX_DURATION) < 0, prefix + "poll", "at least 1ms");
-    require(
-        lease.compareTo(MIN_LEASE) >= 0 && lease.compareTo(MAX_DURATION) < 0,
-        prefix + "lease",
-        "at least 2s");
+    RELAY_BATCH.requireInRange(batch);
+    RELAY_POLL.requireInRange(poll);
+    RELAY_LEASE.requireInRange(lease);
     require(
         lease.compareTo(poll.multipliedBy(2)) > 0,
-        prefix + "lease",
-        "more than twice " + prefix + "poll, since it is prolonged that often");
-    require(
-        !retention.isNegative() && retention.compareTo(MAX_DURATION) < 0,
-        "--outbox-retention",
-        "from 0s to 3650d");
+        Phrase.format(
+            "%s has to be more than twice %s, since it is prolonged that often",
+            RELAY_LEASE, RELAY_POLL));
+    OUTBOX_RETENTION.requireInRange(retention);
     groupRetention.ifPresent(
         time ->
             require(
                 time.toSeconds() >= 1 && time.compareTo(MAX_DURATION) < 0 && !retention.isZero(),
-                "--outbox-group-retention",
-                "from 1s to 3650d, with an --outbox-retention above 0s"));
+                Phrase.format(
+                    "%s has to be from 1s to 3650d, with an %s above 0s",
+                    OUTBOX_GROUP_RETENTION, OUTBOX_RETENTION)));
     return new RelaySettings(
         topic,
         selector,
@@ -93,9 +148,14 @@ public record RelaySettings(
     return usual.compareTo(poll.multipliedBy(2)) > 0 ? usual : poll.multipliedBy(3);
   }
 
-  private static void require(boolean condition, String option, String bounds) {
+  private static Range<Duration> from(Duration min, String description) {
+    return new Range<>(
+        description, time -> time.compareTo(min) >= 0 && time.compareTo(MAX_DURATION) < 0);
+  }
+
+  private static void require(boolean condition, Phrase problem) {
     if (!condition) {
-      throw new ProgramException(ErrorCategory.USAGE, option + " has to be " + bounds);
+      throw new ProgramException(ErrorCategory.USAGE, problem);
     }
   }
 }

@@ -2,7 +2,7 @@ package dev.lanekeeper.program;
 
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.settings.Problems;
-import dev.lanekeeper.program.settings.Setting;
+import dev.lanekeeper.program.settings.GivenSetting;
 import dev.lanekeeper.program.settings.Settings;
 import dev.lanekeeper.program.settings.ValidatingCommand;
 import java.util.ArrayList;
@@ -33,7 +33,7 @@ record CommandLineProblems(
     String validationProblems) {
 
   /** A setting with an invalid value, and the error message. */
-  record SettingProblem(Setting setting, String text) {}
+  record SettingProblem(GivenSetting setting, String text) {}
 
   /**
    * Collects all problems. The command line cannot be executed afterwards.
@@ -101,7 +101,7 @@ record CommandLineProblems(
           : settings.defaultValue(argument);
     }
 
-    private Optional<Setting> settingFor(OptionSpec option) {
+    private Optional<GivenSetting> settingFor(OptionSpec option) {
       return settings.find(option).filter(setting -> !excluded.contains(setting.name()));
     }
 
@@ -115,7 +115,7 @@ record CommandLineProblems(
           root.parseArgs(arguments);
           return found;
         } catch (ParameterException failure) {
-          Optional<Setting> invalid =
+          Optional<GivenSetting> invalid =
               failure.getArgSpec() instanceof OptionSpec option
                   ? settingFor(option)
                   : Optional.empty();

@@ -1,7 +1,7 @@
 package dev.lanekeeper.program;
 
+import dev.lanekeeper.common.settings.Section;
 import dev.lanekeeper.program.help.InSection;
-import dev.lanekeeper.program.help.Section;
 import dev.lanekeeper.program.settings.Settings;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package dev.lanekeeper.program;
 
 import dev.lanekeeper.common.settings.Passwords;
-import dev.lanekeeper.program.settings.Setting;
+import dev.lanekeeper.program.settings.GivenSetting;
 import dev.lanekeeper.program.settings.Settings;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -47,7 +47,7 @@ final class UsageError implements IParameterExceptionHandler {
     err.println("error: " + Passwords.masked(problem));
   }
 
-  private static String origin(Setting setting) {
+  private static String origin(GivenSetting setting) {
     return " (from " + setting.origin() + ")";
   }
 

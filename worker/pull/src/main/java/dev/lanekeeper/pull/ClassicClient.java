@@ -11,6 +11,7 @@ import dev.lanekeeper.common.broker.Tls;
 import dev.lanekeeper.common.send.ClassicSenders;
 import dev.lanekeeper.common.send.MessageSender;
 import dev.lanekeeper.common.send.QueueSelector;
+import dev.lanekeeper.common.settings.ConnectionAdvice;
 import dev.lanekeeper.common.tracing.MessageSpans;
 import dev.lanekeeper.core.admin.ClusterReader;
 import dev.lanekeeper.core.admin.ProbeResult;
@@ -96,7 +97,9 @@ public final class ClassicClient implements PullClient, ClassicSenders {
     if (new ClusterReader(nameServers, topic, "").route()
         instanceof ProbeResult.Failed<TopicRoute> failed) {
       throw new ClassifiedException(
-          failed.kind(), "no answer from " + failed.reason() + "; check --name-server", null);
+          failed.kind(),
+          "no answer from " + failed.reason() + ConnectionAdvice.CHECK_NAME_SERVER,
+          null);
     }
   }
 
@@ -140,7 +143,7 @@ public final class ClassicClient implements PullClient, ClassicSenders {
     } catch (ReflectiveOperationException | SSLException failure) {
       throw new ClassifiedException(
           ClientFailure.REFUSED,
-          "--tls-ca does not work with this rocketmq-client; use version 5.3.2",
+          ConnectionAdvice.AUTHORITY_UNSUPPORTED + "rocketmq-client; use version 5.3.2",
           failure);
     }
   }

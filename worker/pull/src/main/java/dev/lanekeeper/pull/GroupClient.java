@@ -5,6 +5,8 @@ import static java.util.Objects.requireNonNull;
 import dev.lanekeeper.common.broker.ClassifiedException;
 import dev.lanekeeper.common.broker.ClientFailure;
 import dev.lanekeeper.common.broker.NameServers;
+import dev.lanekeeper.common.settings.Phrase;
+import dev.lanekeeper.core.config.CoreSettings;
 import dev.lanekeeper.core.receive.PullClient;
 import java.io.IOException;
 import java.lang.reflect.Field;
@@ -128,7 +130,8 @@ final class GroupClient implements AutoCloseable {
           && refusal.getResponseCode() == ResponseCode.SUBSCRIPTION_PARSE_FAILED) {
         throw new ClassifiedException(
             ClientFailure.REFUSED,
-            "--sql-filter is not valid SQL92; the broker reports: " + reason,
+            Phrase.format(
+                "%s is not valid SQL92; the broker reports: %s", CoreSettings.SQL_FILTER, reason),
             failure);
       }
       throw new ClassifiedException(

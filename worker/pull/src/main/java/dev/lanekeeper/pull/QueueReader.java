@@ -2,12 +2,12 @@ package dev.lanekeeper.pull;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.lanekeeper.core.config.Mode;
 import dev.lanekeeper.core.message.RawMessage;
 import dev.lanekeeper.core.process.CrashDetection;
 import dev.lanekeeper.core.receive.PullDispatcher;
 import dev.lanekeeper.core.receive.ReceiveSettings;
 import dev.lanekeeper.core.restore.Bookmark;
-import dev.lanekeeper.core.store.consumer.Mode;
 import dev.lanekeeper.core.store.queue.QueueKey;
 import java.io.IOException;
 import java.time.Duration;

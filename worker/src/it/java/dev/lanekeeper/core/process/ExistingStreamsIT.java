@@ -17,12 +17,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.api.Fingerprint;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.core.config.InboxBody;
+import dev.lanekeeper.core.config.OnExhausted;
 import dev.lanekeeper.core.message.QueueGroup;
 import dev.lanekeeper.core.message.RawMessage;
 import dev.lanekeeper.core.store.consumer.Rule;
 import dev.lanekeeper.core.store.group.FirstSequence;
 import dev.lanekeeper.core.store.inbox.Fate;
-import dev.lanekeeper.core.store.inbox.InboxBody;
 import dev.lanekeeper.engine.internal.operate.CommandHints;
 import dev.lanekeeper.engine.internal.operate.DeadLetters;
 import dev.lanekeeper.testing.EachDatabase;

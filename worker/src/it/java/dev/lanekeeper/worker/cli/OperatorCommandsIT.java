@@ -10,16 +10,17 @@ import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.api.RejectedMessageException;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.common.output.ShellWord;
+import dev.lanekeeper.common.settings.Spelling;
+import dev.lanekeeper.core.config.InboxBody;
+import dev.lanekeeper.core.config.OnExhausted;
 import dev.lanekeeper.core.consumer.WorkerRules;
 import dev.lanekeeper.core.message.RawMessage;
-import dev.lanekeeper.core.process.OnExhausted;
 import dev.lanekeeper.core.store.consumer.ConsumerRules;
 import dev.lanekeeper.core.store.consumer.Rule;
 import dev.lanekeeper.core.store.consumer.WorkerRow;
 import dev.lanekeeper.core.store.consumer.WorkerRows;
 import dev.lanekeeper.core.store.consumer.WorkerState;
 import dev.lanekeeper.core.store.group.FirstSequence;
-import dev.lanekeeper.core.store.inbox.InboxBody;
 import dev.lanekeeper.engine.internal.operate.CommandHints;
 import dev.lanekeeper.testing.ProcessingFixture;
 import java.io.IOException;
@@ -30,7 +31,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 import org.jdbi.v3.core.Handle;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -336,7 +336,7 @@ class OperatorCommandsIT {
         fixture.database().jdbi(),
         ProcessingFixture.CONSUMER_GROUP,
         ConsumerRules.DEFAULT.with(Rule.DEDUP_KEY, "key"),
-        UnaryOperator.identity());
+        Spelling.COMMAND_LINE);
     CommandRun redriven = CommandRun.pasted(handler, redrive);
 
     assertThat(redriven.exitCode()).as(redriven.out() + redriven.err()).isZero();

@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lanekeeper.api.RejectedMessageException;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
-import dev.lanekeeper.core.process.OnExhausted;
+import dev.lanekeeper.core.config.OnExhausted;
 import dev.lanekeeper.core.store.blocked.BlockedGroup;
 import dev.lanekeeper.core.store.blocked.ErrorPattern;
 import dev.lanekeeper.core.store.group.FirstSequence;

@@ -3,6 +3,8 @@ package dev.lanekeeper.worker.cli;
 import dev.lanekeeper.api.HandlerProvider;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.output.OutputFormat;
+import dev.lanekeeper.common.settings.Phrase;
+import dev.lanekeeper.core.config.CoreSettings;
 import dev.lanekeeper.core.store.consumer.ConsumerNames;
 import dev.lanekeeper.core.store.consumer.RunningHandlers;
 import dev.lanekeeper.core.store.consumer.WorkerRow;
@@ -21,8 +23,8 @@ import dev.lanekeeper.program.database.DatabaseOptions;
 import dev.lanekeeper.program.help.MainOptions;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.output.Table;
+import dev.lanekeeper.program.settings.SettingOptions;
 import dev.lanekeeper.program.settings.Settings;
-import dev.lanekeeper.worker.config.EngineOptions;
 import dev.lanekeeper.worker.config.HandlerOptions;
 import dev.lanekeeper.worker.config.LifecycleOptions;
 import dev.lanekeeper.worker.config.ProcessOptions;
@@ -84,7 +86,7 @@ final class DoctorCommand extends ProgramCommand {
   @Mixin private HandlerOptions handling = new HandlerOptions();
   @Mixin private ProcessOptions process = new ProcessOptions();
   @Mixin private DatabaseOptions database = new DatabaseOptions();
-  @Mixin private CommandSpec storage = EngineOptions.storage();
+  @Mixin private CommandSpec storage = SettingOptions.mixin(CoreSettings.storage());
   @Mixin private LifecycleOptions lifecycle = new LifecycleOptions();
   @Mixin private OutputOptions output = new OutputOptions();
 
@@ -95,7 +97,7 @@ final class DoctorCommand extends ProgramCommand {
   @Override
   public Integer call() {
     List<TopicSettings> topics =
-        receive.topics(EngineOptions.settings(spec), handling, TopicSettings.sourceOf(spec));
+        receive.topics(TopicSettings.common(spec), handling, TopicSettings.sourceOf(spec));
     List<String> names = topics.stream().map(TopicSettings::topic).toList();
     Map<Finding, List<String>> topicsByFinding = new LinkedHashMap<>();
     for (TopicSettings topic : topics) {
@@ -136,7 +138,7 @@ final class DoctorCommand extends ProgramCommand {
     return new Finding(
         finding.check(),
         finding.severity(),
-        String.join(", ", topics) + ": " + finding.what(),
+        Phrase.format("%s: %s", String.join(", ", topics), finding.what()),
         finding.why(),
         finding.remedy(),
         finding.basis());
@@ -218,7 +220,9 @@ final class DoctorCommand extends ProgramCommand {
     Table table = new Table("result", "check", "found");
     diagnosis
         .findings()
-        .forEach(finding -> table.row(finding.severity().label(), finding.check(), finding.what()));
+        .forEach(
+            finding ->
+                table.row(finding.severity().label(), finding.check(), finding.what().toString()));
     return table;
   }
 
@@ -231,9 +235,9 @@ final class DoctorCommand extends ProgramCommand {
                 table.row(
                     finding.severity().label(),
                     finding.check(),
-                    finding.what(),
-                    finding.why(),
-                    finding.remedy()));
+                    finding.what().toString(),
+                    finding.why().toString(),
+                    finding.remedy().toString()));
     return table;
   }
 

@@ -4,6 +4,7 @@ import dev.lanekeeper.api.HandlerProvider;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.StopSignal;
 import dev.lanekeeper.common.settings.Problems;
+import dev.lanekeeper.core.config.CoreSettings;
 import dev.lanekeeper.core.settings.ConsumerSettings;
 import dev.lanekeeper.core.settings.PoolSizes;
 import dev.lanekeeper.core.store.consumer.HandlerBuild;
@@ -18,10 +19,10 @@ import dev.lanekeeper.program.database.DatabaseSettings;
 import dev.lanekeeper.program.help.MainOptions;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.output.Table;
+import dev.lanekeeper.program.settings.SettingOptions;
 import dev.lanekeeper.program.settings.Settings;
 import dev.lanekeeper.program.settings.ValidatingCommand;
 import dev.lanekeeper.program.tracing.Tracing;
-import dev.lanekeeper.worker.config.EngineOptions;
 import dev.lanekeeper.worker.config.HandlerOptions;
 import dev.lanekeeper.worker.config.LifecycleOptions;
 import dev.lanekeeper.worker.config.LogFormat;
@@ -94,7 +95,7 @@ final class RunCommand extends ProgramCommand implements ValidatingCommand {
   @Mixin private HandlerOptions handling = new HandlerOptions();
   @Mixin private ProcessOptions process = new ProcessOptions();
   @Mixin private DatabaseOptions database = new DatabaseOptions();
-  @Mixin private CommandSpec storage = EngineOptions.storage();
+  @Mixin private CommandSpec storage = SettingOptions.mixin(CoreSettings.storage());
   @Mixin private LifecycleOptions lifecycle = new LifecycleOptions();
   @Mixin private LogOptions logging = new LogOptions();
   @Mixin private OutputOptions output = new OutputOptions();
@@ -126,7 +127,7 @@ final class RunCommand extends ProgramCommand implements ValidatingCommand {
   }
 
   private List<TopicSettings> topics(Optional<Settings> source) {
-    return receive.topics(EngineOptions.settings(spec), handling, source);
+    return receive.topics(TopicSettings.common(spec), handling, source);
   }
 
   @Override
@@ -180,7 +181,7 @@ final class RunCommand extends ProgramCommand implements ValidatingCommand {
 
   private int run(List<TopicSettings> topics, TopicHandlers handlers, Tracing tracing)
       throws InterruptedException {
-    ConsumerSettings settings = EngineOptions.settings(spec);
+    ConsumerSettings settings = TopicSettings.common(spec);
     int connections =
         settings
             .poolSize()

@@ -2,8 +2,8 @@ package dev.lanekeeper.worker.config;
 
 import dev.lanekeeper.api.HandlerProvider;
 import dev.lanekeeper.api.internal.SettingLookup;
+import dev.lanekeeper.common.settings.Section;
 import dev.lanekeeper.program.help.InSection;
-import dev.lanekeeper.program.help.Section;
 import dev.lanekeeper.program.settings.Settings;
 import dev.lanekeeper.worker.handler.TopicHandlers;
 import dev.lanekeeper.worker.handler.http.HttpProvider;

@@ -1,7 +1,9 @@
 package dev.lanekeeper.worker.config;
 
+import dev.lanekeeper.common.settings.Section;
+import dev.lanekeeper.core.config.CoreSettings;
 import dev.lanekeeper.program.help.InSection;
-import dev.lanekeeper.program.help.Section;
+import dev.lanekeeper.program.settings.SettingOptions;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +33,7 @@ public final class LifecycleOptions {
   @InSection(Section.MONITORING)
   private int httpPort = 9464;
 
-  @Mixin private CommandSpec engine = EngineOptions.lifecycle();
+  @Mixin private CommandSpec engine = SettingOptions.mixin(CoreSettings.lifecycle());
 
   @Option(
       names = "--until-idle",

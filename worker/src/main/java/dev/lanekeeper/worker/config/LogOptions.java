@@ -1,7 +1,7 @@
 package dev.lanekeeper.worker.config;
 
+import dev.lanekeeper.common.settings.Section;
 import dev.lanekeeper.program.help.InSection;
-import dev.lanekeeper.program.help.Section;
 import dev.lanekeeper.worker.monitor.LogLevel;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,8 +2,8 @@ package dev.lanekeeper.worker.config;
 
 import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.common.settings.Section;
 import dev.lanekeeper.program.help.InSection;
-import dev.lanekeeper.program.help.Section;
 import dev.lanekeeper.program.settings.SecretFile;
 import java.nio.file.Path;
 import java.security.SecureRandom;

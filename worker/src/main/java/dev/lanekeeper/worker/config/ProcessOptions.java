@@ -1,7 +1,9 @@
 package dev.lanekeeper.worker.config;
 
 import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.core.config.CoreSettings;
 import dev.lanekeeper.core.settings.ConsumerSettings;
+import dev.lanekeeper.program.settings.SettingOptions;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
@@ -11,7 +13,7 @@ import picocli.CommandLine.Spec;
 public final class ProcessOptions {
 
   @Spec private CommandSpec spec = CommandSpec.create();
-  @Mixin private CommandSpec engine = EngineOptions.processing();
+  @Mixin private CommandSpec engine = SettingOptions.mixin(CoreSettings.processing());
 
   /**
    * Returns the validated settings of these options.
@@ -19,7 +21,7 @@ public final class ProcessOptions {
    * @throws ProgramException if an option is invalid
    */
   public ConsumerSettings settings() {
-    ConsumerSettings settings = EngineOptions.settings(spec);
+    ConsumerSettings settings = TopicSettings.common(spec);
     settings.checkProcessing();
     return settings;
   }

@@ -2,10 +2,12 @@ package dev.lanekeeper.worker.config;
 
 import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.common.settings.Section;
+import dev.lanekeeper.core.config.CoreSettings;
 import dev.lanekeeper.core.settings.ConsumerSettings;
 import dev.lanekeeper.program.help.InSection;
-import dev.lanekeeper.program.help.Section;
-import dev.lanekeeper.program.settings.Setting;
+import dev.lanekeeper.program.settings.GivenSetting;
+import dev.lanekeeper.program.settings.SettingOptions;
 import dev.lanekeeper.program.settings.Settings;
 import java.util.List;
 import java.util.Optional;
@@ -35,7 +37,7 @@ public final class ReceiveOptions {
           "The consumer group. Except in pull mode, it must be configured for ordered delivery. Default: ${DEFAULT-VALUE}.")
   private String group = "ledger-worker";
 
-  @Mixin private CommandSpec engine = EngineOptions.receiving();
+  @Mixin private CommandSpec engine = SettingOptions.mixin(CoreSettings.receiving());
 
   /** Returns the names in a value of {@code --topic}. */
   public static List<String> split(String topics) {
@@ -59,7 +61,7 @@ public final class ReceiveOptions {
   private void requireKnownTopics(Settings source) {
     List<String> known =
         split(topic + source.find("topic").map(setting -> "," + setting.value()).orElse(""));
-    for (Setting setting : source.ofTopics()) {
+    for (GivenSetting setting : source.ofTopics()) {
       if (known.stream().noneMatch(name -> setting.name().startsWith("topics." + name + "."))) {
         throw new ProgramException(
             ErrorCategory.CONFIGURATION,

@@ -1,7 +1,9 @@
 package dev.lanekeeper.worker.config;
 
+import dev.lanekeeper.common.settings.Setting;
+import dev.lanekeeper.core.config.CoreSettings;
 import dev.lanekeeper.core.settings.ConsumerSettings;
-import dev.lanekeeper.core.settings.EngineSetting;
+import dev.lanekeeper.program.settings.SettingOptions;
 import dev.lanekeeper.program.settings.Settings;
 import java.util.HashMap;
 import java.util.List;
@@ -17,6 +19,11 @@ import picocli.CommandLine.Model.CommandSpec;
 public record TopicSettings(String topic, List<String> handlerNames, ConsumerSettings settings) {
   private static final String HANDLER = "handler";
 
+  /** Returns the settings that a command or a mixin has for all topics. */
+  public static ConsumerSettings common(CommandSpec command) {
+    return new ConsumerSettings(SettingOptions.given(command, CoreSettings.all()));
+  }
+
   /** Returns the settings file and the environment of a running command, if it has them. */
   public static Optional<Settings> sourceOf(CommandSpec command) {
     return command.defaultValueProvider() instanceof Settings settings
@@ -27,9 +34,9 @@ public record TopicSettings(String topic, List<String> handlerNames, ConsumerSet
   /** Returns a copy with the values that the settings file has for the topic. */
   public TopicSettings overriddenBy(Optional<Settings> source) {
     Map<String, String> own = source.map(file -> file.ofTopic(topic)).orElse(Map.of());
-    Map<EngineSetting, String> values = new HashMap<>(settings.values());
+    Map<Setting<?>, String> values = new HashMap<>(settings.values());
     own.forEach(
-        (name, value) -> EngineSetting.named(name).ifPresent(known -> values.put(known, value)));
+        (name, value) -> CoreSettings.named(name).ifPresent(known -> values.put(known, value)));
     List<String> names =
         own.getOrDefault(HANDLER, "").isEmpty()
             ? handlerNames

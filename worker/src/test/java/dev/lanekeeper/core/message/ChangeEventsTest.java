@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.lanekeeper.api.Fingerprint;
 import dev.lanekeeper.api.Message;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
-import dev.lanekeeper.core.process.OnExhausted;
+import dev.lanekeeper.core.config.OnExhausted;
 import dev.lanekeeper.core.process.Outcome;
 import dev.lanekeeper.core.store.consumer.RecordedRules;
 import dev.lanekeeper.core.store.group.FirstSequence;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.core.admin.BlockedQueues;
 import dev.lanekeeper.core.admin.QueueState;
-import dev.lanekeeper.core.process.OnExhausted;
+import dev.lanekeeper.core.config.OnExhausted;
 import dev.lanekeeper.core.store.consumer.BrokerWatch;
 import dev.lanekeeper.core.store.group.FirstSequence;
 import dev.lanekeeper.core.telemetry.BrokerEvents;

@@ -2,12 +2,16 @@ package dev.lanekeeper.worker.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lanekeeper.common.settings.CommandOption;
+import dev.lanekeeper.common.settings.Setting;
+import dev.lanekeeper.common.settings.Spelling;
+import dev.lanekeeper.engine.internal.runtime.EngineSettings;
 import dev.lanekeeper.program.settings.SettingNames;
 import dev.lanekeeper.testing.reference.SettingsTable;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
@@ -32,26 +36,28 @@ class SettingsTableTest {
         .containsExactlyInAnyOrder("--verbose", "--config", "--help", "--version", "--output");
   }
 
-  /** Otherwise a program would report another program's variable as a misspelling. */
   @Test
-  void namesAreKnownToAllPrograms() {
-    assertThat(SettingNames.ofAllPrograms()).containsAll(names(worker.getCommandSpec()));
+  void helpAndAdviceNameOnlyOptionsThatExist() {
+    Set<String> named = new TreeSet<>();
+    Spelling recording =
+        name -> {
+          named.add(name.key());
+          return name.key();
+        };
+    for (Setting<?> setting : EngineSettings.ALL) {
+      assertThat(
+              setting.help(recording)
+                  + setting.applicationHelp(recording)
+                  + setting.defaultInWords(recording).orElse(""))
+          .doesNotContain("{");
+    }
+    Stream.of(CommandOption.values()).map(CommandOption::key).forEach(named::add);
+
+    assertThat(SettingNames.ofAllPrograms()).containsAll(named);
   }
 
   @Test
   void noSettingOfOursHasThePrefixOfHandlers() {
     assertThat(SettingNames.ofAllPrograms()).noneMatch(name -> name.matches("app\\b.*"));
-  }
-
-  private static Set<String> names(CommandSpec command) {
-    Set<String> names = new TreeSet<>();
-    for (OptionSpec option : command.options()) {
-      if (!List.of("--help", "--version", "--config").contains(option.longestName())
-          && option.longestName().startsWith("--")) {
-        names.add(option.longestName().substring(2));
-      }
-    }
-    command.subcommands().values().forEach(sub -> names.addAll(names(sub.getCommandSpec())));
-    return names;
   }
 }

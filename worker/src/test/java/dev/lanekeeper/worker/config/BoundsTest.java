@@ -5,11 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.core.config.CoreSettings;
 import dev.lanekeeper.core.receive.ReceiveSettings;
 import dev.lanekeeper.core.settings.ConsumerSettings;
 import dev.lanekeeper.core.settings.DrainTime;
-import dev.lanekeeper.core.settings.EngineSetting;
 import dev.lanekeeper.engine.internal.runtime.OutboxSettings;
+import dev.lanekeeper.outbox.RelaySettings;
 import dev.lanekeeper.program.settings.DurationConverter;
 import java.time.Duration;
 import java.util.Map;
@@ -89,7 +90,7 @@ class BoundsTest {
   @Test
   void defaultLeaseOfTheRelayFollowsItsPollInterval() {
     assertThat(
-            new OutboxSettings(new ConsumerSettings(Map.of(EngineSetting.RELAY_POLL, "1m")))
+            new OutboxSettings(new ConsumerSettings(Map.of(RelaySettings.RELAY_POLL, "1m")))
                 .relay("orders")
                 .lease())
         .hasMinutes(3);
@@ -110,7 +111,7 @@ class BoundsTest {
   }
 
   private static ConsumerSettings shutdownSettings(String mode, String... arguments) {
-    return parse(new LifecycleOptions(), arguments).withDefault(EngineSetting.MODE, mode);
+    return parse(new LifecycleOptions(), arguments).withDefault(CoreSettings.MODE, mode);
   }
 
   private static ReceiveSettings receive(String... arguments) {
@@ -127,7 +128,7 @@ class BoundsTest {
             .setCaseInsensitiveEnumValuesAllowed(true)
             .registerConverter(Duration.class, new DurationConverter());
     line.parseArgs(arguments);
-    return EngineOptions.settings(line.getCommandSpec());
+    return TopicSettings.common(line.getCommandSpec());
   }
 
   private static void assertRefused(ThrowingCallable call, String part) {

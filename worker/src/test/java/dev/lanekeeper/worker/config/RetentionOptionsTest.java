@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.core.config.CoreSettings;
 import dev.lanekeeper.core.settings.ConsumerSettings;
 import dev.lanekeeper.core.settings.PoolSizes;
 import dev.lanekeeper.core.store.retention.Retention;
+import dev.lanekeeper.program.settings.SettingOptions;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -78,10 +80,10 @@ class RetentionOptionsTest {
   }
 
   private static ConsumerSettings retention(String... arguments) {
-    return BoundsTest.parse(EngineOptions.storage(), arguments);
+    return BoundsTest.parse(SettingOptions.mixin(CoreSettings.storage()), arguments);
   }
 
   private static int pool(String... arguments) {
-    return PoolSizes.of(BoundsTest.parse(EngineOptions.storage(), arguments));
+    return PoolSizes.of(BoundsTest.parse(SettingOptions.mixin(CoreSettings.storage()), arguments));
   }
 }

@@ -12,6 +12,7 @@ import ch.qos.logback.core.read.ListAppender;
 import dev.lanekeeper.api.Message;
 import dev.lanekeeper.api.RejectedMessageException;
 import dev.lanekeeper.common.Listeners;
+import dev.lanekeeper.core.config.StoredAdvice;
 import dev.lanekeeper.core.gate.Gate;
 import dev.lanekeeper.core.message.Decoder;
 import dev.lanekeeper.core.message.ErrorText;
@@ -104,16 +105,22 @@ class LogEventTest {
     ProcessEvents embedded =
         new ProcessEvents(
             new SimpleMeterRegistry(),
-            text -> text.replace("--", "lanekeeper."),
+            name -> "lanekeeper." + name.key(),
             new Activity(System::nanoTime));
     embedded.groupFull(new GroupKey("tests", "test", "A"));
-    embedded.givenUp(sequenced("A", 1), Fate.HELD, Reason.REJECTED, 1, "set --dedup-key");
+    embedded.givenUp(
+        sequenced("A", 1),
+        Fate.HELD,
+        Reason.REJECTED,
+        1,
+        "tool --mode failed" + StoredAdvice.DEDUP_KEY_CHANGED);
 
     assertThat(written.list)
         .extracting(ILoggingEvent::getFormattedMessage)
         .satisfiesExactly(
             full -> assertThat(full).contains("lanekeeper.max-held"),
-            givenUp -> assertThat(givenUp).contains("set lanekeeper.dedup-key"));
+            givenUp ->
+                assertThat(givenUp).contains("tool --mode failed. If lanekeeper.dedup-key was"));
   }
 
   @Test

@@ -1,5 +1,6 @@
 package dev.lanekeeper.common.broker;
 
+import dev.lanekeeper.common.settings.Phrase;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -9,9 +10,11 @@ public final class ClassifiedException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   private final ClientFailure kind;
+  private final Phrase phrase;
 
-  public ClassifiedException(ClientFailure kind, String message, @Nullable Throwable cause) {
-    super(message, cause);
+  public ClassifiedException(ClientFailure kind, CharSequence message, @Nullable Throwable cause) {
+    super(message.toString(), cause);
+    this.phrase = Phrase.of(message);
     this.kind = kind;
   }
 
@@ -25,5 +28,9 @@ public final class ClassifiedException extends RuntimeException {
 
   public ClientFailure kind() {
     return kind;
+  }
+
+  Phrase phrase() {
+    return phrase;
   }
 }

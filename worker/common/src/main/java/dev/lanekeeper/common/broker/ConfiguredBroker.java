@@ -2,6 +2,8 @@ package dev.lanekeeper.common.broker;
 
 import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.common.settings.Phrase;
+import dev.lanekeeper.common.settings.SettingName;
 import java.lang.module.ModuleDescriptor;
 import java.time.Duration;
 import org.apache.rocketmq.client.apis.ClientConfiguration;
@@ -45,7 +47,9 @@ record ConfiguredBroker(Endpoints endpoints, ClientConfiguration clientConfigura
           copy.build());
     } catch (IllegalArgumentException invalid) {
       throw new ProgramException(
-          ErrorCategory.CONFIGURATION, "--endpoints: " + invalid.getMessage(), invalid);
+          ErrorCategory.CONFIGURATION,
+          Phrase.format("%s: %s", SettingName.ENDPOINTS, invalid.getMessage()),
+          invalid);
     }
   }
 

@@ -2,6 +2,8 @@ package dev.lanekeeper.common.broker;
 
 import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.common.settings.ConnectionAdvice;
+import dev.lanekeeper.common.settings.Phrase;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -34,7 +36,7 @@ record FailureExplanation(ClientStart start) {
           classified.get().kind().isTransient()
               ? ErrorCategory.UNAVAILABLE
               : ErrorCategory.CONFIGURATION,
-          String.valueOf(classified.get().getMessage()),
+          ConnectionAdvice.restore(classified.get().phrase()),
           failure);
     }
     return switch (ClientFailure.of(failure)) {
@@ -74,12 +76,8 @@ record FailureExplanation(ClientStart start) {
       case TLS_MISMATCH ->
           configuration(
               start.tls()
-                  ? String.format(
-                      Locale.ROOT,
-                      "TLS is on, but %s does not support it; use --no-tls",
-                      start.endpoints())
-                  : String.format(
-                      Locale.ROOT, "TLS is off, but %s requires it; use --tls", start.endpoints()),
+                  ? "TLS is on, but " + start.endpoints() + ConnectionAdvice.TLS_UNSUPPORTED
+                  : "TLS is off, but " + start.endpoints() + ConnectionAdvice.TLS_REQUIRED,
               failure);
       case UNTRUSTED ->
           configuration(
@@ -87,7 +85,7 @@ record FailureExplanation(ClientStart start) {
                   + start.endpoints()
                   + " is not trusted ("
                   + reason(failure)
-                  + "); check --tls-ca",
+                  + ConnectionAdvice.CHECK_AUTHORITY,
               failure);
       case UNAUTHORIZED -> unauthorized(failure);
       case REFUSED -> configuration("RocketMQ refuses: " + reason(failure), failure);
@@ -130,19 +128,14 @@ record FailureExplanation(ClientStart start) {
   private ProgramException unauthorized(Throwable failure) {
     if (!start.hasCredentials()) {
       return configuration(
-          String.format(
-              Locale.ROOT,
-              "%s requires credentials, and none are set; set LANEKEEPER_ACCESS_KEY and"
-                  + " LANEKEEPER_SECRET_KEY",
-              start.endpoints()),
-          failure);
+          start.endpoints().toString() + ConnectionAdvice.SET_CREDENTIALS, failure);
     }
     return configuration(
         String.format(
             Locale.ROOT,
-            "%s refuses these credentials; check LANEKEEPER_ACCESS_KEY, LANEKEEPER_SECRET_KEY and"
-                + " the user's rights on topic '%s'%s",
+            "%s refuses these credentials; %s the user's rights on topic '%s'%s",
             start.endpoints(),
+            ConnectionAdvice.CHECK_CREDENTIALS,
             start.topic(),
             start.consumerGroup().map(group -> " and consumer group '" + group + "'").orElse("")),
         failure);
@@ -167,16 +160,15 @@ record FailureExplanation(ClientStart start) {
   private ProgramException unavailable(String reason, Throwable failure) {
     return new ProgramException(
         ErrorCategory.UNAVAILABLE,
-        String.format(
-            Locale.ROOT,
-            "no RocketMQ proxy at %s (%s); is the proxy running? check --endpoints, --tls",
-            start.endpoints(),
-            reason),
+        Phrase.format(
+            "no RocketMQ proxy at %s (%s); %s",
+            start.endpoints(), reason, ConnectionAdvice.CHECK_PROXY.phrase()),
         failure);
   }
 
   private static ProgramException configuration(String message, Throwable failure) {
-    return new ProgramException(ErrorCategory.CONFIGURATION, message, failure);
+    return new ProgramException(
+        ErrorCategory.CONFIGURATION, ConnectionAdvice.restore(message), failure);
   }
 
   /** Returns the first line of the innermost message, which is closest to the cause. */

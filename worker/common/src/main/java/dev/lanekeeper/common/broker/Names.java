@@ -1,5 +1,6 @@
 package dev.lanekeeper.common.broker;
 
+import dev.lanekeeper.common.settings.Phrase;
 import dev.lanekeeper.common.settings.Problems;
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -36,7 +37,7 @@ public final class Names {
    *
    * @param option the option to name in the error
    */
-  public static void requireTopic(Problems problems, String option, String topic) {
+  public static void requireTopic(Problems problems, CharSequence option, String topic) {
     require(problems, option, topic, MAX_TOPIC_LENGTH);
   }
 
@@ -47,7 +48,11 @@ public final class Names {
    * @param groupOption the option to name in an error about the group
    */
   public static void requireTopicAndGroup(
-      Problems problems, String topicOption, String topic, String groupOption, String group) {
+      Problems problems,
+      CharSequence topicOption,
+      String topic,
+      CharSequence groupOption,
+      String group) {
     requireTopic(problems, topicOption, topic);
     require(problems, groupOption, group, MAX_GROUP_LENGTH);
   }
@@ -57,10 +62,9 @@ public final class Names {
     return topic.length() + group.length() > MAX_COMBINED_LENGTH_BEFORE_5_4;
   }
 
-  private static void require(Problems problems, String option, String name, int maxLength) {
+  private static void require(Problems problems, CharSequence option, String name, int maxLength) {
     problems.require(
         name.matches(String.format(Locale.ROOT, NAME, maxLength)),
-        String.format(
-            Locale.ROOT, "%s has to be 1 to %d letters, digits, - and _", option, maxLength));
+        Phrase.format("%s has to be 1 to %s letters, digits, - and _", option, maxLength));
   }
 }

@@ -1,6 +1,7 @@
 package dev.lanekeeper.common.broker;
 
 import apache.rocketmq.v2.MessagingServiceGrpc;
+import dev.lanekeeper.common.settings.ConnectionAdvice;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Field;
 import java.net.InetSocketAddress;
@@ -109,7 +110,7 @@ public final class ProxyChannels {
     } catch (ReflectiveOperationException | IllegalArgumentException otherVersion) {
       throw new ClassifiedException(
           ClientFailure.REFUSED,
-          "--tls-ca does not work with this rocketmq-client-java; use version 5.2.2",
+          ConnectionAdvice.AUTHORITY_UNSUPPORTED + "rocketmq-client-java; use version 5.2.2",
           otherVersion);
     }
   }

@@ -2,6 +2,8 @@ package dev.lanekeeper.common.broker;
 
 import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.common.settings.Phrase;
+import dev.lanekeeper.common.settings.SettingName;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
@@ -57,11 +59,9 @@ final class ServerTrust extends X509ExtendedTrustManager {
           failure instanceof IOException ? "cannot be read" : "has no valid certificate";
       throw new ProgramException(
           ErrorCategory.CONFIGURATION,
-          "--tls-ca: "
-              + file
-              + " "
-              + problem
-              + "; name a PEM file with the certificate of the servers' authority",
+          Phrase.format(
+              "%s: %s %s; name a PEM file with the certificate of the servers' authority",
+              SettingName.TLS_CA, file, problem),
           failure);
     }
   }

@@ -2,6 +2,8 @@ package dev.lanekeeper.common.broker;
 
 import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.common.settings.Phrase;
+import dev.lanekeeper.common.settings.SettingName;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.Optional;
@@ -27,7 +29,8 @@ public record Tls(boolean isEnabled, Optional<Path> caFile) {
     if (!isEnabled && caFile.isPresent()) {
       throw new ProgramException(
           ErrorCategory.CONFIGURATION,
-          "--tls-ca is set, but TLS is off; remove one of the two settings");
+          Phrase.format(
+              "%s is set, but TLS is off; remove one of the two settings", SettingName.TLS_CA));
     }
   }
 

@@ -1,6 +1,7 @@
 package dev.lanekeeper.common.jdbc;
 
 import dev.lanekeeper.common.Causes;
+import dev.lanekeeper.common.settings.ConnectionAdvice;
 import dev.lanekeeper.common.settings.Passwords;
 import java.io.IOException;
 import java.sql.SQLException;
@@ -62,7 +63,7 @@ public final class SqlFailures {
   private static String advice(SQLException failure) {
     return TOO_MANY_CONNECTIONS.equals(failure.getSQLState())
             || CONNECTION_LIMIT_CODES.contains(failure.getErrorCode())
-        ? "; raise that limit, or lower the workers' --db-pool-size"
+        ? ConnectionAdvice.LOWER_POOL_SIZE.toString()
         : "";
   }
 

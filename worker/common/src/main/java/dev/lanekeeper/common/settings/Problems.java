@@ -4,7 +4,7 @@ import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
+import java.util.Map;
 
 /** Collects problems with settings, so that all can be reported at once. Not thread-safe. */
 public final class Problems {
@@ -21,13 +21,19 @@ public final class Problems {
   }
 
   /** Records a usage error if the condition is false. */
-  public Problems require(boolean condition, String message) {
+  public Problems require(boolean condition, CharSequence message) {
     return collect(
         () -> {
           if (!condition) {
             throw new ProgramException(ErrorCategory.USAGE, message);
           }
         });
+  }
+
+  /** Records a usage error for each of the settings whose given value is invalid. */
+  public Problems check(List<Setting<?>> settings, Map<Setting<?>, String> given) {
+    settings.forEach(setting -> collect(() -> setting.check(given)));
+    return this;
   }
 
   public boolean isEmpty() {
@@ -48,7 +54,7 @@ public final class Problems {
       ProgramException all =
           new ProgramException(
               usage ? ErrorCategory.USAGE : found.get(0).category(),
-              found.stream().map(ProgramException::getMessage).collect(Collectors.joining("\n")));
+              Phrase.join("\n", found.stream().map(ProgramException::phrase).toList()));
       found.forEach(all::addSuppressed);
       throw all;
     }

@@ -7,16 +7,13 @@ import dev.lanekeeper.common.jdbc.SessionMark;
 import dev.lanekeeper.common.jdbc.SessionSettings;
 import dev.lanekeeper.common.jdbc.SessionTimeZone;
 import java.time.DateTimeException;
-import java.time.Duration;
 import java.time.ZoneId;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Validates the settings of database sessions. Stateless. */
 public final class SessionSettingsParser {
-  public static final String DEFAULT_LOCK_TIMEOUT = "5s";
-  public static final String DEFAULT_STATEMENT_TIMEOUT = "30s";
-  public static final String DEFAULT_IDLE_TIMEOUT = "60s";
 
   private SessionSettingsParser() {}
 
@@ -25,26 +22,20 @@ public final class SessionSettingsParser {
    *
    * @throws ProgramException if a name is invalid, or a timeout is out of range
    */
-  public static SessionSettings parse(
-      @Nullable String schema,
-      @Nullable String timeZone,
-      Duration lockTimeout,
-      Duration statementTimeout,
-      Duration idleInTransactionTimeout) {
+  public static SessionSettings parse(Map<Setting<?>, String> given) {
+    String schema = given.get(ConnectionSettings.SCHEMA);
+    String timeZone = given.get(ConnectionSettings.SESSION_TIME_ZONE);
     new Problems()
-        .collect(() -> requireValidTimeout("--lock-timeout", lockTimeout))
-        .collect(() -> requireValidTimeout("--statement-timeout", statementTimeout))
-        .collect(
-            () -> requireValidTimeout("--idle-in-transaction-timeout", idleInTransactionTimeout))
+        .check(ConnectionSettings.SESSION, given)
         .collect(() -> schema(schema))
         .collect(() -> timeZone(timeZone))
         .throwIfAny();
     return new SessionSettings(
         schema(schema),
         timeZone(timeZone),
-        lockTimeout,
-        statementTimeout,
-        idleInTransactionTimeout,
+        ConnectionSettings.LOCK_TIMEOUT.get(given),
+        ConnectionSettings.STATEMENT_TIMEOUT.get(given),
+        ConnectionSettings.IDLE_IN_TRANSACTION_TIMEOUT.get(given),
         SessionMark.random());
   }
 
@@ -52,7 +43,10 @@ public final class SessionSettingsParser {
     try {
       return Optional.ofNullable(schema).map(SchemaName::new);
     } catch (IllegalArgumentException invalid) {
-      throw new ProgramException(ErrorCategory.USAGE, "--schema " + invalid.getMessage(), invalid);
+      throw new ProgramException(
+          ErrorCategory.USAGE,
+          Phrase.format("%s %s", ConnectionSettings.SCHEMA, invalid.getMessage()),
+          invalid);
     }
   }
 
@@ -67,18 +61,10 @@ public final class SessionSettingsParser {
     } catch (DateTimeException invalid) {
       throw new ProgramException(
           ErrorCategory.USAGE,
-          "--session-time-zone \""
-              + timeZone
-              + "\" is not a time zone; write it like +08:00 or Asia/Shanghai, or use keep",
+          Phrase.format(
+              "%s \"%s\" is not a time zone; write it like +08:00 or Asia/Shanghai, or use keep",
+              ConnectionSettings.SESSION_TIME_ZONE, timeZone),
           invalid);
-    }
-  }
-
-  private static void requireValidTimeout(String option, Duration timeout) {
-    if (timeout.toMillis() < 1 || timeout.toMillis() > Integer.MAX_VALUE) {
-      throw new ProgramException(
-          ErrorCategory.USAGE,
-          option + " has to be from 1ms to 24d; for PostgreSQL, 0 means no timeout");
     }
   }
 }

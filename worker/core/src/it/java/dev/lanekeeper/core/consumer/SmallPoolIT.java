@@ -4,11 +4,11 @@ import static dev.lanekeeper.testing.Messages.sequenced;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.core.config.OnExhausted;
 import dev.lanekeeper.core.gate.Gate;
 import dev.lanekeeper.core.lane.DeliveredMessage;
 import dev.lanekeeper.core.lane.LaneScheduler;
 import dev.lanekeeper.core.process.CrashDetection;
-import dev.lanekeeper.core.process.OnExhausted;
 import dev.lanekeeper.core.process.Outcome;
 import dev.lanekeeper.core.process.failure.CircuitBreaker;
 import dev.lanekeeper.core.process.failure.FailureClassifier;

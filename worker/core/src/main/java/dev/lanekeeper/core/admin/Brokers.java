@@ -3,6 +3,7 @@ package dev.lanekeeper.core.admin;
 import dev.lanekeeper.common.broker.ClientFailure;
 import dev.lanekeeper.common.broker.Endpoints;
 import dev.lanekeeper.common.broker.NameServers;
+import dev.lanekeeper.common.settings.ConnectionAdvice;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -236,7 +237,9 @@ public final class Brokers {
       throw new AccessDeniedException(
           "access denied ("
               + response.remark()
-              + "); check LANEKEEPER_ACCESS_KEY, LANEKEEPER_SECRET_KEY and the rights in"
+              + "); "
+              + ConnectionAdvice.CHECK_CREDENTIALS
+              + " the rights in"
               + " worker/docs/clusters.md#access-control");
     }
     if (response.code() != 0) {

@@ -7,6 +7,7 @@ import dev.lanekeeper.common.Causes;
 import dev.lanekeeper.common.broker.ClientFailure;
 import dev.lanekeeper.common.broker.Endpoints;
 import dev.lanekeeper.common.broker.Tls;
+import dev.lanekeeper.common.settings.ConnectionAdvice;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -81,10 +82,11 @@ public final class RemotingConnection implements AutoCloseable {
       String reason = causes.get(causes.size() - 1).getMessage();
       throw new IOException(
           ClientFailure.of(failure) == ClientFailure.UNTRUSTED
-              ? "its certificate is not trusted (" + reason + "); check --tls-ca"
+              ? "its certificate is not trusted (" + reason + ConnectionAdvice.CHECK_AUTHORITY
               : "the TLS handshake failed ("
                   + reason
-                  + "); if the server has no TLS, set its tls.server.mode to permissive, or use --no-tls",
+                  + "); "
+                  + ConnectionAdvice.TLS_MAY_BE_UNSUPPORTED,
           failure);
     }
   }
@@ -135,7 +137,7 @@ public final class RemotingConnection implements AutoCloseable {
       boolean mayNeedTls = requestId == 1 && !(socket instanceof SSLSocket);
       throw new IOException(
           "the server has closed the connection"
-              + (mayNeedTls ? "; if it requires TLS, use --tls" : ""),
+              + (mayNeedTls ? ConnectionAdvice.TLS_MAY_BE_REQUIRED.toString() : ""),
           closed);
     }
   }

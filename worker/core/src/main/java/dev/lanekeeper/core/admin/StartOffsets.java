@@ -2,6 +2,7 @@ package dev.lanekeeper.core.admin;
 
 import dev.lanekeeper.common.broker.NameServers;
 import dev.lanekeeper.common.output.CountText;
+import dev.lanekeeper.core.config.StartFrom;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

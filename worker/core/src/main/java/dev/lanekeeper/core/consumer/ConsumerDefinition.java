@@ -6,6 +6,7 @@ import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.broker.BrokerConnection;
 import dev.lanekeeper.common.broker.NameServers;
 import dev.lanekeeper.common.jdbc.SqlDatabase;
+import dev.lanekeeper.common.settings.Spelling;
 import dev.lanekeeper.core.admin.ProbeResult;
 import dev.lanekeeper.core.admin.TopicRoute;
 import dev.lanekeeper.core.receive.ReceiveSettings;
@@ -16,7 +17,6 @@ import io.micrometer.core.instrument.Tags;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 import org.apache.rocketmq.client.apis.consumer.FilterExpression;
 
 /**
@@ -26,8 +26,7 @@ import org.apache.rocketmq.client.apis.consumer.FilterExpression;
  * @param meterTags the tags that distinguish the meters from those of other consumers
  * @param broker where the consumer connects in its mode
  * @param consumerCount how many consumers share the process, including this one
- * @param spelling replaces the command-line options in error and log messages with the names under
- *     which the application configures those settings
+ * @param spelling names the settings in errors and log messages
  */
 public record ConsumerDefinition(
     String topic,
@@ -40,7 +39,7 @@ public record ConsumerDefinition(
     Transport transport,
     Optional<BrokerConnection> broker,
     int consumerCount,
-    UnaryOperator<String> spelling) {
+    Spelling spelling) {
 
   /** Returns a name that is unique within the engine, for threads and logs. */
   public String label() {

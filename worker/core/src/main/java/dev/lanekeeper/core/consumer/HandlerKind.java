@@ -1,9 +1,9 @@
 package dev.lanekeeper.core.consumer;
 
 import dev.lanekeeper.api.MessageHandler;
+import dev.lanekeeper.core.config.CoreSettings;
 import dev.lanekeeper.core.process.ListenerHandler;
 import dev.lanekeeper.core.settings.ConsumerSettings;
-import dev.lanekeeper.core.settings.EngineSetting;
 import org.jspecify.annotations.Nullable;
 
 /** Whether a handler runs in the engine's transactions, and what follows from that. */
@@ -19,7 +19,7 @@ public enum HandlerKind {
 
     @Override
     public ConsumerSettings forPool(ConsumerSettings settings) {
-      return settings.without(EngineSetting.CONCURRENCY);
+      return settings.without(CoreSettings.CONCURRENCY);
     }
 
     @Override

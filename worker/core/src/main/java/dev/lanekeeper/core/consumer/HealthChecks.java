@@ -10,6 +10,7 @@ import dev.lanekeeper.core.admin.BacklogReader;
 import dev.lanekeeper.core.admin.BacklogWatch;
 import dev.lanekeeper.core.admin.BlockedQueues;
 import dev.lanekeeper.core.admin.TopicRoute;
+import dev.lanekeeper.core.config.CoreSettings;
 import dev.lanekeeper.core.gate.Hindrance;
 import dev.lanekeeper.core.lane.LaneScheduler;
 import dev.lanekeeper.core.process.FailureRun;
@@ -17,7 +18,6 @@ import dev.lanekeeper.core.process.HandlerWatchdog;
 import dev.lanekeeper.core.process.Processing;
 import dev.lanekeeper.core.receive.ReceiveSettings;
 import dev.lanekeeper.core.schedule.TimeSource;
-import dev.lanekeeper.core.settings.EngineSetting;
 import dev.lanekeeper.core.shared.Member;
 import dev.lanekeeper.core.store.consumer.BrokerWatch;
 import dev.lanekeeper.core.store.consumer.PendingWork.Kind;
@@ -115,8 +115,7 @@ final class HealthChecks {
   }
 
   List<Task> tasks(Supplier<GroupCounts> counts, Standby standby) {
-    var limits =
-        HandlerWatchdog.Limits.of(consumer.settings().duration(EngineSetting.HANDLER_TIMEOUT));
+    var limits = HandlerWatchdog.Limits.of(consumer.settings().get(CoreSettings.HANDLER_TIMEOUT));
     Runnable evaluateFailures =
         () -> processing.failureRun().evaluate(time.nanoTime(), counts.get().recoverable() > 0);
     BrokerWatch brokers = report.brokers();

@@ -5,13 +5,13 @@ import static dev.lanekeeper.core.consumer.Task.urgent;
 
 import dev.lanekeeper.api.EnvironmentException;
 import dev.lanekeeper.common.jdbc.SqlDatabase;
+import dev.lanekeeper.core.config.CoreSettings;
 import dev.lanekeeper.core.gate.Gate;
 import dev.lanekeeper.core.gate.Hindrance;
 import dev.lanekeeper.core.process.Processing;
 import dev.lanekeeper.core.process.effect.ClaimRenewals;
 import dev.lanekeeper.core.receive.PauseWatch;
 import dev.lanekeeper.core.schedule.TimeSource;
-import dev.lanekeeper.core.settings.EngineSetting;
 import dev.lanekeeper.core.shared.Member;
 import dev.lanekeeper.core.shared.SharedDatabase;
 import dev.lanekeeper.core.store.consumer.Admission;
@@ -97,7 +97,7 @@ final class Membership {
             jdbi,
             member,
             heartbeat,
-            consumer.settings().duration(EngineSetting.CAUTIOUS_START),
+            consumer.settings().get(CoreSettings.CAUTIOUS_START),
             time::nanoTime);
     this.standby =
         new Standby(

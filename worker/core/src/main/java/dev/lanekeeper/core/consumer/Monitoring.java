@@ -1,11 +1,11 @@
 package dev.lanekeeper.core.consumer;
 
+import dev.lanekeeper.core.config.CoreSettings;
 import dev.lanekeeper.core.gate.Gate;
 import dev.lanekeeper.core.gate.Hindrance;
 import dev.lanekeeper.core.process.failure.CircuitBreaker;
 import dev.lanekeeper.core.process.failure.CircuitBreaker.Side;
 import dev.lanekeeper.core.settings.ConsumerSettings;
-import dev.lanekeeper.core.settings.EngineSetting;
 import dev.lanekeeper.core.telemetry.Activity;
 import dev.lanekeeper.core.telemetry.BrokerEvents;
 import dev.lanekeeper.core.telemetry.ConsumerEvents;
@@ -34,7 +34,7 @@ final class Monitoring {
   Monitoring(
       ConsumerDefinition consumer, MeterRegistry registry, Gate gate, LongSupplier nanoTime) {
     ConsumerSettings settings = consumer.settings();
-    Duration threshold = settings.duration(EngineSetting.OUTAGE_THRESHOLD);
+    Duration threshold = settings.get(CoreSettings.OUTAGE_THRESHOLD);
     this.registry = registry;
     this.activity = new Activity(nanoTime);
     this.health = new Health(gate, nanoTime);

@@ -1,6 +1,7 @@
 package dev.lanekeeper.core.consumer;
 
 import dev.lanekeeper.common.jdbc.SessionMark;
+import dev.lanekeeper.common.settings.ConnectionSettings;
 import dev.lanekeeper.core.message.ErrorText;
 import dev.lanekeeper.core.shared.Member;
 import dev.lanekeeper.core.store.consumer.WorkerCrashes;
@@ -201,7 +202,9 @@ final class PeerWatch {
       log.atLevel(hasReportedRefusal ? Level.DEBUG : Level.WARN)
           .log(
               "cannot end the transactions of a worker that is gone, so their groups wait for"
-                  + " --idle-in-transaction-timeout. All workers need the same database user: {}",
+                  + " "
+                  + ConnectionSettings.IDLE_IN_TRANSACTION_TIMEOUT
+                  + ". All workers need the same database user: {}",
               ErrorText.brief(failure));
       hasReportedRefusal = true;
     }

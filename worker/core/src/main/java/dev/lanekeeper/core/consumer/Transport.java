@@ -5,10 +5,10 @@ import dev.lanekeeper.core.admin.BrokerProbe;
 import dev.lanekeeper.core.admin.ClusterReader;
 import dev.lanekeeper.core.admin.ProbeResult;
 import dev.lanekeeper.core.admin.TopicRoute;
+import dev.lanekeeper.core.config.Mode;
 import dev.lanekeeper.core.receive.Receiver;
 import dev.lanekeeper.core.receive.SimpleReceiver;
 import dev.lanekeeper.core.settings.ConsumerSettings;
-import dev.lanekeeper.core.store.consumer.Mode;
 import java.time.Clock;
 import java.util.Optional;
 

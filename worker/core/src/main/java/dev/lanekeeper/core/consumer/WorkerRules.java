@@ -1,10 +1,11 @@
 package dev.lanekeeper.core.consumer;
 
+import dev.lanekeeper.common.settings.Spelling;
+import dev.lanekeeper.core.config.CoreSettings;
 import dev.lanekeeper.core.store.consumer.ConsumerRules;
 import dev.lanekeeper.core.store.consumer.RecordedRules;
 import dev.lanekeeper.core.store.consumer.Rule;
 import dev.lanekeeper.core.telemetry.LogEvent;
-import java.util.function.UnaryOperator;
 import org.jdbi.v3.core.Jdbi;
 
 /**
@@ -22,7 +23,7 @@ public final class WorkerRules {
    * Returns the rules that the worker has to use. Call it before the worker writes any other row.
    */
   public static ConsumerRules resolve(
-      Jdbi jdbi, String consumerGroup, ConsumerRules configured, UnaryOperator<String> spelling) {
+      Jdbi jdbi, String consumerGroup, ConsumerRules configured, Spelling spelling) {
     ConsumerRules recorded = jdbi.withHandle(handle -> TABLE.read(handle, consumerGroup));
     ConsumerRules rules = configured.orElse(recorded.inherited());
     jdbi.useTransaction(
@@ -31,28 +32,33 @@ public final class WorkerRules {
       LogEvent.RULE_KEPT
           .line()
           .log(
-              spelling.apply(
-                  "consumer group {} keeps --group-key message, so messages without a group have no"
-                      + " order. Set --group-key queue to keep the order of each queue, or --group-key"
-                      + " message to turn off this warning"),
+              spelling.format(
+                  "consumer group {} keeps %s message, so messages without a group have no order."
+                      + " Set %s queue to keep the order of each queue, or %s message to turn off this "
+                      + "warning",
+                  CoreSettings.GROUP_KEY, CoreSettings.GROUP_KEY, CoreSettings.GROUP_KEY),
               consumerGroup);
     }
     if (!rules.get(Rule.TAGS).isEmpty() && rules.sequences().isConsecutive()) {
       LogEvent.TAGS_FILTERED
           .line()
           .log(
-              spelling.apply(
-                  (rules.get(Rule.TAGS).startsWith(Rule.SQL_PREFIX) ? "--sql-filter" : "--tags")
-                      + " filters at the broker. If messages have consecutive sequence numbers, the"
-                      + " other messages leave gaps that park their groups: use --ignore-types instead. If"
-                      + " they have none, --sequence-rule none turns off this warning"));
+              spelling.format(
+                  "%s filters at the broker. If messages have consecutive sequence numbers, the "
+                      + "other messages leave gaps that park their groups: use %s instead. If they have"
+                      + " none, %s none turns off this warning",
+                  rules.get(Rule.TAGS).startsWith(Rule.SQL_PREFIX)
+                      ? CoreSettings.SQL_FILTER
+                      : CoreSettings.TAGS,
+                  CoreSettings.IGNORE_TYPES,
+                  CoreSettings.SEQUENCE_RULE));
     }
     return rules;
   }
 
   /** Records the rules of a worker that is about to receive. */
   public static void record(
-      Jdbi jdbi, String consumerGroup, ConsumerRules rules, UnaryOperator<String> spelling) {
+      Jdbi jdbi, String consumerGroup, ConsumerRules rules, Spelling spelling) {
     ConsumerRules recorded = jdbi.withHandle(handle -> TABLE.read(handle, consumerGroup));
     jdbi.useTransaction(handle -> TABLE.write(handle, consumerGroup, rules));
     for (Rule rule : rules.changedSince(recorded)) {
@@ -62,7 +68,7 @@ public final class WorkerRules {
           .log(
               "{} of consumer group {} was \"{}\" and is \"{}\" now. {}. Held messages keep their"
                   + " keys, unless they had none. Give all workers the same rules",
-              spelling.apply(rule.option()),
+              spelling.of(rule.setting()),
               consumerGroup,
               recorded.get(rule),
               rules.get(rule),

@@ -7,6 +7,7 @@ import dev.lanekeeper.common.jdbc.SqlDatabase;
 import dev.lanekeeper.common.output.CountText;
 import dev.lanekeeper.common.output.DurationText;
 import dev.lanekeeper.common.tracing.MessageSpans;
+import dev.lanekeeper.core.config.CoreSettings;
 import dev.lanekeeper.core.fault.FaultPoints;
 import dev.lanekeeper.core.gate.Gate;
 import dev.lanekeeper.core.gate.GateState;
@@ -396,9 +397,9 @@ public final class WorkerRuntime {
           .log(
               consumer
                   .spelling()
-                  .apply(
-                      "some messages were not finished within --drain-timeout ({}): they are rolled back,"
-                          + " and delivered again"),
+                  .format(
+                      "some messages were not finished within %s ({}): they are rolled back, and delivered again",
+                      CoreSettings.DRAIN_TIMEOUT),
               DurationText.of(drainTime.total()));
     }
     return drained;

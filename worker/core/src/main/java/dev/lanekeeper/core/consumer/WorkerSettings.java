@@ -1,7 +1,7 @@
 package dev.lanekeeper.core.consumer;
 
 import dev.lanekeeper.common.jdbc.Rows;
-import dev.lanekeeper.core.process.effect.OnUnknownEffect;
+import dev.lanekeeper.core.config.OnUnknownEffect;
 import dev.lanekeeper.core.store.consumer.HandlerBuild;
 import dev.lanekeeper.core.store.consumer.WorkerRows;
 import java.util.List;

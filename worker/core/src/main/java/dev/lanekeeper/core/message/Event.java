@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.lanekeeper.api.DedupKey;
 import dev.lanekeeper.api.MessageAttributes;
 import dev.lanekeeper.api.internal.CanonicalJson;
+import dev.lanekeeper.core.config.CoreSettings;
 import java.time.DateTimeException;
 import java.time.OffsetDateTime;
 import java.util.Base64;
@@ -169,8 +170,10 @@ record Event(
             + label(name)
             + (attributes.containsKey(MessageAttributes.SPEC_VERSION)
                 ? ": every CloudEvent needs one"
-                : ", so it is not a CloudEvent, which --dedup-key cloudevents needs. "
-                    + ProducerHints.describe(raw, "--dedup-key", KeyRules.CLOUD_EVENTS)));
+                : ", so it is not a CloudEvent, which "
+                    + CoreSettings.DEDUP_KEY
+                    + " cloudevents needs. "
+                    + ProducerHints.describe(raw, CoreSettings.DEDUP_KEY, KeyRules.CLOUD_EVENTS)));
   }
 
   /**

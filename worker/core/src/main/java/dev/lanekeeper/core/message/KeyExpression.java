@@ -1,5 +1,8 @@
 package dev.lanekeeper.core.message;
 
+import dev.lanekeeper.common.settings.Phrase;
+import dev.lanekeeper.common.settings.Setting;
+import dev.lanekeeper.core.config.InvalidRuleException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -16,11 +19,11 @@ public final class KeyExpression {
   private static final Pattern PROPERTY_WITH_COMMA =
       Pattern.compile("property:[^,]+(,(?!(key|tag|message-id)(,|$))[^,: ]+)+");
 
-  private final String option;
+  private final Setting<?> option;
   private final List<MessageField> fields;
   private final boolean readsBody;
 
-  private KeyExpression(String option, List<MessageField> fields) {
+  private KeyExpression(Setting<?> option, List<MessageField> fields) {
     this.option = option;
     this.fields = List.copyOf(fields);
     this.readsBody = fields.stream().anyMatch(MessageField::isInBody);
@@ -32,7 +35,7 @@ public final class KeyExpression {
    * @param keywords the values that the option accepts besides fields, for the error message
    * @throws IllegalArgumentException if the text is not a list of fields
    */
-  static KeyExpression parse(String option, String text, String... keywords) {
+  static KeyExpression parse(Setting<?> option, String text, String... keywords) {
     List<String> names =
         PROPERTY_WITH_COMMA.matcher(text).matches()
             ? List.of(text)
@@ -48,14 +51,12 @@ public final class KeyExpression {
     return new KeyExpression(option, fields);
   }
 
-  private static IllegalArgumentException invalid(String option, String name, String... keywords) {
-    return new IllegalArgumentException(
-        option
-            + ": \""
-            + name
-            + "\": write "
-            + String.join(", ", keywords)
-            + ", or one or more of key, tag, property:NAME and json:/pointer, separated by commas");
+  private static IllegalArgumentException invalid(
+      Setting<?> option, String name, String... keywords) {
+    return new InvalidRuleException(
+        Phrase.format(
+            "%s: \"%s\": write %s, or one or more of key, tag, property:NAME and json:/pointer, separated by commas",
+            option, name, String.join(", ", keywords)));
   }
 
   /**

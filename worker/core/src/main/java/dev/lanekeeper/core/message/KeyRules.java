@@ -1,5 +1,9 @@
 package dev.lanekeeper.core.message;
 
+import dev.lanekeeper.common.settings.Phrase;
+import dev.lanekeeper.common.settings.Setting;
+import dev.lanekeeper.core.config.CoreSettings;
+import dev.lanekeeper.core.config.InvalidRuleException;
 import java.util.Optional;
 import java.util.Set;
 
@@ -43,12 +47,16 @@ public record KeyRules(
     ignoredTypes = Set.copyOf(ignoredTypes);
     int parts = sequenceKey.map(KeyExpression::size).orElse(1);
     if (parts > SequenceNumbers.MAX_PARTS) {
-      throw new IllegalArgumentException(
-          "--sequence-key can have at most " + SequenceNumbers.MAX_PARTS + " fields");
+      throw new InvalidRuleException(
+          Phrase.format(
+              "%s can have at most %s fields",
+              CoreSettings.SEQUENCE_KEY, SequenceNumbers.MAX_PARTS));
     }
     if (parts > 1 && sequenceRule == SequenceRule.CONSECUTIVE) {
-      throw new IllegalArgumentException(
-          "--sequence-key with several fields needs --sequence-rule rising");
+      throw new InvalidRuleException(
+          Phrase.format(
+              "%s with several fields needs %s rising",
+              CoreSettings.SEQUENCE_KEY, CoreSettings.SEQUENCE_RULE));
     }
   }
 
@@ -59,7 +67,8 @@ public record KeyRules(
       case GroupKeyRule.MESSAGE -> new GroupKeyRule.ByMessage();
       default ->
           new GroupKeyRule.ByFields(
-              KeyExpression.parse("--group-key", text, GroupKeyRule.QUEUE, GroupKeyRule.MESSAGE));
+              KeyExpression.parse(
+                  CoreSettings.GROUP_KEY, text, GroupKeyRule.QUEUE, GroupKeyRule.MESSAGE));
     };
   }
 
@@ -68,14 +77,15 @@ public record KeyRules(
     return text.equals(CLOUD_EVENTS)
         ? Optional.empty()
         : Optional.of(
-            KeyExpression.parse("--dedup-key", text, CLOUD_EVENTS, MessageField.MESSAGE_ID.name()));
+            KeyExpression.parse(
+                CoreSettings.DEDUP_KEY, text, CLOUD_EVENTS, MessageField.MESSAGE_ID.name()));
   }
 
   /**
    * Parses {@code --sequence-key} or {@code --type-key}, or throws an {@link
    * IllegalArgumentException}.
    */
-  public static Optional<KeyExpression> parseKey(String option, String text) {
+  public static Optional<KeyExpression> parseKey(Setting<?> option, String text) {
     return text.equals(CLOUD_EVENTS)
         ? Optional.empty()
         : Optional.of(KeyExpression.parse(option, text, CLOUD_EVENTS));

@@ -1,6 +1,9 @@
 package dev.lanekeeper.core.message;
 
 import dev.lanekeeper.api.MessageAttributes;
+import dev.lanekeeper.common.settings.Setting;
+import dev.lanekeeper.common.settings.SettingName;
+import dev.lanekeeper.core.config.CoreSettings;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -17,7 +20,7 @@ import tools.jackson.databind.JsonNode;
 public final class ProducerHints {
   private static final int MAX_NAMES = 30;
   private static final int MAX_NAME_LENGTH = 40;
-  private static final String DEDUP_KEY = "--dedup-key";
+  private static final String DEDUP_KEY = CoreSettings.DEDUP_KEY.key();
   private static final String RESEND_CAVEAT =
       "an event that the application sends twice is applied twice; if it has a unique id, name"
           + " that with json:/pointer or property:NAME";
@@ -28,7 +31,7 @@ public final class ProducerHints {
    * Suggested settings with which a message can be decoded. Immutable.
    *
    * @param producer the kind of producer that appears to have sent the message
-   * @param options the names and values of the options, sorted by name
+   * @param options the keys and values of the settings, sorted by key
    * @param caveat what the settings require, or do not guarantee
    */
   public record Hint(String producer, Map<String, String> options, String caveat) {
@@ -42,7 +45,8 @@ public final class ProducerHints {
      */
     public String settings() {
       StringBuilder text = new StringBuilder();
-      options.forEach((name, value) -> text.append(name).append(' ').append(value).append(' '));
+      options.forEach(
+          (name, value) -> text.append(SettingName.of(name)).append(' ').append(value).append(' '));
       return text + "(" + caveat + ")";
     }
   }
@@ -66,7 +70,7 @@ public final class ProducerHints {
    * @param option the option whose configured field is missing from the message
    * @param value the value of that option
    */
-  static String describe(RawMessage raw, String option, String value) {
+  static String describe(RawMessage raw, Setting<?> option, String value) {
     String tag = raw.tag();
     JsonNode json = raw.content().json();
     return "The message has "
@@ -82,9 +86,9 @@ public final class ProducerHints {
         + advice(raw, option, value);
   }
 
-  private static String advice(RawMessage raw, String option, String value) {
+  private static String advice(RawMessage raw, Setting<?> option, String value) {
     Optional<Hint> hint = changeStream(raw);
-    if (hint.isEmpty() && option.equals(DEDUP_KEY) && !isCloudEvent(raw)) {
+    if (hint.isEmpty() && option.key().equals(DEDUP_KEY) && !isCloudEvent(raw)) {
       if (!raw.keys().isBlank()) {
         // Do not suggest the RocketMQ key as the dedup key, because a single message cannot show
         // whether it is unique.
@@ -93,7 +97,7 @@ public final class ProducerHints {
       hint = suggest(raw, false);
     }
     // Settings that include the failing one would not help.
-    return hint.filter(found -> !value.equals(found.options().get(option)))
+    return hint.filter(found -> !value.equals(found.options().get(option.key())))
         .map(
             found ->
                 ". It looks like "
@@ -134,9 +138,9 @@ public final class ProducerHints {
               Map.of(
                   DEDUP_KEY,
                   "message-id",
-                  "--type-key",
+                  CoreSettings.TYPE_KEY.key(),
                   "json:/type",
-                  "--ignore-types",
+                  CoreSettings.IGNORE_TYPES.key(),
                   Decoder.NULL_TYPE),
               "Canal has no event id, so a change that it sends again is applied again"));
     }
@@ -147,13 +151,13 @@ public final class ProducerHints {
     return new Hint(
         "a Debezium change event",
         Map.of(
-            "--group-key",
+            CoreSettings.GROUP_KEY.key(),
             "key",
             DEDUP_KEY,
             "message-id",
-            "--sequence-key",
+            CoreSettings.SEQUENCE_KEY.key(),
             ChangeEvents.emissionTimeField(raw),
-            "--sequence-rule",
+            CoreSettings.SEQUENCE_RULE.key(),
             "rising"),
         "a change that arrives after a newer one of its row is recorded as stale, and one"
             + " that Debezium repeats is applied again");

@@ -1,5 +1,8 @@
 package dev.lanekeeper.core.message;
 
+import dev.lanekeeper.common.settings.Phrase;
+import dev.lanekeeper.core.config.CoreSettings;
+
 /** Names the message group of all messages in one queue that were sent without a group. */
 public final class QueueGroup {
   /**
@@ -15,9 +18,11 @@ public final class QueueGroup {
   public static final String UNKNOWN = PREFIX + "unknown";
 
   /** The advice that operators see when messages are grouped by queue. */
-  public static final String ADVICE =
-      "A finer key, such as --group-key json:/orderId, gives more parallelism and parks fewer"
-          + " messages after a failure";
+  public static final Phrase ADVICE =
+      Phrase.format(
+          "A finer key, such as %s json:/orderId, gives more parallelism and parks fewer "
+              + "messages after a failure",
+          CoreSettings.GROUP_KEY);
 
   private QueueGroup() {}
 

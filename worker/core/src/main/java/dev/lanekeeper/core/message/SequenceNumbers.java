@@ -1,5 +1,6 @@
 package dev.lanekeeper.core.message;
 
+import dev.lanekeeper.core.config.StoredAdvice;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -39,7 +40,7 @@ final class SequenceNumbers {
               + ": a decimal integer from "
               + min
               + " is expected"
-              + (number == 0 ? ". If sequences start at 0, use --first-sequence 0" : ""));
+              + (number == 0 ? StoredAdvice.FIRST_SEQUENCE.toString() : ""));
     }
     return number;
   }

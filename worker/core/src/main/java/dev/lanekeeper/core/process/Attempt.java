@@ -8,7 +8,6 @@ import dev.lanekeeper.core.process.effect.EffectResult;
 import dev.lanekeeper.core.store.GroupKey;
 import dev.lanekeeper.core.store.IncomingMessage;
 import dev.lanekeeper.core.store.held.HeldRow;
-import dev.lanekeeper.core.store.inbox.InboxBody;
 import io.opentelemetry.api.trace.Span;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -40,7 +39,7 @@ final class Attempt {
             ? IncomingMessage.held(
                 decoder.decode(envelope.raw(), stored.row().message().keys()), stored.row())
             : IncomingMessage.of(decoder.decode(envelope.raw()), envelope.lease()::sinceDelivery);
-    this.message = envelope.failures().isTooLarge() ? InboxBody.HASH.of(decoded) : decoded;
+    this.message = envelope.failures().isTooLarge() ? decoded.withoutBody() : decoded;
   }
 
   Envelope envelope() {

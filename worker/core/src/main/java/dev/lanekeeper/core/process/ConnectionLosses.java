@@ -1,5 +1,6 @@
 package dev.lanekeeper.core.process;
 
+import dev.lanekeeper.core.config.StoredAdvice;
 import dev.lanekeeper.core.message.RawMessage;
 import dev.lanekeeper.core.process.failure.FailureClassifier;
 import dev.lanekeeper.core.process.failure.LostConnectionException;
@@ -58,8 +59,7 @@ record ConnectionLosses(Jdbi jdbi, Dialect dialect) {
     String cause =
         envelope.failures().timeouts().length() == 0
             ? "; an administrator, a proxy, another worker or a limit of the server ended the session"
-            : ", and not for the first time; its handler may exceed --idle-in-transaction-timeout,"
-                + " --statement-timeout or the server's packet size";
+            : ", and not for the first time; " + StoredAdvice.SESSION_LIMITS;
     return new LostConnectionException(
         name + " lost its connection although the database is reachable" + cause, failure, false);
   }

@@ -2,6 +2,7 @@ package dev.lanekeeper.core.process;
 
 import dev.lanekeeper.api.DedupKey;
 import dev.lanekeeper.common.Listeners;
+import dev.lanekeeper.core.config.StoredAdvice;
 import dev.lanekeeper.core.fault.FaultPoints;
 import dev.lanekeeper.core.fault.Step;
 import dev.lanekeeper.core.message.Decoder;
@@ -107,7 +108,7 @@ public final class Deferrals {
     if (maxPerGroup != UNLIMITED
         && (totalMessages.get() >= (long) MAX_FULL_GROUPS * maxPerGroup
             || totalBytes.get() >= MAX_TOTAL_BYTES)) {
-      return refuse(first, "the consumer group has reached the total limit; see --max-deferred");
+      return refuse(first, StoredAdvice.TOTAL_DEFERRED_LIMIT.toString());
     }
     try {
       if (!MessageTransaction.call(
@@ -152,7 +153,7 @@ public final class Deferrals {
     for (GroupKey key : keys) {
       DeferredMessages.Extent extent = extents.get(key.name());
       if (extent != null && maxPerGroup != UNLIMITED && extent.messages() >= maxPerGroup) {
-        return refuse(key, "the group has reached --max-deferred");
+        return refuse(key, StoredAdvice.GROUP_DEFERRED_LIMIT.toString());
       }
     }
     if (isClaimed) {

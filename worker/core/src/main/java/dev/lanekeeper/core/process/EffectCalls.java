@@ -10,6 +10,8 @@ import dev.lanekeeper.api.RejectedMessageException;
 import dev.lanekeeper.api.TryAgainException;
 import dev.lanekeeper.api.UnknownOutcomeException;
 import dev.lanekeeper.common.Listeners;
+import dev.lanekeeper.core.config.OnUnknownEffect;
+import dev.lanekeeper.core.config.StoredAdvice;
 import dev.lanekeeper.core.fault.FaultPoints;
 import dev.lanekeeper.core.fault.Step;
 import dev.lanekeeper.core.process.effect.ClaimRenewals;
@@ -17,7 +19,6 @@ import dev.lanekeeper.core.process.effect.ClaimedEffectException;
 import dev.lanekeeper.core.process.effect.EffectOutcome;
 import dev.lanekeeper.core.process.effect.EffectResult;
 import dev.lanekeeper.core.process.effect.HandlerResults;
-import dev.lanekeeper.core.process.effect.OnUnknownEffect;
 import dev.lanekeeper.core.process.effect.UnknownEffectException;
 import dev.lanekeeper.core.process.transaction.MessageTransaction;
 import dev.lanekeeper.core.store.GroupKey;
@@ -178,7 +179,7 @@ record EffectCalls(
   private EffectResult resolveUnknown(Attempt attempt, long epoch) throws Exception {
     Message message = attempt.forHandler();
     if (onUnknown == OnUnknownEffect.PARK) {
-      throw unknown(message, "--on-unknown-effect park leaves the decision to an operator");
+      throw unknown(message, StoredAdvice.OPERATOR_DECIDES.toString());
     }
     if (onUnknown == OnUnknownEffect.AGAIN
         || (onUnknown == OnUnknownEffect.AUTO && effectHandler().mayCallAgain(message))) {

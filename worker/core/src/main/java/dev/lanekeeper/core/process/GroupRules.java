@@ -2,6 +2,9 @@ package dev.lanekeeper.core.process;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.lanekeeper.core.config.OnExhausted;
+import dev.lanekeeper.core.config.OnReordered;
+import dev.lanekeeper.core.config.StoredAdvice;
 import dev.lanekeeper.core.process.failure.GroupFullException;
 import dev.lanekeeper.core.store.IncomingMessage;
 import dev.lanekeeper.core.store.Origin;
@@ -259,8 +262,8 @@ record GroupRules(
                 : new Outcome.Skipped(fate, more),
             next,
             true,
-            "its id is unknown, but the group is already past its sequence number. If several"
-                + " counters share a group, use --sequence-rule none"));
+            "its id is unknown, but the group is already past its sequence number. "
+                + StoredAdvice.SEVERAL_COUNTERS));
   }
 
   /** Decides about a message that contradicts a stored one. An ended group is not reopened. */

@@ -2,6 +2,7 @@ package dev.lanekeeper.core.process;
 
 import dev.lanekeeper.api.DedupKey;
 import dev.lanekeeper.common.Listeners;
+import dev.lanekeeper.core.config.InboxBody;
 import dev.lanekeeper.core.fault.FaultPoints;
 import dev.lanekeeper.core.fault.Step;
 import dev.lanekeeper.core.store.GroupKey;
@@ -21,7 +22,6 @@ import dev.lanekeeper.core.store.inbox.BatchInbox;
 import dev.lanekeeper.core.store.inbox.FastPath;
 import dev.lanekeeper.core.store.inbox.Fate;
 import dev.lanekeeper.core.store.inbox.Inbox;
-import dev.lanekeeper.core.store.inbox.InboxBody;
 import dev.lanekeeper.core.store.inbox.KnownMessage;
 import dev.lanekeeper.core.store.queue.SettledOffsets;
 import dev.lanekeeper.core.store.sql.Dialect;
@@ -133,7 +133,8 @@ public final class GroupStore {
       // Only a message that was applied or ignored may lose its body (worker/design.md, G5).
       boolean isDone = decision.runsHandler() || outcome.fate() == Fate.IGNORED;
       int attempts = decision.runsHandler() ? attempt : decision.attempts();
-      INBOX.settle(handle, isDone ? inboxBody.of(message) : message, outcome.fate(), attempts);
+      INBOX.settle(
+          handle, isDone ? message.storedAs(inboxBody) : message, outcome.fate(), attempts);
     }
     if (outcome instanceof Outcome.Parked || (decision.entersInbox() && !decision.runsHandler())) {
       new Attempts(message).delete(handle);
@@ -200,7 +201,7 @@ public final class GroupStore {
     if (batch.size() > 1) {
       return enterAndFindNext(handle, batch, List.of()).isPresent();
     }
-    IncomingMessage message = inboxBody.of(batch.get(0).message());
+    IncomingMessage message = batch.get(0).message().storedAs(inboxBody);
     return fastPath.tryRecord(handle, message, batch.get(0).number())
         && INBOX.findUnderOtherKeys(handle, List.of(message)).isEmpty();
   }
@@ -250,7 +251,8 @@ public final class GroupStore {
         batch, it -> isBlocked(locked.getOrDefault(it.key().name(), MessageGroup.NEW)))) {
       return false;
     }
-    List<IncomingMessage> messages = batch.stream().map(it -> inboxBody.of(it.message())).toList();
+    List<IncomingMessage> messages =
+        batch.stream().map(it -> it.message().storedAs(inboxBody)).toList();
     Optional<Map<DedupKey, KnownMessage>> known = batchInbox.addMissing(handle, messages);
     if (known.isEmpty()
         || !advanceGroups(handle, batch, locked, known.get())

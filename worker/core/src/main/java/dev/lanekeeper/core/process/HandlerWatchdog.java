@@ -2,6 +2,7 @@ package dev.lanekeeper.core.process;
 
 import dev.lanekeeper.common.Listeners;
 import dev.lanekeeper.common.output.DurationText;
+import dev.lanekeeper.core.config.StoredAdvice;
 import dev.lanekeeper.core.message.RawMessage;
 import dev.lanekeeper.core.process.transaction.MessageTransaction;
 import dev.lanekeeper.core.store.GroupKey;
@@ -107,16 +108,11 @@ public final class HandlerWatchdog {
     }
     if (handler.exceeds(limits.timeout(), now)) {
       timeOut(
-          handler,
-          "the handler did not return within --handler-timeout ("
-              + DurationText.of(limits.timeout())
-              + ")");
+          handler, StoredAdvice.HANDLER_TIMEOUT + " (" + DurationText.of(limits.timeout()) + ")");
     } else if (handler.isInTransaction()
         && handler.isHanging()
         && isUnlocked(handler.message().key())) {
-      timeOut(
-          handler,
-          "the database ended the transaction while the handler was running; see --idle-in-transaction-timeout");
+      timeOut(handler, StoredAdvice.TRANSACTION_ENDED.toString());
     }
   }
 

@@ -3,6 +3,7 @@ package dev.lanekeeper.core.process;
 import dev.lanekeeper.api.Message;
 import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.api.RejectedMessageException;
+import dev.lanekeeper.core.config.StoredAdvice;
 import dev.lanekeeper.core.message.QueueGroup;
 import java.util.Optional;
 
@@ -22,7 +23,7 @@ final class MisroutedMessageException extends RejectedMessageException {
     super(
         (message.messageGroup().equals(message.messageId())
                     || QueueGroup.matches(message.messageGroup())
-                ? "sent without a message group (see --group-key)"
+                ? StoredAdvice.NO_GROUP.toString()
                 : "sent under message group \"" + message.messageGroup() + "\"")
             + ", but its body belongs to \""
             + belongsTo

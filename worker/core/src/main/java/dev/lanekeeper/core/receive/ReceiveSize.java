@@ -1,6 +1,6 @@
 package dev.lanekeeper.core.receive;
 
-import dev.lanekeeper.core.store.consumer.Mode;
+import dev.lanekeeper.core.config.Mode;
 import java.time.Duration;
 import java.util.OptionalInt;
 

@@ -1,6 +1,6 @@
 package dev.lanekeeper.core.restore;
 
-import dev.lanekeeper.core.store.consumer.Mode;
+import dev.lanekeeper.core.config.Mode;
 import dev.lanekeeper.core.store.queue.SettledOffsets;
 import java.time.Duration;
 import java.util.Optional;

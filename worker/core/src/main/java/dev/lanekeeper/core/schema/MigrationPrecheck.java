@@ -4,6 +4,9 @@ import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.jdbc.SchemaName;
 import dev.lanekeeper.common.jdbc.SqlDatabase;
+import dev.lanekeeper.common.settings.CommandOption;
+import dev.lanekeeper.common.settings.ConnectionSettings;
+import dev.lanekeeper.common.settings.Phrase;
 import dev.lanekeeper.core.store.sql.Dialect;
 import java.util.List;
 import java.util.Set;
@@ -32,8 +35,10 @@ final class MigrationPrecheck {
             () ->
                 new ProgramException(
                     ErrorCategory.CONFIGURATION,
-                    "the user's search path has no schema that exists and that the user may"
-                        + " use; name the schema for Lanekeeper's tables: --schema lanekeeper"));
+                    Phrase.format(
+                        "the user's search path has no schema that exists and that the user may use; "
+                            + "name the schema for Lanekeeper's tables: %s lanekeeper",
+                        ConnectionSettings.SCHEMA)));
   }
 
   /** Throws if the user may not create tables. */
@@ -64,15 +69,17 @@ final class MigrationPrecheck {
     if (!conflicts.isEmpty()) {
       throw new ProgramException(
           ErrorCategory.CONFIGURATION,
-          (database.isEmbedded() ? "the database" : "schema \"" + schema + "\"")
-              + " already has the "
-              + String.join(", the ", conflicts)
-              + ", and Lanekeeper needs the name; nothing was created. If it belongs to the"
-              + " application, "
-              + (database.isEmbedded()
-                  ? "name another file with --db"
-                  : "put Lanekeeper's tables into a schema of their own, here and with every other"
-                      + " command: --schema lanekeeper"));
+          Phrase.format(
+              "%s already has the %s, and Lanekeeper needs the name; nothing was created. If "
+                  + "it belongs to the application, %s",
+              database.isEmbedded() ? "the database" : "schema \"" + schema + "\"",
+              String.join(", the ", conflicts),
+              database.isEmbedded()
+                  ? Phrase.format("name another file with %s", CommandOption.DB)
+                  : Phrase.format(
+                      "put Lanekeeper's tables into a schema of their own, here and with every other "
+                          + "command: %s lanekeeper",
+                      ConnectionSettings.SCHEMA)));
     }
   }
 }

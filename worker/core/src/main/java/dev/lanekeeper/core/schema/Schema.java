@@ -5,6 +5,10 @@ import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.jdbc.SchemaName;
 import dev.lanekeeper.common.jdbc.SqlDatabase;
 import dev.lanekeeper.common.output.CountText;
+import dev.lanekeeper.common.settings.CommandOption;
+import dev.lanekeeper.common.settings.ConnectionSettings;
+import dev.lanekeeper.common.settings.Phrase;
+import dev.lanekeeper.core.config.CoreSettings;
 import dev.lanekeeper.core.store.sql.Dialect;
 import java.sql.SQLException;
 import java.util.Comparator;
@@ -107,12 +111,9 @@ public final class Schema {
     if (!pending.isEmpty()) {
       throw new ProgramException(
           ErrorCategory.CONFIGURATION,
-          String.format(
-              Locale.ROOT,
+          Phrase.format(
               "the schema lacks %s, the first is %s; %s",
-              CountText.of(pending.size(), "migration"),
-              pending.get(0),
-              remedy()));
+              CountText.of(pending.size(), "migration"), pending.get(0), remedy()));
     }
   }
 
@@ -145,12 +146,16 @@ public final class Schema {
     return history.pending(known);
   }
 
-  private String remedy() {
+  private Phrase remedy() {
     List<String> elsewhere = otherSchemas();
     return elsewhere.isEmpty()
-        ? "start with --migrate, or run: worker.jar migrate --db URL"
-        : "Lanekeeper's tables are in another schema: add --schema "
-            + String.join(" or --schema ", elsewhere);
+        ? Phrase.format(
+            "start with %s, or run: worker.jar migrate %s URL",
+            CoreSettings.MIGRATE.name().on(), CommandOption.DB)
+        : Phrase.format(
+            "Lanekeeper's tables are in another schema: add %s %s",
+            ConnectionSettings.SCHEMA,
+            Phrase.join(Phrase.format(" or %s ", ConnectionSettings.SCHEMA), elsewhere));
   }
 
   private void requireCompatible(SchemaVersion own, SchemaHistory.Applied newer) {

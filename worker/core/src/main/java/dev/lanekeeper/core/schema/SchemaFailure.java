@@ -6,6 +6,8 @@ import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.jdbc.SchemaName;
 import dev.lanekeeper.common.jdbc.SqlDatabase;
 import dev.lanekeeper.common.jdbc.SqlFailures;
+import dev.lanekeeper.common.settings.ConnectionSettings;
+import dev.lanekeeper.common.settings.Phrase;
 import dev.lanekeeper.core.store.sql.Dialect;
 import dev.lanekeeper.core.store.sql.EnvironmentFailure;
 import java.sql.SQLException;
@@ -34,7 +36,7 @@ final class SchemaFailure {
   }
 
   private ProgramException explain(String summary, SQLException sql, Exception failure) {
-    String reason = summary + ": " + firstLine(sql.getMessage());
+    Phrase reason = Phrase.format("%s: %s", summary, firstLine(sql.getMessage()));
     Optional<String> grants = dialect.isPermissionDenied(sql) ? grants() : Optional.empty();
     if (grants.isPresent()) {
       return new ProgramException(
@@ -45,8 +47,10 @@ final class SchemaFailure {
           failure);
     }
     if (dialect.environmentFailure(sql).equals(Optional.of(EnvironmentFailure.CONTENTION))) {
-      reason +=
-          "; run the command again when long transactions have ended, or raise --lock-timeout";
+      reason =
+          Phrase.format(
+              "%s; run the command again when long transactions have ended, or raise %s",
+              reason, ConnectionSettings.LOCK_TIMEOUT);
     }
     boolean unavailable =
         sql.getSQLState() == null

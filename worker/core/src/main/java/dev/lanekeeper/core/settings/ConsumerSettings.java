@@ -11,39 +11,42 @@ import dev.lanekeeper.common.broker.Names;
 import dev.lanekeeper.common.broker.Tls;
 import dev.lanekeeper.common.jdbc.SessionSettings;
 import dev.lanekeeper.common.output.DurationText;
+import dev.lanekeeper.common.settings.ConnectionSettings;
 import dev.lanekeeper.common.settings.Durations;
+import dev.lanekeeper.common.settings.Phrase;
 import dev.lanekeeper.common.settings.Problems;
 import dev.lanekeeper.common.settings.SessionSettingsParser;
-import dev.lanekeeper.core.admin.StartFrom;
+import dev.lanekeeper.common.settings.Setting;
+import dev.lanekeeper.common.settings.SettingName;
+import dev.lanekeeper.common.settings.ValueType;
+import dev.lanekeeper.core.config.CoreSettings;
+import dev.lanekeeper.core.config.InvalidRuleException;
+import dev.lanekeeper.core.config.Mode;
+import dev.lanekeeper.core.config.OnLostCommits;
+import dev.lanekeeper.core.config.Preflight;
+import dev.lanekeeper.core.config.StartFrom;
 import dev.lanekeeper.core.lane.LaneSettings;
 import dev.lanekeeper.core.process.BatchLimits;
-import dev.lanekeeper.core.process.OnExhausted;
-import dev.lanekeeper.core.process.OnReordered;
 import dev.lanekeeper.core.process.Processing;
-import dev.lanekeeper.core.process.effect.OnUnknownEffect;
 import dev.lanekeeper.core.process.failure.RetryPolicy;
 import dev.lanekeeper.core.receive.PullClient;
 import dev.lanekeeper.core.receive.PushReceiver;
 import dev.lanekeeper.core.receive.ReceiveSettings;
 import dev.lanekeeper.core.receive.SimpleReceiver;
-import dev.lanekeeper.core.restore.OnLostCommits;
 import dev.lanekeeper.core.store.consumer.ConsumerRules;
-import dev.lanekeeper.core.store.consumer.Mode;
 import dev.lanekeeper.core.store.consumer.Rule;
 import dev.lanekeeper.core.store.group.SequencePolicy;
-import dev.lanekeeper.core.store.inbox.InboxBody;
 import dev.lanekeeper.core.store.retention.Retention;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.apache.rocketmq.client.apis.ClientConfiguration;
 import org.apache.rocketmq.client.apis.consumer.FilterExpression;
@@ -51,22 +54,15 @@ import org.apache.rocketmq.client.apis.consumer.FilterExpressionType;
 
 /**
  * The settings of one consumer. Builds the settings object of each of the engine's components.
- * Methods throw a {@link ProgramException} that names the option if a value is invalid. Immutable.
+ * Methods throw a {@link ProgramException} that names the setting if a value is invalid. Immutable.
  *
  * @param values the settings that the user has given; the others have their defaults
  */
-public record ConsumerSettings(Map<EngineSetting, String> values) {
-  /** The default in {@code worker.jar}. In an application, it depends on the pool. */
-  public static final int DEFAULT_CONCURRENCY = 16;
-
-  public static final int MAX_THREADS = 1024;
+public record ConsumerSettings(Map<Setting<?>, String> values) {
 
   private static final int MAX_DEFAULT_LOOPS = 32;
   private static final int DEFAULT_SHARED_MESSAGES = 32;
   private static final int DEFAULT_BATCH_MESSAGES = 256;
-  private static final int MAX_SHARED_MESSAGES = 1000;
-  private static final Duration MIN_INVISIBLE_TIME = Duration.ofSeconds(10);
-  private static final Duration MAX_INVISIBLE_TIME = Duration.ofHours(12);
 
   /** The default number of threads of a listener in rocketmq-spring. */
   private static final int LISTENER_THREADS = 20;
@@ -79,9 +75,9 @@ public record ConsumerSettings(Map<EngineSetting, String> values) {
   }
 
   /** Returns a copy with another default for one setting. */
-  public ConsumerSettings withDefault(EngineSetting setting, Object value) {
-    Map<EngineSetting, String> copy = new HashMap<>(values);
-    copy.putIfAbsent(setting, SettingValues.text(value));
+  public ConsumerSettings withDefault(Setting<?> setting, Object value) {
+    Map<Setting<?>, String> copy = new HashMap<>(values);
+    copy.putIfAbsent(setting, ValueType.format(value));
     return new ConsumerSettings(copy);
   }
 
@@ -90,22 +86,22 @@ public record ConsumerSettings(Map<EngineSetting, String> values) {
    * it needs nothing in a message, and recovers without an operator.
    */
   public ConsumerSettings withoutTransactions() {
-    Map<EngineSetting, String> copy = new HashMap<>(values);
-    copy.put(EngineSetting.MESSAGES_PER_TRANSACTION, "1");
-    copy.put(EngineSetting.ON_UNKNOWN_EFFECT, "again");
-    if (!values.containsKey(EngineSetting.SEQUENCE_KEY)) {
-      copy.putIfAbsent(EngineSetting.SEQUENCE_RULE, "none");
+    Map<Setting<?>, String> copy = new HashMap<>(values);
+    copy.put(CoreSettings.MESSAGES_PER_TRANSACTION, "1");
+    copy.put(CoreSettings.ON_UNKNOWN_EFFECT, "again");
+    if (!values.containsKey(CoreSettings.SEQUENCE_KEY)) {
+      copy.putIfAbsent(CoreSettings.SEQUENCE_RULE, "none");
     }
     return new ConsumerSettings(copy)
-        .withDefault(EngineSetting.DEDUP_KEY, "message-id")
-        .withDefault(EngineSetting.CONCURRENCY, LISTENER_THREADS)
-        .withDefault(EngineSetting.HANDLER_TIMEOUT, "1d")
-        .withDefault(EngineSetting.REDRIVE_AFTER, LISTENER_REDRIVES);
+        .withDefault(CoreSettings.DEDUP_KEY, "message-id")
+        .withDefault(CoreSettings.CONCURRENCY, LISTENER_THREADS)
+        .withDefault(CoreSettings.HANDLER_TIMEOUT, "1d")
+        .withDefault(CoreSettings.REDRIVE_AFTER, LISTENER_REDRIVES);
   }
 
   /** Returns a copy in which one setting is not given. */
-  public ConsumerSettings without(EngineSetting setting) {
-    Map<EngineSetting, String> copy = new HashMap<>(values);
+  public ConsumerSettings without(Setting<?> setting) {
+    Map<Setting<?>, String> copy = new HashMap<>(values);
     copy.remove(setting);
     return new ConsumerSettings(copy);
   }
@@ -114,21 +110,23 @@ public record ConsumerSettings(Map<EngineSetting, String> values) {
    * Returns a copy without the settings that make a consumer contact a broker before it receives.
    */
   public ConsumerSettings withoutBroker() {
-    Map<EngineSetting, String> copy = new HashMap<>(values);
-    copy.remove(EngineSetting.MODE);
-    copy.remove(EngineSetting.RECEIVE_BATCH);
-    copy.remove(EngineSetting.NAME_SERVER);
-    copy.remove(EngineSetting.ADMIN_ENDPOINT);
-    copy.remove(EngineSetting.ON_LOST_COMMITS);
-    copy.remove(EngineSetting.START_FROM);
-    copy.put(EngineSetting.PREFLIGHT, "off");
+    Map<Setting<?>, String> copy = new HashMap<>(values);
+    copy.remove(CoreSettings.MODE);
+    copy.remove(CoreSettings.RECEIVE_BATCH);
+    copy.remove(CoreSettings.NAME_SERVER);
+    copy.remove(CoreSettings.ADMIN_ENDPOINT);
+    copy.remove(CoreSettings.ON_LOST_COMMITS);
+    copy.remove(CoreSettings.START_FROM);
+    copy.put(CoreSettings.PREFLIGHT, "off");
     return new ConsumerSettings(copy);
   }
 
   /** Checks that each value has the type of its setting. */
   public void checkTypes() {
     Problems problems = new Problems();
-    new TreeMap<>(values).forEach((setting, text) -> problems.collect(() -> setting.parse(text)));
+    values.keySet().stream()
+        .sorted(Comparator.comparing(Setting::key))
+        .forEach(setting -> problems.collect(() -> setting.find(values)));
     problems.throwIfAny();
   }
 
@@ -140,54 +138,60 @@ public record ConsumerSettings(Map<EngineSetting, String> values) {
     checkTypes();
     new Problems()
         .collect(() -> receiving(topic, consumerGroup))
-        .collect(() -> lanes(1))
+        .collect(this::deferAfter)
         .collect(() -> drainTime(requestTimeout))
         .collect(this::checkProcessing)
         .collect(this::retention)
         .collect(this::redriveAfter)
         .collect(this::poolSize)
+        .check(CoreSettings.storage(), values)
+        .check(CoreSettings.lifecycle(), values)
         .throwIfAny();
   }
 
   public ReceiveSettings receiving(String topic, String consumerGroup) {
-    Duration invisibleTime = duration(EngineSetting.INVISIBLE_TIME);
+    Duration invisibleTime = get(CoreSettings.INVISIBLE_TIME);
     int minWatchdogSeconds = mode() == Mode.PUSH ? 25 : 10;
     Problems problems = new Problems();
-    Names.requireTopicAndGroup(problems, "--topic", topic, "--group", consumerGroup);
-    requireCount(problems, EngineSetting.CONCURRENCY, MAX_THREADS);
-    requireCount(problems, EngineSetting.RECEIVE_LOOPS, MAX_THREADS);
-    requireCount(problems, EngineSetting.RECEIVE_BATCH, mode().maxBatch());
+    Names.requireTopicAndGroup(
+        problems, Phrase.of(SettingName.TOPIC), topic, Phrase.of(SettingName.GROUP), consumerGroup);
+    problems.check(CoreSettings.receiving(), values);
+    int batch = find(CoreSettings.RECEIVE_BATCH).orElse(1);
+    problems.require(
+        batch >= 1 && batch <= mode().maxBatch(),
+        Phrase.format("%s has to be from 1 to %s", CoreSettings.RECEIVE_BATCH, mode().maxBatch()));
     requireClient(problems);
     problems
         .require(
             onLostCommits() == OnLostCommits.PAUSE || nameServerAddresses().isPresent(),
-            "--on-lost-commits has to be pause, unless --name-server is set")
+            Phrase.format(
+                "%s has to be pause, unless %s is set",
+                CoreSettings.ON_LOST_COMMITS, CoreSettings.NAME_SERVER))
         .require(
             startFrom() == StartFrom.FIRST || nameServerAddresses().isPresent(),
-            "--start-from has to be first, unless --name-server is set")
+            Phrase.format(
+                "%s has to be first, unless %s is set",
+                CoreSettings.START_FROM, CoreSettings.NAME_SERVER))
         .require(
-            invisibleTime.compareTo(MIN_INVISIBLE_TIME) >= 0
-                && invisibleTime.compareTo(MAX_INVISIBLE_TIME) <= 0,
-            "--invisible-time has to be from 10s to 12h")
-        .require(
-            duration(EngineSetting.WATCHDOG).toSeconds() >= minWatchdogSeconds,
-            "--watchdog has to be at least " + minWatchdogSeconds + "s in this mode")
+            get(CoreSettings.WATCHDOG).toSeconds() >= minWatchdogSeconds,
+            Phrase.format(
+                "%s has to be at least %ss in this mode",
+                CoreSettings.WATCHDOG, minWatchdogSeconds))
         .require(
             tags().stream().noneMatch(tag -> tag.isEmpty() || tag.equals("*") || tag.contains("|")),
-            "--tags has to be a list such as paid,shipped")
-        .require(tags().isEmpty() || sqlFilter().isEmpty(), "use either --tags or --sql-filter")
+            Phrase.format("%s has to be a list such as paid,shipped", CoreSettings.TAGS))
+        .require(
+            tags().isEmpty() || sqlFilter().isEmpty(),
+            Phrase.format("use either %s or %s", CoreSettings.TAGS, CoreSettings.SQL_FILTER))
         .throwIfAny();
     return new ReceiveSettings(
         topic,
         consumerGroup,
         filter(),
-        find(EngineSetting.RECEIVE_LOOPS, Integer.class)
-            .orElse(Math.min(concurrency(), MAX_DEFAULT_LOOPS)),
-        find(EngineSetting.RECEIVE_BATCH, Integer.class)
-            .map(OptionalInt::of)
-            .orElse(OptionalInt.empty()),
+        find(CoreSettings.RECEIVE_LOOPS).orElse(Math.min(concurrency(), MAX_DEFAULT_LOOPS)),
+        find(CoreSettings.RECEIVE_BATCH).map(OptionalInt::of).orElse(OptionalInt.empty()),
         mode().lockTime(invisibleTime),
-        duration(EngineSetting.WATCHDOG));
+        get(CoreSettings.WATCHDOG));
   }
 
   /** Returns the filter by which the broker selects messages. */
@@ -206,7 +210,7 @@ public record ConsumerSettings(Map<EngineSetting, String> values) {
   }
 
   private String sqlFilter() {
-    return values.getOrDefault(EngineSetting.SQL_FILTER, "").strip();
+    return values.getOrDefault(CoreSettings.SQL_FILTER, "").strip();
   }
 
   /**
@@ -214,7 +218,7 @@ public record ConsumerSettings(Map<EngineSetting, String> values) {
    * in RocketMQ, by {@code ||}.
    */
   public List<String> tags() {
-    String tags = values.getOrDefault(EngineSetting.TAGS, "").strip();
+    String tags = values.getOrDefault(CoreSettings.TAGS, "").strip();
     return tags.isEmpty() || tags.equals("*")
         ? List.of()
         : Stream.of(tags.split(",|\\|\\|", -1)).map(String::strip).sorted().toList();
@@ -232,12 +236,11 @@ public record ConsumerSettings(Map<EngineSetting, String> values) {
                     client.getCredentialsProvider(),
                     Tls.of(client),
                     namespace,
-                    values.getOrDefault(EngineSetting.NAMESPACE_V2, "")));
+                    values.getOrDefault(CoreSettings.NAMESPACE_V2, "")));
   }
 
   private Optional<Endpoints> nameServerAddresses() {
-    return find(EngineSetting.NAME_SERVER, Endpoints.class)
-        .or(() -> find(EngineSetting.ADMIN_ENDPOINT, Endpoints.class));
+    return find(CoreSettings.NAME_SERVER).or(() -> find(CoreSettings.ADMIN_ENDPOINT));
   }
 
   /** Checks that the client of the mode is on the class path, and knows where to connect. */
@@ -247,7 +250,8 @@ public record ConsumerSettings(Map<EngineSetting, String> values) {
           .collect(PullClient::load)
           .require(
               nameServerAddresses().isPresent(),
-              "pull mode needs --name-server, the HOST:PORT of a NameServer");
+              Phrase.format(
+                  "pull mode needs %s, the HOST:PORT of a NameServer", CoreSettings.NAME_SERVER));
     }
   }
 
@@ -275,29 +279,22 @@ public record ConsumerSettings(Map<EngineSetting, String> values) {
 
   /** Returns the lane settings, given the number of database connections available to handlers. */
   public LaneSettings lanes(int connections) {
-    int maxDeferred = get(EngineSetting.MAX_DEFERRED, Integer.class);
+    int maxDeferred = get(CoreSettings.MAX_DEFERRED);
     OptionalDouble maxRate =
-        find(EngineSetting.MAX_RATE, Double.class)
-            .map(OptionalDouble::of)
-            .orElse(OptionalDouble.empty());
-    new Problems()
-        .require(maxDeferred >= 1, "--max-deferred has to be at least 1")
-        .require(maxRate.orElse(1) >= 0.001, "--max-rate has to be at least 0.001")
-        .require(
-            duration(EngineSetting.HANDLER_TIMEOUT).toSeconds() >= 1,
-            "--handler-timeout has to be at least 1s")
-        .collect(this::deferAfter)
-        .throwIfAny();
+        find(CoreSettings.MAX_RATE).map(OptionalDouble::of).orElse(OptionalDouble.empty());
+    new Problems().check(CoreSettings.receiving(), values).collect(this::deferAfter).throwIfAny();
     return new LaneSettings(connections, deferAfter(), maxDeferred, maxRate);
   }
 
   private Optional<Duration> deferAfter() {
-    String text = get(EngineSetting.DEFER_AFTER, String.class);
+    String text = get(CoreSettings.DEFER_AFTER);
     try {
       return text.equalsIgnoreCase("off") ? Optional.empty() : Optional.of(Durations.parse(text));
     } catch (IllegalArgumentException invalid) {
       throw new ProgramException(
-          ErrorCategory.USAGE, "--defer-after has to be off, or a duration such as 50ms", invalid);
+          ErrorCategory.USAGE,
+          Phrase.format("%s has to be off, or a duration such as 50ms", CoreSettings.DEFER_AFTER),
+          invalid);
     }
   }
 
@@ -315,27 +312,23 @@ public record ConsumerSettings(Map<EngineSetting, String> values) {
           case PULL -> Duration.ZERO;
         };
     Duration minimum = DrainTime.minimumTotal(lastReceive);
-    Duration total = withDefaultOfAtLeast(EngineSetting.DRAIN_TIMEOUT, minimum);
+    Duration total = withDefaultOfAtLeast(CoreSettings.DRAIN_TIMEOUT, minimum);
     if (total.compareTo(minimum) < 0) {
       throw new ProgramException(
           ErrorCategory.USAGE,
-          String.format(
-              Locale.ROOT,
-              "--drain-timeout has to be at least %ds in this mode: a receive can take %ds, and"
+          Phrase.format(
+              "%s has to be at least %ss in this mode: a receive can take %ss, and"
                   + " stopping earlier would delay its message for all workers",
-              minimum.toSeconds(),
-              lastReceive.toSeconds()));
+              CoreSettings.DRAIN_TIMEOUT, minimum.toSeconds(), lastReceive.toSeconds()));
     }
     return DrainTime.of(total);
   }
 
   /** Checks the settings of {@link #processing} and {@link #keyRules}. */
   public void checkProcessing() {
-    Problems problems = new Problems();
-    requireCount(problems, EngineSetting.MESSAGES_PER_TRANSACTION, MAX_SHARED_MESSAGES);
-    problems
+    new Problems()
+        .check(CoreSettings.processing(), values)
         .collect(() -> checkKeyRules(keyRules()))
-        .require(get(EngineSetting.MAX_HELD, Integer.class) >= 1, "--max-held has to be at least 1")
         .collect(this::retries)
         .throwIfAny();
   }
@@ -347,30 +340,35 @@ public record ConsumerSettings(Map<EngineSetting, String> values) {
     return new Processing.Rules(
         consumerGroup,
         sequences,
-        get(EngineSetting.ON_EXHAUSTED, OnExhausted.class),
-        get(EngineSetting.ON_REORDERED, OnReordered.class),
-        get(EngineSetting.ON_UNKNOWN_EFFECT, OnUnknownEffect.class),
+        get(CoreSettings.ON_EXHAUSTED),
+        get(CoreSettings.ON_REORDERED),
+        get(CoreSettings.ON_UNKNOWN_EFFECT),
         retries(),
-        get(EngineSetting.MAX_HELD, Integer.class),
-        find(EngineSetting.MESSAGES_PER_TRANSACTION, Integer.class)
+        get(CoreSettings.MAX_HELD),
+        find(CoreSettings.MESSAGES_PER_TRANSACTION)
             .map(BatchLimits::fixed)
             .orElse(handler.canShareTransactions() ? shared : BatchLimits.fixed(1)),
-        duration(EngineSetting.GAP_TIMEOUT),
-        get(EngineSetting.INBOX_BODY, InboxBody.class));
+        get(CoreSettings.GAP_TIMEOUT),
+        get(CoreSettings.INBOX_BODY));
   }
 
   private RetryPolicy retries() {
     try {
       return new RetryPolicy(
           maxAttempts(),
-          duration(EngineSetting.BACKOFF_INITIAL),
-          duration(EngineSetting.BACKOFF_MAX),
-          duration(EngineSetting.TRY_AGAIN_MAX));
+          get(CoreSettings.BACKOFF_INITIAL),
+          get(CoreSettings.BACKOFF_MAX),
+          get(CoreSettings.TRY_AGAIN_MAX));
     } catch (IllegalArgumentException invalid) {
       throw new ProgramException(
           ErrorCategory.USAGE,
-          "--max-attempts, --backoff-initial, --backoff-max, --try-again-max: "
-              + invalid.getMessage(),
+          Phrase.format(
+              "%s, %s, %s, %s: %s",
+              CoreSettings.MAX_ATTEMPTS,
+              CoreSettings.BACKOFF_INITIAL,
+              CoreSettings.BACKOFF_MAX,
+              CoreSettings.TRY_AGAIN_MAX,
+              invalid.getMessage()),
           invalid);
     }
   }
@@ -382,7 +380,7 @@ public record ConsumerSettings(Map<EngineSetting, String> values) {
   public ConsumerRules keyRules() {
     Map<Rule, String> rules = new EnumMap<>(Rule.class);
     for (Rule rule : EnumSet.complementOf(EnumSet.of(Rule.TAGS))) {
-      EngineSetting.named(rule.label()).map(values::get).ifPresent(value -> rules.put(rule, value));
+      CoreSettings.named(rule.label()).map(values::get).ifPresent(value -> rules.put(rule, value));
     }
     return new ConsumerRules(rules);
   }
@@ -409,127 +407,114 @@ public record ConsumerSettings(Map<EngineSetting, String> values) {
   private static void requireValid(ConsumerRules rules) {
     try {
       rules.keys();
-    } catch (IllegalArgumentException invalid) {
-      throw new ProgramException(
-          ErrorCategory.USAGE, String.valueOf(invalid.getMessage()), invalid);
+    } catch (InvalidRuleException invalid) {
+      throw new ProgramException(ErrorCategory.USAGE, invalid.phrase(), invalid);
     }
   }
 
   /** Returns the retention times, or empty if no rows are deleted. */
   public Optional<Retention> retention() {
-    if (!get(EngineSetting.PURGE, Boolean.class)) {
+    if (!get(CoreSettings.PURGE)) {
       return Optional.empty();
     }
-    Optional<Duration> sequences = find(EngineSetting.SEQUENCE_RETENTION, Duration.class);
+    Optional<Duration> sequences = find(CoreSettings.SEQUENCE_RETENTION);
     new Problems()
-        .collect(() -> requireHorizon(EngineSetting.INBOX_RETENTION))
-        .collect(() -> requireHorizon(EngineSetting.GROUP_RETENTION))
-        .collect(
-            () -> sequences.ifPresent(time -> requireHorizon(EngineSetting.SEQUENCE_RETENTION)))
+        .collect(() -> requireHorizon(CoreSettings.INBOX_RETENTION))
+        .collect(() -> requireHorizon(CoreSettings.GROUP_RETENTION))
+        .collect(() -> sequences.ifPresent(time -> requireHorizon(CoreSettings.SEQUENCE_RETENTION)))
         .throwIfAny();
     return Optional.of(
         new Retention(
-            retentionTime(EngineSetting.INBOX_RETENTION),
-            retentionTime(EngineSetting.GROUP_RETENTION),
+            retentionTime(CoreSettings.INBOX_RETENTION),
+            retentionTime(CoreSettings.GROUP_RETENTION),
             sequences));
   }
 
-  private Duration retentionTime(EngineSetting retention) {
-    return withDefaultOfAtLeast(retention, duration(EngineSetting.REDELIVERY_HORIZON));
+  private Duration retentionTime(Setting<Duration> retention) {
+    return withDefaultOfAtLeast(retention, get(CoreSettings.REDELIVERY_HORIZON));
   }
 
-  private void requireHorizon(EngineSetting retention) {
-    if (retentionTime(retention).compareTo(duration(EngineSetting.REDELIVERY_HORIZON)) < 0) {
+  private void requireHorizon(Setting<Duration> retention) {
+    if (retentionTime(retention).compareTo(get(CoreSettings.REDELIVERY_HORIZON)) < 0) {
       throw new ProgramException(
           ErrorCategory.CONFIGURATION,
-          retention.option()
-              + " "
-              + DurationText.of(duration(retention))
-              + " is shorter than --redelivery-horizon "
-              + DurationText.of(duration(EngineSetting.REDELIVERY_HORIZON))
-              + ": a message that is delivered again after its record was deleted could be"
-              + " applied twice. Increase it, lower --redelivery-horizon if the broker's"
-              + " fileReservedTime allows it, or start with --no-purge");
+          Phrase.format(
+              "%s %s is shorter than %s %s: a message that is delivered again after its "
+                  + "record was deleted could be applied twice. Increase it, lower %s if the "
+                  + "broker's fileReservedTime allows it, or start with %s",
+              retention,
+              DurationText.of(get(retention)),
+              CoreSettings.REDELIVERY_HORIZON,
+              DurationText.of(get(CoreSettings.REDELIVERY_HORIZON)),
+              CoreSettings.REDELIVERY_HORIZON,
+              CoreSettings.PURGE.name().off()));
     }
   }
 
   /** Returns the delays of automatic redrives in order; empty if they are disabled. */
   public List<Duration> redriveAfter() {
-    List<Duration> delays =
-        SettingValues.durations(values.getOrDefault(EngineSetting.REDRIVE_AFTER, ""));
+    List<Duration> delays = find(CoreSettings.REDRIVE_AFTER).orElse(List.of());
     if (delays.stream().anyMatch(delay -> delay.toSeconds() < 1)) {
       throw new ProgramException(
           ErrorCategory.USAGE,
-          "--redrive-after: each time has to be at least 1s, such as 5m,30m,2h");
+          Phrase.format(
+              "%s: each time has to be at least 1s, such as 5m,30m,2h",
+              CoreSettings.REDRIVE_AFTER));
     }
     return delays;
   }
 
   public Optional<Integer> poolSize() {
-    return find(EngineSetting.DB_POOL_SIZE, Integer.class).map(PoolSizes::requireValid);
+    return find(CoreSettings.DB_POOL_SIZE).map(PoolSizes::requireValid);
   }
 
   public SessionSettings session() {
-    return SessionSettingsParser.parse(
-        values.get(EngineSetting.SCHEMA),
-        get(EngineSetting.SESSION_TIME_ZONE, String.class),
-        duration(EngineSetting.LOCK_TIMEOUT),
-        duration(EngineSetting.STATEMENT_TIMEOUT),
-        duration(EngineSetting.IDLE_IN_TRANSACTION_TIMEOUT));
+    Setting<String> zone = ConnectionSettings.SESSION_TIME_ZONE;
+    return SessionSettingsParser.parse(withDefault(zone, get(zone)).values());
   }
 
   /** Returns whether pending schema migrations are applied at startup. */
   public boolean migrates(boolean isEmbedded) {
-    return find(EngineSetting.MIGRATE, Boolean.class).orElse(isEmbedded);
+    return find(CoreSettings.MIGRATE).orElse(isEmbedded);
   }
 
   public int concurrency() {
-    return find(EngineSetting.CONCURRENCY, Integer.class).orElse(DEFAULT_CONCURRENCY);
+    return find(CoreSettings.CONCURRENCY).orElse(CoreSettings.DEFAULT_CONCURRENCY);
   }
 
   public int maxAttempts() {
-    return get(EngineSetting.MAX_ATTEMPTS, Integer.class);
+    return get(CoreSettings.MAX_ATTEMPTS);
   }
 
   public Mode mode() {
-    return get(EngineSetting.MODE, Mode.class);
+    return get(CoreSettings.MODE);
   }
 
   public Preflight preflight() {
-    return get(EngineSetting.PREFLIGHT, Preflight.class);
+    return get(CoreSettings.PREFLIGHT);
   }
 
   public StartFrom startFrom() {
-    return get(EngineSetting.START_FROM, StartFrom.class);
+    return get(CoreSettings.START_FROM);
   }
 
   public OnLostCommits onLostCommits() {
-    return get(EngineSetting.ON_LOST_COMMITS, OnLostCommits.class);
-  }
-
-  public Duration duration(EngineSetting setting) {
-    return get(setting, Duration.class);
+    return get(CoreSettings.ON_LOST_COMMITS);
   }
 
   /** Returns the given value, or else the default, raised to what the other settings need. */
-  private Duration withDefaultOfAtLeast(EngineSetting setting, Duration minimum) {
-    Duration value = duration(setting);
+  private Duration withDefaultOfAtLeast(Setting<Duration> setting, Duration minimum) {
+    Duration value = get(setting);
     return values.containsKey(setting) || value.compareTo(minimum) >= 0 ? value : minimum;
   }
 
-  public void requireCount(Problems problems, EngineSetting setting, int max) {
-    int count = find(setting, Integer.class).orElse(1);
-    problems.require(count >= 1 && count <= max, setting.option() + " has to be from 1 to " + max);
+  /** Returns the value of a setting that has a default. */
+  public <T> T get(Setting<T> setting) {
+    return setting.get(values);
   }
 
-  public <T> T get(EngineSetting setting, Class<T> type) {
-    return find(setting, type).orElseThrow();
-  }
-
-  public <T> Optional<T> find(EngineSetting setting, Class<T> type) {
-    return Optional.ofNullable(values.get(setting))
-        .or(setting::defaultValue)
-        .map(setting::parse)
-        .map(type::cast);
+  /** Returns the given value, or else the default. */
+  public <T> Optional<T> find(Setting<T> setting) {
+    return setting.find(values);
   }
 }

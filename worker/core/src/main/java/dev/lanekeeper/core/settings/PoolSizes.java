@@ -3,6 +3,8 @@ package dev.lanekeeper.core.settings;
 import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.common.settings.Phrase;
+import dev.lanekeeper.core.config.CoreSettings;
 import dev.lanekeeper.core.store.sql.Dialect;
 
 /** Relates the size of a connection pool to the number of handlers. Stateless. */
@@ -43,7 +45,9 @@ public final class PoolSizes {
   static int requireValid(int size) {
     if (size < MIN_SIZE) {
       throw new ProgramException(
-          ErrorCategory.USAGE, "--db-pool-size has to be at least " + MIN_SIZE + ", not " + size);
+          ErrorCategory.USAGE,
+          Phrase.format(
+              "%s has to be at least %s, not %s", CoreSettings.DB_POOL_SIZE, MIN_SIZE, size));
     }
     return size;
   }

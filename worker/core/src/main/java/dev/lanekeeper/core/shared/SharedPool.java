@@ -1,8 +1,8 @@
 package dev.lanekeeper.core.shared;
 
+import dev.lanekeeper.core.config.CoreSettings;
 import dev.lanekeeper.core.lane.Capacity;
 import dev.lanekeeper.core.settings.ConsumerSettings;
-import dev.lanekeeper.core.settings.EngineSetting;
 import dev.lanekeeper.core.settings.PoolSizes;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -22,7 +22,7 @@ public final class SharedPool {
   public SharedPool(List<ConsumerSettings> settings) {
     int[] given =
         settings.stream()
-            .filter(each -> each.values().containsKey(EngineSetting.CONCURRENCY))
+            .filter(each -> each.values().containsKey(CoreSettings.CONCURRENCY))
             .mapToInt(ConsumerSettings::concurrency)
             .toArray();
     this.consumers = settings.size();

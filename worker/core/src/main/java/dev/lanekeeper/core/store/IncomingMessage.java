@@ -1,6 +1,7 @@
 package dev.lanekeeper.core.store;
 
 import dev.lanekeeper.api.Message;
+import dev.lanekeeper.core.config.InboxBody;
 import dev.lanekeeper.core.message.DecodedMessage;
 import dev.lanekeeper.core.message.RawMessage;
 import dev.lanekeeper.core.message.SequenceRule;
@@ -157,5 +158,13 @@ public record IncomingMessage(
         raw(),
         attempts,
         error);
+  }
+
+  /** Returns the message in the form in which the inbox stores it. */
+  public IncomingMessage storedAs(InboxBody form) {
+    return switch (form) {
+      case KEEP -> this;
+      case HASH -> withoutBody();
+    };
   }
 }

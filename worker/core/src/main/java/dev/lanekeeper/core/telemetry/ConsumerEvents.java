@@ -1,14 +1,14 @@
 package dev.lanekeeper.core.telemetry;
 
 import dev.lanekeeper.common.output.CountText;
+import dev.lanekeeper.core.config.Mode;
+import dev.lanekeeper.core.config.OnLostCommits;
 import dev.lanekeeper.core.message.QueueOffset;
-import dev.lanekeeper.core.restore.OnLostCommits;
 import dev.lanekeeper.core.store.consumer.CommitLoss;
 import dev.lanekeeper.core.store.consumer.Condition;
 import dev.lanekeeper.core.store.consumer.ConsumerListener;
 import dev.lanekeeper.core.store.consumer.ConsumerPause;
 import dev.lanekeeper.core.store.consumer.LossCause;
-import dev.lanekeeper.core.store.consumer.Mode;
 import dev.lanekeeper.core.store.group.GroupCounts;
 import dev.lanekeeper.core.store.group.GroupState;
 import dev.lanekeeper.core.store.retention.PurgeResult;
@@ -209,7 +209,7 @@ public final class ConsumerEvents implements ConsumerListener {
             "{}. {}. The consumer group is paused; {}",
             loss.description(),
             loss.cause().explanation() + deadLetterHint(loss),
-            policy.rewinds(loss.cause(), mode) && loss.cause() != LossCause.EXPIRED
+            loss.cause().isRewound(policy, mode) && loss.cause() != LossCause.EXPIRED
                 ? "the workers will rewind it and continue"
                 : loss.remedy());
   }

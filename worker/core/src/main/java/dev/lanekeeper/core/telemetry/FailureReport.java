@@ -1,11 +1,12 @@
 package dev.lanekeeper.core.telemetry;
 
+import dev.lanekeeper.common.settings.CommandOption;
 import dev.lanekeeper.common.settings.Passwords;
+import dev.lanekeeper.core.config.OnExhausted;
+import dev.lanekeeper.core.config.OnUnknownEffect;
 import dev.lanekeeper.core.message.ErrorText;
 import dev.lanekeeper.core.process.FailureRun;
-import dev.lanekeeper.core.process.OnExhausted;
 import dev.lanekeeper.core.process.Processing;
-import dev.lanekeeper.core.process.effect.OnUnknownEffect;
 import dev.lanekeeper.core.store.GroupKey;
 import dev.lanekeeper.core.store.blocked.ErrorPattern;
 import dev.lanekeeper.core.store.consumer.Condition;
@@ -61,7 +62,11 @@ public final class FailureReport {
         + (onUnknownEffect == OnUnknownEffect.AGAIN
             ? ""
             : ", unless a call may not be repeated: those need 'effects resolve' and 'groups redrive'")
-        + ". If the handler itself throws RejectedMessageException, run 'groups redrive --all-parked --reason-is rejected'";
+        + ". If the handler itself throws RejectedMessageException, run 'groups redrive "
+        + CommandOption.ALL_PARKED
+        + " "
+        + CommandOption.REASON_IS
+        + " rejected'";
   }
 
   /** Returns an example rather than the pattern, which would hide the name of a missing column. */

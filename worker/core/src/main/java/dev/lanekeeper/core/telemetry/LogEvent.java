@@ -1,5 +1,7 @@
 package dev.lanekeeper.core.telemetry;
 
+import dev.lanekeeper.common.settings.CommandOption;
+import dev.lanekeeper.core.config.CoreSettings;
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.SpanContext;
 import java.util.Locale;
@@ -13,8 +15,10 @@ public enum LogEvent {
   RECEIVING(Level.INFO, "the worker starts to receive messages"),
   LOCAL_DELIVERY(
       Level.WARN, "an application's outbox delivers to its own consumers, without a broker"),
-  STOPPING(Level.INFO, "the worker was idle for `--until-idle`, and stops"),
-  CUT_OFF(Level.WARN, "`--drain-timeout` is over; unfinished messages roll back and come again"),
+  STOPPING(Level.INFO, "the worker was idle for `" + CommandOption.UNTIL_IDLE + "`, and stops"),
+  CUT_OFF(
+      Level.WARN,
+      "`" + CoreSettings.DRAIN_TIMEOUT + "` is over; unfinished messages roll back and come again"),
   GIVEN_UP(
       Level.WARN,
       "a message became the head of a parked group, or a dead letter; `error_code` says why"),
@@ -42,8 +46,10 @@ public enum LogEvent {
       "live workers of the consumer group have different handlers, or different builds of one"),
   WORKER_GONE(Level.WARN, "another worker has stopped reporting, and its work is taken over"),
   WORKER_RETURNED(Level.WARN, "this worker was declared gone, and has joined again"),
-  TAGS_FILTERED(Level.WARN, "`--tags` can leave gaps in consecutive sequences"),
-  RULE_KEPT(Level.WARN, "the consumer group keeps `--group-key message`, which gives no order"),
+  TAGS_FILTERED(Level.WARN, "`" + CoreSettings.TAGS + "` can leave gaps in consecutive sequences"),
+  RULE_KEPT(
+      Level.WARN,
+      "the consumer group keeps `" + CoreSettings.GROUP_KEY + " message`, which gives no order"),
   RESENT(
       Level.INFO,
       "a producer sent a message again, or used an id for several events; at most once a minute"),
@@ -60,7 +66,9 @@ public enum LogEvent {
       "the state of a group changed from `state_before` to `state`; a warning for `parked`"),
   GROUP_FULL(
       Level.ERROR,
-      "a group holds as many messages as `--max-held` allows; logged each time that it fills"),
+      "a group holds as many messages as `"
+          + CoreSettings.MAX_HELD
+          + "` allows; logged each time that it fills"),
   DEFERRAL_REFUSED(
       Level.WARN,
       "messages block their queue because they cannot be deferred; logged at most once a minute"),
@@ -84,7 +92,9 @@ public enum LogEvent {
       Level.WARN, "a call outside the database took longer than its claim: it may be made twice"),
   EFFECT_TAKEN_OVER(
       Level.WARN,
-      "a call outside the database ended with an unknown result; `--on-unknown-effect` decides"),
+      "a call outside the database ended with an unknown result; `"
+          + CoreSettings.ON_UNKNOWN_EFFECT
+          + "` decides"),
   OUTAGE_BEGAN(Level.WARN, "an outage began; `side` is `settling` or `receiving`"),
   OUTAGE_ENDED(Level.INFO, "the outage ended after `seconds`"),
   CONSUMER_PAUSED(Level.INFO, "an operator paused the consumer group"),

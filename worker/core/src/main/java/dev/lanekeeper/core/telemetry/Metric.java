@@ -1,5 +1,6 @@
 package dev.lanekeeper.core.telemetry;
 
+import dev.lanekeeper.core.config.CoreSettings;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -97,26 +98,28 @@ public enum Metric {
   BACKLOG(
       Type.GAUGE,
       "backlog",
-      "with `--name-server`: messages that are not acknowledged yet; NaN before the first"
+      "with `"
+          + CoreSettings.NAME_SERVER
+          + "`: messages that are not acknowledged yet; NaN before the first"
           + " reading, and while a broker is missing",
       "consumer_group",
       "topic"),
   BACKLOG_RETRY(
       Type.GAUGE,
       "backlog.retry",
-      "with `--name-server`: the part of the backlog that is in the retry topic",
+      "with `" + CoreSettings.NAME_SERVER + "`: the part of the backlog that is in the retry topic",
       "consumer_group",
       "topic"),
   BROKER_DEAD_LETTERS(
       Type.GAUGE,
       "broker.dead.letters",
-      "with `--name-server`: messages that RocketMQ has moved to `%DLQ%GROUP`",
+      "with `" + CoreSettings.NAME_SERVER + "`: messages that RocketMQ has moved to `%DLQ%GROUP`",
       "consumer_group",
       "topic"),
   BACKLOG_OLDEST(
       Type.SECONDS,
       "backlog.oldest",
-      "with `--name-server`: age of the oldest message that is not acknowledged",
+      "with `" + CoreSettings.NAME_SERVER + "`: age of the oldest message that is not acknowledged",
       "consumer_group",
       "topic"),
   BROKERS_MISSING(
@@ -126,7 +129,7 @@ public enum Metric {
   QUEUES_BLOCKED(
       Type.GAUGE,
       "queues.blocked",
-      "with `--name-server`: blocked queues",
+      "with `" + CoreSettings.NAME_SERVER + "`: blocked queues",
       "consumer_group",
       "topic"),
   CLIENT_REBUILT(
@@ -160,7 +163,9 @@ public enum Metric {
   REDRIVES_EXHAUSTED(
       Type.GAUGE,
       "redrives.exhausted",
-      "groups that are still parked after the last redrive of `--redrive-after`"),
+      "groups that are still parked after the last redrive of `"
+          + CoreSettings.REDRIVE_AFTER
+          + "`"),
   GROUP_FULL(
       Type.COUNTER, "group.full", "messages left with the broker because their group is full"),
   HANDED_BACK(Type.COUNTER, "handed.back", "messages that were returned to the broker"),

@@ -2,6 +2,9 @@ package dev.lanekeeper.core.telemetry;
 
 import dev.lanekeeper.api.Message;
 import dev.lanekeeper.common.settings.Passwords;
+import dev.lanekeeper.common.settings.Spelling;
+import dev.lanekeeper.core.config.CoreSettings;
+import dev.lanekeeper.core.config.StoredAdvice;
 import dev.lanekeeper.core.message.ErrorText;
 import dev.lanekeeper.core.message.QueueGroup;
 import dev.lanekeeper.core.message.RawMessage;
@@ -30,7 +33,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import org.slf4j.event.Level;
 import org.slf4j.spi.LoggingEventBuilder;
 
@@ -52,7 +54,7 @@ public final class ProcessEvents implements ProcessListener {
           Reason.PARTLY_APPLIED,
           Reason.UNKNOWN_EFFECT);
 
-  private final UnaryOperator<String> settingNames;
+  private final Spelling spelling;
   private final Activity activity;
   private final Counters<Metric> counters;
   private final Counters<Fate> messages;
@@ -83,12 +85,10 @@ public final class ProcessEvents implements ProcessListener {
   /**
    * Registers the metrics.
    *
-   * @param settingNames replaces command-line options in a log message, such as {@code --max-held},
-   *     with the names of these settings in the embedding application
+   * @param spelling names the settings in a log message
    */
-  public ProcessEvents(
-      MeterRegistry registry, UnaryOperator<String> settingNames, Activity activity) {
-    this.settingNames = settingNames;
+  public ProcessEvents(MeterRegistry registry, Spelling spelling, Activity activity) {
+    this.spelling = spelling;
     this.activity = activity;
     this.staleLimiter = new LogThrottle(activity.clock());
     this.reorderedLimiter = new LogThrottle(activity.clock());
@@ -127,7 +127,7 @@ public final class ProcessEvents implements ProcessListener {
   public static ProcessEvents withoutMetrics() {
     return new ProcessEvents(
         new CompositeMeterRegistry(),
-        UnaryOperator.identity(),
+        Spelling.COMMAND_LINE,
         new Activity(TimeSource.SYSTEM::nanoTime));
   }
 
@@ -178,9 +178,10 @@ public final class ProcessEvents implements ProcessListener {
     if (hasAppliedByQueue && hasAppliedByGroup && loggedMixedGroups.compareAndSet(false, true)) {
       MessageFields.add(LogEvent.MIXED_GROUPS.line(), applied)
           .log(
-              settingNames.apply(
-                  "mixed groups: topic={}: only some messages have a message group, and they can"
-                      + " overtake the others unnoticed. Set --group-key to the field with that group"),
+              spelling.format(
+                  "mixed groups: topic={}: only some messages have a message group, and they can "
+                      + "overtake the others unnoticed. Set %s to the field with that group",
+                  CoreSettings.GROUP_KEY),
               applied.topic());
     }
   }
@@ -215,15 +216,16 @@ public final class ProcessEvents implements ProcessListener {
           .log(
               "no message group: topic={}: such messages keep the order of their queue. {}",
               raw.topic(),
-              settingNames.apply(QueueGroup.ADVICE));
+              QueueGroup.ADVICE.render(spelling));
     }
     if (raw.isUngrouped() && loggedUngrouped.compareAndSet(false, true)) {
       MessageFields.add(LogEvent.UNGROUPED.line(), raw)
           .log(
-              settingNames.apply(
-                  "no message group: topic={} message_id={}: such messages are processed without an"
-                      + " order. Use --group-key queue to keep the order of each queue, or name the"
-                      + " field that contains the group"),
+              spelling.format(
+                  "no message group: topic={} message_id={}: such messages are processed without "
+                      + "an order. Use %s queue to keep the order of each queue, or name the field that"
+                      + " contains the group",
+                  CoreSettings.GROUP_KEY),
               raw.topic(),
               raw.messageId());
     }
@@ -239,11 +241,11 @@ public final class ProcessEvents implements ProcessListener {
             "{}{}: {}: topic={} message_group={} message_id={}",
             fate.label(),
             fate.label().equals(reason.label()) ? "" : " (" + reason.label() + ")",
-            settingNames.apply(Passwords.masked(ErrorText.brief(error))),
+            StoredAdvice.render(Passwords.masked(ErrorText.brief(error)), spelling),
             raw.topic(),
             raw.messageGroup(),
             raw.messageId());
-    stackTraces.log(raw, settingNames.apply(error));
+    stackTraces.log(raw, StoredAdvice.render(error, spelling));
   }
 
   private static LoggingEventBuilder group(LoggingEventBuilder line, GroupKey key) {
@@ -286,10 +288,11 @@ public final class ProcessEvents implements ProcessListener {
     if (loggedFullGroups.add(key.name())) {
       group(LogEvent.GROUP_FULL.line(), key)
           .log(
-              settingNames.apply(
-                  "group full: topic={} message_group={}: it holds as many messages as --max-held"
-                      + " allows. Further messages stay in the broker and block their queue until the"
-                      + " group is redriven"),
+              spelling.format(
+                  "group full: topic={} message_group={}: it holds as many messages as %s allows."
+                      + " Further messages stay in the broker and block their queue until the group is "
+                      + "redriven",
+                  CoreSettings.MAX_HELD),
               key.topic(),
               key.name());
     }
@@ -353,10 +356,11 @@ public final class ProcessEvents implements ProcessListener {
     if (differingLimiter.isDue()) {
       message(LogEvent.DUPLICATE_DIFFERS.line(), message)
           .log(
-              settingNames.apply(
+              spelling.format(
                   "duplicate differs: topic={} message_group={} message_id={}: it is not applied,"
-                      + " because a message with the id {} is known, but {}. If these are two events,"
-                      + " correct --dedup-key, and remove --dedup-compare id. The metric {} counts them"),
+                      + " because a message with the id {} is known, but {}. If these are two events, "
+                      + "correct %s, and remove %s id. The metric {} counts them",
+                  CoreSettings.DEDUP_KEY, CoreSettings.DEDUP_COMPARE),
               message.topic(),
               message.messageGroup(),
               message.messageId(),
@@ -395,10 +399,11 @@ public final class ProcessEvents implements ProcessListener {
     if (outcome == EffectOutcome.TAKEN_OVER) {
       message(LogEvent.EFFECT_TAKEN_OVER.line(), message)
           .log(
-              settingNames.apply(
-                  "effect taken over: topic={} message_group={} message_id={}: its claim ended"
-                      + " without a result. The process that made the call died, or the call takes"
-                      + " longer than its handler declared. --on-unknown-effect decides what happens"),
+              spelling.format(
+                  "effect taken over: topic={} message_group={} message_id={}: its claim ended "
+                      + "without a result. The process that made the call died, or the call takes "
+                      + "longer than its handler declared. %s decides what happens",
+                  CoreSettings.ON_UNKNOWN_EFFECT),
               message.topic(),
               message.messageGroup(),
               message.messageId());
@@ -442,7 +447,7 @@ public final class ProcessEvents implements ProcessListener {
               "cannot defer: topic={} message_group={}: {}. Other groups of its queue wait",
               key.topic(),
               key.name(),
-              settingNames.apply(Passwords.masked(reason)));
+              StoredAdvice.render(Passwords.masked(reason), spelling));
     }
   }
 
@@ -468,8 +473,9 @@ public final class ProcessEvents implements ProcessListener {
     MessageFields.add(LogEvent.HANDLER_HANGS.line(), raw)
         .setCause(stack)
         .log(
-            settingNames.apply(
-                "handler hangs: topic={} message_group={} message_id={}: {}. The attempt fails after --handler-timeout"),
+            spelling.format(
+                "handler hangs: topic={} message_group={} message_id={}: {}. The attempt fails after %s",
+                CoreSettings.HANDLER_TIMEOUT),
             raw.topic(),
             raw.messageGroup(),
             raw.messageId(),

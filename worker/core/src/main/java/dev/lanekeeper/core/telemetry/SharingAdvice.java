@@ -1,5 +1,7 @@
 package dev.lanekeeper.core.telemetry;
 
+import dev.lanekeeper.common.settings.Spelling;
+import dev.lanekeeper.core.config.CoreSettings;
 import dev.lanekeeper.core.message.RawMessage;
 import dev.lanekeeper.core.process.Outcome;
 import dev.lanekeeper.core.process.ProcessListener;
@@ -7,7 +9,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.LongSupplier;
-import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,11 +40,12 @@ public final class SharingAdvice implements ProcessListener {
   /**
    * @param spelling gives options the names that the application uses
    */
-  public SharingAdvice(UnaryOperator<String> spelling, LongSupplier nanoTime) {
+  public SharingAdvice(Spelling spelling, LongSupplier nanoTime) {
     this.text =
-        spelling.apply(
-            "each message has its own transaction. If the handler uses only the database, set"
-                + " --messages-per-transaction to 32, or use a batch handler");
+        spelling.format(
+            "each message has its own transaction. If the handler uses only the database, "
+                + "set %s to 32, or use a batch handler",
+            CoreSettings.MESSAGES_PER_TRANSACTION);
     this.nanoTime = nanoTime;
     this.periodStart = nanoTime.getAsLong();
   }

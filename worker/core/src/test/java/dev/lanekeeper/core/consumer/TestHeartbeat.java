@@ -1,5 +1,6 @@
 package dev.lanekeeper.core.consumer;
 
+import dev.lanekeeper.common.settings.Spelling;
 import dev.lanekeeper.core.gate.Gate;
 import dev.lanekeeper.core.shared.Member;
 import dev.lanekeeper.core.store.consumer.Admission;
@@ -16,7 +17,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.function.UnaryOperator;
 import org.jdbi.v3.core.Jdbi;
 
 /** The heartbeat of a worker without threads. Each {@link #beat} is five seconds after the last. */
@@ -44,7 +44,7 @@ final class TestHeartbeat implements ConsumerListener {
             rules,
             new WorkerSite("", "", "", "", ""),
             Optional.empty(),
-            UnaryOperator.identity(),
+            Spelling.COMMAND_LINE,
             () -> events.add("admitted"),
             this,
             gate);

@@ -8,8 +8,8 @@ import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.api.Message;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.core.config.OnExhausted;
 import dev.lanekeeper.core.process.HandlerWatchdog;
-import dev.lanekeeper.core.process.OnExhausted;
 import dev.lanekeeper.core.store.group.FirstSequence;
 import dev.lanekeeper.testing.EachDatabase;
 import dev.lanekeeper.testing.ProcessingFixture;

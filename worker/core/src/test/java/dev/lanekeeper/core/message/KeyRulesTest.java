@@ -16,6 +16,7 @@ import dev.lanekeeper.api.DedupKey;
 import dev.lanekeeper.api.Fingerprint;
 import dev.lanekeeper.api.Message;
 import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.core.config.CoreSettings;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
@@ -53,7 +54,7 @@ class KeyRulesTest {
   void differentValuesNeverGiveTheSameKey() {
     List<String> values =
         List.of("a", "/", "a/", "/a", "a/a", "%", "%2F", "%252F", "a%", "2F", ",", "a a");
-    KeyExpression expression = KeyExpression.parse("--dedup-key", "json:/0,json:/1");
+    KeyExpression expression = KeyExpression.parse(CoreSettings.DEDUP_KEY, "json:/0,json:/1");
 
     assertThat(
             values.stream()

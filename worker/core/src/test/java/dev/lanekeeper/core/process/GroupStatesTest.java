@@ -2,6 +2,8 @@ package dev.lanekeeper.core.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lanekeeper.core.config.OnExhausted;
+import dev.lanekeeper.core.config.OnReordered;
 import dev.lanekeeper.core.message.Decoder;
 import dev.lanekeeper.core.message.KeyRules;
 import dev.lanekeeper.core.message.RawMessage;

@@ -3,6 +3,8 @@ package dev.lanekeeper.core.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.core.config.OnExhausted;
+import dev.lanekeeper.core.config.OnReordered;
 import dev.lanekeeper.core.message.RawMessage;
 import dev.lanekeeper.core.store.deferred.DeferredMessage;
 import dev.lanekeeper.core.store.deferred.DeferredMessages;

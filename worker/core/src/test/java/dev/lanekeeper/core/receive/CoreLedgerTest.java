@@ -10,9 +10,12 @@ import dev.lanekeeper.common.broker.ReceiveBudget;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.common.jdbc.SessionMark;
 import dev.lanekeeper.common.jdbc.SqlDatabase;
+import dev.lanekeeper.common.settings.Spelling;
 import dev.lanekeeper.common.tracing.MessageSpans;
 import dev.lanekeeper.core.admin.ProbeResult;
 import dev.lanekeeper.core.admin.TopicRoute;
+import dev.lanekeeper.core.config.CoreSettings;
+import dev.lanekeeper.core.config.Mode;
 import dev.lanekeeper.core.consumer.ConsumerDefinition;
 import dev.lanekeeper.core.consumer.ReceiverFactory;
 import dev.lanekeeper.core.consumer.Transport;
@@ -21,11 +24,9 @@ import dev.lanekeeper.core.message.RawMessage;
 import dev.lanekeeper.core.schedule.Deadline;
 import dev.lanekeeper.core.schedule.TimeSource;
 import dev.lanekeeper.core.settings.ConsumerSettings;
-import dev.lanekeeper.core.settings.EngineSetting;
 import dev.lanekeeper.core.shared.Host;
 import dev.lanekeeper.core.shared.SharedPool;
 import dev.lanekeeper.core.shared.SharedRuntime;
-import dev.lanekeeper.core.store.consumer.Mode;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.testing.TestDatabases;
 import io.micrometer.core.instrument.Tags;
@@ -35,7 +36,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.apache.rocketmq.client.apis.ClientConfiguration;
 import org.apache.rocketmq.client.apis.consumer.FilterExpression;
@@ -96,8 +96,8 @@ class CoreLedgerTest {
   private WorkerRuntime worker() {
     ConsumerSettings settings =
         new ConsumerSettings(Map.of())
-            .withDefault(EngineSetting.CONCURRENCY, 2)
-            .withDefault(EngineSetting.MAX_ATTEMPTS, 2);
+            .withDefault(CoreSettings.CONCURRENCY, 2)
+            .withDefault(CoreSettings.MAX_ATTEMPTS, 2);
     var nowhere =
         BrokerConnection.of(ClientConfiguration.newBuilder().setEndpoints("127.0.0.1:1").build());
     var consumer =
@@ -112,7 +112,7 @@ class CoreLedgerTest {
             new ScriptedTransport(broker),
             Optional.of(nowhere),
             1,
-            UnaryOperator.identity());
+            Spelling.COMMAND_LINE);
     return new WorkerRuntime(
         consumer,
         "ledger",

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.core.config.OnExhausted;
 import dev.lanekeeper.core.gate.Gate;
 import dev.lanekeeper.core.gate.Hindrance;
 import dev.lanekeeper.core.lane.DeliveredMessage;
 import dev.lanekeeper.core.lane.LaneScheduler;
-import dev.lanekeeper.core.process.OnExhausted;
 import dev.lanekeeper.core.process.Outcome;
 import dev.lanekeeper.core.process.failure.CircuitBreaker;
 import dev.lanekeeper.core.store.group.FirstSequence;

@@ -2,9 +2,9 @@ package dev.lanekeeper.core.shared;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lanekeeper.core.config.CoreSettings;
 import dev.lanekeeper.core.lane.Capacity;
 import dev.lanekeeper.core.settings.ConsumerSettings;
-import dev.lanekeeper.core.settings.EngineSetting;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +29,7 @@ class SharedPoolTest {
   @Test
   void configuredConcurrencyRaisesTheBudgetUpToThePool() {
     SharedPool pool =
-        new SharedPool(List.of(DEFAULT, DEFAULT.withDefault(EngineSetting.CONCURRENCY, 12)));
+        new SharedPool(List.of(DEFAULT, DEFAULT.withDefault(CoreSettings.CONCURRENCY, 12)));
 
     assertThat(pool.budgetFor(20)).isEqualTo(17);
     assertThat(pool.budgetFor(10)).isEqualTo(9);

@@ -2,8 +2,8 @@ package dev.lanekeeper.core.telemetry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.core.process.OnExhausted;
-import dev.lanekeeper.core.process.effect.OnUnknownEffect;
+import dev.lanekeeper.core.config.OnExhausted;
+import dev.lanekeeper.core.config.OnUnknownEffect;
 import org.junit.jupiter.api.Test;
 
 class FailureReportTest {

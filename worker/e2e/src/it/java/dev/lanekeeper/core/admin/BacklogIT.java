@@ -10,6 +10,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import dev.lanekeeper.common.broker.NameServers;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.core.config.StartFrom;
 import dev.lanekeeper.testing.BrokerExtension;
 import dev.lanekeeper.testing.ClosedPort;
 import dev.lanekeeper.testing.HealthWatch;

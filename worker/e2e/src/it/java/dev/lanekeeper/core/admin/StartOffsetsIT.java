@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.common.broker.NameServers;
+import dev.lanekeeper.core.config.StartFrom;
 import dev.lanekeeper.testing.LocalTestBroker;
 import dev.lanekeeper.testing.Sender;
 import dev.lanekeeper.testing.WireSender;

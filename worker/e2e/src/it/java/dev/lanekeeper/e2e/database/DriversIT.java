@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertAll;
 
 import dev.lanekeeper.common.jdbc.PlainStatements;
+import dev.lanekeeper.core.config.Mode;
 import dev.lanekeeper.core.message.Decoder;
 import dev.lanekeeper.core.message.KeyRules;
 import dev.lanekeeper.core.restore.Bookmark;
@@ -12,7 +13,6 @@ import dev.lanekeeper.core.restore.LossGuard;
 import dev.lanekeeper.core.restore.LossSettings;
 import dev.lanekeeper.core.restore.QueueHistory;
 import dev.lanekeeper.core.store.consumer.ConsumerListener;
-import dev.lanekeeper.core.store.consumer.Mode;
 import dev.lanekeeper.core.store.consumer.WorkerCrashes;
 import dev.lanekeeper.core.store.consumer.WorkerRow;
 import dev.lanekeeper.core.store.consumer.WorkerRows;

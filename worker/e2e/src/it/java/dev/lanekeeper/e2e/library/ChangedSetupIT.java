@@ -8,6 +8,7 @@ import dev.lanekeeper.api.DedupKey;
 import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.common.broker.NameServers;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.common.settings.Spelling;
 import dev.lanekeeper.core.admin.Brokers;
 import dev.lanekeeper.core.consumer.WorkerRules;
 import dev.lanekeeper.core.store.consumer.ConsumerNames;
@@ -30,7 +31,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.apache.rocketmq.client.apis.ClientConfiguration;
 import org.jdbi.v3.core.Jdbi;
@@ -99,7 +99,7 @@ class ChangedSetupIT {
     database.use(
         jdbi -> {
           WorkerRules.record(
-              jdbi, name, RecordedStream.rules("--dedup-key json:/id"), UnaryOperator.identity());
+              jdbi, name, RecordedStream.rules("--dedup-key json:/id"), Spelling.COMMAND_LINE);
           jdbi.useTransaction(
               handle ->
                   new DeferredMessages().add(handle, name, List.of(deferred(1), deferred(2))));

@@ -3,6 +3,7 @@ package dev.lanekeeper.core.consumer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.common.settings.Spelling;
 import dev.lanekeeper.core.message.RawMessage;
 import dev.lanekeeper.core.store.consumer.Condition;
 import dev.lanekeeper.core.store.consumer.ConsumerRules;
@@ -16,7 +17,6 @@ import dev.lanekeeper.testing.Messages;
 import dev.lanekeeper.testing.TestDatabases;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -94,11 +94,11 @@ class AdmissionTest {
   @Test
   void olderWorkerHasTheRecordedRules() {
     ConsumerRules paid = ConsumerRules.DEFAULT.with(Rule.TAGS, "paid");
-    WorkerRules.record(database.jdbi(), "shop", paid, UnaryOperator.identity());
+    WorkerRules.record(database.jdbi(), "shop", paid, Spelling.COMMAND_LINE);
     start("orders", Rule.TAGS, "paid");
     execute("update worker set health = '{}'");
 
-    WorkerRules.resolve(database.jdbi(), "shop", ConsumerRules.DEFAULT, UnaryOperator.identity());
+    WorkerRules.resolve(database.jdbi(), "shop", ConsumerRules.DEFAULT, Spelling.COMMAND_LINE);
 
     assertThat(admitted(start("orders", Rule.TAGS, ""), start("orders", Rule.TAGS, "paid")))
         .containsExactly(false, true);
@@ -106,7 +106,7 @@ class AdmissionTest {
 
   @Test
   void deferredMessagesDelayReceivingOnlyAfterTheGroupKeyOrTheTopicHasChanged() {
-    WorkerRules.record(database.jdbi(), "shop", ConsumerRules.DEFAULT, UnaryOperator.identity());
+    WorkerRules.record(database.jdbi(), "shop", ConsumerRules.DEFAULT, Spelling.COMMAND_LINE);
     RawMessage raw = Messages.unsequenced("A", "1");
     DeferredMessage deferred =
         new DeferredMessage(raw, raw.messageIdDedupKey(), Duration.ZERO, Duration.ZERO);

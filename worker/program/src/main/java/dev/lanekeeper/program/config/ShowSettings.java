@@ -5,7 +5,7 @@ import dev.lanekeeper.program.ProgramCommand;
 import dev.lanekeeper.program.help.OptionText;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.output.Table;
-import dev.lanekeeper.program.settings.Setting;
+import dev.lanekeeper.program.settings.GivenSetting;
 import dev.lanekeeper.program.settings.Settings;
 import java.util.List;
 import java.util.Optional;
@@ -51,7 +51,7 @@ final class ShowSettings extends ProgramCommand {
     return succeed(table, output);
   }
 
-  private void add(Table table, Setting setting) {
+  private void add(Table table, GivenSetting setting) {
     String value = Passwords.masked(setting.value());
     if (origin) {
       table.row(setting.name(), value, setting.origin());
@@ -71,14 +71,14 @@ final class ShowSettings extends ProgramCommand {
         && !OWN_OPTIONS.contains(option.longestName());
   }
 
-  private Setting effectiveSetting(OptionSpec option) {
+  private GivenSetting effectiveSetting(OptionSpec option) {
     String name = option.longestName().substring(2);
     if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
-      return new Setting(name, flagValue(option), "flag");
+      return new GivenSetting(name, flagValue(option), "flag");
     }
     return settings()
         .flatMap(it -> it.find(option))
-        .orElseGet(() -> new Setting(name, OptionText.of(option).defaultValue(), "default"));
+        .orElseGet(() -> new GivenSetting(name, OptionText.of(option).defaultValue(), "default"));
   }
 
   private static String flagValue(OptionSpec option) {

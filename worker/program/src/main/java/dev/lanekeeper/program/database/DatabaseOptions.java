@@ -4,17 +4,21 @@ import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.common.jdbc.SessionSettings;
 import dev.lanekeeper.common.output.ShellWord;
-import dev.lanekeeper.common.settings.Durations;
+import dev.lanekeeper.common.settings.ConnectionSettings;
 import dev.lanekeeper.common.settings.Passwords;
 import dev.lanekeeper.common.settings.Problems;
+import dev.lanekeeper.common.settings.Section;
 import dev.lanekeeper.common.settings.SessionSettingsParser;
+import dev.lanekeeper.common.settings.Setting;
 import dev.lanekeeper.program.help.InSection;
-import dev.lanekeeper.program.help.Section;
 import dev.lanekeeper.program.settings.Secret;
+import dev.lanekeeper.program.settings.SettingOptions;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /** The picocli mixin for the connection to the database. Not modified after parsing. */
@@ -35,49 +39,7 @@ public final class DatabaseOptions {
           "The database user. The password comes from LANEKEEPER_DB_PASSWORD, or from the file that LANEKEEPER_DB_PASSWORD_FILE names.")
   private @Nullable String user;
 
-  @Option(
-      names = "--schema",
-      paramLabel = "NAME",
-      description =
-          "The schema for Lanekeeper's own tables on PostgreSQL; on MariaDB and MySQL another database of the same server. The command 'migrate' creates it. Use this option with every command. Handlers find their tables as before. Default: the first schema in the user's search path, or the database of the URL.")
-  private @Nullable String schema;
-
-  @Option(
-      names = "--lock-timeout",
-      paramLabel = "DURATION",
-      defaultValue = SessionSettingsParser.DEFAULT_LOCK_TIMEOUT,
-      description =
-          "How long to wait for a row that another worker has locked. Increase it for slow handlers. Default: ${DEFAULT-VALUE}.")
-  @InSection(Section.RARE)
-  private Duration lockTimeout = Durations.parse(SessionSettingsParser.DEFAULT_LOCK_TIMEOUT);
-
-  @Option(
-      names = "--statement-timeout",
-      paramLabel = "DURATION",
-      defaultValue = SessionSettingsParser.DEFAULT_STATEMENT_TIMEOUT,
-      description =
-          "How long one SQL statement may take on a server. MySQL limits only queries. Default: ${DEFAULT-VALUE}.")
-  @InSection(Section.RARE)
-  private Duration statementTimeout =
-      Durations.parse(SessionSettingsParser.DEFAULT_STATEMENT_TIMEOUT);
-
-  @Option(
-      names = "--idle-in-transaction-timeout",
-      paramLabel = "DURATION",
-      defaultValue = SessionSettingsParser.DEFAULT_IDLE_TIMEOUT,
-      description =
-          "How long a handler may run without an SQL statement on a server. If a worker hangs, its message group stays locked for this time. On the embedded H2, this is how long to wait for the only transaction. Default: ${DEFAULT-VALUE}.")
-  @InSection(Section.RARE)
-  private Duration idleInTransactionTimeout =
-      Durations.parse(SessionSettingsParser.DEFAULT_IDLE_TIMEOUT);
-
-  @Option(
-      names = "--session-time-zone",
-      paramLabel = "ZONE",
-      description =
-          "The time zone in which your own SQL runs: an offset such as +08:00, a name such as Asia/Shanghai, or 'keep' for the zone that server and driver choose. Lanekeeper's own times are always in UTC. Default: UTC.")
-  @InSection(Section.RARE)
-  private @Nullable String timeZone;
+  @Mixin private CommandSpec sessionOptions = SettingOptions.mixin(ConnectionSettings.SESSION);
 
   @Option(
       names = "--db-sessions",
@@ -99,7 +61,7 @@ public final class DatabaseOptions {
     new Problems()
         .collect(this::session)
         .require(
-            schema == null || !isEmbedded(),
+            !given().containsKey(ConnectionSettings.SCHEMA) || !isEmbedded(),
             "--schema is for a server; in the embedded H2 all tables are in one schema, so leave it out")
         .collect(() -> Secret.DB_PASSWORD.read(environment))
         .throwIfAny();
@@ -109,16 +71,19 @@ public final class DatabaseOptions {
         Optional.ofNullable(user),
         () -> Secret.DB_PASSWORD.read(environment),
         poolSize,
-        lockTimeout,
-        statementTimeout,
-        idleInTransactionTimeout,
+        lockTimeout(),
+        statementTimeout(),
+        ConnectionSettings.IDLE_IN_TRANSACTION_TIMEOUT.get(given()),
         session().timeZone(),
         sharing);
   }
 
   private SessionSettings session() {
-    return SessionSettingsParser.parse(
-        schema, timeZone, lockTimeout, statementTimeout, idleInTransactionTimeout);
+    return SessionSettingsParser.parse(given());
+  }
+
+  private Map<Setting<?>, String> given() {
+    return SettingOptions.given(sessionOptions, ConnectionSettings.SESSION);
   }
 
   public String url() {
@@ -126,11 +91,11 @@ public final class DatabaseOptions {
   }
 
   public Duration lockTimeout() {
-    return lockTimeout;
+    return ConnectionSettings.LOCK_TIMEOUT.get(given());
   }
 
   public Duration statementTimeout() {
-    return statementTimeout;
+    return ConnectionSettings.STATEMENT_TIMEOUT.get(given());
   }
 
   /**
@@ -138,6 +103,8 @@ public final class DatabaseOptions {
    * quoted for a shell, and a password in the URL is masked.
    */
   public String flags() {
+    String schema = given().get(ConnectionSettings.SCHEMA);
+    String timeZone = given().get(ConnectionSettings.SESSION_TIME_ZONE);
     return "--db "
         + ShellWord.of(Passwords.masked(url))
         + (user == null ? "" : " --db-user " + ShellWord.of(user))

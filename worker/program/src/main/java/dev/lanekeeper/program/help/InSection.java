@@ -1,5 +1,6 @@
 package dev.lanekeeper.program.help;
 
+import dev.lanekeeper.common.settings.Section;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;

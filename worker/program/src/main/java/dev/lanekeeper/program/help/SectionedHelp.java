@@ -1,6 +1,8 @@
 package dev.lanekeeper.program.help;
 
+import dev.lanekeeper.common.settings.Section;
 import java.lang.annotation.Annotation;
+import java.lang.reflect.Field;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +18,7 @@ import picocli.CommandLine.Model.OptionSpec;
  * Renders a command's help: an example and the main options first, and then the others under the
  * headings of their {@link Section}s.
  */
-final class SectionedHelp extends Help {
+public final class SectionedHelp extends Help {
   private static final Set<String> CONNECTION_OPTIONS = Set.of("--endpoints", "--db", "--group");
 
   /** Matches the sentences of a line between the first one and the default. */
@@ -44,7 +46,7 @@ final class SectionedHelp extends Help {
           options(
               section.title(),
               visibleOptions()
-                  .filter(option -> Section.of(option) == section && !main.contains(option))
+                  .filter(option -> sectionOf(option) == section && !main.contains(option))
                   .toList()));
     }
     return text + titled("Exit codes", exitCodeList()) + titled("Examples", footer());
@@ -85,7 +87,7 @@ final class SectionedHelp extends Help {
   }
 
   private static boolean isMainByDefault(OptionSpec option) {
-    return Section.of(option) == Section.OPTIONS
+    return sectionOf(option) == Section.OPTIONS
         || option.required()
         || CONNECTION_OPTIONS.contains(option.longestName());
   }
@@ -107,5 +109,19 @@ final class SectionedHelp extends Help {
   private <A extends Annotation> Optional<A> annotation(Class<A> type) {
     return Optional.ofNullable(commandSpec().userObject())
         .map(command -> command.getClass().getAnnotation(type));
+  }
+
+  /**
+   * Returns the section from the annotation on the option's field, or else on its class. An option
+   * without a field has its section as its user object.
+   */
+  public static Section sectionOf(OptionSpec option) {
+    if (!(option.userObject() instanceof Field field)) {
+      return option.userObject() instanceof Section section ? section : Section.OPTIONS;
+    }
+    return Optional.ofNullable(field.getAnnotation(InSection.class))
+        .or(() -> Optional.ofNullable(field.getDeclaringClass().getAnnotation(InSection.class)))
+        .map(InSection::value)
+        .orElse(Section.OPTIONS);
   }
 }

@@ -1,8 +1,8 @@
 package dev.lanekeeper.program.output;
 
 import dev.lanekeeper.common.output.OutputFormat;
+import dev.lanekeeper.common.settings.Section;
 import dev.lanekeeper.program.help.InSection;
-import dev.lanekeeper.program.help.Section;
 import picocli.CommandLine.Option;
 
 /** The picocli mixin for the output format. Not modified after parsing. */

@@ -40,10 +40,10 @@ public enum Secret {
    * Returns the secret as a setting for display, with a masked value and the name of the variable
    * that provides it; empty if the secret is not set.
    */
-  Optional<Setting> masked(Map<String, String> environment) {
+  Optional<GivenSetting> masked(Map<String, String> environment) {
     for (String variable : new String[] {variable(), variable() + "_FILE"}) {
       if (!environment.getOrDefault(variable, "").isEmpty()) {
-        return Optional.of(new Setting(settingName(), MASK, variable + " in the environment"));
+        return Optional.of(new GivenSetting(settingName(), MASK, variable + " in the environment"));
       }
     }
     return Optional.empty();

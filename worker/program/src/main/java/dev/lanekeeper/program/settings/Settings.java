@@ -121,17 +121,18 @@ public final class Settings implements IDefaultValueProvider {
   }
 
   /** Returns the secrets that are set, masked. */
-  public List<Setting> secrets() {
+  public List<GivenSetting> secrets() {
     return Stream.of(Secret.values()).flatMap(it -> it.masked(environment).stream()).toList();
   }
 
   /** Returns the file's settings of single topics, sorted by their full keys. */
-  public List<Setting> ofTopics() {
+  public List<GivenSetting> ofTopics() {
     return content.entrySet().stream()
         .filter(entry -> SettingNames.TOPIC_KEY.matcher(entry.getKey()).matches())
         .map(
             entry ->
-                new Setting(entry.getKey(), entry.getValue().strip(), fileOrigin(entry.getKey())))
+                new GivenSetting(
+                    entry.getKey(), entry.getValue().strip(), fileOrigin(entry.getKey())))
         .toList();
   }
 
@@ -141,7 +142,8 @@ public final class Settings implements IDefaultValueProvider {
     return ofTopics().stream()
         .filter(setting -> setting.name().startsWith(prefix))
         .collect(
-            Collectors.toMap(setting -> setting.name().substring(prefix.length()), Setting::value));
+            Collectors.toMap(
+                setting -> setting.name().substring(prefix.length()), GivenSetting::value));
   }
 
   /** Returns a new lookup of the handler's own settings. */
@@ -153,19 +155,19 @@ public final class Settings implements IDefaultValueProvider {
    * Returns the handler's own settings for display. Variables are masked, because only the handler
    * knows which are secrets.
    */
-  public List<Setting> ofHandler() {
-    Map<String, Setting> byKey = new TreeMap<>();
+  public List<GivenSetting> ofHandler() {
+    Map<String, GivenSetting> byKey = new TreeMap<>();
     content.forEach(
         (key, value) -> {
           if (key.startsWith(SettingLookup.KEY_PREFIX)) {
-            byKey.put(key, new Setting(key, value.strip(), fileOrigin(key)));
+            byKey.put(key, new GivenSetting(key, value.strip(), fileOrigin(key)));
           }
         });
     environment.forEach(
         (variable, value) -> {
           if (variable.startsWith(SettingLookup.VARIABLE_PREFIX) && !value.isBlank()) {
             String key = SettingNames.ofVariable(variable).replaceFirst("-", ".");
-            byKey.put(key, new Setting(key, Secret.MASK, variable + " in the environment"));
+            byKey.put(key, new GivenSetting(key, Secret.MASK, variable + " in the environment"));
           }
         });
     return List.copyOf(byKey.values());
@@ -177,17 +179,17 @@ public final class Settings implements IDefaultValueProvider {
   }
 
   /** Returns the option's value from the environment or the file. */
-  public Optional<Setting> find(OptionSpec option) {
+  public Optional<GivenSetting> find(OptionSpec option) {
     return SettableOptions.nameOf(option).flatMap(this::find);
   }
 
   /** Returns a value from the environment or the file by the name of its option. */
-  public Optional<Setting> find(String name) {
+  public Optional<GivenSetting> find(String name) {
     ConfigValue found = config.getConfigValue(PREFIX + name);
     String value = found.getValue();
     return value == null || value.isBlank()
         ? Optional.empty()
-        : Optional.of(new Setting(name, value.strip(), origin(name, found)));
+        : Optional.of(new GivenSetting(name, value.strip(), origin(name, found)));
   }
 
   private String origin(String name, ConfigValue found) {

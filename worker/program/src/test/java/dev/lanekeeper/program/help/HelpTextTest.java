@@ -2,6 +2,7 @@ package dev.lanekeeper.program.help;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lanekeeper.common.settings.Section;
 import dev.lanekeeper.program.CommonOptions;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;

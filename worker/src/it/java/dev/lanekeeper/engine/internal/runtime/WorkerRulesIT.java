@@ -13,9 +13,10 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.common.settings.Spelling;
+import dev.lanekeeper.core.config.OnExhausted;
 import dev.lanekeeper.core.consumer.WorkerRules;
 import dev.lanekeeper.core.message.QueueGroup;
-import dev.lanekeeper.core.process.OnExhausted;
 import dev.lanekeeper.core.store.consumer.ConsumerRules;
 import dev.lanekeeper.core.store.consumer.Rule;
 import dev.lanekeeper.core.store.group.FirstSequence;
@@ -23,7 +24,6 @@ import dev.lanekeeper.testing.EachDatabase;
 import dev.lanekeeper.testing.ProcessingFixture;
 import dev.lanekeeper.worker.cli.CommandRun;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.AfterEach;
@@ -118,8 +118,8 @@ class WorkerRulesIT {
   private ConsumerRules start(String options) {
     Jdbi jdbi = fixture.database().jdbi();
     ConsumerRules rules =
-        WorkerRules.resolve(jdbi, CONSUMER_GROUP, rules(options), UnaryOperator.identity());
-    WorkerRules.record(jdbi, CONSUMER_GROUP, rules, UnaryOperator.identity());
+        WorkerRules.resolve(jdbi, CONSUMER_GROUP, rules(options), Spelling.COMMAND_LINE);
+    WorkerRules.record(jdbi, CONSUMER_GROUP, rules, Spelling.COMMAND_LINE);
     return rules;
   }
 }

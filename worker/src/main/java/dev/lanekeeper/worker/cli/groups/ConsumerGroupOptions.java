@@ -2,6 +2,7 @@ package dev.lanekeeper.worker.cli.groups;
 
 import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.common.settings.Section;
 import dev.lanekeeper.core.message.ErrorText;
 import dev.lanekeeper.core.schema.Schema;
 import dev.lanekeeper.core.store.GroupKey;
@@ -12,7 +13,6 @@ import dev.lanekeeper.engine.internal.operate.NotPossibleException;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.database.DatabaseOptions;
 import dev.lanekeeper.program.help.InSection;
-import dev.lanekeeper.program.help.Section;
 import dev.lanekeeper.program.settings.Settings;
 import dev.lanekeeper.worker.config.ReceiveOptions;
 import dev.lanekeeper.worker.operate.KnownGroups;

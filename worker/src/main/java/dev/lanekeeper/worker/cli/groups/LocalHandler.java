@@ -5,16 +5,16 @@ import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.Listeners;
 import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.core.config.CoreSettings;
+import dev.lanekeeper.core.config.OnUnknownEffect;
 import dev.lanekeeper.core.consumer.WorkerSettings;
 import dev.lanekeeper.core.fault.FaultPoints;
 import dev.lanekeeper.core.gate.Gate;
 import dev.lanekeeper.core.message.Decoder;
 import dev.lanekeeper.core.process.Processing;
 import dev.lanekeeper.core.process.SuspectSlot;
-import dev.lanekeeper.core.process.effect.OnUnknownEffect;
 import dev.lanekeeper.core.process.failure.CircuitBreaker;
 import dev.lanekeeper.core.settings.ConsumerSettings;
-import dev.lanekeeper.core.settings.EngineSetting;
 import dev.lanekeeper.core.store.consumer.ConsumerNames;
 import dev.lanekeeper.core.store.consumer.ConsumerRules;
 import dev.lanekeeper.core.store.consumer.HandlerBuild;
@@ -112,7 +112,7 @@ public final class LocalHandler implements AutoCloseable {
     ConsumerSettings.checkKeyRules(consumerRules);
     Optional<OnUnknownEffect> recordedPolicy = workers.effectPolicy();
     if (recordedPolicy.isPresent() && !ConsumerGroupOptions.isSet(command, "--on-unknown-effect")) {
-      settings = settings.withDefault(EngineSetting.ON_UNKNOWN_EFFECT, recordedPolicy.get());
+      settings = settings.withDefault(CoreSettings.ON_UNKNOWN_EFFECT, recordedPolicy.get());
     }
     Decoder decoder = new Decoder(consumerGroup, consumerRules.keys());
     Processing processing =

@@ -1,7 +1,7 @@
 package dev.lanekeeper.worker.cli.groups;
 
+import dev.lanekeeper.common.settings.Section;
 import dev.lanekeeper.program.help.InSection;
-import dev.lanekeeper.program.help.Section;
 import dev.lanekeeper.worker.config.HandlerOptions;
 import dev.lanekeeper.worker.config.ProcessOptions;
 import picocli.CommandLine.Mixin;

@@ -9,19 +9,19 @@ import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.common.jdbc.SessionMark;
 import dev.lanekeeper.common.jdbc.SqlDatabase;
+import dev.lanekeeper.core.config.CoreSettings;
 import dev.lanekeeper.core.process.failure.FailureClassifier;
 import dev.lanekeeper.core.settings.ConsumerSettings;
-import dev.lanekeeper.core.settings.EngineSetting;
 import dev.lanekeeper.engine.ConsumerHealth;
 import dev.lanekeeper.engine.Lanekeeper;
 import dev.lanekeeper.engine.LanekeeperException;
 import dev.lanekeeper.engine.LanekeeperException.Category;
 import dev.lanekeeper.engine.Operations;
 import dev.lanekeeper.program.database.DatabaseOptions;
+import dev.lanekeeper.program.settings.SettingOptions;
 import dev.lanekeeper.testing.ApplicationPool;
 import dev.lanekeeper.testing.TestDatabases;
 import dev.lanekeeper.worker.cli.WorkerCommand;
-import dev.lanekeeper.worker.config.EngineOptions;
 import dev.lanekeeper.worker.config.LifecycleOptions;
 import dev.lanekeeper.worker.config.ProcessOptions;
 import dev.lanekeeper.worker.config.ReceiveOptions;
@@ -72,6 +72,24 @@ class EngineBuilderTest {
             "has two consumers")
         .containsOnlyOnce("unknown setting shop.concurency; did you mean 'concurrency'?")
         .doesNotContain("--");
+  }
+
+  @Test
+  void valueThatLooksLikeASettingIsQuotedAsItIs() {
+    builder
+        .settingNames(name -> "shop." + name)
+        .set("mode", "--tags {tags} %s; check --name-server");
+
+    assertThat(failure(Category.CONFIGURATION, builder::build))
+        .startsWith("shop.mode: '--tags {tags} %s; check --name-server' is not one of");
+  }
+
+  @Test
+  void rangesOfTheRelayAreReportedInTheUsersSpelling() {
+    builder.settingNames(name -> "shop." + name).relay().set("relay-batch", 0);
+
+    assertThat(failure(Category.CONFIGURATION, builder::build))
+        .isEqualTo("shop.relay-batch has to be from 1 to 10000");
   }
 
   @Test
@@ -136,18 +154,15 @@ class EngineBuilderTest {
     }
   }
 
-  /** The options of the database belong to both programs, and share constants with the engine. */
   @Test
   void noOptionRepeatsTheDefaultOfASetting() {
     CommandLine worker = WorkerCommand.commandLine((message, handle) -> Optional.empty(), "run");
     CommandSpec run = Objects.requireNonNull(worker.getSubcommands().get("run")).getCommandSpec();
 
     assertThat(run.options())
-        .filteredOn(option -> EngineSetting.named(option.longestName()).isPresent())
+        .filteredOn(option -> CoreSettings.named(option.longestName()).isPresent())
         .hasSizeGreaterThan(40)
-        .filteredOn(option -> option.userObject() instanceof Field)
-        .allMatch(
-            option -> ((Field) option.userObject()).getDeclaringClass() == DatabaseOptions.class);
+        .noneMatch(option -> option.userObject() instanceof Field);
   }
 
   @Test
@@ -156,7 +171,7 @@ class EngineBuilderTest {
     Stream.of(
             new ReceiveOptions(),
             new ProcessOptions(),
-            EngineOptions.storage(),
+            SettingOptions.mixin(CoreSettings.storage()),
             new LifecycleOptions(),
             new DatabaseOptions())
         .forEach(

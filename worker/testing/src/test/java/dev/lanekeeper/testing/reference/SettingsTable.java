@@ -1,7 +1,8 @@
 package dev.lanekeeper.testing.reference;
 
+import dev.lanekeeper.common.settings.Section;
 import dev.lanekeeper.program.help.OptionText;
-import dev.lanekeeper.program.help.Section;
+import dev.lanekeeper.program.help.SectionedHelp;
 import java.util.List;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Model.CommandSpec;
@@ -22,7 +23,7 @@ public final class SettingsTable {
     for (Section section : Section.values()) {
       List<OptionSpec> options =
           command.options().stream()
-              .filter(option -> isSetting(option) && Section.of(option) == section)
+              .filter(option -> isSetting(option) && SectionedHelp.sectionOf(option) == section)
               .toList();
       if (!options.isEmpty()) {
         text.append("### ").append(section.title()).append("\n\n");
@@ -34,7 +35,7 @@ public final class SettingsTable {
 
   /** Returns whether the option configures the program, as opposed to a single invocation. */
   public static boolean isSetting(OptionSpec option) {
-    return Section.of(option) != Section.GENERAL;
+    return SectionedHelp.sectionOf(option) != Section.GENERAL;
   }
 
   private static String table(List<OptionSpec> options) {

@@ -1,6 +1,7 @@
 package dev.lanekeeper.core.process.failure;
 
 import dev.lanekeeper.common.Causes;
+import dev.lanekeeper.core.config.StoredAdvice;
 import java.sql.SQLException;
 import java.util.Set;
 
@@ -20,15 +21,12 @@ public final class UnusableTablesException extends RuntimeException {
   /** PostgreSQL's state for a table that is missing, or not on the search path. */
   public static final String UNDEFINED_TABLE = "42P01";
 
-  public static final String SEARCH_PATH_ADVICE =
-      "if the handler changes search_path, name the schema of Lanekeeper's tables with --schema";
-
   private UnusableTablesException(SQLException cause) {
     super(
         "Lanekeeper's own tables cannot be used: "
             + String.valueOf(cause.getMessage()).lines().findFirst().orElse("")
             + "; see: worker.jar doctor"
-            + (UNDEFINED_TABLE.equals(cause.getSQLState()) ? "; " + SEARCH_PATH_ADVICE : ""),
+            + (UNDEFINED_TABLE.equals(cause.getSQLState()) ? "; " + StoredAdvice.SEARCH_PATH : ""),
         cause);
   }
 

@@ -2,6 +2,7 @@ package dev.lanekeeper.core.process.transaction;
 
 import dev.lanekeeper.common.Causes;
 import dev.lanekeeper.common.jdbc.ApplicationSql;
+import dev.lanekeeper.core.config.StoredAdvice;
 import dev.lanekeeper.core.message.ErrorText;
 import dev.lanekeeper.core.process.failure.UnusableTablesException;
 import java.sql.SQLException;
@@ -55,8 +56,7 @@ public final class BrokenTransactionException extends RuntimeException {
     for (Throwable cause : Causes.of(failure)) {
       if (cause instanceof StatementException statement && lacksOwnTable(statement)) {
         return new BrokenTransactionException(
-            ErrorText.brief(statement) + "; " + UnusableTablesException.SEARCH_PATH_ADVICE,
-            failure);
+            ErrorText.brief(statement) + "; " + StoredAdvice.SEARCH_PATH, failure);
       }
       if (cause instanceof SQLException sql) {
         if (IN_FAILED_TRANSACTION.equals(sql.getSQLState())) {

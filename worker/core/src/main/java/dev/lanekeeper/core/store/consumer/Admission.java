@@ -1,5 +1,7 @@
 package dev.lanekeeper.core.store.consumer;
 
+import dev.lanekeeper.common.settings.Spelling;
+import dev.lanekeeper.core.config.CoreSettings;
 import dev.lanekeeper.core.gate.Gate;
 import dev.lanekeeper.core.gate.Hindrance;
 import dev.lanekeeper.core.store.deferred.DeferredGroup;
@@ -7,7 +9,6 @@ import dev.lanekeeper.core.store.deferred.DeferredMessages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
@@ -28,7 +29,7 @@ public final class Admission {
   private final Subscription own;
   private final String ownName;
   private final Optional<HandlerBuild> handler;
-  private final UnaryOperator<String> spelling;
+  private final Spelling spelling;
   private final Runnable preparation;
   private final ConsumerListener listener;
   private final Gate gate;
@@ -57,7 +58,7 @@ public final class Admission {
   /**
    * Creates the admission of a worker that may not receive yet.
    *
-   * @param spelling translates the names of options into those that the user has written
+   * @param spelling names settings as the user writes them
    * @param preparation runs before the worker may receive. If it throws, the worker keeps waiting
    */
   public Admission(
@@ -65,7 +66,7 @@ public final class Admission {
       ConsumerRules rules,
       WorkerSite site,
       Optional<HandlerBuild> handler,
-      UnaryOperator<String> spelling,
+      Spelling spelling,
       Runnable preparation,
       ConsumerListener listener,
       Gate gate) {
@@ -208,7 +209,9 @@ public final class Admission {
       differences.add(difference("topic", own.topic(), other.topic()));
     }
     if (own.worker.pulls() != other.worker.pulls()) {
-      differences.add(difference(spelling.apply("--mode"), own.worker.mode(), other.worker.mode()));
+      differences.add(
+          difference(
+              spelling.of(CoreSettings.MODE.name()), own.worker.mode(), other.worker.mode()));
     }
     if (own.site.hasOtherDatabaseThan(other.site)) {
       differences.add(
@@ -216,7 +219,7 @@ public final class Admission {
     }
     for (Rule rule : own.rules.changedSince(other.rules)) {
       differences.add(
-          difference(spelling.apply(rule.option()), own.rules.get(rule), other.rules.get(rule)));
+          difference(spelling.of(rule.setting()), own.rules.get(rule), other.rules.get(rule)));
     }
     return differences;
   }

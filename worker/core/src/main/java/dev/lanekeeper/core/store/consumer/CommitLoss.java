@@ -1,5 +1,7 @@
 package dev.lanekeeper.core.store.consumer;
 
+import dev.lanekeeper.common.settings.CommandOption;
+import dev.lanekeeper.core.config.CoreSettings;
 import java.time.Instant;
 
 /**
@@ -36,26 +38,46 @@ public record CommitLoss(
   /** Returns one line that tells an operator how the loss can be resolved. */
   public String remedy() {
     if (cause == LossCause.DEAD_LETTERS) {
-      return "run 'worker.jar rewind --to "
+      return "run 'worker.jar rewind "
+          + CommandOption.TO
+          + " "
           + resetTo
-          + "', or with an earlier time if the workers were behind, then 'resume --offsets-reset'."
-          + " 'resume --accept-loss' continues without the messages. See ops/README.md#rocketmq-has-dead-lettered-messages";
+          + "', or with an earlier time if the workers were behind, then 'resume "
+          + CommandOption.OFFSETS_RESET
+          + "'."
+          + " 'resume "
+          + CommandOption.ACCEPT_LOSS
+          + "' continues without the messages. See ops/README.md#rocketmq-has-dead-lettered-messages";
     }
     if (cause == LossCause.EXPIRED) {
-      return "run 'worker.jar rewind --to-restore' for the remaining messages, then 'resume --accept-loss'."
+      return "run 'worker.jar rewind "
+          + CommandOption.TO_RESTORE
+          + "' for the remaining messages, then 'resume "
+          + CommandOption.ACCEPT_LOSS
+          + "'."
           + " Send the expired ones again from their source. See ops/README.md#the-database-was-restored";
     }
     String question =
         cause.isCertain()
             ? ""
-            : "first check: has another listener consumed this group meanwhile? Then do not rewind, which would repeat its messages, but run 'resume --accept-loss' (in a service: the action accept-loss). Otherwise ";
+            : "first check: has another listener consumed this group meanwhile? Then do not rewind, which would repeat its messages, but run 'resume "
+                + CommandOption.ACCEPT_LOSS
+                + "' (in a service: the action accept-loss). Otherwise ";
     return question
-        + "run 'worker.jar rewind --to-restore', then 'resume'. Without --name-server, reset the"
+        + "run 'worker.jar rewind "
+        + CommandOption.TO_RESTORE
+        + "', then 'resume'. Without "
+        + CoreSettings.NAME_SERVER
+        + ", reset the"
         + " consumer group's offsets to "
         + resetTo
         + " ("
         + resetTo.toEpochMilli()
-        + "), then run 'resume --offsets-reset'. 'resume --accept-loss' continues without the"
+        + "), then run 'resume "
+        + CommandOption.OFFSETS_RESET
+        + "'. 'resume "
+        + CommandOption.ACCEPT_LOSS
+        + "' continues without the"
         + " messages. See ops/README.md#the-database-was-restored";
   }
 }

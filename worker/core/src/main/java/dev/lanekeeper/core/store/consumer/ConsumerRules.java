@@ -1,5 +1,8 @@
 package dev.lanekeeper.core.store.consumer;
 
+import dev.lanekeeper.common.settings.Phrase;
+import dev.lanekeeper.core.config.CoreSettings;
+import dev.lanekeeper.core.config.InvalidRuleException;
 import dev.lanekeeper.core.message.GroupKeyRule;
 import dev.lanekeeper.core.message.KeyRules;
 import dev.lanekeeper.core.message.SequenceRule;
@@ -44,10 +47,10 @@ public record ConsumerRules(Map<Rule, String> values) {
     return values.getOrDefault(rule, rule.defaultValue());
   }
 
-  /** Returns whether these rules have all the given values, whose keys are names of options. */
+  /** Returns whether these rules have all the given values, whose keys are those of settings. */
   public boolean includes(Map<String, String> options) {
     return Stream.of(Rule.values())
-        .allMatch(rule -> rule.isSame(get(rule), options.getOrDefault(rule.option(), get(rule))));
+        .allMatch(rule -> rule.isSame(get(rule), options.getOrDefault(rule.label(), get(rule))));
   }
 
   /** Returns a copy in which one rule is set. */
@@ -95,8 +98,8 @@ public record ConsumerRules(Map<Rule, String> values) {
             KeyRules.parseGroupKey(get(Rule.GROUP_KEY)),
             KeyRules.parseDedupKey(get(Rule.DEDUP_KEY)),
             comparesContent(),
-            KeyRules.parseKey(Rule.SEQUENCE_KEY.option(), get(Rule.SEQUENCE_KEY)),
-            KeyRules.parseKey(Rule.TYPE_KEY.option(), get(Rule.TYPE_KEY)),
+            KeyRules.parseKey(CoreSettings.SEQUENCE_KEY, get(Rule.SEQUENCE_KEY)),
+            KeyRules.parseKey(CoreSettings.TYPE_KEY, get(Rule.TYPE_KEY)),
             sequences.rule(),
             sequences.minSequence(),
             Stream.of(get(Rule.IGNORE_TYPES).split(",", -1))
@@ -138,7 +141,7 @@ public record ConsumerRules(Map<Rule, String> values) {
   }
 
   private IllegalArgumentException invalid(Rule rule, String expected) {
-    return new IllegalArgumentException(
-        rule.option() + " is \"" + get(rule) + "\"; write " + expected);
+    return new InvalidRuleException(
+        Phrase.format("%s is \"%s\"; write %s", rule.setting(), get(rule), expected));
   }
 }

@@ -1,5 +1,8 @@
 package dev.lanekeeper.core.store.consumer;
 
+import dev.lanekeeper.common.settings.CommandOption;
+import dev.lanekeeper.core.config.Mode;
+import dev.lanekeeper.core.config.OnLostCommits;
 import java.util.Arrays;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -25,14 +28,21 @@ public enum LossCause {
   SKIPPED(
       "Messages were skipped at the broker",
       "No other worker was receiving, so probably the offsets were moved forward. Expired messages"
-          + " and a backup from a time without workers look the same; 'rewind --to-restore"
-          + " --dry-run' counts the expired ones"),
+          + " and a backup from a time without workers look the same; 'rewind "
+          + CommandOption.TO_RESTORE
+          + " "
+          + CommandOption.DRY_RUN
+          + "' counts the expired ones"),
 
   /** Another worker may have acknowledged the missing messages. */
   UNKNOWN(
       "The database has lost commits, or messages were skipped",
       "The database was restored or has failed over, the offsets were moved forward, or messages"
-          + " have expired; 'rewind --to-restore --dry-run' counts the expired ones");
+          + " have expired; 'rewind "
+          + CommandOption.TO_RESTORE
+          + " "
+          + CommandOption.DRY_RUN
+          + "' counts the expired ones");
 
   private final String summary;
   private final String explanation;
@@ -75,5 +85,16 @@ public enum LossCause {
   /** Returns the likely causes, without a final period. */
   public String explanation() {
     return explanation;
+  }
+
+  /**
+   * Returns whether workers try a rewind by themselves. Pull mode shares its consumer group with
+   * the listener that it has replaced, and a rewind would repeat what that listener has applied
+   * since. A rewind to the checkpoints may not reach a dead letter.
+   */
+  public boolean isRewound(OnLostCommits policy, Mode mode) {
+    return policy == OnLostCommits.REWIND
+        && this != DEAD_LETTERS
+        && (isCertain() || !mode.ownsQueues());
   }
 }

@@ -1,7 +1,9 @@
 package dev.lanekeeper.core.store.consumer;
 
+import dev.lanekeeper.common.settings.Setting;
+import dev.lanekeeper.common.settings.SettingName;
+import dev.lanekeeper.core.config.CoreSettings;
 import dev.lanekeeper.core.message.GroupKeyRule;
-import dev.lanekeeper.core.message.KeyRules;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -17,25 +19,26 @@ public enum Rule {
       "New messages can belong to other groups than earlier ones. They can overtake held messages,"
           + " and their sequences start again"),
   DEDUP_KEY(
-      KeyRules.CLOUD_EVENTS,
+      CoreSettings.DEDUP_KEY,
       "Known messages are recorded under their old keys. If one is sent or delivered again, it is"
           + " not recognized and can be applied twice"),
   DEDUP_COMPARE(
-      "content",
+      CoreSettings.DEDUP_COMPARE,
       "Parked conflicts stay parked until you redrive them. With id, a message with a known dedup"
           + " key is a duplicate, whatever it contains"),
   SEQUENCE_KEY(
-      KeyRules.CLOUD_EVENTS,
+      CoreSettings.SEQUENCE_KEY,
       "Known groups keep their last number. New numbers that do not continue it wait or are not"
           + " applied"),
   TYPE_KEY(
-      KeyRules.CLOUD_EVENTS,
+      CoreSettings.TYPE_KEY,
       "A known message that is sent again is a conflict if its type differs now"),
   SEQUENCE_RULE(
-      "consecutive",
+      CoreSettings.SEQUENCE_RULE,
       "Known groups keep their last number, and stale messages stay unapplied. Groups wait for"
           + " missing numbers only with consecutive"),
-  FIRST_SEQUENCE("1", "Groups whose sequence has started keep their position"),
+  FIRST_SEQUENCE(
+      CoreSettings.FIRST_SEQUENCE, "Groups whose sequence has started keep their position"),
   IGNORE_TYPES(
       "", "Known messages stay applied or ignored. The new list also applies to held messages"),
   /** The tags, or an SQL92 filter. As one rule, earlier versions compare both kinds. */
@@ -58,6 +61,10 @@ public enum Rule {
   private final String defaultValue;
   private final String effectOfChange;
 
+  Rule(Setting<String> setting, String effectOfChange) {
+    this(setting.defaultValue().orElseThrow(), effectOfChange);
+  }
+
   Rule(String defaultValue, String effectOfChange) {
     this.defaultValue = defaultValue;
     this.effectOfChange = effectOfChange;
@@ -68,9 +75,9 @@ public enum Rule {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  /** Returns the name of the option that sets the rule. */
-  public String option() {
-    return "--" + label();
+  /** Returns the name of the setting for the rule. */
+  public SettingName setting() {
+    return SettingName.of(label());
   }
 
   public String defaultValue() {

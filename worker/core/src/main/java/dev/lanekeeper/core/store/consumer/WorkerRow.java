@@ -1,5 +1,6 @@
 package dev.lanekeeper.core.store.consumer;
 
+import dev.lanekeeper.core.config.Mode;
 import dev.lanekeeper.core.gate.GateState;
 import dev.lanekeeper.core.gate.Hindrance;
 import java.time.Instant;

@@ -6,6 +6,7 @@ import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.common.jdbc.PlainStatements;
 import dev.lanekeeper.common.jdbc.SchemaName;
 import dev.lanekeeper.common.jdbc.SqlDatabase;
+import dev.lanekeeper.core.config.Mode;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;

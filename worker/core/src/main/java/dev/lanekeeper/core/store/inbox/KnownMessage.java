@@ -1,6 +1,7 @@
 package dev.lanekeeper.core.store.inbox;
 
 import dev.lanekeeper.api.DedupKey;
+import dev.lanekeeper.core.config.StoredAdvice;
 import dev.lanekeeper.core.message.KeyAlias;
 import dev.lanekeeper.core.message.MessageBody;
 import dev.lanekeeper.core.message.MessageKeys;
@@ -169,7 +170,7 @@ public record KnownMessage(
                   + dedupKey
                   + ", now it is "
                   + incoming.message().dedupKey()
-                  + ". If --dedup-key was changed, change it back"
+                  + StoredAdvice.DEDUP_KEY_CHANGED
               : fingerprints(incoming));
     }
     return "another message was "
@@ -177,9 +178,7 @@ public record KnownMessage(
         + " under the same dedup key: "
         + contentDifference(incoming)
         + (hasTypeOf(incoming)
-            ? ". Either these are two events, and --dedup-key must name fields that are unique for"
-                + " each. Or the producer changes an event when it sends it again: only then set"
-                + " --dedup-compare id, which drops every message with a known key"
+            ? StoredAdvice.CONFLICT.toString()
             : ". An id must be unique for each event, not for each order or article")
         + (topic.equals(incoming.raw().topic())
             ? ""

@@ -1,6 +1,8 @@
 package dev.lanekeeper.core.store.retention;
 
+import dev.lanekeeper.core.config.CoreSettings;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -12,5 +14,5 @@ import java.util.Optional;
  */
 public record Retention(Duration inbox, Duration groups, Optional<Duration> sequences) {
   /** The default of {@code --inbox-retention}. */
-  public static final Duration DEFAULT_INBOX = Duration.ofDays(7);
+  public static final Duration DEFAULT_INBOX = CoreSettings.INBOX_RETENTION.get(Map.of());
 }

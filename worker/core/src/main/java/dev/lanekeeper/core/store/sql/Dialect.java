@@ -1,6 +1,7 @@
 package dev.lanekeeper.core.store.sql;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.common.settings.Phrase;
 import java.sql.SQLException;
 import java.sql.Timestamp;
 import java.time.Instant;
@@ -216,13 +217,13 @@ public interface Dialect {
    * @param reason why it matters
    * @param remedy the command or option that fixes it
    */
-  record Problem(String what, String reason, String remedy, boolean canPass) {
+  record Problem(String what, String reason, Phrase remedy, boolean canPass) {
     /** Creates a problem that lasts until a setting is changed. */
-    public Problem(String what, String reason, String remedy) {
-      this(what, reason, remedy, false);
+    public Problem(String what, String reason, CharSequence remedy) {
+      this(what, reason, Phrase.of(remedy), false);
     }
 
-    static List<Problem> ofConnections(long free, int poolSize, String remedy) {
+    static List<Problem> ofConnections(long free, int poolSize, CharSequence remedy) {
       return free >= poolSize
           ? List.of()
           : List.of(

@@ -3,6 +3,10 @@ package dev.lanekeeper.core.store.sql;
 import static java.util.stream.Collectors.joining;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.common.settings.CommandOption;
+import dev.lanekeeper.common.settings.ConnectionSettings;
+import dev.lanekeeper.common.settings.Phrase;
+import dev.lanekeeper.core.config.CoreSettings;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
 import java.util.ArrayList;
@@ -261,7 +265,9 @@ final class MariaDbDialect implements Dialect {
           new Problem(
               "the server is read-only",
               "it is a replica, and refuses what the worker writes",
-              "wait for the end of a failover, or name the primary with --db URL",
+              Phrase.format(
+                  "wait for the end of a failover, or name the primary with %s URL",
+                  CommandOption.DB),
               /* canPass= */ true));
     }
     if (text(handle, "@@log_bin").equals("1")
@@ -286,7 +292,10 @@ final class MariaDbDialect implements Dialect {
                 new Problem(
                     "handlers run in UTC, but the server's time zone is " + zone,
                     "now() in a handler differs from now() in your application",
-                    "add --session-time-zone keep, or confirm UTC with --session-time-zone UTC"));
+                    Phrase.format(
+                        "add %s keep, or confirm UTC with %s UTC",
+                        ConnectionSettings.SESSION_TIME_ZONE,
+                        ConnectionSettings.SESSION_TIME_ZONE)));
   }
 
   @Override
@@ -324,7 +333,9 @@ final class MariaDbDialect implements Dialect {
     return Problem.ofConnections(
         free,
         poolSize,
-        "set global max_connections = N, or a smaller --concurrency or --db-pool-size");
+        Phrase.format(
+            "set global max_connections = N, or a smaller %s or %s",
+            CoreSettings.CONCURRENCY, CoreSettings.DB_POOL_SIZE));
   }
 
   @Override

@@ -4,6 +4,9 @@ import static java.util.stream.Collectors.joining;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.common.jdbc.SqlFailures;
+import dev.lanekeeper.common.settings.CommandOption;
+import dev.lanekeeper.common.settings.Phrase;
+import dev.lanekeeper.core.config.CoreSettings;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -276,7 +279,10 @@ final class PostgresDialect implements Dialect {
           new Problem(
               "the database is read-only",
               "nothing can be recorded",
-              "wait for the end of a failover, or name the primary: --db 'jdbc:postgresql://HOST/DATABASE?targetServerType=primary'",
+              Phrase.format(
+                  "wait for the end of a failover, or name the primary: %s "
+                      + "'jdbc:postgresql://HOST/DATABASE?targetServerType=primary'",
+                  CommandOption.DB),
               /* canPass= */ true));
     }
     for (String timeout : settings(handle, "0", TIMEOUTS)) {
@@ -284,7 +290,7 @@ final class PostgresDialect implements Dialect {
           new Problem(
               timeout + " is lost between worker and database",
               "a worker that hangs could lock a group's row forever",
-              "behind a pooler, add --db-sessions shared"));
+              Phrase.format("behind a pooler, add %s shared", CommandOption.DB_SESSIONS)));
     }
     return problems;
   }
@@ -314,7 +320,9 @@ final class PostgresDialect implements Dialect {
     return Problem.ofConnections(
         free,
         poolSize,
-        "psql -c 'alter system set max_connections = N' and restart, or a smaller --concurrency or --db-pool-size");
+        Phrase.format(
+            "psql -c 'alter system set max_connections = N' and restart, or a smaller %s or %s",
+            CoreSettings.CONCURRENCY, CoreSettings.DB_POOL_SIZE));
   }
 
   @Override

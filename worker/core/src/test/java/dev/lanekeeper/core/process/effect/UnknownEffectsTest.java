@@ -10,6 +10,7 @@ import dev.lanekeeper.api.Reconciliation;
 import dev.lanekeeper.api.RejectedMessageException;
 import dev.lanekeeper.api.UnknownOutcomeException;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.core.config.OnUnknownEffect;
 import dev.lanekeeper.core.process.Outcome;
 import dev.lanekeeper.core.process.failure.FailureClassifier;
 import dev.lanekeeper.core.store.held.Reason;

@@ -6,12 +6,12 @@ import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.common.broker.ReceiptHandle;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.core.config.OnExhausted;
 import dev.lanekeeper.core.lane.LaneScheduler;
 import dev.lanekeeper.core.lane.LaneSettings;
 import dev.lanekeeper.core.message.Decoder;
 import dev.lanekeeper.core.message.KeyRules;
 import dev.lanekeeper.core.message.RawMessage;
-import dev.lanekeeper.core.process.OnExhausted;
 import dev.lanekeeper.core.store.group.FirstSequence;
 import dev.lanekeeper.core.store.queue.QueueKey;
 import dev.lanekeeper.core.store.queue.UnorderedMessages.Entry;

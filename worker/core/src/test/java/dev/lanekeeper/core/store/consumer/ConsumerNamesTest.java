@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.common.settings.Spelling;
+import dev.lanekeeper.core.config.Mode;
+import dev.lanekeeper.core.config.OnExhausted;
+import dev.lanekeeper.core.config.OnLostCommits;
 import dev.lanekeeper.core.gate.Gate;
-import dev.lanekeeper.core.process.OnExhausted;
-import dev.lanekeeper.core.restore.OnLostCommits;
 import dev.lanekeeper.core.store.group.FirstSequence;
 import dev.lanekeeper.core.telemetry.ConsumerEvents;
 import dev.lanekeeper.program.database.Database;
@@ -137,7 +139,7 @@ class ConsumerNamesTest {
               ConsumerRules.DEFAULT,
               new WorkerSite("", "", "", "", ""),
               Optional.empty(),
-              text -> text,
+              Spelling.COMMAND_LINE,
               () -> {},
               new ConsumerEvents(
                   new SimpleMeterRegistry(),

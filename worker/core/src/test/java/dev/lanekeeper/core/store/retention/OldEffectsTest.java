@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.api.EffectHandler;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
-import dev.lanekeeper.core.process.OnExhausted;
+import dev.lanekeeper.core.config.OnExhausted;
+import dev.lanekeeper.core.config.OnUnknownEffect;
 import dev.lanekeeper.core.process.Outcome;
-import dev.lanekeeper.core.process.effect.OnUnknownEffect;
 import dev.lanekeeper.core.store.group.FirstSequence;
 import dev.lanekeeper.testing.DeferredRows;
 import dev.lanekeeper.testing.EachDatabase;

@@ -130,7 +130,7 @@ class DatabaseChecksIT {
       assertThat(new DurabilityCheck(database).examine())
           .hasSize(2)
           .allSatisfy(found -> assertThat(found.severity()).isEqualTo(Severity.WARNING))
-          .extracting(Finding::remedy)
+          .extracting(each -> each.remedy().toString())
           .satisfiesExactly(
               first -> assertThat(first).contains("innodb_flush_log_at_trx_commit = 1"),
               second -> assertThat(second).contains("sync_binlog = 1"));

@@ -5,10 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.common.broker.BrokerConnection;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.common.settings.Setting;
+import dev.lanekeeper.core.config.CoreSettings;
+import dev.lanekeeper.core.config.OnExhausted;
 import dev.lanekeeper.core.message.RawMessage;
-import dev.lanekeeper.core.process.OnExhausted;
 import dev.lanekeeper.core.settings.ConsumerSettings;
-import dev.lanekeeper.core.settings.EngineSetting;
 import dev.lanekeeper.core.store.group.FirstSequence;
 import dev.lanekeeper.outbox.JdbcOutbox;
 import dev.lanekeeper.testing.Messages;
@@ -56,7 +57,7 @@ class ForecastCheckIT {
     assertThat(
             finding(
                 Map.of(
-                    EngineSetting.SEQUENCE_RETENTION, "90d", EngineSetting.INBOX_RETENTION, "60d")))
+                    CoreSettings.SEQUENCE_RETENTION, "90d", CoreSettings.INBOX_RETENTION, "60d")))
         .contains("--inbox-retention 4d saves most");
   }
 
@@ -67,7 +68,7 @@ class ForecastCheckIT {
     assertThat(check(Map.of()).read().orElseThrow().daily().expiringGroups())
         .isBetween(980.0, 1000.0);
     assertThat(finding(Map.of())).contains("--group-retention 7d saves most");
-    assertThat(finding(Map.of(EngineSetting.PURGE, "false"))).contains("--purge --inbox-retention");
+    assertThat(finding(Map.of(CoreSettings.PURGE, "false"))).contains("--purge --inbox-retention");
   }
 
   private void applyOrders(BiFunction<String, Integer, RawMessage> message) throws SQLException {
@@ -92,11 +93,11 @@ class ForecastCheckIT {
     fixture.database().jdbi().useHandle(TestDatabase.of(fixture.database().product())::analyze);
   }
 
-  private String finding(Map<EngineSetting, String> settings) {
-    return check(settings).examine().get(0).line();
+  private String finding(Map<Setting<?>, String> settings) {
+    return check(settings).examine().get(0).line().toString();
   }
 
-  private ForecastCheck check(Map<EngineSetting, String> settings) {
+  private ForecastCheck check(Map<Setting<?>, String> settings) {
     BrokerConnection unused =
         BrokerConnection.of(ClientConfiguration.newBuilder().setEndpoints("127.0.0.1:1").build());
     return new ForecastCheck(

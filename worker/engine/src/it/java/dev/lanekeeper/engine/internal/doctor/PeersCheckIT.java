@@ -4,13 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.common.broker.BrokerConnection;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.common.settings.Spelling;
+import dev.lanekeeper.core.config.Mode;
 import dev.lanekeeper.core.gate.Gate;
 import dev.lanekeeper.core.gate.GateState;
 import dev.lanekeeper.core.gate.Hindrance;
 import dev.lanekeeper.core.store.consumer.Admission;
 import dev.lanekeeper.core.store.consumer.ConsumerListener;
 import dev.lanekeeper.core.store.consumer.ConsumerRules;
-import dev.lanekeeper.core.store.consumer.Mode;
 import dev.lanekeeper.core.store.consumer.WorkerHealth;
 import dev.lanekeeper.core.store.consumer.WorkerRow;
 import dev.lanekeeper.core.store.consumer.WorkerRows;
@@ -45,7 +46,7 @@ class PeersCheckIT {
     assertThat(examine(test, PROXY))
         .singleElement()
         .returns(Severity.ERROR, Finding::severity)
-        .extracting(Finding::line)
+        .extracting(each -> each.line().toString())
         .asString()
         .contains(nameOf(staging), nameOf(test), "--schema");
 
@@ -94,7 +95,7 @@ class PeersCheckIT {
             ConsumerRules.DEFAULT,
             site,
             Optional.empty(),
-            text -> text,
+            Spelling.COMMAND_LINE,
             () -> {},
             new ConsumerListener() {},
             gate);

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.common.jdbc.SqlDatabase;
+import dev.lanekeeper.core.config.OnExhausted;
 import dev.lanekeeper.core.process.Deferrals;
-import dev.lanekeeper.core.process.OnExhausted;
 import dev.lanekeeper.core.store.group.FirstSequence;
 import dev.lanekeeper.core.store.sql.NumberedColumn;
 import dev.lanekeeper.engine.internal.operate.GroupOperations;
@@ -58,7 +58,8 @@ class SequenceCheckIT {
     assertThat(finding.severity()).isEqualTo(Severity.ERROR);
     assertThat(finding.what()).contains("deferred_message", "inbox", "operator_action", "outbox");
 
-    String statements = finding.remedy().substring(finding.remedy().indexOf("select"));
+    String statements =
+        finding.remedy().toString().substring(finding.remedy().toString().indexOf("select"));
     Stream.of(statements.split("; ", -1)).forEach(fixture::query);
 
     assertThat(examine()).isEmpty();

@@ -50,7 +50,7 @@ class ServerCheckIT {
           .returns(Severity.WARNING, Finding::severity)
           .returns(
               "the server is TiDB (11.4.5-MariaDB-TiDB-v8.5.0), which is not tested",
-              Finding::what);
+              each -> each.what().toString());
     } finally {
       server.kill();
     }

@@ -4,8 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import dev.lanekeeper.common.broker.PushClient;
 import dev.lanekeeper.common.broker.ReceiveBudget;
+import dev.lanekeeper.core.config.Mode;
 import dev.lanekeeper.core.receive.PushReceiver;
-import dev.lanekeeper.core.store.consumer.Mode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,7 @@ package dev.lanekeeper.engine.internal.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.core.store.consumer.Mode;
+import dev.lanekeeper.core.config.Mode;
 import dev.lanekeeper.core.telemetry.LogEvent;
 import dev.lanekeeper.engine.ConsumerHealth;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package dev.lanekeeper.engine.internal.simulation;
 
-import dev.lanekeeper.core.store.consumer.Mode;
+import dev.lanekeeper.core.config.Mode;
 import java.util.Map;
 import java.util.SplittableRandom;
 

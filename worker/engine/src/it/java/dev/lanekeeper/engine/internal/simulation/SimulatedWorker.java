@@ -2,7 +2,7 @@ package dev.lanekeeper.engine.internal.simulation;
 
 import dev.lanekeeper.api.EnvironmentException;
 import dev.lanekeeper.api.Message;
-import dev.lanekeeper.core.store.consumer.Mode;
+import dev.lanekeeper.core.config.Mode;
 import dev.lanekeeper.engine.ConsumerHealth;
 import dev.lanekeeper.engine.Lanekeeper;
 import dev.lanekeeper.engine.internal.runtime.ApplicationHost;

@@ -1,6 +1,6 @@
 package dev.lanekeeper.engine.internal.simulation;
 
-import dev.lanekeeper.core.store.consumer.Mode;
+import dev.lanekeeper.core.config.Mode;
 import dev.lanekeeper.engine.internal.simulation.SeededHistory.Fault;
 import dev.lanekeeper.testing.TestOptions;
 import java.nio.file.Path;

@@ -4,6 +4,7 @@ import dev.lanekeeper.common.broker.ClientFailure;
 import dev.lanekeeper.common.jdbc.SqlDatabase;
 import dev.lanekeeper.common.output.CountText;
 import dev.lanekeeper.common.output.ShellCommand;
+import dev.lanekeeper.common.settings.CommandOption;
 import dev.lanekeeper.core.admin.ProbeResult;
 import dev.lanekeeper.core.admin.TopicRoute;
 import dev.lanekeeper.core.schema.Schema;
@@ -68,9 +69,9 @@ record BrokersCheck(
         "its messages are not delivered, and newer messages of their groups can overtake them",
         "start it; if it will never return: "
             + ShellCommand.of("worker.jar brokers retire " + checkContext.databaseFlags())
-                .option("--topic", checkContext.topic())
-                .option("--group", checkContext.consumerGroup())
-                .option("--reason", "TEXT")
+                .option(CommandOption.TOPIC.toString(), checkContext.topic())
+                .option(CommandOption.GROUP.toString(), checkContext.consumerGroup())
+                .option(CommandOption.REASON.toString(), "TEXT")
                 .operand(broker.name()));
   }
 

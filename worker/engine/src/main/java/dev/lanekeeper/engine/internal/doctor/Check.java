@@ -10,19 +10,19 @@ interface Check {
   /** Runs the check. Returns at least one finding, so that success is always explicit. */
   List<Finding> examine();
 
-  default Finding ok(String what) {
+  default Finding ok(CharSequence what) {
     return Finding.ok(name(), what);
   }
 
-  default Finding note(String what, String why, String remedy) {
+  default Finding note(CharSequence what, CharSequence why, CharSequence remedy) {
     return Finding.note(name(), what, why, remedy);
   }
 
-  default Finding warning(String what, String why, String remedy) {
+  default Finding warning(CharSequence what, CharSequence why, CharSequence remedy) {
     return Finding.warning(name(), what, why, remedy);
   }
 
-  default Finding error(String what, String why, String remedy) {
+  default Finding error(CharSequence what, CharSequence why, CharSequence remedy) {
     return Finding.error(name(), what, why, remedy);
   }
 }

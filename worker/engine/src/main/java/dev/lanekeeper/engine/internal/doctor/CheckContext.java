@@ -1,8 +1,8 @@
 package dev.lanekeeper.engine.internal.doctor;
 
 import dev.lanekeeper.common.broker.NameServers;
+import dev.lanekeeper.core.config.Mode;
 import dev.lanekeeper.core.store.consumer.ConsumerNames;
-import dev.lanekeeper.core.store.consumer.Mode;
 import dev.lanekeeper.core.store.retention.Retention;
 import java.time.Duration;
 import java.util.Optional;

@@ -3,10 +3,12 @@ package dev.lanekeeper.engine.internal.doctor;
 import dev.lanekeeper.common.broker.EmptyReceiveBackoff;
 import dev.lanekeeper.common.broker.Mqadmin;
 import dev.lanekeeper.common.output.CountText;
+import dev.lanekeeper.common.settings.Phrase;
 import dev.lanekeeper.core.admin.BrokerConfig;
 import dev.lanekeeper.core.admin.ClusterReader.Member;
 import dev.lanekeeper.core.admin.GroupSettings;
 import dev.lanekeeper.core.admin.ProbeResult;
+import dev.lanekeeper.core.config.CoreSettings;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -29,7 +31,9 @@ record ClusterCheck(ProbeResult<List<Member>> cluster, String group) implements 
           warning(
               "not known: " + failed.reason(),
               "the consumer group may have other settings on some brokers",
-              "check the brokers, and --name-server: a NameServer's HOST:9876"));
+              Phrase.format(
+                  "check the brokers, and %s: a NameServer's HOST:9876",
+                  CoreSettings.NAME_SERVER)));
     }
     List<Member> brokers = ((ProbeResult.Success<List<Member>>) cluster).value();
     return Stream.concat(

@@ -2,8 +2,11 @@ package dev.lanekeeper.engine.internal.doctor;
 
 import dev.lanekeeper.common.broker.ClientFailure;
 import dev.lanekeeper.common.broker.EmptyReceiveBackoff;
+import dev.lanekeeper.common.settings.Phrase;
+import dev.lanekeeper.common.settings.SettingName;
 import dev.lanekeeper.core.admin.ProbeResult;
 import dev.lanekeeper.core.admin.ProbeResult.Failed;
+import dev.lanekeeper.core.config.CoreSettings;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -39,26 +42,31 @@ record CredentialsCheck(BrokerResponses responses, CheckContext context, boolean
         note(
             "clients cannot read whether the brokers check rights too",
             EmptyReceiveBackoff.KNOWN_CAUSE,
-            "check it with --name-server; if so, " + EmptyReceiveBackoff.REMEDY));
+            Phrase.format(
+                "check it with %s; if so, %s",
+                CoreSettings.NAME_SERVER, EmptyReceiveBackoff.REMEDY)));
   }
 
   private Finding refused() {
     return error(
         "the proxy refuses these credentials",
         "nothing can be received",
-        "check LANEKEEPER_ACCESS_KEY and LANEKEEPER_SECRET_KEY; mqadmin updateAcl -n"
-            + String.format(
+        Phrase.format(
+            "check %s and %s; mqadmin updateAcl -n%s",
+            SettingName.ACCESS_KEY,
+            SettingName.SECRET_KEY,
+            String.format(
                 Locale.ROOT,
                 " NAMESERVER:9876 -c CLUSTER -s User:ACCESS_KEY -r Topic:%s,Group:%s -a Sub -d"
                     + " Allow",
                 context.topic(),
-                context.consumerGroup()));
+                context.consumerGroup())));
   }
 
   private Finding missing() {
     return error(
         "the proxy requires credentials, and none are set",
         "nothing can be received",
-        "set LANEKEEPER_ACCESS_KEY and LANEKEEPER_SECRET_KEY");
+        Phrase.format("set %s and %s", SettingName.ACCESS_KEY, SettingName.SECRET_KEY));
   }
 }

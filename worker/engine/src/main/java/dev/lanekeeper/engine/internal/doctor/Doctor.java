@@ -233,7 +233,7 @@ public final class Doctor {
     return new Finding(
         check,
         failure.category() == ErrorCategory.UNAVAILABLE ? Severity.UNREACHABLE : Severity.ERROR,
-        failure.getMessage(),
+        failure.phrase(),
         "a worker fails in the same way",
         "see what was found");
   }

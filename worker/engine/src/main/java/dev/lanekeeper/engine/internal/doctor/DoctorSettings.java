@@ -1,8 +1,8 @@
 package dev.lanekeeper.engine.internal.doctor;
 
 import dev.lanekeeper.common.broker.BrokerConnection;
+import dev.lanekeeper.core.config.CoreSettings;
 import dev.lanekeeper.core.settings.ConsumerSettings;
-import dev.lanekeeper.core.settings.EngineSetting;
 import dev.lanekeeper.core.settings.PoolSizes;
 import dev.lanekeeper.core.store.consumer.ConsumerNames;
 
@@ -32,7 +32,7 @@ public record DoctorSettings(ConsumerSettings settings) {
         settings.receiving(topic, ConsumerNames.groupOf(name)).invisibleTime(),
         settings.migrates(isEmbedded),
         databaseFlags,
-        settings.retention().map(checked -> settings.duration(EngineSetting.REDELIVERY_HORIZON)),
+        settings.retention().map(checked -> settings.get(CoreSettings.REDELIVERY_HORIZON)),
         settings.nameServers(broker));
   }
 }

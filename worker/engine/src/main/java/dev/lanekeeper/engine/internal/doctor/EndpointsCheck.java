@@ -2,6 +2,8 @@ package dev.lanekeeper.engine.internal.doctor;
 
 import dev.lanekeeper.common.broker.ClientFailure;
 import dev.lanekeeper.common.broker.Tls;
+import dev.lanekeeper.common.settings.Phrase;
+import dev.lanekeeper.common.settings.SettingName;
 import dev.lanekeeper.core.admin.ProbeResult.Failed;
 import dev.lanekeeper.core.admin.TopicRoute;
 import java.util.List;
@@ -29,21 +31,23 @@ record EndpointsCheck(BrokerResponses responses, Tls tls) implements Check {
       return error(
           "the certificate of " + response.address() + " is not trusted (" + failed.reason() + ")",
           "nothing can be received",
-          "check --tls-ca");
+          Phrase.format("check %s", SettingName.TLS_CA));
     }
     if (failed.kind() == ClientFailure.TLS_MISMATCH) {
       return tls.isEnabled()
           ? error(
               "TLS is on, but " + response.address() + " does not support it",
               "nothing can be received",
-              "--no-tls")
+              Phrase.of(SettingName.TLS.off()))
           : error(
               "TLS is off, but " + response.address() + " requires TLS or is not a gRPC port",
               "nothing can be received",
-              "--tls, or --endpoints HOST:8081");
+              Phrase.format("%s, or %s HOST:8081", SettingName.TLS, SettingName.ENDPOINTS));
     }
     String what = "no RocketMQ proxy at " + response.address() + " (" + failed.reason() + ")";
-    String remedy = "start the proxy, or check --endpoints and --tls";
+    Phrase remedy =
+        Phrase.format(
+            "start the proxy, or check %s and %s", SettingName.ENDPOINTS, SettingName.TLS);
     return anyReachable
         ? warning(what, "the other proxies take its load", remedy)
         : Finding.unreachable(name(), what, "nothing can be received", remedy);

@@ -1,7 +1,10 @@
 package dev.lanekeeper.engine.internal.doctor;
 
+import dev.lanekeeper.common.settings.CommandOption;
+import dev.lanekeeper.common.settings.ConnectionAdvice;
+import dev.lanekeeper.common.settings.Phrase;
+import dev.lanekeeper.core.config.CoreSettings;
 import dev.lanekeeper.core.store.sql.Dialect;
-import java.util.Locale;
 
 /**
  * The result of a check. Immutable.
@@ -13,7 +16,7 @@ import java.util.Locale;
  * @param remedy the command or the option that fixes the problem; empty when all is well
  */
 public record Finding(
-    String check, Severity severity, String what, String why, String remedy, Basis basis) {
+    String check, Severity severity, Phrase what, Phrase why, Phrase remedy, Basis basis) {
 
   /** How far the check has come. */
   public enum Basis {
@@ -24,19 +27,26 @@ public record Finding(
     THROWN
   }
 
-  public Finding(String check, Severity severity, String what, String why, String remedy) {
-    this(check, severity, what, why, remedy, Basis.COMPLETED);
+  public Finding(
+      String check, Severity severity, CharSequence what, CharSequence why, CharSequence remedy) {
+    this(
+        check,
+        severity,
+        ConnectionAdvice.restore(what),
+        Phrase.of(why),
+        Phrase.of(remedy),
+        Basis.COMPLETED);
   }
 
-  static Finding ok(String check, String what) {
+  static Finding ok(String check, CharSequence what) {
     return new Finding(check, Severity.OK, what, "", "");
   }
 
-  static Finding note(String check, String what, String why, String remedy) {
+  static Finding note(String check, CharSequence what, CharSequence why, CharSequence remedy) {
     return new Finding(check, Severity.NOTE, what, why, remedy);
   }
 
-  static Finding warning(String check, String what, String why, String remedy) {
+  static Finding warning(String check, CharSequence what, CharSequence why, CharSequence remedy) {
     return new Finding(check, Severity.WARNING, what, why, remedy);
   }
 
@@ -44,11 +54,12 @@ public record Finding(
     return warning(check, problem.what(), problem.reason(), problem.remedy());
   }
 
-  static Finding unreachable(String check, String what, String why, String remedy) {
+  static Finding unreachable(
+      String check, CharSequence what, CharSequence why, CharSequence remedy) {
     return new Finding(check, Severity.UNREACHABLE, what, why, remedy);
   }
 
-  static Finding error(String check, String what, String why, String remedy) {
+  static Finding error(String check, CharSequence what, CharSequence why, CharSequence remedy) {
     return new Finding(check, Severity.ERROR, what, why, remedy);
   }
 
@@ -85,22 +96,23 @@ public record Finding(
    * Returns the finding of an inconclusive safety check. Such a finding prevents a worker's start,
    * except with {@code --preflight warn}.
    */
-  static Finding unknown(String check, String cause, String why) {
+  static Finding unknown(String check, String cause, CharSequence why) {
     return unreachable(
         check,
         "not known: " + cause,
         why,
-        "worker.jar doctor --verbose; to start anyway: --preflight warn");
+        Phrase.format(
+            "worker.jar doctor %s; to start anyway: %s warn",
+            CommandOption.VERBOSE, CoreSettings.PREFLIGHT));
   }
 
   /** Formats the finding as one line for logs and errors. */
-  public String line() {
-    return String.format(
-        Locale.ROOT,
+  public Phrase line() {
+    return Phrase.format(
         "%s: %s%s%s",
         check,
         what,
-        why.isEmpty() ? "" : "; " + why,
-        remedy.isEmpty() ? "" : ": " + remedy);
+        why.isEmpty() ? "" : Phrase.of("; ", why),
+        remedy.isEmpty() ? "" : Phrase.of(": ", remedy));
   }
 }

@@ -4,11 +4,13 @@ import dev.lanekeeper.common.broker.AnnouncedAddress;
 import dev.lanekeeper.common.broker.ClientFailure;
 import dev.lanekeeper.common.broker.Mqadmin;
 import dev.lanekeeper.common.broker.Names;
+import dev.lanekeeper.common.settings.Phrase;
 import dev.lanekeeper.core.admin.GroupSettings;
 import dev.lanekeeper.core.admin.ProbeResult;
 import dev.lanekeeper.core.admin.ProbeResult.Failed;
 import dev.lanekeeper.core.admin.ProbeResult.Success;
 import dev.lanekeeper.core.admin.TopicRoute;
+import dev.lanekeeper.core.config.CoreSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -41,8 +43,10 @@ record GroupCheck(BrokerResponses responses, CheckContext context, BooleanSuppli
               "'"
                   + context.consumerGroup()
                   + "' may have been created automatically, even by this check",
-              "with autoCreateSubscriptionGroup=true, a broker creates every group that a proxy asks for."
-                  + " With --name-server, doctor avoids that",
+              Phrase.format(
+                  "with autoCreateSubscriptionGroup=true, a broker creates every group that a "
+                      + "proxy asks for. With %s, doctor avoids that",
+                  CoreSettings.NAME_SERVER),
               "if the name is wrong: " + Mqadmin.deleteGroup(context.consumerGroup())));
     }
     if (Names.requiresServer54(context.topic(), context.consumerGroup())) {

@@ -1,6 +1,6 @@
 package dev.lanekeeper.engine.internal.doctor;
 
-import dev.lanekeeper.core.store.consumer.Mode;
+import dev.lanekeeper.core.config.Mode;
 import java.util.List;
 
 /** Reports the time for which the broker reserves a message for one worker. */

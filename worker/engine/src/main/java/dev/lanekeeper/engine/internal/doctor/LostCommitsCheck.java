@@ -1,6 +1,9 @@
 package dev.lanekeeper.engine.internal.doctor;
 
 import dev.lanekeeper.common.jdbc.SqlDatabase;
+import dev.lanekeeper.common.settings.CommandOption;
+import dev.lanekeeper.common.settings.Phrase;
+import dev.lanekeeper.core.config.CoreSettings;
 import dev.lanekeeper.core.restore.Checkpoints;
 import dev.lanekeeper.core.schema.Schema;
 import dev.lanekeeper.core.store.consumer.CommitLoss;
@@ -53,8 +56,12 @@ record LostCommitsCheck(SqlDatabase database, CheckContext context, boolean star
       return note(
           "with a filter, or after an older worker, another consumer or unordered deliveries, only a running worker notices the loss of its own commits",
           "offsets have gaps, so a restore while the workers are stopped is not detected",
-          "run 'worker.jar rewind --to-restore' after a restore, before workers start"
-              + (context.isFiltered() ? "; or replace the filter with --ignore-types" : ""));
+          Phrase.format(
+              "run 'worker.jar rewind %s' after a restore, before workers start%s",
+              CommandOption.TO_RESTORE,
+              context.isFiltered()
+                  ? Phrase.format("; or replace the filter with %s", CoreSettings.IGNORE_TYPES)
+                  : ""));
     }
     return ok(
         "none recorded; workers check after each reconnect, or within 3 s if a pooler hides it");

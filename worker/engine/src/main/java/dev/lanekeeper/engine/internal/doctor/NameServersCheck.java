@@ -3,16 +3,19 @@ package dev.lanekeeper.engine.internal.doctor;
 import dev.lanekeeper.common.broker.ClientFailure;
 import dev.lanekeeper.common.broker.Endpoints;
 import dev.lanekeeper.common.broker.NameServers;
+import dev.lanekeeper.common.settings.Phrase;
 import dev.lanekeeper.core.admin.ClusterReader;
 import dev.lanekeeper.core.admin.ProbeResult;
 import dev.lanekeeper.core.admin.TopicRoute;
+import dev.lanekeeper.core.config.CoreSettings;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Checks that every NameServer answers. Pull mode needs at least one of them. */
 record NameServersCheck(NameServers nameServers, CheckContext context) implements Check {
 
-  private static final String REMEDY = "start the NameServer, or check --name-server";
+  private static final Phrase REMEDY =
+      Phrase.format("start the NameServer, or check %s", CoreSettings.NAME_SERVER);
 
   @Override
   public String name() {
@@ -39,7 +42,7 @@ record NameServersCheck(NameServers nameServers, CheckContext context) implement
                 name(),
                 failed.reason(),
                 "nothing can be received",
-                "correct that setting, or check --name-server"));
+                Phrase.format("correct that setting, or check %s", CoreSettings.NAME_SERVER)));
       }
     }
     boolean anyAnswers = !findings.isEmpty();

@@ -2,6 +2,8 @@ package dev.lanekeeper.engine.internal.doctor;
 
 import dev.lanekeeper.common.broker.BrokerConnection;
 import dev.lanekeeper.common.jdbc.SqlDatabase;
+import dev.lanekeeper.common.settings.ConnectionSettings;
+import dev.lanekeeper.common.settings.Phrase;
 import dev.lanekeeper.core.schema.Schema;
 import dev.lanekeeper.core.store.consumer.WorkerHealth;
 import dev.lanekeeper.core.store.consumer.WorkerRow;
@@ -21,8 +23,10 @@ record PeersCheck(SqlDatabase database, BrokerConnection broker, CheckContext co
     implements Check {
   private static final String WHY =
       "environments that share Lanekeeper's tables skip and redrive each other's messages";
-  private static final String REMEDY =
-      "give each environment its own --schema or database; see worker/docs/databases.md#several-environments";
+  private static final Phrase REMEDY =
+      Phrase.format(
+          "give each environment its own %s or database; see worker/docs/databases.md#several-environments",
+          ConnectionSettings.SCHEMA);
 
   @Override
   public String name() {

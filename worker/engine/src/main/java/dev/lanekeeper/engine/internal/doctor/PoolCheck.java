@@ -1,6 +1,9 @@
 package dev.lanekeeper.engine.internal.doctor;
 
 import dev.lanekeeper.common.jdbc.SqlDatabase;
+import dev.lanekeeper.common.settings.CommandOption;
+import dev.lanekeeper.common.settings.Phrase;
+import dev.lanekeeper.core.config.CoreSettings;
 import dev.lanekeeper.core.store.sql.Dialect;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,7 +59,9 @@ record PoolCheck(SqlDatabase database, CheckContext context) implements Check {
             limit,
             context.poolSize()),
         "heartbeats, commands and other workers need connections too",
-        "raise the limit, or lower --db-pool-size and --concurrency");
+        Phrase.format(
+            "raise the limit, or lower %s and %s",
+            CoreSettings.DB_POOL_SIZE, CoreSettings.CONCURRENCY));
   }
 
   private Finding oneHandler() {
@@ -66,21 +71,20 @@ record PoolCheck(SqlDatabase database, CheckContext context) implements Check {
             "the embedded H2 runs one transaction at a time, so one handler runs and not %d",
             context.concurrency()),
         "a handler that waits delays all groups",
-        "--db jdbc:postgresql://HOST/DATABASE");
+        Phrase.format("%s jdbc:postgresql://HOST/DATABASE", CommandOption.DB));
   }
 
   private Finding smallPool() {
     return warning(
-        String.format(
-            Locale.ROOT,
-            "%d connections for --concurrency %d",
-            context.poolSize(),
-            context.concurrency()),
+        Phrase.format(
+            "%s connections for %s %s",
+            context.poolSize(), CoreSettings.CONCURRENCY, context.concurrency()),
         "the number of handlers that run at the same time is one less than the connections",
-        String.format(
-            Locale.ROOT,
-            "--db-pool-size %d or more, or --concurrency %d",
+        Phrase.format(
+            "%s %s or more, or %s %s",
+            CoreSettings.DB_POOL_SIZE,
             context.concurrency() + 1,
+            CoreSettings.CONCURRENCY,
             context.poolSize() - 1));
   }
 }

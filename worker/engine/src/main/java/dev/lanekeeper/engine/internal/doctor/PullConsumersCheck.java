@@ -2,6 +2,8 @@ package dev.lanekeeper.engine.internal.doctor;
 
 import dev.lanekeeper.common.broker.ClientFailure;
 import dev.lanekeeper.common.output.CountText;
+import dev.lanekeeper.common.settings.Phrase;
+import dev.lanekeeper.common.settings.SettingName;
 import dev.lanekeeper.core.admin.ClusterReader;
 import dev.lanekeeper.core.admin.ProbeResult;
 import dev.lanekeeper.core.receive.PullClient;
@@ -61,6 +63,8 @@ record PullConsumersCheck(ClusterReader cluster, boolean hasCredentials) impleme
             ? "the brokers refuse these credentials"
             : "the brokers require credentials, and none are set",
         "nothing can be received",
-        "set LANEKEEPER_ACCESS_KEY and LANEKEEPER_SECRET_KEY to a user with the right Sub on the topic and the consumer group");
+        Phrase.format(
+            "set %s and %s to a user with the right Sub on the topic and the consumer group",
+            SettingName.ACCESS_KEY, SettingName.SECRET_KEY));
   }
 }

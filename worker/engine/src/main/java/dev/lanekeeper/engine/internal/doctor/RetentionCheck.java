@@ -2,8 +2,10 @@ package dev.lanekeeper.engine.internal.doctor;
 
 import dev.lanekeeper.common.broker.Mqadmin;
 import dev.lanekeeper.common.broker.NameServers;
+import dev.lanekeeper.common.settings.Phrase;
 import dev.lanekeeper.core.admin.TopicReader;
 import dev.lanekeeper.core.admin.TopicReader.BrokerRetention;
+import dev.lanekeeper.core.config.CoreSettings;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Comparator;
@@ -40,8 +42,9 @@ record RetentionCheck(CheckContext context) implements Check {
                         "clients cannot read how long the broker keeps messages"
                             + " (fileReservedTime, hours)",
                         WHY,
-                        Mqadmin.brokerSettings()
-                            + " | grep fileReservedTime; or --name-server NAMESERVER:9876")));
+                        Phrase.format(
+                            "%s | grep fileReservedTime; or %s NAMESERVER:9876",
+                            Mqadmin.brokerSettings(), CoreSettings.NAME_SERVER))));
   }
 
   private Finding queryBrokers(NameServers nameServers) {
@@ -66,21 +69,23 @@ record RetentionCheck(CheckContext context) implements Check {
           String.format(Locale.ROOT, "broker %s keeps messages for %d h", longest.broker(), hours));
     }
     return warning(
-        String.format(
-                Locale.ROOT,
-                "broker %s keeps messages for %d h, and removes them once a day: longer than",
-                longest.broker(),
-                hours)
-            + " --redelivery-horizon",
+        Phrase.format(
+            "broker %s keeps messages for %s h, and removes them once a day: longer than %s",
+            longest.broker(), hours, CoreSettings.REDELIVERY_HORIZON),
         "a message without a sequence that is delivered again after its record was deleted is"
             + " applied twice",
-        String.format(
-            Locale.ROOT,
-            "set --redelivery-horizon %1$dh --inbox-retention %1$dh, or lower the broker's fileReservedTime",
+        Phrase.format(
+            "set %s %sh %s %sh, or lower the broker's fileReservedTime",
+            CoreSettings.REDELIVERY_HORIZON,
+            latest.toHours(),
+            CoreSettings.INBOX_RETENTION,
             latest.toHours()));
   }
 
   private Finding unknown(String cause) {
-    return warning("not known: " + cause, WHY, "check --name-server: a NameServer's HOST:9876");
+    return warning(
+        "not known: " + cause,
+        WHY,
+        Phrase.format("check %s: a NameServer's HOST:9876", CoreSettings.NAME_SERVER));
   }
 }

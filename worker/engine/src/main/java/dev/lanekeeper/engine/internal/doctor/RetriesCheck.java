@@ -1,10 +1,12 @@
 package dev.lanekeeper.engine.internal.doctor;
 
 import dev.lanekeeper.common.broker.Mqadmin;
+import dev.lanekeeper.common.settings.Phrase;
 import dev.lanekeeper.core.admin.GroupSettings;
 import dev.lanekeeper.core.admin.ProbeResult;
 import dev.lanekeeper.core.admin.ProbeResult.Failed;
 import dev.lanekeeper.core.admin.ProbeResult.Success;
+import dev.lanekeeper.core.config.CoreSettings;
 import dev.lanekeeper.core.receive.DeliveryBudget;
 import java.util.List;
 import java.util.Locale;
@@ -53,7 +55,8 @@ record RetriesCheck(BrokerResponses responses, CheckContext context) implements 
     }
     if (retries < context.maxAttempts()) {
       return error(
-          what + String.format(Locale.ROOT, ", less than --max-attempts %d", context.maxAttempts()),
+          Phrase.format(
+              "%s, less than %s %s", what, CoreSettings.MAX_ATTEMPTS, context.maxAttempts()),
           "the proxy moves a message to the dead-letter queue, without notice and out of order,"
               + " before the worker has made its attempts",
           remedy);

@@ -2,8 +2,10 @@ package dev.lanekeeper.engine.internal.doctor;
 
 import dev.lanekeeper.common.broker.NameServers;
 import dev.lanekeeper.common.output.CountText;
+import dev.lanekeeper.common.settings.Phrase;
 import dev.lanekeeper.core.admin.RetryTopicReader;
 import dev.lanekeeper.core.admin.RetryTopicReader.RetryQueue;
+import dev.lanekeeper.core.config.CoreSettings;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
@@ -43,7 +45,7 @@ record RetryTopicCheck(CheckContext checkContext) implements Check {
       return warning(
           "not known: " + failure.getMessage(),
           CONSEQUENCE,
-          "check --name-server: a NameServer's HOST:9876");
+          Phrase.format("check %s: a NameServer's HOST:9876", CoreSettings.NAME_SERVER));
     }
   }
 

@@ -3,6 +3,8 @@ package dev.lanekeeper.engine.internal.doctor;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.jdbc.SqlDatabase;
 import dev.lanekeeper.common.output.CountText;
+import dev.lanekeeper.common.settings.ConnectionSettings;
+import dev.lanekeeper.common.settings.Phrase;
 import dev.lanekeeper.core.schema.Schema;
 import dev.lanekeeper.core.schema.SchemaPart;
 import java.util.List;
@@ -28,7 +30,7 @@ record SchemaCheck(SqlDatabase database, CheckContext context) implements Check 
     } catch (ProgramException other) {
       return List.of(
           error(
-              other.getMessage(),
+              other.phrase(),
               "statements of another version may damage the data",
               "use the worker.jar that belongs to the schema"));
     }
@@ -49,7 +51,7 @@ record SchemaCheck(SqlDatabase database, CheckContext context) implements Check 
       return error(
           what + "; schema " + String.join(", ", others) + " has tables of Lanekeeper",
           why,
-          "add --schema " + others.get(0));
+          Phrase.format("add %s %s", ConnectionSettings.SCHEMA, others.get(0)));
     }
     return context.migrates()
         ? note(what, why, "'run' applies them automatically here")

@@ -1,6 +1,8 @@
 package dev.lanekeeper.engine.internal.doctor;
 
 import dev.lanekeeper.common.jdbc.SqlDatabase;
+import dev.lanekeeper.common.settings.CommandOption;
+import dev.lanekeeper.common.settings.Phrase;
 import dev.lanekeeper.core.store.sql.Dialect;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -44,7 +46,7 @@ final class SessionCheck implements Check {
           error(
               "a pooler gives each transaction another session",
               "timeouts, time zone and schema of a session are lost, or come from another client",
-              "add --db-sessions shared"));
+              Phrase.format("add %s shared", CommandOption.DB_SESSIONS)));
     }
     return database.reading().inTransaction(this::examine);
   }
@@ -97,7 +99,7 @@ final class SessionCheck implements Check {
               "transactions are not read committed",
               "a worker that waited for a group's row would not see what the previous worker"
                   + " wrote",
-              "behind a pooler, add --db-sessions shared"));
+              Phrase.format("behind a pooler, add %s shared", CommandOption.DB_SESSIONS)));
     }
     dialect.sessionProblems(handle).stream()
         .map(problem -> Finding.error(name(), problem))

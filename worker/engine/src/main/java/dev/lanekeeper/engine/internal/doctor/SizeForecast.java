@@ -1,6 +1,8 @@
 package dev.lanekeeper.engine.internal.doctor;
 
 import dev.lanekeeper.common.settings.Durations;
+import dev.lanekeeper.common.settings.Setting;
+import dev.lanekeeper.core.config.CoreSettings;
 import dev.lanekeeper.core.store.retention.Retention;
 import dev.lanekeeper.engine.internal.store.DailyRows;
 import dev.lanekeeper.outbox.RelaySettings;
@@ -45,43 +47,47 @@ record SizeForecast(
    * @param shorter the value to suggest
    */
   private record Growth(
-      String table, double rowsPerDay, String option, Optional<Duration> kept, Duration shorter) {}
+      String table,
+      double rowsPerDay,
+      Setting<Duration> option,
+      Optional<Duration> kept,
+      Duration shorter) {}
 
   private List<Growth> growths() {
     Optional<Duration> inbox = retention.map(Retention::inbox);
     Duration sequences = Collections.max(List.of(horizon, SUGGESTED_FOR_SEQUENCES));
     return List.of(
-        new Growth("inbox", daily.messages(), "--inbox-retention", inbox, horizon),
-        new Growth("effect", daily.effects(), "--inbox-retention", inbox, horizon),
-        new Growth("group_history", daily.history(), "--inbox-retention", inbox, horizon),
+        new Growth("inbox", daily.messages(), CoreSettings.INBOX_RETENTION, inbox, horizon),
+        new Growth("effect", daily.effects(), CoreSettings.INBOX_RETENTION, inbox, horizon),
+        new Growth("group_history", daily.history(), CoreSettings.INBOX_RETENTION, inbox, horizon),
         new Growth(
             "message_group",
             daily.expiringGroups(),
-            "--group-retention",
+            CoreSettings.GROUP_RETENTION,
             retention.map(Retention::groups),
             inbox.orElse(horizon)),
         new Growth(
             "message_group",
             daily.sequences(),
-            "--sequence-retention",
+            CoreSettings.SEQUENCE_RETENTION,
             retention.flatMap(Retention::sequences),
             sequences),
         new Growth(
             "outbox",
             daily.sent(),
-            "--outbox-retention",
+            RelaySettings.OUTBOX_RETENTION,
             Optional.of(Durations.parse(RelaySettings.DEFAULT_RETENTION)),
             horizon),
         new Growth(
             "outbox_group",
             daily.outboxGroups(),
-            "--outbox-group-retention",
+            RelaySettings.OUTBOX_GROUP_RETENTION,
             Optional.empty(),
             sequences),
         new Growth(
             "outbox_sent",
             daily.outboxGroups(),
-            "--outbox-group-retention",
+            RelaySettings.OUTBOX_GROUP_RETENTION,
             Optional.empty(),
             sequences));
   }
@@ -110,13 +116,14 @@ record SizeForecast(
   Optional<Saving> bestSaving() {
     Map<String, Long> savings = new TreeMap<>();
     savings.put(
-        "--inbox-body hash",
+        CoreSettings.INBOX_BODY + " hash",
         (long)
             (daily.messages()
                 * Math.min(daily.bodyBytes(), rowBytes("inbox"))
                 * days(retention.map(Retention::inbox).orElse(YEAR))));
     for (Growth growth : growths()) {
-      String purge = retention.isEmpty() && !growth.table.startsWith("outbox") ? "--purge " : "";
+      String purge =
+          retention.isEmpty() && !growth.table.startsWith("outbox") ? CoreSettings.PURGE + " " : "";
       savings.merge(
           purge + growth.option + " " + (long) Math.ceil(days(growth.shorter)) + "d",
           bytes(growth) - bytes(growth, growth.shorter),

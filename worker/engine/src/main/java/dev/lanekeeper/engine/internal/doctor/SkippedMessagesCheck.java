@@ -3,7 +3,9 @@ package dev.lanekeeper.engine.internal.doctor;
 import dev.lanekeeper.common.broker.Mqadmin;
 import dev.lanekeeper.common.broker.NameServers;
 import dev.lanekeeper.common.output.CountText;
+import dev.lanekeeper.common.settings.Phrase;
 import dev.lanekeeper.core.admin.TopicReader;
+import dev.lanekeeper.core.config.CoreSettings;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
@@ -29,7 +31,7 @@ record SkippedMessagesCheck(NameServers nameServers, CheckContext context) imple
           warning(
               "not known: " + failure.getMessage(),
               "a new group may start near the end of the topic, and skip what was sent before",
-              "check --name-server: a NameServer's HOST:9876"));
+              Phrase.format("check %s: a NameServer's HOST:9876", CoreSettings.NAME_SERVER)));
     }
   }
 
@@ -45,8 +47,8 @@ record SkippedMessagesCheck(NameServers nameServers, CheckContext context) imple
                 CountText.of(skipped, "message"),
                 context.topic()),
             "it starts near the end of queues whose first message is not in the broker's memory",
-            "use run with --name-server to start at the first message; otherwise, before"
-                + " any worker starts: "
-                + Mqadmin.resetOffsetToStart(group, context.topic()));
+            Phrase.format(
+                "use run with %s to start at the first message; otherwise, before any worker starts: %s",
+                CoreSettings.NAME_SERVER, Mqadmin.resetOffsetToStart(group, context.topic())));
   }
 }

@@ -1,7 +1,9 @@
 package dev.lanekeeper.engine.internal.doctor;
 
+import dev.lanekeeper.common.settings.Phrase;
 import dev.lanekeeper.core.admin.ClusterReader;
-import dev.lanekeeper.core.store.consumer.Mode;
+import dev.lanekeeper.core.config.CoreSettings;
+import dev.lanekeeper.core.config.Mode;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -13,8 +15,10 @@ import java.util.Optional;
  */
 record SqlFilterCheck(CheckContext context) implements Check {
   private static final String NAME = "SQL filter";
-  private static final String REMEDY =
-      "set enablePropertyFilter=true at every broker of the topic, or use --tags";
+  private static final Phrase REMEDY =
+      Phrase.format(
+          "set enablePropertyFilter=true at every broker of the topic, or use %s",
+          CoreSettings.TAGS);
 
   @Override
   public String name() {
@@ -24,7 +28,10 @@ record SqlFilterCheck(CheckContext context) implements Check {
   @Override
   public List<Finding> examine() {
     if (context.nameServers().isEmpty()) {
-      return List.of(unknown("only a NameServer leads to the brokers' settings", "--name-server"));
+      return List.of(
+          unknown(
+              "only a NameServer leads to the brokers' settings",
+              Phrase.of(CoreSettings.NAME_SERVER)));
     }
     try {
       ClusterReader cluster =
@@ -33,7 +40,9 @@ record SqlFilterCheck(CheckContext context) implements Check {
       if (syntaxError.isPresent()) {
         return List.of(
             error(
-                "--sql-filter is not valid SQL92; the broker reports: " + syntaxError.get(),
+                Phrase.format(
+                    "%s is not valid SQL92; the broker reports: %s",
+                    CoreSettings.SQL_FILTER, syntaxError.get()),
                 "nothing can be received",
                 "correct the expression, as in region = 'eu' AND amount > 10"));
       }
@@ -55,10 +64,13 @@ record SqlFilterCheck(CheckContext context) implements Check {
     return mode.ownsQueues()
         ? Finding.error(NAME, what, "nothing can be received from such a broker", REMEDY)
         : Finding.warning(
-            NAME, what, "RocketMQ supports --sql-filter only with this setting", REMEDY);
+            NAME,
+            what,
+            Phrase.format("RocketMQ supports %s only with this setting", CoreSettings.SQL_FILTER),
+            REMEDY);
   }
 
-  private Finding unknown(String reason, String remedy) {
+  private Finding unknown(String reason, CharSequence remedy) {
     return note(
         "not known: " + reason,
         "the brokers need enablePropertyFilter=true, and a wrong expression looks like an outage",

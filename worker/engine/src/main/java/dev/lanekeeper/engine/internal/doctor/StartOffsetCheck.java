@@ -1,6 +1,8 @@
 package dev.lanekeeper.engine.internal.doctor;
 
 import dev.lanekeeper.common.broker.Mqadmin;
+import dev.lanekeeper.common.settings.Phrase;
+import dev.lanekeeper.core.config.CoreSettings;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.BooleanSupplier;
@@ -36,8 +38,10 @@ record StartOffsetCheck(BooleanSupplier receivedBefore, CheckContext context) im
                 context.consumerGroup()),
             "a new group starts near the end of the topic, so it may skip messages that were sent"
                 + " before its first receive",
-            "run a worker once before the first message is sent; or run it with --name-server, to"
-                + " start at the first message; or, before any worker runs: "
-                + Mqadmin.resetOffsetToStart(context.consumerGroup(), context.topic())));
+            Phrase.format(
+                "run a worker once before the first message is sent; or run it with %s, to "
+                    + "start at the first message; or, before any worker runs: %s",
+                CoreSettings.NAME_SERVER,
+                Mqadmin.resetOffsetToStart(context.consumerGroup(), context.topic()))));
   }
 }

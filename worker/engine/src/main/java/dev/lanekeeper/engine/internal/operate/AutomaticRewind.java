@@ -1,15 +1,16 @@
 package dev.lanekeeper.engine.internal.operate;
 
 import dev.lanekeeper.common.broker.NameServers;
+import dev.lanekeeper.core.config.CoreSettings;
+import dev.lanekeeper.core.config.Mode;
+import dev.lanekeeper.core.config.OnLostCommits;
 import dev.lanekeeper.core.restore.LossSettings;
 import dev.lanekeeper.core.restore.LossWatch;
-import dev.lanekeeper.core.restore.OnLostCommits;
 import dev.lanekeeper.core.store.Leases;
 import dev.lanekeeper.core.store.consumer.CommitLoss;
 import dev.lanekeeper.core.store.consumer.CommitLosses;
 import dev.lanekeeper.core.store.consumer.ConsumerListener;
 import dev.lanekeeper.core.store.consumer.ConsumerPauses;
-import dev.lanekeeper.core.store.consumer.Mode;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
@@ -27,7 +28,7 @@ import org.jdbi.v3.core.Jdbi;
 public final class AutomaticRewind implements Runnable {
 
   private static final Operator OPERATOR =
-      new Operator(LossWatch.AUTHOR, "--on-lost-commits rewind");
+      new Operator(LossWatch.AUTHOR, CoreSettings.ON_LOST_COMMITS + " rewind");
 
   private final Jdbi jdbi;
   private final NameServers nameServers;
@@ -60,7 +61,7 @@ public final class AutomaticRewind implements Runnable {
     Optional<CommitLoss> loss =
         status.losses().stream()
             .filter(open -> open.topic().equals(topic) && !open.detectedAt().equals(abandoned))
-            .filter(open -> OnLostCommits.REWIND.rewinds(open.cause(), mode))
+            .filter(open -> open.cause().isRewound(OnLostCommits.REWIND, mode))
             .findFirst();
     if (loss.isEmpty()
         || !status.unpausedWorkers().isEmpty()

@@ -1,6 +1,7 @@
 package dev.lanekeeper.engine.internal.operate;
 
 import dev.lanekeeper.common.output.ShellCommand;
+import dev.lanekeeper.common.settings.CommandOption;
 import dev.lanekeeper.core.store.GroupKey;
 import dev.lanekeeper.core.store.consumer.ConsumerNames;
 
@@ -24,7 +25,7 @@ public record CommandHints(String program, String settings) {
   public ShellCommand topic(String command, GroupKey group) {
     return ShellCommand.of(program + " " + command)
         .flags(settings)
-        .option("--group", ConsumerNames.groupOf(group.consumerGroup()))
-        .option("--topic", group.topic());
+        .option(CommandOption.GROUP.toString(), ConsumerNames.groupOf(group.consumerGroup()))
+        .option(CommandOption.TOPIC.toString(), group.topic());
   }
 }

@@ -2,6 +2,7 @@ package dev.lanekeeper.engine.internal.operate;
 
 import dev.lanekeeper.common.output.CountText;
 import dev.lanekeeper.common.output.ShellCommand;
+import dev.lanekeeper.common.settings.CommandOption;
 import dev.lanekeeper.core.process.GroupStore;
 import dev.lanekeeper.core.store.GroupKey;
 import dev.lanekeeper.core.store.group.GroupAction;
@@ -307,7 +308,9 @@ public final class GroupOperations {
         key
             + " is parked because two messages conflict. If none of them was applied,"
             + " continue with the new one: "
-            + commands.group("groups accept-head", key).option("--reason", "TEXT")
+            + commands
+                .group("groups accept-head", key)
+                .option(CommandOption.REASON.toString(), "TEXT")
             + "; otherwise skip it, and send the correction as a new message: "
             + skipHead(key));
     headEffect.requireReplaceable(handle, key, message.dedupKey());
@@ -315,7 +318,7 @@ public final class GroupOperations {
   }
 
   private ShellCommand skipHead(GroupKey key) {
-    return commands.group("groups skip-head", key).option("--reason", "TEXT");
+    return commands.group("groups skip-head", key).option(CommandOption.REASON.toString(), "TEXT");
   }
 
   private static void require(

@@ -1,6 +1,7 @@
 package dev.lanekeeper.engine.internal.operate;
 
 import dev.lanekeeper.api.DedupKey;
+import dev.lanekeeper.common.settings.CommandOption;
 import dev.lanekeeper.core.store.GroupKey;
 import dev.lanekeeper.core.store.effect.Effect;
 import dev.lanekeeper.core.store.effect.EffectKey;
@@ -67,10 +68,14 @@ public final class HeadEffectCheck {
           "it is unknown whether the effect "
               + key.idempotencyKey()
               + " of the head happened, with the payload that it has. Record it first, with"
-              + " --happened or --did-not-happen: "
+              + " "
+              + CommandOption.HAPPENED
+              + " or "
+              + CommandOption.DID_NOT_HAPPEN
+              + ": "
               + commands
                   .topic("effects resolve", group)
-                  .option("--reason", "TEXT")
+                  .option(CommandOption.REASON.toString(), "TEXT")
                   .operand(key.idempotencyKey().toString()));
     }
   }

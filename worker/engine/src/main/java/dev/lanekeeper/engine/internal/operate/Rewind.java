@@ -1,7 +1,9 @@
 package dev.lanekeeper.engine.internal.operate;
 
 import dev.lanekeeper.common.broker.NameServers;
+import dev.lanekeeper.common.settings.CommandOption;
 import dev.lanekeeper.core.admin.OffsetReset;
+import dev.lanekeeper.core.config.CoreSettings;
 import dev.lanekeeper.core.restore.Checkpoints;
 import dev.lanekeeper.core.store.GroupKey;
 import dev.lanekeeper.core.store.consumer.CommitLosses;
@@ -115,7 +117,13 @@ public final class Rewind {
             + consumerGroup
             + " in topic "
             + topic
-            + ". Check --group and --topic, or use --to with the time at which the oldest message"
+            + ". Check "
+            + CommandOption.GROUP
+            + " and "
+            + CommandOption.TOPIC
+            + ", or use "
+            + CommandOption.TO
+            + " with the time at which the oldest message"
             + " that is missing was sent");
     Optional<Instant> retentionStart = retentionStart();
     List<OffsetReset.Position> positions = positions(retentionStart.orElse(Instant.EPOCH));
@@ -178,7 +186,9 @@ public final class Rewind {
   private static String retentionWarning(Instant start) {
     return "the inbox keeps only messages since "
         + start.truncatedTo(ChronoUnit.SECONDS)
-        + " (--inbox-retention), so earlier ones without a sequence number are applied twice";
+        + " ("
+        + CoreSettings.INBOX_RETENTION
+        + "), so earlier ones without a sequence number are applied twice";
   }
 
   /**
@@ -207,7 +217,12 @@ public final class Rewind {
         .ifPresent(
             warning ->
                 NotPossibleException.unless(
-                    force, warning + "; use --to with a later time, or add --force"));
+                    force,
+                    warning
+                        + "; use "
+                        + CommandOption.TO
+                        + " with a later time, or add "
+                        + CommandOption.FORCE));
     broker.reset(plan.steps().stream().collect(Collectors.toMap(Step::queue, Step::target)), pulls);
     jdbi.useTransaction(
         handle -> {

@@ -1,11 +1,11 @@
 package dev.lanekeeper.engine.internal.operate;
 
+import dev.lanekeeper.core.config.OnLostCommits;
 import dev.lanekeeper.core.consumer.ConsumerDefinition;
 import dev.lanekeeper.core.consumer.Feature;
 import dev.lanekeeper.core.consumer.Task;
 import dev.lanekeeper.core.consumer.WorkerRuntime;
 import dev.lanekeeper.core.gate.Hindrance;
-import dev.lanekeeper.core.restore.OnLostCommits;
 import java.util.List;
 
 /**

@@ -3,12 +3,12 @@ package dev.lanekeeper.engine.internal.runtime;
 import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.jdbc.SqlFailures;
+import dev.lanekeeper.common.settings.Spelling;
 import dev.lanekeeper.core.message.ErrorText;
 import dev.lanekeeper.core.process.failure.FailureClassifier;
 import dev.lanekeeper.engine.LanekeeperException;
 import dev.lanekeeper.engine.LanekeeperException.Category;
 import dev.lanekeeper.engine.internal.operate.NotPossibleException;
-import java.util.function.UnaryOperator;
 import org.jdbi.v3.core.JdbiException;
 
 /** Converts internal exceptions into those of the public API. Stateless. */
@@ -22,15 +22,13 @@ public final class ApiFailures {
   /**
    * Runs a call, and throws its expected failures as {@link LanekeeperException}.
    *
-   * @param spelling replaces the command-line options in an error message with the setting names
-   *     that the application uses
+   * @param spelling names the settings in an error
    */
-  static <T, X extends Exception> T call(UnaryOperator<String> spelling, Call<T, X> call) throws X {
+  static <T, X extends Exception> T call(Spelling spelling, Call<T, X> call) throws X {
     try {
       return call.run();
     } catch (ProgramException failure) {
-      throw new LanekeeperException(
-          category(failure), spelling.apply(failure.getMessage()), failure);
+      throw new LanekeeperException(category(failure), failure.phrase().render(spelling), failure);
     } catch (NotPossibleException refusal) {
       throw new LanekeeperException(Category.NOT_POSSIBLE, refusal.getMessage(), refusal);
     } catch (JdbiException failure) {
@@ -50,7 +48,7 @@ public final class ApiFailures {
         failure);
   }
 
-  static void run(UnaryOperator<String> spelling, Runnable action) {
+  static void run(Spelling spelling, Runnable action) {
     call(
         spelling,
         () -> {

@@ -7,6 +7,8 @@ import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.jdbc.SessionMark;
 import dev.lanekeeper.common.jdbc.SqlDatabase;
 import dev.lanekeeper.common.jdbc.SqlFailures;
+import dev.lanekeeper.common.settings.CommandOption;
+import dev.lanekeeper.common.settings.ConnectionAdvice;
 import dev.lanekeeper.core.settings.ConsumerSettings;
 import dev.lanekeeper.core.shared.Host;
 import java.sql.SQLException;
@@ -31,15 +33,16 @@ public record ApplicationHost(DataSource dataSource) implements Host {
     } catch (SQLException failure) {
       throw new ProgramException(
           ErrorCategory.UNAVAILABLE,
-          "the data source provides no connection: "
-              + SqlFailures.reason(failure).orElse("no reason given"),
+          ConnectionAdvice.restore(
+              "the data source provides no connection: "
+                  + SqlFailures.reason(failure).orElse("no reason given")),
           failure);
     }
   }
 
   @Override
   public String databaseFlags() {
-    return "--db URL";
+    return CommandOption.DB + " URL";
   }
 
   @Override

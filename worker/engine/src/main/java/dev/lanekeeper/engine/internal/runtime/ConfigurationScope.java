@@ -2,7 +2,7 @@ package dev.lanekeeper.engine.internal.runtime;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.lanekeeper.core.settings.SettingValues;
+import dev.lanekeeper.common.settings.ValueType;
 import dev.lanekeeper.engine.Configurable;
 import dev.lanekeeper.engine.MessageInterceptor;
 import java.util.ArrayList;
@@ -35,7 +35,7 @@ abstract class ConfigurationScope<B> implements Configurable<B> {
   private B add(String name, Object value, Optional<String> origin) {
     entries.add(
         new Entry(
-            requireNonNull(name, "name"), SettingValues.text(requireNonNull(value, name)), origin));
+            requireNonNull(name, "name"), ValueType.format(requireNonNull(value, name)), origin));
     return self();
   }
 

@@ -7,14 +7,16 @@ import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.broker.BrokerConnection;
 import dev.lanekeeper.common.broker.ClientOverrides;
 import dev.lanekeeper.common.settings.Problems;
+import dev.lanekeeper.common.settings.Setting;
+import dev.lanekeeper.common.settings.Spelling;
 import dev.lanekeeper.common.settings.Suggestion;
 import dev.lanekeeper.common.tracing.MessageSpans;
+import dev.lanekeeper.core.config.CoreSettings;
 import dev.lanekeeper.core.consumer.ConsumerDefinition;
 import dev.lanekeeper.core.consumer.HandlerKind;
 import dev.lanekeeper.core.consumer.Transport;
 import dev.lanekeeper.core.schedule.TimeSource;
 import dev.lanekeeper.core.settings.ConsumerSettings;
-import dev.lanekeeper.core.settings.EngineSetting;
 import dev.lanekeeper.core.shared.Host;
 import dev.lanekeeper.core.shared.SharedPool;
 import dev.lanekeeper.core.shared.SharedRuntime;
@@ -29,7 +31,6 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.opentelemetry.api.OpenTelemetry;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -164,7 +165,7 @@ public final class EngineBuilder extends ConfigurationScope<Lanekeeper.Builder>
 
   @Override
   public EngineRuntime build() {
-    UnaryOperator<String> spelling = spelling(entries);
+    Spelling spelling = spelling(entries);
     Optional<BrokerConnection> broker =
         ApiFailures.call(spelling, () -> brokerOrPlaceholder().map(BrokerConnection::of));
     validate(broker.map(BrokerConnection::requestTimeout).orElse(Duration.ZERO));
@@ -241,7 +242,7 @@ public final class EngineBuilder extends ConfigurationScope<Lanekeeper.Builder>
 
   /** A pool keeps half of its connections for the application, unless a concurrency is set. */
   private static ConsumerSettings withFullConcurrency(ConsumerSettings settings) {
-    return settings.withDefault(EngineSetting.CONCURRENCY, settings.concurrency());
+    return settings.withDefault(CoreSettings.CONCURRENCY, settings.concurrency());
   }
 
   private void validate(Duration requestTimeout) {
@@ -312,18 +313,18 @@ public final class EngineBuilder extends ConfigurationScope<Lanekeeper.Builder>
   private List<String> problems(List<Entry> given, Consumer<ConsumerSettings> check) {
     List<String> problems = new ArrayList<>();
     for (Entry entry : given) {
-      if (EngineSetting.named(entry.name()).isEmpty()) {
+      if (EngineSettings.named(entry.name()).isEmpty()) {
         problems.add(
             "unknown setting "
                 + origin(entry)
-                + Suggestion.didYouMean(entry.name(), EngineSetting.defaults().keySet()));
+                + Suggestion.didYouMean(entry.name(), EngineSettings.defaults().keySet()));
       }
     }
     ConsumerSettings settings = settings(given);
     try {
       new Problems().collect(() -> check.accept(settings)).collect(settings::session).throwIfAny();
     } catch (ProgramException invalid) {
-      spelling(given).apply(invalid.getMessage()).lines().forEach(problems::add);
+      invalid.phrase().render(spelling(given)).lines().forEach(problems::add);
     }
     return problems;
   }
@@ -356,24 +357,24 @@ public final class EngineBuilder extends ConfigurationScope<Lanekeeper.Builder>
   }
 
   private ConsumerSettings settings(List<Entry> given) {
-    Map<EngineSetting, String> values = new EnumMap<>(EngineSetting.class);
+    Map<Setting<?>, String> values = new HashMap<>();
     for (Entry entry : given) {
-      EngineSetting.named(entry.name()).ifPresent(setting -> values.put(setting, entry.value()));
+      EngineSettings.named(entry.name()).ifPresent(setting -> values.put(setting, entry.value()));
     }
     ConsumerSettings settings = new ConsumerSettings(values);
     return deliversLocally ? settings.withoutBroker() : settings;
   }
 
-  private UnaryOperator<String> spelling(List<Entry> given) {
+  private Spelling spelling(List<Entry> given) {
     if (host.isDedicated()) {
-      return UnaryOperator.identity();
+      return Spelling.COMMAND_LINE;
     }
     Map<String, String> origins = new HashMap<>();
     for (Entry entry : given) {
-      EngineSetting.named(entry.name())
+      EngineSettings.named(entry.name())
           .ifPresent(setting -> origins.put(setting.key(), origin(entry)));
     }
-    return new SettingSpelling(origins, settingNames)::rewrite;
+    return new PropertyNames(origins, settingNames);
   }
 
   private String origin(Entry entry) {

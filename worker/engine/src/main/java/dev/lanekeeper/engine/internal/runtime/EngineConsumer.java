@@ -9,6 +9,7 @@ import dev.lanekeeper.common.broker.ClientFailure;
 import dev.lanekeeper.common.jdbc.SqlDatabase;
 import dev.lanekeeper.common.tracing.MessageSpans;
 import dev.lanekeeper.core.admin.ProbeResult;
+import dev.lanekeeper.core.config.CoreSettings;
 import dev.lanekeeper.core.consumer.ConsumerDefinition;
 import dev.lanekeeper.core.consumer.Feature;
 import dev.lanekeeper.core.consumer.WorkerRules;
@@ -21,7 +22,6 @@ import dev.lanekeeper.core.process.Processing;
 import dev.lanekeeper.core.process.failure.CircuitBreaker;
 import dev.lanekeeper.core.schema.Schema;
 import dev.lanekeeper.core.settings.ConsumerSettings;
-import dev.lanekeeper.core.settings.EngineSetting;
 import dev.lanekeeper.core.settings.PoolSizes;
 import dev.lanekeeper.core.shared.Host;
 import dev.lanekeeper.core.shared.SharedPool;
@@ -269,8 +269,10 @@ public final class EngineConsumer implements LaneConsumer {
       log.warn(
           definition
               .spelling()
-              .apply(
-                  "consumer group {} handles one message at a time, so a slow message delays all groups; use a pool of 4 or more connections, and a --concurrency of 2 or more"),
+              .format(
+                  "consumer group {} handles one message at a time, so a slow message delays all "
+                      + "groups; use a pool of 4 or more connections, and a %s of 2 or more",
+                  CoreSettings.CONCURRENCY),
           label());
     }
   }
@@ -278,17 +280,17 @@ public final class EngineConsumer implements LaneConsumer {
   /** Adds the defaults that depend on the application's pool and transactions. */
   private ConsumerSettings settingsFor(SqlDatabase database) {
     ConsumerSettings settings =
-        definition.settings().withDefault(EngineSetting.DB_POOL_SIZE, database.poolSize());
+        definition.settings().withDefault(CoreSettings.DB_POOL_SIZE, database.poolSize());
     if (transactions.isPresent() && !(definition.handler() instanceof BatchHandler)) {
       // If a framework such as Spring provides the transactions, default to one message per
       // transaction. Messages that share a transaction would also share its JPA persistence
       // context.
-      settings = settings.withDefault(EngineSetting.MESSAGES_PER_TRANSACTION, 1);
+      settings = settings.withDefault(CoreSettings.MESSAGES_PER_TRANSACTION, 1);
     }
     return host.isDedicated()
         ? settings
         : settings.withDefault(
-            EngineSetting.CONCURRENCY, SharedPool.defaultConcurrency(PoolSizes.of(settings)));
+            CoreSettings.CONCURRENCY, SharedPool.defaultConcurrency(PoolSizes.of(settings)));
   }
 
   /**

@@ -2,6 +2,8 @@ package dev.lanekeeper.engine.internal.runtime;
 
 import dev.lanekeeper.common.jdbc.SqlDatabase;
 import dev.lanekeeper.common.output.CountText;
+import dev.lanekeeper.common.settings.Spelling;
+import dev.lanekeeper.core.config.StoredAdvice;
 import dev.lanekeeper.core.store.GroupKey;
 import dev.lanekeeper.core.store.blocked.BlockedGroup;
 import dev.lanekeeper.engine.Operations;
@@ -24,7 +26,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 
@@ -32,7 +33,7 @@ import org.jdbi.v3.core.Jdbi;
  * Runs the operator actions of the public API with the same code as the commands of {@code
  * worker.jar}. Thread-safe.
  */
-record EngineOperations(EngineConsumer consumer, Operator operator, UnaryOperator<String> spelling)
+record EngineOperations(EngineConsumer consumer, Operator operator, Spelling spelling)
     implements Operations {
   @Override
   public List<ParkedGroupDetails> parkedGroups(int limit) {
@@ -152,7 +153,8 @@ record EngineOperations(EngineConsumer consumer, Operator operator, UnaryOperato
     List<ItemOutcome> failed =
         results.stream().map(ItemResult::outcome).filter(outcome -> !outcome.isDone()).toList();
     int left = letters.list(consumer.storedName()).size();
-    String reason = failed.isEmpty() ? "replay again" : spelling.apply(failed.get(0).detail());
+    String reason =
+        failed.isEmpty() ? "replay again" : StoredAdvice.render(failed.get(0).detail(), spelling);
     return new Redriven(
         results.size() - failed.size(),
         left == 0
@@ -183,7 +185,7 @@ record EngineOperations(EngineConsumer consumer, Operator operator, UnaryOperato
         .map(result -> result.outcome().detail())
         .filter(detail -> !detail.isEmpty())
         .findFirst()
-        .map(spelling)
+        .map(error -> StoredAdvice.render(error, spelling))
         .orElse(results.isEmpty() ? "the redrive was stopped" : "a new message has parked it");
   }
 

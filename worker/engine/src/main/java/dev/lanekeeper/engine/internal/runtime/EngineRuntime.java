@@ -1,6 +1,7 @@
 package dev.lanekeeper.engine.internal.runtime;
 
 import dev.lanekeeper.api.Outbox;
+import dev.lanekeeper.common.settings.Spelling;
 import dev.lanekeeper.core.consumer.WorkerRuntime;
 import dev.lanekeeper.core.schedule.Deadline;
 import dev.lanekeeper.core.schema.Schema;
@@ -17,7 +18,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 
 /** Starts and stops the consumers and the outbox relay of one engine together. Thread-safe. */
 public final class EngineRuntime implements Lanekeeper {
@@ -31,7 +31,7 @@ public final class EngineRuntime implements Lanekeeper {
   private final Host host;
   private final SharedRuntime shared;
   private final ConsumerSettings sharedSettings;
-  private final UnaryOperator<String> spelling;
+  private final Spelling spelling;
   private final OutboxRuntime outboxRuntime;
   private final List<EngineConsumer> consumers;
   private final boolean connectsInBackground;
@@ -40,7 +40,7 @@ public final class EngineRuntime implements Lanekeeper {
       Host host,
       SharedRuntime shared,
       ConsumerSettings sharedSettings,
-      UnaryOperator<String> spelling,
+      Spelling spelling,
       OutboxRuntime outboxRuntime,
       List<EngineConsumer> consumers,
       boolean connectsInBackground) {

@@ -9,6 +9,7 @@ import dev.lanekeeper.common.jdbc.SqlDatabase;
 import dev.lanekeeper.common.send.ClassicSenders;
 import dev.lanekeeper.common.send.MessageSender;
 import dev.lanekeeper.common.send.RocketMqSender;
+import dev.lanekeeper.common.settings.Spelling;
 import dev.lanekeeper.common.tracing.MessageSpans;
 import dev.lanekeeper.core.consumer.ConsumerDefinition;
 import dev.lanekeeper.core.schedule.Deadline;
@@ -29,7 +30,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -95,7 +95,7 @@ final class OutboxRuntime {
     return current;
   }
 
-  List<OutboxHealth> health(UnaryOperator<String> spelling) {
+  List<OutboxHealth> health(Spelling spelling) {
     return watch.map(running -> running.health(spelling)).orElse(List.of());
   }
 

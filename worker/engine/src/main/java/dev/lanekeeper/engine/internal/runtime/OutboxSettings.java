@@ -3,11 +3,11 @@ package dev.lanekeeper.engine.internal.runtime;
 import dev.lanekeeper.common.broker.Names;
 import dev.lanekeeper.common.send.QueueSelector;
 import dev.lanekeeper.common.send.SendPolicy;
+import dev.lanekeeper.common.settings.Phrase;
 import dev.lanekeeper.common.settings.Problems;
+import dev.lanekeeper.core.config.CoreSettings;
 import dev.lanekeeper.core.settings.ConsumerSettings;
-import dev.lanekeeper.core.settings.EngineSetting;
 import dev.lanekeeper.outbox.RelaySettings;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -17,32 +17,27 @@ import java.util.stream.Stream;
 public record OutboxSettings(ConsumerSettings settings) {
   public RelaySettings relay(String topic) {
     return RelaySettings.checked(
-        "--relay-",
         topic,
         orderlyTopics().contains(topic) ? QueueSelector.ORDERLY : QueueSelector.PROXY,
-        settings.get(EngineSetting.RELAY_BATCH, Integer.class),
-        settings.duration(EngineSetting.RELAY_POLL),
-        settings.values().containsKey(EngineSetting.RELAY_LEASE)
-            ? settings.duration(EngineSetting.RELAY_LEASE)
-            : RelaySettings.defaultLease(settings.duration(EngineSetting.RELAY_POLL)),
-        settings.duration(EngineSetting.OUTBOX_RETENTION),
-        settings.find(EngineSetting.OUTBOX_GROUP_RETENTION, Duration.class),
+        settings.get(RelaySettings.RELAY_BATCH),
+        settings.get(RelaySettings.RELAY_POLL),
+        settings.values().containsKey(RelaySettings.RELAY_LEASE)
+            ? settings.get(RelaySettings.RELAY_LEASE)
+            : RelaySettings.defaultLease(settings.get(RelaySettings.RELAY_POLL)),
+        settings.get(RelaySettings.OUTBOX_RETENTION),
+        settings.find(RelaySettings.OUTBOX_GROUP_RETENTION),
         Optional.empty());
   }
 
   private List<String> orderlyTopics() {
-    return Stream.of(
-            settings
-                .find(EngineSetting.RELAY_ORDERLY_TOPICS, String.class)
-                .orElse("")
-                .split(",", -1))
+    return Stream.of(settings.find(RelaySettings.RELAY_ORDERLY_TOPICS).orElse("").split(",", -1))
         .map(String::strip)
         .filter(topic -> !topic.isEmpty())
         .toList();
   }
 
   public SendPolicy sendPolicy() {
-    return SendPolicy.of(settings.get(EngineSetting.RELAY_IN_FLIGHT, Integer.class));
+    return SendPolicy.of(settings.get(RelaySettings.RELAY_IN_FLIGHT));
   }
 
   /** Checks the topics and all settings, and reports the problems together. */
@@ -51,11 +46,16 @@ public record OutboxSettings(ConsumerSettings settings) {
     Problems problems = new Problems();
     topics.forEach(
         topic -> Names.requireTopic(problems, "the relay's topic '" + topic + "'", topic));
-    settings.requireCount(problems, EngineSetting.RELAY_IN_FLIGHT, ConsumerSettings.MAX_THREADS);
-    orderlyTopics().forEach(topic -> Names.requireTopic(problems, "--relay-orderly-topics", topic));
+    problems.collect(() -> RelaySettings.RELAY_IN_FLIGHT.check(settings.values()));
+    orderlyTopics()
+        .forEach(
+            topic ->
+                Names.requireTopic(problems, Phrase.of(RelaySettings.RELAY_ORDERLY_TOPICS), topic));
     problems.require(
         orderlyTopics().isEmpty() || !settings.mode().usesProxy(),
-        "--relay-orderly-topics needs --mode pull, because a proxy chooses the queues itself");
+        Phrase.format(
+            "%s needs %s pull, because a proxy chooses the queues itself",
+            RelaySettings.RELAY_ORDERLY_TOPICS, CoreSettings.MODE));
     settings.requireClient(problems);
     problems.collect(() -> relay("any")).throwIfAny();
   }

@@ -1,5 +1,7 @@
 package dev.lanekeeper.engine.internal.runtime;
 
+import dev.lanekeeper.common.settings.Spelling;
+import dev.lanekeeper.core.config.StoredAdvice;
 import dev.lanekeeper.core.schedule.Deadline;
 import dev.lanekeeper.core.schedule.Scheduler;
 import dev.lanekeeper.core.shared.Host;
@@ -11,7 +13,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import org.jdbi.v3.core.Jdbi;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -58,7 +59,7 @@ final class OutboxWatch {
   }
 
   /** Returns the last successful reading, with the application's names of settings in errors. */
-  List<OutboxHealth> health(UnaryOperator<String> spelling) {
+  List<OutboxHealth> health(Spelling spelling) {
     return latest.stream()
         .<OutboxHealth>map(
             backlog ->
@@ -67,7 +68,7 @@ final class OutboxWatch {
                     backlog.unsent(),
                     backlog.oldestAge(),
                     backlog.failedSends(),
-                    backlog.lastError().map(spelling),
+                    backlog.lastError().map(error -> StoredAdvice.render(error, spelling)),
                     backlog.isStuck()))
         .toList();
   }

@@ -1,5 +1,7 @@
 package dev.lanekeeper.engine.internal.runtime;
 
+import dev.lanekeeper.common.settings.Spelling;
+import dev.lanekeeper.core.config.StoredAdvice;
 import dev.lanekeeper.core.message.ErrorText;
 import dev.lanekeeper.core.store.GroupKey;
 import dev.lanekeeper.core.store.blocked.BlockedGroup;
@@ -12,11 +14,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 import org.jdbi.v3.core.Handle;
 
 /** Reads a consumer's parked groups in the form of the public API. Takes no locks. Thread-safe. */
-record ParkedGroups(String consumerGroup, String topic, UnaryOperator<String> spelling) {
+record ParkedGroups(String consumerGroup, String topic, Spelling spelling) {
   private static final GroupHeads HEADS = new GroupHeads();
   private static final BlockedSearch.Filter PARKED =
       new BlockedSearch.Filter(
@@ -66,7 +67,10 @@ record ParkedGroups(String consumerGroup, String topic, UnaryOperator<String> sp
     return new Details(
         group.key().name(),
         group.reason().orElse(""),
-        group.error().map(ErrorText::withoutStackTrace).map(spelling),
+        group
+            .error()
+            .map(ErrorText::withoutStackTrace)
+            .map(error -> StoredAdvice.render(error, spelling)),
         Duration.between(group.changedAt(), now),
         group.heldCount(),
         group.head().map(BlockedGroup.Head::eventId));

@@ -2,13 +2,14 @@ package dev.lanekeeper.engine.internal.runtime;
 
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.output.CountText;
-import dev.lanekeeper.core.settings.Preflight;
+import dev.lanekeeper.common.settings.Phrase;
+import dev.lanekeeper.common.settings.Spelling;
+import dev.lanekeeper.core.config.Preflight;
 import dev.lanekeeper.engine.internal.doctor.Diagnosis;
 import dev.lanekeeper.engine.internal.doctor.Finding;
 import dev.lanekeeper.engine.internal.doctor.Severity;
 import java.util.List;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -16,7 +17,7 @@ import org.slf4j.LoggerFactory;
  * Decides whether a worker may start, based on the broker and database checks of the {@code doctor}
  * command. Immutable.
  */
-record PreflightCheck(Preflight mode, UnaryOperator<String> spelling) {
+record PreflightCheck(Preflight mode, Spelling spelling) {
   private static final Logger log = LoggerFactory.getLogger(PreflightCheck.class);
 
   /**
@@ -43,7 +44,7 @@ record PreflightCheck(Preflight mode, UnaryOperator<String> spelling) {
   private void warn(Diagnosis diagnosis) {
     diagnosis.findings().stream()
         .filter(found -> found.severity().compareTo(Severity.WARNING) >= 0)
-        .forEach(found -> log.warn("preflight: {}", spelling.apply(found.line())));
+        .forEach(found -> log.warn("preflight: {}", found.line().render(spelling)));
   }
 
   private static ProgramException refusal(Diagnosis diagnosis, int others) {
@@ -51,6 +52,6 @@ record PreflightCheck(Preflight mode, UnaryOperator<String> spelling) {
         others == 0 ? "" : " (" + CountText.of(others, "more finding") + ": see worker.jar doctor)";
     return new ProgramException(
         diagnosis.failure().orElseThrow(),
-        diagnosis.worstBlockingFinding().orElseThrow().line() + more);
+        Phrase.of(diagnosis.worstBlockingFinding().orElseThrow().line(), more));
   }
 }

@@ -5,13 +5,15 @@ import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.broker.BrokerConnection;
 import dev.lanekeeper.common.broker.NameServers;
 import dev.lanekeeper.common.jdbc.SqlDatabase;
-import dev.lanekeeper.core.admin.StartFrom;
+import dev.lanekeeper.common.settings.ConnectionAdvice;
+import dev.lanekeeper.common.settings.Phrase;
 import dev.lanekeeper.core.admin.StartOffsets;
+import dev.lanekeeper.core.config.CoreSettings;
+import dev.lanekeeper.core.config.Preflight;
+import dev.lanekeeper.core.config.StartFrom;
 import dev.lanekeeper.core.consumer.ConsumerDefinition;
 import dev.lanekeeper.core.consumer.Feature;
 import dev.lanekeeper.core.settings.ConsumerSettings;
-import dev.lanekeeper.core.settings.EngineSetting;
-import dev.lanekeeper.core.settings.Preflight;
 import dev.lanekeeper.core.shared.Host;
 import dev.lanekeeper.core.shared.SharedRuntime;
 import dev.lanekeeper.engine.internal.doctor.CheckContext;
@@ -56,8 +58,8 @@ final class StartChecks implements Feature {
     ConsumerSettings checked =
         definition
             .kind()
-            .forPool(settings.withDefault(EngineSetting.CONCURRENCY, settings.concurrency()))
-            .withDefault(EngineSetting.CONCURRENCY, 1);
+            .forPool(settings.withDefault(CoreSettings.CONCURRENCY, settings.concurrency()))
+            .withDefault(CoreSettings.CONCURRENCY, 1);
     CheckContext checkContext =
         new DoctorSettings(checked)
             .checkContext(
@@ -73,13 +75,14 @@ final class StartChecks implements Feature {
         .filter(
             nameServers -> !settings.mode().ownsQueues() || settings.startFrom() == StartFrom.END)
         .ifPresent(nameServers -> storeStartOffsets(nameServers, checkContext));
-    if (!settings.mode().countsDeliveries()
-        && settings.duration(EngineSetting.CAUTIOUS_START).isZero()) {
+    if (!settings.mode().countsDeliveries() && settings.get(CoreSettings.CAUTIOUS_START).isZero()) {
       log.warn(
           definition
               .spelling()
-              .apply(
-                  "--cautious-start is 0s, and the broker counts no deliveries in this mode: a message that ends the process is never parked"));
+              .format(
+                  "%s is 0s, and the broker counts no deliveries in this mode: a message that "
+                      + "ends the process is never parked",
+                  CoreSettings.CAUTIOUS_START));
     }
   }
 
@@ -90,7 +93,12 @@ final class StartChecks implements Feature {
               definition.settings().startFrom(), new ReceiveHistory(database, checkContext));
     } catch (IOException failure) {
       throw new ProgramException(
-          ErrorCategory.UNAVAILABLE, "--name-server: " + failure.getMessage(), failure);
+          ErrorCategory.UNAVAILABLE,
+          Phrase.format(
+              "%s: %s",
+              CoreSettings.NAME_SERVER,
+              ConnectionAdvice.restore(String.valueOf(failure.getMessage()))),
+          failure);
     }
   }
 }

@@ -12,9 +12,9 @@ import dev.lanekeeper.core.admin.GroupSettings;
 import dev.lanekeeper.core.admin.ProbeResult;
 import dev.lanekeeper.core.admin.TopicReader.BrokerRetention;
 import dev.lanekeeper.core.admin.TopicRoute;
+import dev.lanekeeper.core.config.Mode;
 import dev.lanekeeper.core.settings.ConsumerSettings;
 import dev.lanekeeper.core.store.consumer.KnownBroker;
-import dev.lanekeeper.core.store.consumer.Mode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -99,7 +99,12 @@ class DoctorTest {
 
     assertThat(new TopicCheck(responses.route(), NEEDS).examine().get(0).what())
         .contains("4 queues");
-    assertThat(new BrokersCheck(responses.route(), NEEDS, () -> known).examine().get(0).what())
+    assertThat(
+            new BrokersCheck(responses.route(), NEEDS, () -> known)
+                .examine()
+                .get(0)
+                .what()
+                .toString())
         .isEqualTo("broker b is missing");
   }
 
@@ -196,7 +201,7 @@ class DoctorTest {
         .singleElement()
         .satisfies(
             found ->
-                assertThat(found.what())
+                assertThat(found.what().toString())
                     .isEqualTo("h:1 answers, with TLS, whose certificate is not checked"));
   }
 

@@ -3,8 +3,9 @@ package dev.lanekeeper.engine.internal.doctor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.common.settings.Spelling;
+import dev.lanekeeper.core.config.OnExhausted;
 import dev.lanekeeper.core.message.RawMessage;
-import dev.lanekeeper.core.process.OnExhausted;
 import dev.lanekeeper.core.process.Outcome;
 import dev.lanekeeper.core.store.consumer.WorkerHealth;
 import dev.lanekeeper.core.store.consumer.WorkerRows;
@@ -18,7 +19,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SpeedCheckTest {
 
   private final AtomicLong now = new AtomicLong();
-  private final SharingAdvice advice = new SharingAdvice(UnaryOperator.identity(), now::get);
+  private final SharingAdvice advice = new SharingAdvice(Spelling.COMMAND_LINE, now::get);
 
   @ParameterizedTest
   @CsvSource({
@@ -83,7 +83,7 @@ class SpeedCheckTest {
               });
 
       assertThat(new SpeedCheck(fixture.database(), "tests").examine())
-          .map(Finding::line)
+          .map(each -> each.line().toString())
           .singleElement()
           .asString()
           .contains("--messages-per-transaction");

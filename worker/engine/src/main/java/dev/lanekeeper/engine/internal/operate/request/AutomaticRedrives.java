@@ -1,5 +1,6 @@
 package dev.lanekeeper.engine.internal.operate.request;
 
+import dev.lanekeeper.core.config.CoreSettings;
 import dev.lanekeeper.core.store.blocked.BlockedGroup;
 import dev.lanekeeper.core.store.blocked.RedriveSchedule;
 import dev.lanekeeper.engine.internal.operate.Operator;
@@ -64,7 +65,12 @@ public final class AutomaticRedrives {
           if (left.isNegative()) {
             submit(
                 new Operator(
-                    "worker", "--redrive-after, number " + (redrives + 1) + " of " + delays.size()),
+                    "worker",
+                    CoreSettings.REDRIVE_AFTER
+                        + ", number "
+                        + (redrives + 1)
+                        + " of "
+                        + delays.size()),
                 /* isShared= */ true,
                 handle -> schedule.due(handle, consumerGroup, redrives, delays.get(redrives)));
           }

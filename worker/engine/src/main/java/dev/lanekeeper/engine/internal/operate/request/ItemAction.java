@@ -1,5 +1,6 @@
 package dev.lanekeeper.engine.internal.operate.request;
 
+import dev.lanekeeper.core.config.StoredAdvice;
 import dev.lanekeeper.core.process.HandlerSlot;
 import dev.lanekeeper.core.process.Outcome;
 import java.time.Duration;
@@ -14,8 +15,7 @@ interface ItemAction {
 
   /** Returns the result of a step whose handler has timed out, from the outcome of its attempt. */
   default StepResult timedOut(ClaimedItem item, Outcome outcome) {
-    return new Finished(
-        ItemOutcome.failed("failed: the handler did not return within --handler-timeout"));
+    return new Finished(ItemOutcome.failed("failed: " + StoredAdvice.HANDLER_TIMEOUT));
   }
 
   /** Called before an item's outcome is stored. */

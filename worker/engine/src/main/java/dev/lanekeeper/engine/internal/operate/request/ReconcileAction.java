@@ -4,6 +4,7 @@ import dev.lanekeeper.api.EffectHandler;
 import dev.lanekeeper.api.Message;
 import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.api.Reconciliation;
+import dev.lanekeeper.common.settings.CommandOption;
 import dev.lanekeeper.core.message.Decoder;
 import dev.lanekeeper.core.message.ErrorText;
 import dev.lanekeeper.core.process.HandlerSlot;
@@ -57,7 +58,7 @@ final class ReconcileAction implements ItemAction {
     try {
       Message message = decoder.decode(held.raw(), held.keys()).orThrow().message();
       if (!(handler instanceof EffectHandler effects && effects.hasEffect(message))) {
-        return ItemOutcome.failed("no handler of --handler makes this call");
+        return ItemOutcome.failed("no handler of " + CommandOption.HANDLER + " makes this call");
       }
       Reconciliation answer = effects.reconcile(message, effect.key().idempotencyKey());
       if (answer.finding() == Reconciliation.Finding.UNKNOWN) {

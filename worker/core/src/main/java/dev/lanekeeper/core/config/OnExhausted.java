@@ -1,4 +1,4 @@
-package dev.lanekeeper.core.process;
+package dev.lanekeeper.core.config;
 
 /** The policy for a message that has used all its attempts or can never succeed. */
 public enum OnExhausted {

@@ -1,4 +1,4 @@
-package dev.lanekeeper.core.process;
+package dev.lanekeeper.core.config;
 
 /**
  * The policy for a message that was overtaken: a later message of its group, sent to another queue,

@@ -1,8 +1,4 @@
-package dev.lanekeeper.program.help;
-
-import java.lang.reflect.Field;
-import java.util.Optional;
-import picocli.CommandLine.Model.OptionSpec;
+package dev.lanekeeper.common.settings;
 
 /** The headings of the options in a help text, in the order in which they are shown. */
 public enum Section {
@@ -34,19 +30,5 @@ public enum Section {
 
   public String title() {
     return title;
-  }
-
-  /**
-   * Returns the section from the annotation on the option's field, or else on its class. An option
-   * without a field has its section as its user object.
-   */
-  public static Section of(OptionSpec option) {
-    if (!(option.userObject() instanceof Field field)) {
-      return option.userObject() instanceof Section section ? section : OPTIONS;
-    }
-    return Optional.ofNullable(field.getAnnotation(InSection.class))
-        .or(() -> Optional.ofNullable(field.getDeclaringClass().getAnnotation(InSection.class)))
-        .map(InSection::value)
-        .orElse(OPTIONS);
   }
 }

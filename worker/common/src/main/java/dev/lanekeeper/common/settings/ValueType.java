@@ -1,44 +1,48 @@
-package dev.lanekeeper.core.settings;
+package dev.lanekeeper.common.settings;
 
 import dev.lanekeeper.common.broker.Endpoints;
-import dev.lanekeeper.common.settings.Durations;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Converts the values of settings. The parsers throw {@link IllegalArgumentException}. Stateless.
+ * The type of a setting. Immutable.
+ *
+ * @param label stands for a value in the help
+ * @param parser throws an {@link IllegalArgumentException} for invalid text
  */
-public final class SettingValues {
-  private static final Map<Class<?>, Function<String, ?>> PARSERS =
-      Map.of(
-          String.class, text -> text,
-          Integer.class, SettingValues::integer,
-          Double.class, SettingValues::decimal,
-          Boolean.class, text -> choose(text, List.of(true, false)),
-          Duration.class, Durations::parse,
-          List.class, SettingValues::durations,
-          Endpoints.class, Endpoints::parseHosts);
+public record ValueType<T>(Class<? super T> javaType, String label, Function<String, T> parser) {
 
-  private SettingValues() {}
+  public static final ValueType<Integer> COUNT =
+      new ValueType<>(Integer.class, "N", ValueType::integer);
+  public static final ValueType<Double> DECIMAL =
+      new ValueType<>(Double.class, "N", ValueType::decimal);
+  public static final ValueType<Boolean> SWITCH =
+      new ValueType<>(Boolean.class, "", text -> choose(text, List.of(true, false)));
+  public static final ValueType<Duration> DURATION =
+      new ValueType<>(Duration.class, "DURATION", Durations::parse);
+  public static final ValueType<List<Duration>> DURATIONS =
+      new ValueType<List<Duration>>(List.class, "DURATION", ValueType::durations);
+  public static final ValueType<Endpoints> HOSTS =
+      new ValueType<>(Endpoints.class, "HOST:PORT", Endpoints::parseHosts);
+
+  public static ValueType<String> text(String label) {
+    return new ValueType<>(String.class, label, text -> text);
+  }
+
+  public static <E extends Enum<E>> ValueType<E> choice(Class<E> type, String label) {
+    return new ValueType<>(type, label, text -> choose(text, List.of(type.getEnumConstants())));
+  }
 
   /** Formats a value in command-line syntax. */
-  public static String text(Object value) {
+  public static String format(Object value) {
     return value instanceof Collection<?> values
         ? values.stream().map(String::valueOf).collect(Collectors.joining(","))
         : value.toString();
-  }
-
-  static Object parse(Class<?> type, String text) {
-    return type.isEnum()
-        ? choose(text, List.of(type.getEnumConstants()))
-        : Objects.requireNonNull(PARSERS.get(type)).apply(text);
   }
 
   private static int integer(String text) {
@@ -57,7 +61,7 @@ public final class SettingValues {
     }
   }
 
-  static List<Duration> durations(String text) {
+  private static List<Duration> durations(String text) {
     return text.isBlank()
         ? List.of()
         : Stream.of(text.split(",", -1)).map(String::strip).map(Durations::parse).toList();

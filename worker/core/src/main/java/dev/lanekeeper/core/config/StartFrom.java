@@ -1,4 +1,4 @@
-package dev.lanekeeper.core.admin;
+package dev.lanekeeper.core.config;
 
 /** Where a new consumer group starts in its topic. */
 public enum StartFrom {

@@ -1,4 +1,4 @@
-package dev.lanekeeper.core.process.effect;
+package dev.lanekeeper.core.config;
 
 /**
  * The policy for an effect (a handler's call to an external service) that may or may not have

@@ -7,4 +7,4 @@ package dev.lanekeeper.program.settings;
  * @param value the value as written; empty only for a setting of one topic
  * @param origin a description of where the value was set
  */
-public record Setting(String name, String value, String origin) {}
+public record GivenSetting(String name, String value, String origin) {}

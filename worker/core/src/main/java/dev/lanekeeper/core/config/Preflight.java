@@ -1,4 +1,4 @@
-package dev.lanekeeper.core.settings;
+package dev.lanekeeper.core.config;
 
 /** How a worker treats the checks of the broker, the database and its settings at startup. */
 public enum Preflight {

@@ -1,4 +1,4 @@
-package dev.lanekeeper.core.store.consumer;
+package dev.lanekeeper.core.config;
 
 import java.time.Duration;
 import java.util.Locale;
