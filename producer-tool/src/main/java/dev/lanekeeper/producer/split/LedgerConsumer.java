@@ -7,6 +7,7 @@ import dev.lanekeeper.common.broker.BoundedClose;
 import dev.lanekeeper.common.broker.ClientStart;
 import dev.lanekeeper.common.broker.Lease;
 import dev.lanekeeper.common.broker.ReceiveBudget;
+import dev.lanekeeper.common.broker.ReceiveLinger;
 import dev.lanekeeper.common.output.DurationText;
 import dev.lanekeeper.program.broker.BrokerOptions;
 import java.time.Duration;
@@ -88,6 +89,7 @@ public final class LedgerConsumer implements AutoCloseable {
                         topic,
                         FilterExpression.SUB_ALL,
                         POLL_TIMEOUT,
+                        ReceiveLinger.Intervals.DEFAULT,
                         ReceiveBudget.unlimited()));
     return new LedgerConsumer(
         consumer,

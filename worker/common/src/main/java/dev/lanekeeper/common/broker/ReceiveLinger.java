@@ -19,14 +19,27 @@ import java.util.function.LongSupplier;
  * soon has all of them.
  */
 public final class ReceiveLinger {
-  private static final Duration INTERVAL = Duration.ofMillis(20);
-  private static final Duration SATURATED_INTERVAL = Duration.ofMillis(50);
+  /**
+   * The longest times for which messages gather. Immutable.
+   *
+   * @param saturated applies while the processors are fully used
+   */
+  public record Intervals(Duration usual, Duration saturated) {
+    public static final Intervals DEFAULT =
+        new Intervals(Duration.ofMillis(20), Duration.ofMillis(50));
+
+    /** Returns one limit for every load. With zero, no call waits. */
+    public static Intervals atMost(Duration limit) {
+      return new Intervals(limit, limit);
+    }
+  }
 
   /** Below this rate, less than one message arrives within an interval. */
   private static final int MIN_MESSAGES_PER_SECOND = 50;
 
   private static final long SECOND_NANOS = Duration.ofSeconds(1).toNanos();
 
+  private final Intervals intervals;
   private final LongSupplier nanoTime;
   private final BiConsumer<Duration, Runnable> timer;
   private final BooleanSupplier isSaturated;
@@ -43,7 +56,11 @@ public final class ReceiveLinger {
    * @param isSaturated whether the processors are fully used
    */
   public ReceiveLinger(
-      LongSupplier nanoTime, BiConsumer<Duration, Runnable> timer, BooleanSupplier isSaturated) {
+      Intervals intervals,
+      LongSupplier nanoTime,
+      BiConsumer<Duration, Runnable> timer,
+      BooleanSupplier isSaturated) {
+    this.intervals = intervals;
     this.nanoTime = nanoTime;
     this.timer = timer;
     this.isSaturated = isSaturated;
@@ -113,7 +130,7 @@ public final class ReceiveLinger {
     if (!arriveQuickly()) {
       return 0;
     }
-    Duration interval = isSaturated.getAsBoolean() ? SATURATED_INTERVAL : INTERVAL;
+    Duration interval = isSaturated.getAsBoolean() ? intervals.saturated() : intervals.usual();
     return lastStart + interval.toNanos() - nanoTime.getAsLong();
   }
 

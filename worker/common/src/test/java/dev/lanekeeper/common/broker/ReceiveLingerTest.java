@@ -17,11 +17,15 @@ class ReceiveLingerTest {
   private final List<Timer> timers = new ArrayList<>();
   private long now;
   private boolean isSaturated;
-  private final ReceiveLinger linger =
-      new ReceiveLinger(
-          () -> now,
-          (delay, task) -> timers.add(new Timer(now + delay.toNanos(), task)),
-          () -> isSaturated);
+  private ReceiveLinger linger = lingerOf(ReceiveLinger.Intervals.DEFAULT);
+
+  private ReceiveLinger lingerOf(ReceiveLinger.Intervals intervals) {
+    return new ReceiveLinger(
+        intervals,
+        () -> now,
+        (delay, task) -> timers.add(new Timer(now + delay.toNanos(), task)),
+        () -> isSaturated);
+  }
 
   @ParameterizedTest
   @CsvSource({"false, 20", "true, 50"})
@@ -34,6 +38,29 @@ class ReceiveLingerTest {
       assertThat(calls).filteredOn(CompletableFuture::isDone).hasSize(started);
       pass(1);
       assertThat(calls).filteredOn(CompletableFuture::isDone).hasSize(started + 1);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, 5", "true, 5", "true, 20", "true, 80"})
+  void limitHoldsUnderEveryLoad(boolean saturated, int limitMillis) {
+    linger = lingerOf(ReceiveLinger.Intervals.atMost(Duration.ofMillis(limitMillis)));
+    isSaturated = saturated;
+    CompletableFuture<Boolean> call = waitingCalls(1).get(0);
+
+    pass(limitMillis - 1);
+    assertThat(call).isNotDone();
+    pass(1);
+    assertThat(call).isDone();
+  }
+
+  @Test
+  void noCallWaitsWithALimitOfZero() {
+    linger = lingerOf(ReceiveLinger.Intervals.atMost(Duration.ZERO));
+    isSaturated = true;
+
+    for (int i = 0; i < 100; i++) {
+      assertThat(callAfter(1, false)).isDone();
     }
   }
 

@@ -110,6 +110,7 @@ public final class PushReceiver implements Receiver {
             settings.filter(),
             longPoll,
             settings.batch(),
+            settings.linger(),
             budget,
             listener);
   }

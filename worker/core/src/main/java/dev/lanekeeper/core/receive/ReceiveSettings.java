@@ -1,5 +1,6 @@
 package dev.lanekeeper.core.receive;
 
+import dev.lanekeeper.common.broker.ReceiveLinger;
 import java.time.Duration;
 import java.util.OptionalInt;
 import org.apache.rocketmq.client.apis.consumer.FilterExpression;
@@ -16,6 +17,7 @@ import org.apache.rocketmq.client.apis.consumer.FilterExpression;
  *     that
  * @param watchdog the time without a completed receive call after which a receiver in push mode is
  *     considered disconnected
+ * @param linger how long messages gather before a receive call in simple and push mode
  */
 public record ReceiveSettings(
     String topic,
@@ -24,4 +26,5 @@ public record ReceiveSettings(
     int loops,
     OptionalInt batch,
     Duration invisibleTime,
-    Duration watchdog) {}
+    Duration watchdog,
+    ReceiveLinger.Intervals linger) {}

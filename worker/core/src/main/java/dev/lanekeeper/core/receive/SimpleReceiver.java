@@ -149,6 +149,7 @@ public final class SimpleReceiver implements Receiver {
                       settings.topic(),
                       settings.filter(),
                       LONG_POLL,
+                      settings.linger(),
                       budget));
       return new Connection(
           client, client.brokerCount(), client::queueCount, client::maxDeliveries);

@@ -8,6 +8,7 @@ import dev.lanekeeper.common.broker.BrokerConnection;
 import dev.lanekeeper.common.broker.Endpoints;
 import dev.lanekeeper.common.broker.NameServers;
 import dev.lanekeeper.common.broker.Names;
+import dev.lanekeeper.common.broker.ReceiveLinger;
 import dev.lanekeeper.common.broker.Tls;
 import dev.lanekeeper.common.jdbc.SessionSettings;
 import dev.lanekeeper.common.output.DurationText;
@@ -191,7 +192,8 @@ public record ConsumerSettings(Map<Setting<?>, String> values) {
         find(CoreSettings.RECEIVE_LOOPS).orElse(Math.min(concurrency(), MAX_DEFAULT_LOOPS)),
         find(CoreSettings.RECEIVE_BATCH).map(OptionalInt::of).orElse(OptionalInt.empty()),
         mode().lockTime(invisibleTime),
-        get(CoreSettings.WATCHDOG));
+        get(CoreSettings.WATCHDOG),
+        ReceiveLinger.Intervals.DEFAULT);
   }
 
   /** Returns the filter by which the broker selects messages. */

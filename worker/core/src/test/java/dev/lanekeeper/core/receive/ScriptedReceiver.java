@@ -2,6 +2,7 @@ package dev.lanekeeper.core.receive;
 
 import dev.lanekeeper.common.Listeners;
 import dev.lanekeeper.common.broker.ReceiveBudget;
+import dev.lanekeeper.common.broker.ReceiveLinger;
 import dev.lanekeeper.core.fault.FaultPoints;
 import dev.lanekeeper.core.gate.Gate;
 import dev.lanekeeper.core.lane.LaneScheduler;
@@ -43,7 +44,14 @@ final class ScriptedReceiver {
         ReceiveBudget.unlimited(),
         timer,
         new ReceiveSettings(
-            "test", "test", FilterExpression.SUB_ALL, 1, OptionalInt.of(2), LEASE, LEASE),
+            "test",
+            "test",
+            FilterExpression.SUB_ALL,
+            1,
+            OptionalInt.of(2),
+            LEASE,
+            LEASE,
+            ReceiveLinger.Intervals.DEFAULT),
         new DispatcherFactory(
             Duration.ZERO,
             (batch, unused) -> batch,

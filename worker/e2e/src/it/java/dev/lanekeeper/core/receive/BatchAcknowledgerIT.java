@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.common.broker.ReceiveBudget;
+import dev.lanekeeper.common.broker.ReceiveLinger;
 import dev.lanekeeper.testing.BrokerExtension;
 import dev.lanekeeper.testing.TestBroker;
 import dev.lanekeeper.testing.WireSender;
@@ -78,6 +79,7 @@ class BatchAcknowledgerIT {
                 name,
                 FilterExpression.SUB_ALL,
                 SimpleReceiver.LONG_POLL,
+                ReceiveLinger.Intervals.DEFAULT,
                 ReceiveBudget.unlimited())) {
       for (String id : List.of("resent", "resent", "next")) {
         sender.send("A", id);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.common.broker.ReceiveBudget;
+import dev.lanekeeper.common.broker.ReceiveLinger;
 import dev.lanekeeper.testing.BrokerExtension;
 import dev.lanekeeper.testing.FaultProxy.Fault;
 import dev.lanekeeper.testing.Sender;
@@ -205,6 +206,7 @@ class LostRequestsIT {
             name,
             FilterExpression.SUB_ALL,
             SimpleReceiver.LONG_POLL,
+            ReceiveLinger.Intervals.DEFAULT,
             ReceiveBudget.unlimited())) {
       other.ack(
           await()

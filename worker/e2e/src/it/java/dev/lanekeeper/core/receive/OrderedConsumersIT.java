@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import apache.rocketmq.v2.Settings;
 import dev.lanekeeper.common.broker.PushClient;
 import dev.lanekeeper.common.broker.ReceiveBudget;
+import dev.lanekeeper.common.broker.ReceiveLinger;
 import dev.lanekeeper.testing.BrokerExtension;
 import dev.lanekeeper.testing.TestBroker;
 import dev.lanekeeper.testing.WireSender;
@@ -43,7 +44,13 @@ class OrderedConsumersIT {
 
     try (OrderedSimpleConsumer simple =
             OrderedSimpleConsumer.start(
-                client, NAME, NAME, FilterExpression.SUB_ALL, poll, ReceiveBudget.unlimited());
+                client,
+                NAME,
+                NAME,
+                FilterExpression.SUB_ALL,
+                poll,
+                ReceiveLinger.Intervals.DEFAULT,
+                ReceiveBudget.unlimited());
         OrderedPushConsumer push =
             new OrderedPushConsumer(
                 client,
@@ -52,6 +59,7 @@ class OrderedConsumersIT {
                 FilterExpression.SUB_ALL,
                 Optional.of(poll),
                 OptionalInt.empty(),
+                ReceiveLinger.Intervals.DEFAULT,
                 ReceiveBudget.unlimited(),
                 new CountingListener())) {
       push.connect();
@@ -77,6 +85,7 @@ class OrderedConsumersIT {
                 name,
                 FilterExpression.SUB_ALL,
                 SimpleReceiver.LONG_POLL,
+                ReceiveLinger.Intervals.DEFAULT,
                 ReceiveBudget.unlimited())) {
       // The client sends its settings once more shortly after the start.
       assertThat(consumer.receive(1, TIMEOUT)).isEmpty();
@@ -107,6 +116,7 @@ class OrderedConsumersIT {
                 FilterExpression.SUB_ALL,
                 Optional.of(SimpleReceiver.LONG_POLL),
                 OptionalInt.empty(),
+                ReceiveLinger.Intervals.DEFAULT,
                 ReceiveBudget.unlimited(),
                 listener)) {
       consumer.connect();
@@ -135,6 +145,7 @@ class OrderedConsumersIT {
                 FilterExpression.SUB_ALL,
                 Optional.of(SimpleReceiver.LONG_POLL),
                 OptionalInt.empty(),
+                ReceiveLinger.Intervals.DEFAULT,
                 ReceiveBudget.unlimited(),
                 listener)) {
       consumer.connect();

@@ -6,6 +6,7 @@ import dev.lanekeeper.common.Listeners;
 import dev.lanekeeper.common.broker.ClientStart;
 import dev.lanekeeper.common.broker.Endpoints;
 import dev.lanekeeper.common.broker.ReceiveBudget;
+import dev.lanekeeper.common.broker.ReceiveLinger;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.core.config.OnExhausted;
 import dev.lanekeeper.core.fault.FaultPoints;
@@ -162,7 +163,14 @@ final class ReceiverFixture implements AutoCloseable {
 
   private ReceiveSettings settings(OptionalInt batch) {
     return new ReceiveSettings(
-        name, name, FilterExpression.SUB_ALL, LOOPS, batch, INVISIBLE_TIME, WATCHDOG);
+        name,
+        name,
+        FilterExpression.SUB_ALL,
+        LOOPS,
+        batch,
+        INVISIBLE_TIME,
+        WATCHDOG,
+        ReceiveLinger.Intervals.DEFAULT);
   }
 
   private DispatcherFactory dispatchers() {

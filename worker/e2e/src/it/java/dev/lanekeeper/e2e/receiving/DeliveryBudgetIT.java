@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.common.broker.ReceiveBudget;
+import dev.lanekeeper.common.broker.ReceiveLinger;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.core.receive.SimpleReceiver;
 import dev.lanekeeper.core.telemetry.LogEvent;
@@ -208,6 +209,7 @@ class DeliveryBudgetIT {
             name,
             FilterExpression.SUB_ALL,
             SimpleReceiver.LONG_POLL,
+            ReceiveLinger.Intervals.DEFAULT,
             ReceiveBudget.unlimited())) {
       await()
           .atMost(TIMEOUT)

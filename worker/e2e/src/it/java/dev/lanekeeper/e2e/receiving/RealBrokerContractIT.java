@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.lanekeeper.common.broker.NameServers;
 import dev.lanekeeper.common.broker.PushClient;
 import dev.lanekeeper.common.broker.ReceiveBudget;
+import dev.lanekeeper.common.broker.ReceiveLinger;
 import dev.lanekeeper.core.admin.Brokers;
 import dev.lanekeeper.core.admin.DeadLetterWatch;
 import dev.lanekeeper.core.admin.Offsets;
@@ -61,6 +62,7 @@ class RealBrokerContractIT extends BrokerContract {
             name,
             new FilterExpression("wanted"),
             SimpleReceiver.LONG_POLL,
+            ReceiveLinger.Intervals.DEFAULT,
             ReceiveBudget.unlimited());
   }
 
@@ -93,6 +95,7 @@ class RealBrokerContractIT extends BrokerContract {
         new FilterExpression("wanted"),
         Optional.empty(),
         OptionalInt.empty(),
+        ReceiveLinger.Intervals.DEFAULT,
         ReceiveBudget.unlimited(),
         listener);
   }

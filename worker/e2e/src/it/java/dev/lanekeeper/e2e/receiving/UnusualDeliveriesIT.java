@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.common.broker.NameServers;
 import dev.lanekeeper.common.broker.ReceiveBudget;
+import dev.lanekeeper.common.broker.ReceiveLinger;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.core.admin.RetryTopicReader;
 import dev.lanekeeper.core.receive.SimpleReceiver;
@@ -213,6 +214,7 @@ class UnusualDeliveriesIT {
                 name,
                 FilterExpression.SUB_ALL,
                 SimpleReceiver.LONG_POLL,
+                ReceiveLinger.Intervals.DEFAULT,
                 ReceiveBudget.unlimited())) {
       sender.send("A", text);
       MessageView message =

@@ -6,6 +6,7 @@ import apache.rocketmq.v2.ReceiveMessageRequest;
 import apache.rocketmq.v2.ReceiveMessageResponse;
 import apache.rocketmq.v2.Status;
 import dev.lanekeeper.common.broker.ReceiveBudget;
+import dev.lanekeeper.common.broker.ReceiveLinger;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,11 +32,12 @@ final class BoundedReceive {
           .setMessage("the response has no status")
           .build();
 
-  private final ReceivePacer pacer = new ReceivePacer(System::nanoTime);
+  private final ReceivePacer pacer;
   private final ClientImpl client;
   private final ReceiveBudget budget;
 
-  BoundedReceive(ClientImpl client, ReceiveBudget budget) {
+  BoundedReceive(ClientImpl client, ReceiveLinger.Intervals linger, ReceiveBudget budget) {
+    this.pacer = new ReceivePacer(linger, System::nanoTime);
     this.client = client;
     this.budget = budget;
   }

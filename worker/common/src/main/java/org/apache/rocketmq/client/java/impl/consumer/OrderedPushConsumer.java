@@ -11,6 +11,7 @@ import dev.lanekeeper.common.broker.ClientFailure;
 import dev.lanekeeper.common.broker.ProxyChannels;
 import dev.lanekeeper.common.broker.PushClient;
 import dev.lanekeeper.common.broker.ReceiveBudget;
+import dev.lanekeeper.common.broker.ReceiveLinger;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -65,6 +66,7 @@ public final class OrderedPushConsumer extends PushConsumerImpl implements PushC
    *
    * @param longPoll how long the proxy waits for a message; empty for the proxy's maximum
    * @param batchSize how many messages to request at once; empty for the proxy's choice
+   * @param linger how long messages gather before a receive call
    * @param budget limits the received bytes; the listener must release each received message
    */
   public OrderedPushConsumer(
@@ -74,6 +76,7 @@ public final class OrderedPushConsumer extends PushConsumerImpl implements PushC
       FilterExpression filter,
       Optional<Duration> longPoll,
       OptionalInt batchSize,
+      ReceiveLinger.Intervals linger,
       ReceiveBudget budget,
       PushClient.Listener listener) {
     super(
@@ -85,7 +88,7 @@ public final class OrderedPushConsumer extends PushConsumerImpl implements PushC
         MAX_CACHED_BYTES,
         /* consumptionThreadCount= */ 1,
         /* enableFifoConsumeAccelerator= */ true);
-    this.receive = new BoundedReceive(this, budget);
+    this.receive = new BoundedReceive(this, linger, budget);
     this.listener = listener;
     this.settings =
         new PushSubscriptionSettings(

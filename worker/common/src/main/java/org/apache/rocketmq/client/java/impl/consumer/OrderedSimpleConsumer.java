@@ -6,6 +6,7 @@ import dev.lanekeeper.common.broker.AnnouncedAddress;
 import dev.lanekeeper.common.broker.BrokerSelector;
 import dev.lanekeeper.common.broker.ProxyChannels;
 import dev.lanekeeper.common.broker.ReceiveBudget;
+import dev.lanekeeper.common.broker.ReceiveLinger;
 import java.time.Duration;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -36,9 +37,10 @@ public final class OrderedSimpleConsumer extends SimpleConsumerImpl {
       String topic,
       FilterExpression filter,
       Duration longPoll,
+      ReceiveLinger.Intervals linger,
       ReceiveBudget budget) {
     super(configuration, group, longPoll, Map.of(topic, filter));
-    this.receive = new BoundedReceive(this, budget);
+    this.receive = new BoundedReceive(this, linger, budget);
     this.settings =
         new SimpleSubscriptionSettings(
             configuration,
@@ -65,6 +67,7 @@ public final class OrderedSimpleConsumer extends SimpleConsumerImpl {
    * Connects a consumer. Throws the same exceptions as {@code SimpleConsumerBuilder.build()}.
    *
    * @param longPoll how long the proxy waits for a message before it answers a receive call
+   * @param linger how long messages gather before a receive call
    * @param budget limits the received bytes; the caller must release each received message
    */
   public static OrderedSimpleConsumer start(
@@ -73,9 +76,10 @@ public final class OrderedSimpleConsumer extends SimpleConsumerImpl {
       String topic,
       FilterExpression filter,
       Duration longPoll,
+      ReceiveLinger.Intervals linger,
       ReceiveBudget budget) {
     OrderedSimpleConsumer consumer =
-        new OrderedSimpleConsumer(configuration, group, topic, filter, longPoll, budget);
+        new OrderedSimpleConsumer(configuration, group, topic, filter, longPoll, linger, budget);
     ProxyChannels.start(consumer, consumer.announced);
     return consumer;
   }

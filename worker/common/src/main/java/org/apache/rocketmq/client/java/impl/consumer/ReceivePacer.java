@@ -30,10 +30,12 @@ final class ReceivePacer {
   private static final int LARGE_BYTES = 32 << 10;
 
   private final Map<String, ReceiveLinger> lingers = new ConcurrentHashMap<>();
+  private final ReceiveLinger.Intervals intervals;
   private final LongSupplier nanoTime;
   private final EmptyReceiveBackoff backoff;
 
-  ReceivePacer(LongSupplier nanoTime) {
+  ReceivePacer(ReceiveLinger.Intervals intervals, LongSupplier nanoTime) {
+    this.intervals = intervals;
     this.nanoTime = nanoTime;
     this.backoff = new EmptyReceiveBackoff(nanoTime);
   }
@@ -48,6 +50,7 @@ final class ReceivePacer {
         queue.getBroker().getName(),
         broker ->
             new ReceiveLinger(
+                intervals,
                 nanoTime,
                 (delay, task) ->
                     CompletableFuture.delayedExecutor(

@@ -10,6 +10,7 @@ import apache.rocketmq.v2.Message;
 import apache.rocketmq.v2.MessageQueue;
 import apache.rocketmq.v2.Permission;
 import apache.rocketmq.v2.SystemProperties;
+import dev.lanekeeper.common.broker.ReceiveLinger;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -31,7 +32,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @NullMarked
 class ReceivePacerTest {
   private final AtomicLong now = new AtomicLong();
-  private final ReceivePacer pacer = new ReceivePacer(now::get);
+  private final ReceivePacer pacer = new ReceivePacer(ReceiveLinger.Intervals.DEFAULT, now::get);
   private final MessageQueueImpl busy = queueOf("broker-a");
 
   @BeforeEach
