@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.common.broker.ReceiveLinger;
 import dev.lanekeeper.core.config.CoreSettings;
 import dev.lanekeeper.core.receive.ReceiveSettings;
 import dev.lanekeeper.core.settings.ConsumerSettings;
@@ -94,6 +95,26 @@ class BoundsTest {
                 .relay("orders")
                 .lease())
         .hasMinutes(3);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 0", "0ms, 0", "20ms, 20", "100ms, 100"})
+  void givenLingerAlsoLimitsTheWaitOfSaturatedProcessors(String value, int millis) {
+    Duration limit = Duration.ofMillis(millis);
+
+    assertThat(receive("--receive-linger", value).linger())
+        .isEqualTo(new ReceiveLinger.Intervals(limit, limit));
+  }
+
+  @Test
+  void defaultLingerFollowsTheLoad() {
+    assertThat(receive().linger()).isEqualTo(ReceiveLinger.Intervals.DEFAULT);
+  }
+
+  @Test
+  void longLingerIsRefused() {
+    assertRefused(
+        () -> receive("--receive-linger=101ms"), "--receive-linger has to be from 0ms to 100ms");
   }
 
   @Test

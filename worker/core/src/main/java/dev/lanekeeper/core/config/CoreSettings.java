@@ -1,7 +1,9 @@
 package dev.lanekeeper.core.config;
 
 import dev.lanekeeper.common.broker.Endpoints;
+import dev.lanekeeper.common.broker.ReceiveLinger;
 import dev.lanekeeper.common.settings.ConnectionSettings;
+import dev.lanekeeper.common.settings.Durations;
 import dev.lanekeeper.common.settings.Range;
 import dev.lanekeeper.common.settings.Section;
 import dev.lanekeeper.common.settings.Setting;
@@ -109,6 +111,21 @@ public final class CoreSettings {
               .help(
                   Section.CONSUMER_GROUP,
                   "How many messages to receive at once in simple and push mode, from 1 to 32. Use 1 for messages of several megabytes, because the worker keeps that many of each queue in memory. In pull mode, how many messages of a queue are processed at once, from 1 to 1024."));
+
+  public static final Setting<Duration> RECEIVE_LINGER =
+      add(
+          RECEIVING,
+          Setting.of(
+                  "receive-linger",
+                  new ValueType<>(
+                      Duration.class,
+                      "DURATION",
+                      text -> text.equals("0") ? Duration.ZERO : Durations.parse(text)))
+              .byDefault(ReceiveLinger.Intervals.DEFAULT.usual().toMillis() + "ms")
+              .range(Range.between("0ms", "100ms"))
+              .help(
+                  Section.CONSUMER_GROUP,
+                  "The longest time for which messages gather before a receive in simple and push mode, up to 100ms. Use 0 for the lowest latency, which costs processor time. Unless it is set, messages gather for up to 50ms while the processors are saturated."));
 
   public static final Setting<Endpoints> NAME_SERVER =
       add(RECEIVING, ConnectionSettings.NAME_SERVER);

@@ -193,7 +193,9 @@ public record ConsumerSettings(Map<Setting<?>, String> values) {
         find(CoreSettings.RECEIVE_BATCH).map(OptionalInt::of).orElse(OptionalInt.empty()),
         mode().lockTime(invisibleTime),
         get(CoreSettings.WATCHDOG),
-        ReceiveLinger.Intervals.DEFAULT);
+        values.containsKey(CoreSettings.RECEIVE_LINGER)
+            ? ReceiveLinger.Intervals.atMost(get(CoreSettings.RECEIVE_LINGER))
+            : ReceiveLinger.Intervals.DEFAULT);
   }
 
   /** Returns the filter by which the broker selects messages. */
