@@ -1,4 +1,5 @@
-@import dev.lanekeeper.common.output.ShellCommand
+@import dev.lanekeeper.engine.internal.operate.NextStep
+@import dev.lanekeeper.worker.operate.CommandHints
 @import dev.lanekeeper.worker.console.PageLayout
 @import dev.lanekeeper.worker.console.Links
 @import dev.lanekeeper.worker.console.PayloadText
@@ -9,6 +10,7 @@
 @import java.util.Map
 @import java.util.Optional
 @param PageLayout layout
+@param CommandHints commands
 @param EffectRow effect
 @param Advice advice
 @param boolean mayCallAgain
@@ -38,8 +40,8 @@
     @else
       @for(Advice.Remedy remedy : advice.remedies())
         <p>${remedy.purpose()}</p>
-        @for(ShellCommand command : remedy.commands())
-          <pre class="command" tabindex="0" aria-label="Command">${command.toString()}</pre>
+        @for(NextStep step : remedy.steps())
+          <pre class="command" tabindex="0" aria-label="Command">${commands.render(step)}</pre>
         @endfor
       @endfor
     @endif

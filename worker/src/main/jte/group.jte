@@ -1,4 +1,5 @@
-@import dev.lanekeeper.common.output.ShellCommand
+@import dev.lanekeeper.engine.internal.operate.NextStep
+@import dev.lanekeeper.worker.operate.CommandHints
 @import dev.lanekeeper.worker.console.PageLayout
 @import dev.lanekeeper.worker.console.Links
 @import dev.lanekeeper.worker.console.PayloadText
@@ -12,9 +13,10 @@
 @import java.util.List
 @import java.util.Optional
 @param PageLayout layout
+@param CommandHints commands
 @param GroupReport.Detail detail
 @param Advice advice
-@param List<ShellCommand> others
+@param List<NextStep> others
 @param Optional<HeldMessage> head
 @param Optional<PayloadText> body
 @param HistoryReport.History history
@@ -26,16 +28,16 @@
     @for(Advice.Remedy remedy : advice.remedies())
       <p>${remedy.purpose()}</p>
       <div class="changes">
-        @for(ShellCommand command : remedy.commands())
-          @template.group-step(layout = layout, detail = detail, body = body, command = command)
+        @for(NextStep step : remedy.steps())
+          @template.group-step(layout = layout, detail = detail, body = body, commands = commands, step = step)
         @endfor
       </div>
     @endfor
     @if(layout.user().mayChange() && !others.isEmpty())
       <p>Other actions:</p>
       <div class="changes">
-        @for(ShellCommand command : others)
-          @template.group-step(layout = layout, detail = detail, body = body, command = command)
+        @for(NextStep step : others)
+          @template.group-step(layout = layout, detail = detail, body = body, commands = commands, step = step)
         @endfor
       </div>
     @endif

@@ -15,6 +15,9 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import dev.lanekeeper.api.internal.JsonTrees;
+import dev.lanekeeper.common.output.ShellCommand;
+import dev.lanekeeper.engine.internal.operate.GroupOperations;
+import dev.lanekeeper.engine.internal.operate.OperatorAction;
 import dev.lanekeeper.testing.ProductClasses;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -162,6 +165,29 @@ class LayersTest {
           .orShould()
           .callMethodWhere(target(nameMatching("changeInvisibleTime")))
           .because("each return uses one of a message's deliveries");
+
+  @ArchTest
+  static final ArchRule onlyTheExecutorAppliesActions =
+      noClasses()
+          .that()
+          .doNotBelongToAnyOf(GroupOperations.class)
+          .and()
+          .areNotAssignableTo(OperatorAction.class)
+          .should()
+          .accessTargetWhere(
+              target(owner(assignableTo(OperatorAction.class))).and(target(nameMatching("apply"))))
+          .because("it locks, checks and records");
+
+  @ArchTest
+  static final ArchRule shellCommandsAreNotTakenApart =
+      noClasses()
+          .that()
+          .resideInAnyPackage(WORKER + ".", ENGINE + ".")
+          .should()
+          .accessTargetWhere(
+              target(owner(assignableTo(ShellCommand.class)))
+                  .and(target(nameMatching("words|operands"))))
+          .because("advice carries suggestions as values");
 
   /** The reason is at {@link JsonTrees}. */
   @ArchTest

@@ -7,9 +7,11 @@ import com.microsoft.playwright.Page;
 import dev.lanekeeper.api.RejectedMessageException;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.engine.internal.operate.ConsumerOperations;
+import dev.lanekeeper.engine.internal.operate.ExpectedHead;
 import dev.lanekeeper.engine.internal.operate.GroupOperations;
 import dev.lanekeeper.engine.internal.operate.Operator;
 import dev.lanekeeper.engine.internal.operate.Payload;
+import dev.lanekeeper.engine.internal.operate.ReplaceHeadAction;
 import dev.lanekeeper.testing.ProcessingFixture;
 import dev.lanekeeper.worker.config.Login;
 import java.util.Optional;
@@ -55,9 +57,11 @@ class ConsoleAppearanceIT {
     checkPage("groups-forms", "groups");
     checkPage("groups-none", "groups?name=nobody");
     new GroupOperations(shop.fixture().database().jdbi())
-        .replaceHead(
+        .execute(
             ProcessingFixture.key("order-200"),
-            new Payload("{\"amount\": 12.50, \"currency\": \"EUR\"}".getBytes(UTF_8)),
+            new ReplaceHeadAction(
+                ExpectedHead.ANY,
+                new Payload("{\"amount\": 12.50, \"currency\": \"EUR\"}".getBytes(UTF_8))),
             Operator.of("ada", ""));
     checkPage("group-forms", "group?topic=test&name=order-200");
     checkPage("failures-forms", "failures");

@@ -9,8 +9,10 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.core.process.Outcome;
+import dev.lanekeeper.engine.internal.operate.ExpectedHead;
 import dev.lanekeeper.engine.internal.operate.GroupOperations;
 import dev.lanekeeper.engine.internal.operate.Operator;
+import dev.lanekeeper.engine.internal.operate.SkipHeadAction;
 import dev.lanekeeper.testing.ProcessingFixture;
 import dev.lanekeeper.worker.config.Login;
 import java.util.Optional;
@@ -126,7 +128,10 @@ class ConsoleChangesIT {
   @Test
   void deadLetterIsReplayedOnceItsCauseIsFixed() {
     new GroupOperations(shop.fixture().database().jdbi())
-        .skipHead(ProcessingFixture.key("order-104"), new Operator("ada", "broken"));
+        .execute(
+            ProcessingFixture.key("order-104"),
+            new SkipHeadAction(ExpectedHead.ANY),
+            new Operator("ada", "broken"));
     tab.signIn(TOKEN);
     page.navigate(shop.url() + "dead-letter?topic=test&name=order-104%2F1");
     shop.fixture().handlerFails();
@@ -178,7 +183,10 @@ class ConsoleChangesIT {
     tab.signIn(TOKEN);
     page.navigate(group("order-103"));
     new GroupOperations(shop.fixture().database().jdbi())
-        .skipHead(ProcessingFixture.key("order-103"), new Operator("ada", "first"));
+        .execute(
+            ProcessingFixture.key("order-103"),
+            new SkipHeadAction(ExpectedHead.ANY),
+            new Operator("ada", "first"));
 
     page.getByText("Skip the first message").click();
     page.locator("details[open]").getByLabel("Reason").fill("second");

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Page;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
-import dev.lanekeeper.engine.internal.operate.CommandHints;
 import dev.lanekeeper.worker.StuckOutbox;
 import dev.lanekeeper.worker.config.Login;
+import dev.lanekeeper.worker.operate.CommandHints;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;

@@ -15,11 +15,14 @@ import dev.lanekeeper.core.store.blocked.ErrorPattern;
 import dev.lanekeeper.core.store.group.FirstSequence;
 import dev.lanekeeper.core.store.group.GroupState;
 import dev.lanekeeper.engine.internal.operate.BlockedGroups;
-import dev.lanekeeper.engine.internal.operate.CommandHints;
+import dev.lanekeeper.engine.internal.operate.ExpectedHead;
 import dev.lanekeeper.engine.internal.operate.GroupOperations;
 import dev.lanekeeper.engine.internal.operate.NotPossibleException;
 import dev.lanekeeper.engine.internal.operate.Operator;
 import dev.lanekeeper.engine.internal.operate.Payload;
+import dev.lanekeeper.engine.internal.operate.ReplaceHeadAction;
+import dev.lanekeeper.engine.internal.operate.SkipHeadAction;
+import dev.lanekeeper.engine.internal.operate.StateAction;
 import dev.lanekeeper.testing.ProcessingFixture;
 import dev.lanekeeper.testing.TestDatabase;
 import dev.lanekeeper.testing.UsualDatabases;
@@ -134,7 +137,10 @@ class BlockedGroupsIT {
     reject("A", "no currency");
     reject("B", "no currency");
     new GroupOperations(fixture.database().jdbi())
-        .replaceHead(key("A"), new Payload("{}".getBytes(UTF_8)), OPERATOR);
+        .execute(
+            key("A"),
+            new ReplaceHeadAction(ExpectedHead.ANY, new Payload("{}".getBytes(UTF_8))),
+            OPERATOR);
 
     assertThat(names(parkedWithError("no currency"))).containsExactly("B");
     assertThat(names(parkedWithError(ErrorPattern.CORRECTED))).containsExactly("A");
@@ -151,13 +157,16 @@ class BlockedGroupsIT {
     fixture.handlerSucceeds();
     fixture.redrive("fixed");
     GroupOperations operations = new GroupOperations(fixture.database().jdbi());
-    operations.replaceHead(key("corrected"), new Payload("{}".getBytes(UTF_8)), OPERATOR);
-    operations.skipHead(key("next"), OPERATOR);
+    operations.execute(
+        key("corrected"),
+        new ReplaceHeadAction(ExpectedHead.ANY, new Payload("{}".getBytes(UTF_8))),
+        OPERATOR);
+    operations.execute(key("next"), new SkipHeadAction(ExpectedHead.ANY), OPERATOR);
     fixture.handlerFails();
     fixture.drain("next");
     fixture.redrive("failed again");
 
-    assertThat(selected.skipHeads(before, OPERATOR))
+    assertThat(selected.execute(before, SkipHeadAction::new, OPERATOR))
         .filteredOn(SelectedGroups.Result::isDone)
         .extracting(result -> result.key().name())
         .containsExactly("same");
@@ -165,7 +174,8 @@ class BlockedGroupsIT {
             fixture.query(
                 "select message_group from held_message where status = 'dead' and why <> 'replaced' order by position, message_group"))
         .containsExactlyInAnyOrder("next", "same");
-    assertThat(selected.pause(before, OPERATOR)).noneMatch(SelectedGroups.Result::isDone);
+    assertThat(selected.execute(before, StateAction.PAUSE::expecting, OPERATOR))
+        .noneMatch(SelectedGroups.Result::isDone);
   }
 
   @Test
@@ -173,7 +183,9 @@ class BlockedGroupsIT {
     reject("A", "no currency");
     fixture.process(sequenced("A", 2));
 
-    assertThat(selected.pause(parkedWithError("no currency"), OPERATOR))
+    assertThat(
+            selected.execute(
+                parkedWithError("no currency"), StateAction.PAUSE::expecting, OPERATOR))
         .allMatch(SelectedGroups.Result::isDone);
     assertThat(parkedWithError("no currency")).isEmpty();
     assertThat(fixture.redrive("A")).isEmpty();
@@ -182,7 +194,7 @@ class BlockedGroupsIT {
         .containsExactly("paused no currency");
 
     fixture.handlerSucceeds();
-    new GroupOperations(fixture.database().jdbi()).resume(key("A"), OPERATOR);
+    new GroupOperations(fixture.database().jdbi()).execute(key("A"), StateAction.RESUME, OPERATOR);
     fixture.drain("A");
     assertThat(fixture.effects("A")).containsExactly("1", "2");
   }

@@ -1,8 +1,8 @@
 package dev.lanekeeper.worker.console;
 
 import dev.lanekeeper.core.store.GroupKey;
-import dev.lanekeeper.engine.internal.operate.CommandHints;
 import dev.lanekeeper.engine.internal.operate.DeadLetters;
+import dev.lanekeeper.worker.operate.CommandHints;
 import dev.lanekeeper.worker.store.ReportQueries;
 import io.javalin.http.Context;
 import io.javalin.http.NotFoundResponse;

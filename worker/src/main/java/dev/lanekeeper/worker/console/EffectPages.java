@@ -4,8 +4,8 @@ import dev.lanekeeper.core.store.MessageQueries;
 import dev.lanekeeper.core.store.effect.EffectRow;
 import dev.lanekeeper.core.store.effect.EffectState;
 import dev.lanekeeper.core.store.held.HeldMessage;
-import dev.lanekeeper.engine.internal.operate.CommandHints;
 import dev.lanekeeper.engine.internal.operate.EffectOperations;
+import dev.lanekeeper.worker.operate.CommandHints;
 import dev.lanekeeper.worker.operate.EffectAdvice;
 import io.javalin.http.Context;
 import java.util.EnumSet;
@@ -61,7 +61,9 @@ final class EffectPages {
             "mayCallAgain",
             mayCallAgain,
             "advice",
-            EffectAdvice.of(effect, mayCallAgain, commands),
+            EffectAdvice.of(effect, mayCallAgain),
+            "commands",
+            commands,
             "message",
             message,
             "body",

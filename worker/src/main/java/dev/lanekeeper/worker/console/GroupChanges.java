@@ -1,22 +1,22 @@
 package dev.lanekeeper.worker.console;
 
-import dev.lanekeeper.engine.internal.operate.CommandHints;
+import dev.lanekeeper.engine.internal.operate.AcceptHeadAction;
+import dev.lanekeeper.engine.internal.operate.ExpectedHead;
 import dev.lanekeeper.engine.internal.operate.GroupOperations;
-import dev.lanekeeper.worker.operate.ConditionalHeadChanges;
-import dev.lanekeeper.worker.operate.ConflictResolution;
+import dev.lanekeeper.engine.internal.operate.ReplaceHeadAction;
+import dev.lanekeeper.engine.internal.operate.RevertHeadAction;
+import dev.lanekeeper.engine.internal.operate.SkipHeadAction;
+import dev.lanekeeper.engine.internal.operate.StateAction;
+import dev.lanekeeper.worker.operate.CommandHints;
 import java.util.Map;
 import org.jdbi.v3.core.Jdbi;
 
 /** Handles the forms that change one message group. Thread-safe. */
 final class GroupChanges {
   private final GroupOperations groups;
-  private final ConditionalHeadChanges heads;
-  private final ConflictResolution conflicts;
 
   GroupChanges(Jdbi jdbi, CommandHints commands) {
     this.groups = new GroupOperations(jdbi, commands);
-    this.heads = new ConditionalHeadChanges(jdbi, commands);
-    this.conflicts = new ConflictResolution(jdbi, commands);
   }
 
   Map<String, FormHandlers.Change> byRoute() {
@@ -38,34 +38,39 @@ final class GroupChanges {
   }
 
   private String pause(Form form) {
-    groups.pause(form.group(), form.operatorWithReason());
+    groups.execute(form.group(), StateAction.PAUSE, form.operatorWithReason());
     return form.group().name() + " is paused. New messages are held.";
   }
 
   private String resume(Form form) {
-    groups.resume(form.group(), form.operator());
+    groups.execute(form.group(), StateAction.RESUME, form.operator());
     return form.group().name() + " continues. The workers process its held messages in order.";
   }
 
   private String skipHead(Form form) {
-    String skipped = heads.skip(form.group(), form.required("head"), form.operatorWithReason());
+    String skipped =
+        groups.execute(form.group(), new SkipHeadAction(head(form)), form.operatorWithReason());
     return form.group().name() + ": " + skipped + ".";
   }
 
   private String replaceHead(Form form) {
-    heads.correct(
-        form.group(), form.required("head"), form.required("body"), form.operatorWithReason());
+    EditedPayload edited = new EditedPayload(form.required("body"));
+    groups.execute(
+        form.group(),
+        new ReplaceHeadAction(head(form), edited::replacing),
+        form.operatorWithReason());
     return "The first message of " + form.group().name() + " is corrected. Redrive the group now.";
   }
 
   private String revertHead(Form form) {
-    heads.revert(form.group(), form.required("head"), form.operatorWithReason());
+    groups.execute(form.group(), new RevertHeadAction(head(form)), form.operatorWithReason());
     return "The first message of " + form.group().name() + " has its original payload again.";
   }
 
   private String acceptHead(Form form) {
-    ConflictResolution.Result result =
-        conflicts.accept(form.group(), true, form.operatorWithReason());
+    AcceptHeadAction.Result result =
+        groups.execute(
+            form.group(), new AcceptHeadAction(ExpectedHead.ANY, true), form.operatorWithReason());
     return result.conflicts() == 0
         ? form.group().name() + " continues with its latest content."
         : form.group().name()
@@ -73,7 +78,11 @@ final class GroupChanges {
   }
 
   private String reopen(Form form) {
-    groups.reopen(form.group(), form.operator());
+    groups.execute(form.group(), StateAction.REOPEN, form.operator());
     return form.group().name() + " is open again.";
+  }
+
+  private static ExpectedHead head(Form form) {
+    return ExpectedHead.shown(form.required("head"));
   }
 }

@@ -1,10 +1,13 @@
 package dev.lanekeeper.worker.console;
 
-import dev.lanekeeper.common.output.ShellCommand;
 import dev.lanekeeper.core.store.GroupKey;
+import dev.lanekeeper.core.store.group.GroupAction;
+import dev.lanekeeper.core.store.group.GroupState;
 import dev.lanekeeper.core.store.held.Reason;
-import dev.lanekeeper.engine.internal.operate.CommandHints;
+import dev.lanekeeper.engine.internal.operate.NextStep;
+import dev.lanekeeper.engine.internal.operate.NextStep.Kind;
 import dev.lanekeeper.worker.operate.Advice;
+import dev.lanekeeper.worker.operate.CommandHints;
 import dev.lanekeeper.worker.operate.Explanation;
 import dev.lanekeeper.worker.operate.GroupReport;
 import dev.lanekeeper.worker.operate.HistoryReport;
@@ -12,11 +15,11 @@ import dev.lanekeeper.worker.operate.KnownGroups;
 import dev.lanekeeper.worker.store.ReportQueries;
 import io.javalin.http.Context;
 import io.javalin.http.NotFoundResponse;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jdbi.v3.core.Jdbi;
 
 /**
@@ -47,9 +50,10 @@ final class GroupPage {
         report.show(key).orElseThrow(() -> new NotFoundResponse(known.unknown(key).getMessage()));
     Map<String, Object> values = new HashMap<>();
     values.put("detail", detail);
-    Advice advice = Explanation.advice(detail, commands);
+    Advice advice = Explanation.advice(detail);
     values.put("advice", advice);
-    values.put("others", otherCommands(detail.group(), advice));
+    values.put("others", otherActions(detail, advice));
+    values.put("commands", commands);
     values.put("head", detail.firstMessage());
     values.put(
         "body",
@@ -61,29 +65,19 @@ final class GroupPage {
         request, "group", pages.layout(request, key.name(), PageLayout.Section.GROUPS), values);
   }
 
-  /**
-   * Returns the shell commands that apply to the group, except those that the advice already
-   * suggests.
-   */
-  private List<ShellCommand> otherCommands(ReportQueries.Group group, Advice advice) {
-    Stream<String> names =
-        switch (group.state()) {
-          case OPEN, WAITING -> Stream.of("pause");
-          case PAUSED, ENDED -> Stream.of();
-          case PARKED ->
-              group.reason().equals(Optional.of(Reason.ATTEMPTS.label()))
-                  ? Stream.of("replace-head", "skip-head", "pause")
-                  : Stream.of("pause");
-        };
-    List<String> advised =
-        advice.remedies().stream()
-            .flatMap(remedy -> remedy.commands().stream())
-            .map(command -> command.words().get(0))
-            .toList();
-    return names
-        .map(name -> commands.group("groups " + name, group.key()))
-        .filter(command -> !advised.contains(command.words().get(0)))
-        .toList();
+  /** Returns the actions that apply to the group, except those that the advice suggests. */
+  private static List<NextStep> otherActions(GroupReport.Detail detail, Advice advice) {
+    ReportQueries.Group group = detail.group();
+    List<NextStep> actions = new ArrayList<>();
+    if (group.state() == GroupState.PARKED
+        && group.reason().equals(Optional.of(Reason.ATTEMPTS.label()))) {
+      actions.add(detail.onHead(Kind.REPLACE_HEAD));
+      actions.add(detail.onHead(Kind.SKIP_HEAD));
+    }
+    if (GroupAction.PAUSE.isPossibleIn(group.state())) {
+      actions.add(NextStep.of(Kind.PAUSE, group.key()));
+    }
+    return actions.stream().filter(action -> !advice.suggests(action.kind())).toList();
   }
 
   static GroupKey key(Context request, String consumerGroup) {

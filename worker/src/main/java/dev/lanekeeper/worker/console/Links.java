@@ -8,7 +8,7 @@ import dev.lanekeeper.core.store.effect.EffectKey;
 import dev.lanekeeper.core.store.effect.EffectRow;
 import dev.lanekeeper.core.store.held.HeldMessage;
 import dev.lanekeeper.engine.internal.operate.DeadLetters;
-import dev.lanekeeper.worker.operate.ConditionalHeadChanges;
+import dev.lanekeeper.engine.internal.operate.ExpectedHead;
 import io.javalin.http.Context;
 import java.net.URLEncoder;
 import java.util.Map;
@@ -90,7 +90,7 @@ public record Links(String css, String script, String htmx, String root, boolean
   /** Returns the hidden form fields that identify a group and its first held message. */
   public static Map<String, String> hiddenFields(GroupKey key, Optional<HeldMessage> head) {
     Map<String, String> fields = new TreeMap<>(hiddenFields(key));
-    head.map(ConditionalHeadChanges::identity).ifPresent(identity -> fields.put("head", identity));
+    head.map(ExpectedHead::identity).ifPresent(identity -> fields.put("head", identity));
     return fields;
   }
 

@@ -1,7 +1,7 @@
 package dev.lanekeeper.worker.console;
 
-import dev.lanekeeper.engine.internal.operate.CommandHints;
 import dev.lanekeeper.program.database.Database;
+import dev.lanekeeper.worker.operate.CommandHints;
 import io.javalin.http.Handler;
 import io.javalin.http.HandlerType;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package dev.lanekeeper.worker.operate;
 
-import dev.lanekeeper.common.output.ShellCommand;
 import dev.lanekeeper.core.message.IdText;
+import dev.lanekeeper.engine.internal.operate.NextStep;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -20,13 +20,13 @@ public final class Advice {
   /**
    * One remedy. Immutable.
    *
-   * @param purpose the text that introduces the commands
-   * @param commands the commands in the order of execution; may be empty
+   * @param purpose the text that introduces the steps
+   * @param steps the suggestions in the order of execution; may be empty
    */
-  public record Remedy(String purpose, List<ShellCommand> commands) {}
+  public record Remedy(String purpose, List<NextStep> steps) {}
 
-  Advice option(String purpose, ShellCommand... commands) {
-    remedies.add(new Remedy(purpose, List.of(commands)));
+  Advice option(String purpose, NextStep... steps) {
+    remedies.add(new Remedy(purpose, List.of(steps)));
     return this;
   }
 
@@ -38,13 +38,19 @@ public final class Advice {
     return List.copyOf(remedies);
   }
 
+  /** Returns whether a remedy has a step of this kind. */
+  public boolean suggests(NextStep.Kind kind) {
+    return remedies.stream()
+        .flatMap(remedy -> remedy.steps().stream())
+        .anyMatch(step -> step.kind() == kind);
+  }
+
   /** Returns the explanation and the remedies, with each command on its own line. */
-  @Override
-  public String toString() {
+  public String text(CommandHints commands) {
     StringBuilder text = new StringBuilder(situation);
     for (Remedy remedy : remedies) {
       text.append('\n').append(remedy.purpose());
-      remedy.commands().forEach(command -> text.append("\n  ").append(command));
+      remedy.steps().forEach(step -> text.append("\n  ").append(commands.render(step)));
     }
     return text.toString();
   }

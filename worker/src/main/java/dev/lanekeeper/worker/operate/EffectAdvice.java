@@ -1,9 +1,9 @@
 package dev.lanekeeper.worker.operate;
 
-import dev.lanekeeper.common.output.ShellCommand;
 import dev.lanekeeper.core.store.MessageQueries;
 import dev.lanekeeper.core.store.effect.EffectRow;
-import dev.lanekeeper.engine.internal.operate.CommandHints;
+import dev.lanekeeper.engine.internal.operate.NextStep;
+import dev.lanekeeper.engine.internal.operate.NextStep.Kind;
 
 /**
  * Explains what is known about an effect (a handler's call to an external service), and what the
@@ -21,7 +21,7 @@ public final class EffectAdvice {
    * @param mayCallAgain whether workers may repeat the call; see {@link
    *     MessageQueries#mayCallAgain(EffectRow)}
    */
-  public static Advice of(EffectRow effect, boolean mayCallAgain, CommandHints commands) {
+  public static Advice of(EffectRow effect, boolean mayCallAgain) {
     return switch (effect.state()) {
       case DONE -> new Advice("It happened, and is not repeated.");
       case FAILED ->
@@ -31,26 +31,24 @@ public final class EffectAdvice {
               ? new Advice(
                   "Its owner may be calling. No other process calls before the claim ends.")
               : unknownOutcome(
-                  "Its claim has ended, so it is unknown whether it happened.", effect, commands);
+                  "Its claim has ended, so it is unknown whether it happened.", effect);
       case UNKNOWN ->
           mayCallAgain
               ? new Advice("It is unknown whether it happened.")
-                  .option(REDRIVE_ADVICE, commands.group("groups redrive", effect.group()))
-              : unknownOutcome("It is unknown whether it happened.", effect, commands);
+                  .option(REDRIVE_ADVICE, NextStep.of(Kind.REDRIVE, effect.group()))
+              : unknownOutcome("It is unknown whether it happened.", effect);
     };
   }
 
-  private static Advice unknownOutcome(String situation, EffectRow effect, CommandHints commands) {
-    ShellCommand resolve =
-        commands
-            .topic("effects resolve", effect.group())
-            .option("--reason", "TEXT")
-            .operand(effect.idempotencyKey());
+  private static Advice unknownOutcome(String situation, EffectRow effect) {
+    String key = effect.idempotencyKey();
     return new Advice(situation)
         .option(
             "If its handler can find out:",
-            commands.topic("effects reconcile", effect.group()).operand(effect.idempotencyKey()))
-        .option("If you know, add --happened or --did-not-happen:", resolve)
-        .option("Then:", commands.group("groups redrive", effect.group()));
+            NextStep.of(Kind.RECONCILE_EFFECTS, effect.group(), key))
+        .option(
+            "If you know, add --happened or --did-not-happen:",
+            NextStep.of(Kind.RESOLVE_EFFECT, effect.group(), key))
+        .option("Then:", NextStep.of(Kind.REDRIVE, effect.group()));
   }
 }

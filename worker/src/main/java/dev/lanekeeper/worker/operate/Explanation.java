@@ -1,7 +1,6 @@
 package dev.lanekeeper.worker.operate;
 
 import dev.lanekeeper.common.output.CountText;
-import dev.lanekeeper.common.output.ShellCommand;
 import dev.lanekeeper.core.message.BodyText;
 import dev.lanekeeper.core.message.ErrorText;
 import dev.lanekeeper.core.message.ProducerHints;
@@ -10,45 +9,34 @@ import dev.lanekeeper.core.store.GroupKey;
 import dev.lanekeeper.core.store.blocked.BlockedGroup;
 import dev.lanekeeper.core.store.held.Reason;
 import dev.lanekeeper.engine.internal.operate.Action;
-import dev.lanekeeper.engine.internal.operate.CommandHints;
+import dev.lanekeeper.engine.internal.operate.NextStep;
+import dev.lanekeeper.engine.internal.operate.NextStep.Kind;
 import dev.lanekeeper.worker.store.HeldSummary;
 import dev.lanekeeper.worker.store.ReportQueries;
+import dev.lanekeeper.worker.store.StoredErrors;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
-/** Explains why a group is blocked, and suggests commands that fix it. */
+/** Explains why a group is blocked, and suggests actions that fix it. */
 public final class Explanation {
-  private static final String REDRIVE = "groups redrive";
-  private static final String SKIP_HEAD = "groups skip-head";
-
-  /**
-   * Matches the HTTP handler's error for a refusal that a gateway or a deployment can cause. Only
-   * 400 and 422 blame the content.
-   */
-  private static final Pattern REFUSED_REQUEST =
-      Pattern.compile("https?://\\S+ answered (?!400|422)(4\\d\\d)\\b");
 
   private final GroupReport.Detail detail;
   private final ReportQueries.Group group;
   private final GroupKey key;
-  private final CommandHints commands;
 
-  private Explanation(GroupReport.Detail detail, CommandHints commands) {
+  private Explanation(GroupReport.Detail detail) {
     this.detail = detail;
     this.group = detail.group();
     this.key = group.key();
-    this.commands = commands;
   }
 
   /** Returns the explanation of a group's state as multi-line text. */
   public static String of(GroupReport.Detail detail, CommandHints commands) {
-    return advice(detail, commands).toString();
+    return advice(detail).text(commands);
   }
 
-  /** Returns the explanation with the description and the suggested commands as separate parts. */
-  public static Advice advice(GroupReport.Detail detail, CommandHints commands) {
-    Advice advice = new Explanation(detail, commands).advice();
+  /** Returns the explanation with the description and the suggested actions as separate parts. */
+  public static Advice advice(GroupReport.Detail detail) {
+    Advice advice = new Explanation(detail).advice();
     return QueueGroup.matches(detail.group().key().name())
         ? advice.option(
             "This group has all messages of one queue that have no group of their own. "
@@ -76,16 +64,16 @@ public final class Explanation {
                       + pauseReason()
                       + ". "
                       + heldMessages())
-              .option("To continue it:", commands.group("groups resume", key));
+              .option("To continue it:", suggest(Kind.RESUME));
       case ENDED ->
           new Advice(
                   "The last message of its sequence, "
                       + group.lastSequence()
                       + ", was applied. Later messages are refused and become dead letters.")
-              .option("To accept messages again:", commands.group("groups reopen", key))
+              .option("To accept messages again:", suggest(Kind.REOPEN))
               .option(
                   "Or, if its numbers have started again, to apply the refused messages:",
-                  restart());
+                  suggest(Kind.RESTART));
       case PARKED -> withRevert(parked());
     };
   }
@@ -97,7 +85,7 @@ public final class Explanation {
                 + " in order. Messages wait in the database while their group is slow, retries, or receives more than it can process.")
         .option(
             "If the number does not fall, 'status' shows whether a handler hangs or no worker runs.")
-        .option("To see their attempts and errors:", commands.group("find", key));
+        .option("To see their attempts and errors:", suggest(Kind.FIND));
   }
 
   private String waiting() {
@@ -119,12 +107,12 @@ public final class Explanation {
     if (head.filter(HeldSummary::isCorrected).isPresent()) {
       return new Advice(
               name + " has a corrected payload, which was not processed yet. " + heldMessages())
-          .option("To process it:", redrive())
-          .option("Or, to correct it again:", replaceHead());
+          .option("To process it:", suggest(Kind.REDRIVE))
+          .option("Or, to correct it again:", detail.onHead(Kind.REPLACE_HEAD));
     }
     if (group.reason().equals(Optional.of(BlockedGroup.UNFINISHED_REDRIVE))) {
       return new Advice("Its redrive has not finished; " + name + " is next. " + heldMessages())
-          .option("If 'status' shows no open request, continue with:", redrive());
+          .option("If 'status' shows no open request, continue with:", suggest(Kind.REDRIVE));
     }
     String error =
         head.flatMap(HeldSummary::lastError).map(ErrorText::brief).orElse("no error recorded");
@@ -139,15 +127,15 @@ public final class Explanation {
                           + " attempts: "
                           + sentence(error)
                           + heldMessages())
-                  .option("Fix the cause, then:", redrive()));
+                  .option("Fix the cause, then:", suggest(Kind.REDRIVE)));
       case REJECTED -> rejected(name, error);
       case MISROUTED -> misrouted(name, error);
       case CONFLICT -> conflict(name, error);
       case GAP -> gap();
       case REORDERED ->
           new Advice(name + " is out of order: " + sentence(error) + heldMessages())
-              .option("To apply it and the other late messages anyway:", redrive())
-              .option("Or, to continue without it:", skipHead());
+              .option("To apply it and the other late messages anyway:", suggest(Kind.REDRIVE))
+              .option("Or, to continue without it:", detail.onHead(Kind.SKIP_HEAD));
       case PARTLY_APPLIED ->
           new Advice(
                   "The handler did not finish "
@@ -155,12 +143,12 @@ public final class Explanation {
                       + " in one transaction: "
                       + sentence(error)
                       + heldMessages())
-              .option("Fix the handler and undo what it has stored, then:", redrive())
-              .option("Or complete the changes yourself, then:", skipHead());
+              .option("Fix the handler and undo what it has stored, then:", suggest(Kind.REDRIVE))
+              .option("Or complete the changes yourself, then:", detail.onHead(Kind.SKIP_HEAD));
       case UNKNOWN_EFFECT -> unknownEffect(name, error);
       case EARLY, BEHIND, ENDED, STALE, REPLACED ->
           new Advice("It is parked, and no reason is recorded. " + heldMessages())
-              .option("Try:", redrive());
+              .option("Try:", suggest(Kind.REDRIVE));
     };
   }
 
@@ -194,7 +182,7 @@ public final class Explanation {
                 + " did not come within --gap-timeout. "
                 + heldMessages())
         .option("Send the missing messages. The group then continues by itself.")
-        .option("Or, to continue without " + gaps.first() + ":", skipHead());
+        .option("Or, to continue without " + gaps.first() + ":", detail.onHead(Kind.SKIP_HEAD));
   }
 
   private Advice unknownEffect(String name, String error) {
@@ -206,45 +194,55 @@ public final class Explanation {
                 + sentence(error)
                 + heldMessages());
     if (detail.mayCallAgain()) {
-      return advice.option(EffectAdvice.REDRIVE_ADVICE, redrive());
+      return advice.option(EffectAdvice.REDRIVE_ADVICE, suggest(Kind.REDRIVE));
     }
     return advice
         .option(
             "Find out, and record the answer for the KEY in the list. Add --happened or --did-not-happen:",
-            commands.topic("effects list", key),
-            commands.topic("effects resolve", key).option("--reason", "TEXT").operand("KEY"))
-        .option("Or let the handler find out:", commands.topic("effects reconcile", key))
-        .option("Then:", redrive());
+            suggest(Kind.LIST_EFFECTS),
+            suggest(Kind.RESOLVE_EFFECT))
+        .option("Or let the handler find out:", suggest(Kind.RECONCILE_EFFECTS))
+        .option("Then:", suggest(Kind.REDRIVE));
   }
 
   private Advice rejected(String name, String error) {
-    Matcher request = REFUSED_REQUEST.matcher(error);
-    if (request.find()) {
-      return withOtherContent(refusedRequest(name, error, request.group(1)));
+    Optional<Integer> status = StoredErrors.httpStatus(error).filter(Explanation::refusesRequest);
+    if (status.isPresent()) {
+      return withOtherContent(refusedRequest(name, error, status.get()));
     }
     Advice advice =
         failure(name + " can never succeed as it is: " + sentence(error) + heldMessages());
     if (detail.hint().isPresent()) {
       return withOtherRules(advice, detail.hint().get())
-          .option("Or, to continue without it:", skipHead());
+          .option("Or, to continue without it:", detail.onHead(Kind.SKIP_HEAD));
     }
     return withOtherContent(
         advice
             .option("The handler or its settings may be wrong. If so, fix them or roll back.")
-            .option("If the message is wrong, correct it:", replaceHead())
-            .option("Then, in both cases:", redrive())
-            .option("Or, to continue without it:", skipHead()));
+            .option("If the message is wrong, correct it:", detail.onHead(Kind.REPLACE_HEAD))
+            .option("Then, in both cases:", suggest(Kind.REDRIVE))
+            .option("Or, to continue without it:", detail.onHead(Kind.SKIP_HEAD)));
   }
 
-  private Advice refusedRequest(String name, String error, String status) {
+  /**
+   * Returns whether a gateway or a deployment can cause a refusal. Only 400 and 422 blame the
+   * content.
+   */
+  private static boolean refusesRequest(int status) {
+    return status > 400 && status < 500 && status != 422;
+  }
+
+  private Advice refusedRequest(String name, String error, int status) {
     return new Advice(
             "The request for " + name + " was refused: " + sentence(error) + heldMessages())
-        .option("The cause may be a gateway, a deployment or credentials. Fix it, then:", redrive())
+        .option(
+            "The cause may be a gateway, a deployment or credentials. Fix it, then:",
+            suggest(Kind.REDRIVE))
         .option(
             "To retry this status in future, also with --redrive-after, start the workers with --http-retry-statuses "
                 + status
                 + ".")
-        .option("Or, to continue without it:", skipHead());
+        .option("Or, to continue without it:", detail.onHead(Kind.SKIP_HEAD));
   }
 
   private Advice withOtherRules(Advice advice, ProducerHints.Hint hint) {
@@ -253,7 +251,7 @@ public final class Explanation {
     if (hint.options().containsKey("--group-key") && QueueGroup.matches(key.name())) {
       return advice.option(restart + ". They then process the held messages.");
     }
-    return advice.option(restart + ", then:", redrive());
+    return advice.option(restart + ", then:", suggest(Kind.REDRIVE));
   }
 
   private Advice misrouted(String name, String error) {
@@ -267,15 +265,15 @@ public final class Explanation {
         ? advice.option(
             "Restart the workers with a --group-key that gives the group which the handler"
                 + " expects. They then process the held messages.")
-        : advice.option("Send it again under its own group, then:", skipHead());
+        : advice.option("Send it again under its own group, then:", detail.onHead(Kind.SKIP_HEAD));
   }
 
   private Advice conflict(String name, String error) {
     String situation = name + " conflicts with an earlier message: " + sentence(error);
     if (detail.hasOtherContent()) {
       return new Advice(situation + "Neither of them was applied. " + heldMessages())
-          .option("To continue with the new content:", acceptHead())
-          .option("Or, to keep the old content:", skipHead());
+          .option("To continue with the new content:", detail.onHead(Kind.ACCEPT_HEAD))
+          .option("Or, to keep the old content:", detail.onHead(Kind.SKIP_HEAD));
     }
     Advice advice = new Advice(situation + "Nothing was overwritten. " + heldMessages());
     if (detail
@@ -284,50 +282,31 @@ public final class Explanation {
         .filter(number -> number <= group.lastSequence())
         .isPresent()) {
       advice.option(
-          "If the group's numbers have started again, to apply the held messages:", restart());
+          "If the group's numbers have started again, to apply the held messages:",
+          suggest(Kind.RESTART));
     }
     return advice.option(
         "Find out which one is right. If the old one is wrong, send the correction as a new"
             + " message. To continue without this one:",
-        skipHead());
+        detail.onHead(Kind.SKIP_HEAD));
   }
 
   private Advice withOtherContent(Advice advice) {
     return detail.hasOtherContent()
         ? advice.option(
-            "Or, to continue with the message that arrived later in its place:", acceptHead())
+            "Or, to continue with the message that arrived later in its place:",
+            detail.onHead(Kind.ACCEPT_HEAD))
         : advice;
   }
 
   private Advice withRevert(Advice advice) {
     return detail.originalPayload().isPresent()
-        ? advice.option(
-            "Or, to restore its original payload:",
-            commands.group("groups revert-head", key).option("--reason", "TEXT"))
+        ? advice.option("Or, to restore its original payload:", detail.onHead(Kind.REVERT_HEAD))
         : advice;
   }
 
-  private ShellCommand replaceHead() {
-    return commands
-        .group("groups replace-head", key)
-        .option("--body", "FILE")
-        .option("--reason", "TEXT");
-  }
-
-  private ShellCommand redrive() {
-    return commands.group(REDRIVE, key);
-  }
-
-  private ShellCommand skipHead() {
-    return commands.group(SKIP_HEAD, key).option("--reason", "TEXT");
-  }
-
-  private ShellCommand restart() {
-    return commands.group("groups restart", key).option("--reason", "TEXT");
-  }
-
-  private ShellCommand acceptHead() {
-    return commands.group("groups accept-head", key).option("--reason", "TEXT");
+  private NextStep suggest(Kind kind) {
+    return NextStep.of(kind, key);
   }
 
   private String heldMessages() {

@@ -14,11 +14,13 @@ import dev.lanekeeper.core.store.held.HeldRow;
 import dev.lanekeeper.core.store.held.OriginalPayloads;
 import dev.lanekeeper.core.store.held.Reason;
 import dev.lanekeeper.core.store.sql.Dialect;
+import dev.lanekeeper.engine.internal.operate.NextStep;
 import dev.lanekeeper.engine.internal.operate.OperatorActions;
 import dev.lanekeeper.worker.store.HeldSummary;
 import dev.lanekeeper.worker.store.ReportQueries;
 import dev.lanekeeper.worker.store.ReportQueries.Group;
 import dev.lanekeeper.worker.store.ReportQueries.SettledContent;
+import dev.lanekeeper.worker.store.StoredErrors;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -67,6 +69,11 @@ public final class GroupReport {
               .flatMap(message -> message.sequence().stream())
               .sorted()
               .toList());
+    }
+
+    /** Returns a suggestion that expects the current head. */
+    public NextStep onHead(NextStep.Kind kind) {
+      return new NextStep(kind, group.key(), firstMessage.map(head -> head.dedupKey().id()));
     }
 
     /** Returns the held message that blocks the group, or else the first held message. */
@@ -138,7 +145,7 @@ public final class GroupReport {
     // A hint suggests settings that fix a wrong --dedup-key, so give one only if the message's
     // error names that option.
     boolean needsOtherRules =
-        !head.hasKeys() && head.lastError().orElse("").contains("--dedup-key");
+        !head.hasKeys() && head.lastError().filter(StoredErrors::namesDedupKey).isPresent();
     if (!needsOtherRules) {
       return Optional.empty();
     }

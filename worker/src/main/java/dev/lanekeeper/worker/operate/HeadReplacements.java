@@ -3,14 +3,13 @@ package dev.lanekeeper.worker.operate;
 import dev.lanekeeper.api.DedupKey;
 import dev.lanekeeper.core.store.GroupKey;
 import dev.lanekeeper.core.store.blocked.BlockedGroup;
-import dev.lanekeeper.core.store.held.HeldRow;
+import dev.lanekeeper.core.store.held.HeldMessage;
 import dev.lanekeeper.engine.internal.operate.BlockedGroups;
-import dev.lanekeeper.engine.internal.operate.CommandHints;
-import dev.lanekeeper.engine.internal.operate.GroupOperations;
+import dev.lanekeeper.engine.internal.operate.LockedGroup;
 import dev.lanekeeper.engine.internal.operate.NotPossibleException;
 import dev.lanekeeper.engine.internal.operate.Operator;
-import dev.lanekeeper.engine.internal.operate.ParkedGroup;
 import dev.lanekeeper.engine.internal.operate.Payload;
+import dev.lanekeeper.engine.internal.operate.ReplaceHeadAction;
 import dev.lanekeeper.ledger.LedgerRecord;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -30,14 +29,14 @@ public final class HeadReplacements {
 
   private final Jdbi jdbi;
   private final BlockedGroups blocked;
-  private final GroupOperations operations;
+  private final CommandHints commands;
   private final SelectedGroups selected;
 
   public HeadReplacements(Jdbi jdbi, CommandHints commands) {
     this.jdbi = jdbi;
     this.blocked = new BlockedGroups(jdbi);
-    this.operations = new GroupOperations(jdbi, commands);
-    this.selected = new SelectedGroups(jdbi, operations);
+    this.commands = commands;
+    this.selected = new SelectedGroups(jdbi, commands);
   }
 
   /**
@@ -101,14 +100,14 @@ public final class HeadReplacements {
     Payload payload = new Payload(record.body(sequence));
     return jdbi.inTransaction(
         handle -> {
-          HeldRow current = ParkedGroup.lock(handle, key, CommandHints.PLAIN).head();
-          PayloadChange change = PayloadChange.of(current.message().raw().body(), payload.body());
+          LockedGroup locked = LockedGroup.lock(handle, key, commands);
+          HeldMessage head = locked.head().message();
+          PayloadChange change = PayloadChange.of(head.raw().body(), payload.body());
           if (change.isNone()) {
             return Optional.empty();
           }
-          HeldRow head = operations.lockReplaceable(handle, key);
-          return Optional.of(
-              new Replacement(group, head.message().dedupKey(), line, payload, change));
+          ReplaceHeadAction.requireReplaceable(locked, head);
+          return Optional.of(new Replacement(group, head.dedupKey(), line, payload, change));
         });
   }
 
@@ -117,12 +116,11 @@ public final class HeadReplacements {
     return replacements.stream()
         .map(
             replacement ->
-                selected.change(
+                selected.execute(
                     replacement.group(),
-                    (handle, key) -> {
-                      operations.replaceHead(handle, key, replacement.payload(), operator);
-                      return "replaced";
-                    }))
+                    head -> new ReplaceHeadAction(head, replacement.payload()),
+                    operator,
+                    before -> "replaced"))
         .toList();
   }
 }

@@ -15,8 +15,11 @@ import dev.lanekeeper.core.store.group.GroupQueries;
 import dev.lanekeeper.core.store.retention.Purge;
 import dev.lanekeeper.core.store.retention.PurgeResult;
 import dev.lanekeeper.core.store.retention.Retention;
+import dev.lanekeeper.engine.internal.operate.ExpectedHead;
 import dev.lanekeeper.engine.internal.operate.GroupOperations;
 import dev.lanekeeper.engine.internal.operate.Operator;
+import dev.lanekeeper.engine.internal.operate.SkipHeadAction;
+import dev.lanekeeper.engine.internal.operate.StateAction;
 import dev.lanekeeper.testing.EachDatabase;
 import dev.lanekeeper.testing.ProcessingFixture;
 import dev.lanekeeper.testing.TestParts;
@@ -69,8 +72,8 @@ class OneConnectionTest {
     assertThat(fixture.processWithRetries(redelivered(sequenced("A", 2), 2)))
         .isInstanceOf(Outcome.Applied.class);
     assertThat(fixture.drain("A")).hasSize(1);
-    operations.pause(key("A"), OPERATOR);
-    operations.resume(key("A"), OPERATOR);
+    operations.execute(key("A"), StateAction.PAUSE, OPERATOR);
+    operations.execute(key("A"), StateAction.RESUME, OPERATOR);
     fixture.process(last("A", 4));
 
     fixture.handlerFails();
@@ -81,7 +84,7 @@ class OneConnectionTest {
     fixture.process(sequenced("C", 2));
     fixture.backdateGroups();
     fixture.processing().gapTimeout().parkOverdue();
-    operations.skipHead(key("C"), OPERATOR);
+    operations.execute(key("C"), new SkipHeadAction(ExpectedHead.ANY), OPERATOR);
     assertThat(new GroupReport(jdbi).show(key("C"))).isPresent();
     assertThat(fixture.drain("C")).hasSize(1);
     assertThat(new GroupQueries(jdbi, CONSUMER_GROUP).counts().held()).isZero();

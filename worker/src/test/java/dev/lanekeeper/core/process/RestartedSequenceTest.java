@@ -8,8 +8,10 @@ import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.core.config.OnExhausted;
 import dev.lanekeeper.core.message.RawMessage;
 import dev.lanekeeper.core.store.group.FirstSequence;
+import dev.lanekeeper.engine.internal.operate.ExpectedHead;
 import dev.lanekeeper.engine.internal.operate.GroupOperations;
 import dev.lanekeeper.engine.internal.operate.Operator;
+import dev.lanekeeper.engine.internal.operate.RestartAction;
 import dev.lanekeeper.testing.EachDatabase;
 import dev.lanekeeper.testing.Messages;
 import dev.lanekeeper.testing.ProcessingFixture;
@@ -67,7 +69,8 @@ class RestartedSequenceTest {
     applyAndPurge(Messages.sentTo("a/0", 3, Messages.with(old(3), "lastinsequence", "true")));
     IntStream.rangeClosed(1, 4).mapToObj(RestartedSequenceTest::fresh).forEach(fixture::process);
 
-    assertThat(groups.restart(key("cart"), OPERATOR)).isEqualTo(4);
+    assertThat(groups.execute(key("cart"), new RestartAction(ExpectedHead.ANY), OPERATOR))
+        .isEqualTo(4);
     fixture.drain("cart");
 
     assertThat(fixture.effects("cart")).isEqualTo(BOTH_LIVES);
@@ -109,7 +112,8 @@ class RestartedSequenceTest {
     fixture.backdateGroups();
     fixture.processing().gapTimeout().parkOverdue();
 
-    assertThatThrownBy(() -> groups.restart(key("cart"), OPERATOR))
+    assertThatThrownBy(
+            () -> groups.execute(key("cart"), new RestartAction(ExpectedHead.ANY), OPERATOR))
         .hasMessageContaining("has kept no message");
   }
 

@@ -10,6 +10,7 @@ import dev.lanekeeper.core.store.GroupKey;
 import dev.lanekeeper.core.store.group.FirstSequence;
 import dev.lanekeeper.engine.internal.operate.GroupOperations;
 import dev.lanekeeper.engine.internal.operate.Operator;
+import dev.lanekeeper.engine.internal.operate.StateAction;
 import dev.lanekeeper.testing.EachDatabase;
 import dev.lanekeeper.testing.ProcessingFixture;
 import dev.lanekeeper.worker.StuckOutbox;
@@ -32,7 +33,7 @@ class AllConsumersTest {
     fixture.handlerFails();
     fixture.processWithRetries(sequenced("A", 1));
     new GroupOperations(fixture.database().jdbi())
-        .pause(new GroupKey("billing", "test", "B"), Operator.of("ada", ""));
+        .execute(new GroupKey("billing", "test", "B"), StateAction.PAUSE, Operator.of("ada", ""));
   }
 
   @Test

@@ -69,6 +69,13 @@ class EffectCommandsTest {
   }
 
   @Test
+  void refusedCorrectionSuggestsTheCommandThatResolvesTheEffect() {
+    assertThat(run("groups", "replace-head", "A", "--body=pom.xml", "--reason=typo").err())
+        .contains("with --happened or --did-not-happen: java -jar worker.jar effects resolve ")
+        .contains("--reason TEXT " + key);
+  }
+
+  @Test
   void redriveDoesNotRepeatAnEffectResolvedAsHappened() {
     assertThat(run("effects", "resolve", key, "--happened").exitCode()).isEqualTo(64);
     CommandRun resolved =

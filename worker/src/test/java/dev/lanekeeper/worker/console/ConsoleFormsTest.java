@@ -4,9 +4,9 @@ import static dev.lanekeeper.testing.ProcessingFixture.CONSUMER_GROUP;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
-import dev.lanekeeper.engine.internal.operate.CommandHints;
 import dev.lanekeeper.testing.TestRequests;
 import dev.lanekeeper.worker.config.Login;
+import dev.lanekeeper.worker.operate.CommandHints;
 import java.net.URI;
 import java.net.http.HttpResponse;
 import java.util.List;

@@ -15,15 +15,16 @@ import dev.lanekeeper.core.message.RawMessage;
 import dev.lanekeeper.core.store.group.FirstSequence;
 import dev.lanekeeper.core.store.held.HeldMessage;
 import dev.lanekeeper.engine.internal.operate.BlockedGroups;
-import dev.lanekeeper.engine.internal.operate.CommandHints;
+import dev.lanekeeper.engine.internal.operate.ExpectedHead;
 import dev.lanekeeper.engine.internal.operate.GroupOperations;
 import dev.lanekeeper.engine.internal.operate.Operator;
+import dev.lanekeeper.engine.internal.operate.SkipHeadAction;
 import dev.lanekeeper.testing.Messages;
 import dev.lanekeeper.testing.ProcessingFixture;
 import dev.lanekeeper.testing.StepsJar;
 import dev.lanekeeper.testing.TestRequests;
 import dev.lanekeeper.worker.config.Login;
-import dev.lanekeeper.worker.operate.ConditionalHeadChanges;
+import dev.lanekeeper.worker.operate.CommandHints;
 import dev.lanekeeper.worker.operate.GroupReport;
 import dev.lanekeeper.worker.operate.HistoryReport;
 import java.util.ArrayList;
@@ -146,7 +147,10 @@ class ConsoleRepairsTest {
       fixture.processWithRetries(sequenced(group, 1, "\"secret payload\""));
     }
     new GroupOperations(fixture.database().jdbi())
-        .skipHead(ProcessingFixture.key("C"), Operator.of("ada", ""));
+        .execute(
+            ProcessingFixture.key("C"),
+            new SkipHeadAction(ExpectedHead.ANY),
+            Operator.of("ada", ""));
     FormClient client = open(true);
     List<String> pages =
         new ArrayList<>(
@@ -187,7 +191,7 @@ class ConsoleRepairsTest {
             "body",
             body,
             "head",
-            ConditionalHeadChanges.identity(head())));
+            ExpectedHead.identity(head())));
   }
 
   private HeldMessage head() {

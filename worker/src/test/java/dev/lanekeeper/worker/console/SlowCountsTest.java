@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
-import dev.lanekeeper.engine.internal.operate.CommandHints;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.testing.TestDatabases;
+import dev.lanekeeper.worker.operate.CommandHints;
 import java.time.Duration;
 import java.util.Optional;
 import org.jdbi.v3.core.Handle;

@@ -15,13 +15,16 @@ import dev.lanekeeper.core.store.consumer.WorkerRow;
 import dev.lanekeeper.core.store.consumer.WorkerRows;
 import dev.lanekeeper.core.store.consumer.WorkerState;
 import dev.lanekeeper.core.store.group.FirstSequence;
-import dev.lanekeeper.engine.internal.operate.CommandHints;
+import dev.lanekeeper.engine.internal.operate.ExpectedHead;
 import dev.lanekeeper.engine.internal.operate.GroupOperations;
 import dev.lanekeeper.engine.internal.operate.Operator;
+import dev.lanekeeper.engine.internal.operate.SkipHeadAction;
+import dev.lanekeeper.engine.internal.operate.StateAction;
 import dev.lanekeeper.testing.DeferredRows;
 import dev.lanekeeper.testing.ProcessingFixture;
 import dev.lanekeeper.testing.TestRequests;
 import dev.lanekeeper.worker.config.Login;
+import dev.lanekeeper.worker.operate.CommandHints;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -53,8 +56,8 @@ final class StuckShop implements AutoCloseable {
     Operator ada = new Operator("ada", "looks wrong " + MARKUP);
     GroupOperations groups = new GroupOperations(fixture.database().jdbi());
     reject("order-300", "the customer is unknown");
-    groups.skipHead(key("order-300"), ada);
-    groups.pause(key("order-1"), ada);
+    groups.execute(key("order-300"), new SkipHeadAction(ExpectedHead.ANY), ada);
+    groups.execute(key("order-1"), StateAction.PAUSE, ada);
     addWorker(CONSUMER_GROUP);
     DeferredRows.add(fixture, sequenced("busy", 1), sequenced("busy", 2));
     console =

@@ -10,10 +10,11 @@ import dev.lanekeeper.api.RejectedMessageException;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.core.config.OnExhausted;
 import dev.lanekeeper.core.store.group.FirstSequence;
-import dev.lanekeeper.engine.internal.operate.CommandHints;
+import dev.lanekeeper.engine.internal.operate.ExpectedHead;
 import dev.lanekeeper.engine.internal.operate.GroupOperations;
 import dev.lanekeeper.engine.internal.operate.NotPossibleException;
 import dev.lanekeeper.engine.internal.operate.Operator;
+import dev.lanekeeper.engine.internal.operate.SkipHeadAction;
 import dev.lanekeeper.testing.EachDatabase;
 import dev.lanekeeper.testing.ProcessingFixture;
 import java.io.IOException;
@@ -147,7 +148,8 @@ class HeadReplacementsTest {
   void headThatChangedAfterTheCheckIsLeftAlone() throws IOException {
     park("A", 1);
     List<HeadReplacements.Replacement> found = check(ledger(record("A", 1, "1.50")));
-    new GroupOperations(fixture.database().jdbi()).skipHead(key("A"), OPERATOR);
+    new GroupOperations(fixture.database().jdbi())
+        .execute(key("A"), new SkipHeadAction(ExpectedHead.ANY), OPERATOR);
 
     assertThat(heads.replace(found, OPERATOR)).noneMatch(SelectedGroups.Result::isDone);
   }

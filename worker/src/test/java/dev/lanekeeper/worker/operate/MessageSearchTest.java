@@ -9,9 +9,11 @@ import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.core.config.OnExhausted;
 import dev.lanekeeper.core.message.RawMessage;
 import dev.lanekeeper.core.store.group.FirstSequence;
+import dev.lanekeeper.engine.internal.operate.ExpectedHead;
 import dev.lanekeeper.engine.internal.operate.GroupOperations;
 import dev.lanekeeper.engine.internal.operate.NotPossibleException;
 import dev.lanekeeper.engine.internal.operate.Operator;
+import dev.lanekeeper.engine.internal.operate.SkipHeadAction;
 import dev.lanekeeper.testing.EachDatabase;
 import dev.lanekeeper.testing.ManualPage;
 import dev.lanekeeper.testing.ProcessingFixture;
@@ -47,7 +49,10 @@ class MessageSearchTest {
     fixture.process(message("head"));
     fixture.process(message("held"));
     new GroupOperations(fixture.database().jdbi())
-        .skipHead(ProcessingFixture.key("A"), Operator.of("ada", ""));
+        .execute(
+            ProcessingFixture.key("A"),
+            new SkipHeadAction(ExpectedHead.ANY),
+            Operator.of("ada", ""));
 
     for (String id : List.of("applied", "dead", "held")) {
       for (String text : List.of(id, "/test/A#" + id, "first-" + id, "second-" + id, "M-" + id)) {

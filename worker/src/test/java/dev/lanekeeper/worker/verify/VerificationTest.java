@@ -13,9 +13,12 @@ import dev.lanekeeper.core.message.RawMessage;
 import dev.lanekeeper.core.process.HandlerSlot;
 import dev.lanekeeper.core.store.group.FirstSequence;
 import dev.lanekeeper.engine.internal.operate.DeadLetters;
+import dev.lanekeeper.engine.internal.operate.ExpectedHead;
 import dev.lanekeeper.engine.internal.operate.GroupOperations;
 import dev.lanekeeper.engine.internal.operate.Operator;
 import dev.lanekeeper.engine.internal.operate.Payload;
+import dev.lanekeeper.engine.internal.operate.ReplaceHeadAction;
+import dev.lanekeeper.engine.internal.operate.SkipHeadAction;
 import dev.lanekeeper.testing.DeferredRows;
 import dev.lanekeeper.testing.EachDatabase;
 import dev.lanekeeper.testing.Messages;
@@ -127,7 +130,8 @@ class VerificationTest {
     fixture.handlerFails();
     fixture.processWithRetries(sequenced("A", 1));
     fixture.handlerSucceeds();
-    new GroupOperations(fixture.database().jdbi()).skipHead(ProcessingFixture.key("A"), OPERATOR);
+    new GroupOperations(fixture.database().jdbi())
+        .execute(ProcessingFixture.key("A"), new SkipHeadAction(ExpectedHead.ANY), OPERATOR);
     fixture.process(sequenced("A", 2));
     fixture.process(sequenced("A", 3));
     assertThat(verify(sequenced("A", 1), sequenced("A", 2)).discrepancies())
@@ -154,7 +158,8 @@ class VerificationTest {
     fixture.handlerFails();
     fixture.processWithRetries(sequenced("A", 1));
     fixture.handlerSucceeds();
-    new GroupOperations(fixture.database().jdbi()).skipHead(ProcessingFixture.key("A"), OPERATOR);
+    new GroupOperations(fixture.database().jdbi())
+        .execute(ProcessingFixture.key("A"), new SkipHeadAction(ExpectedHead.ANY), OPERATOR);
     fixture.process(sequenced("A", 2));
     DeadLetters letters = new DeadLetters(fixture.database().jdbi());
     letters.discard(
@@ -255,9 +260,12 @@ class VerificationTest {
     fixture.processWithRetries(sequenced("A", 1));
     fixture.handlerSucceeds();
     new GroupOperations(fixture.database().jdbi())
-        .replaceHead(
+        .execute(
             ProcessingFixture.key("A"),
-            new Payload("{\"corrected\":true}".getBytes(java.nio.charset.StandardCharsets.UTF_8)),
+            new ReplaceHeadAction(
+                ExpectedHead.ANY,
+                new Payload(
+                    "{\"corrected\":true}".getBytes(java.nio.charset.StandardCharsets.UTF_8))),
             OPERATOR);
     assertThat(verify(sequenced("A", 1)).discrepancies()).containsOnly(Map.entry(Kind.HELD, 1L));
     assertThat(findings.get(0).detail()).isEqualTo("corrected, and not processed since");

@@ -52,7 +52,7 @@ class StoredAdviceTest {
             null,
             "",
             Map.of(),
-            MessageBody.of(body.getBytes(UTF_8)),
+            new MessageBody(body.getBytes(UTF_8)),
             "id",
             1,
             Instant.EPOCH,

@@ -36,6 +36,8 @@ class ReleaseIT {
       List.of(
           "api",
           "common",
+          "outbox",
+          "core",
           "engine",
           "pull",
           "test-kit",

@@ -14,9 +14,11 @@ import dev.lanekeeper.core.store.IncomingMessage;
 import dev.lanekeeper.core.store.group.FirstSequence;
 import dev.lanekeeper.core.store.group.MessageGroups;
 import dev.lanekeeper.core.store.inbox.Attempts;
+import dev.lanekeeper.engine.internal.operate.ExpectedHead;
 import dev.lanekeeper.engine.internal.operate.GroupOperations;
 import dev.lanekeeper.engine.internal.operate.Operator;
 import dev.lanekeeper.engine.internal.operate.Payload;
+import dev.lanekeeper.engine.internal.operate.ReplaceHeadAction;
 import dev.lanekeeper.testing.EachDatabase;
 import dev.lanekeeper.testing.ProcessingFixture;
 import dev.lanekeeper.testing.TestDatabases;
@@ -94,9 +96,10 @@ class TwoProcessesTest {
     betweenRecordAndRun(
         () ->
             new GroupOperations(second.database().jdbi())
-                .replaceHead(
+                .execute(
                     key("A"),
-                    new Payload("{\"corrected\":true}".getBytes(UTF_8)),
+                    new ReplaceHeadAction(
+                        ExpectedHead.ANY, new Payload("{\"corrected\":true}".getBytes(UTF_8))),
                     new Operator("test", "mended")));
 
     first.redrive("A");

@@ -1,7 +1,7 @@
 package dev.lanekeeper.worker.cli.groups;
 
 import dev.lanekeeper.common.output.CountText;
-import dev.lanekeeper.worker.operate.ConflictResolution;
+import dev.lanekeeper.engine.internal.operate.AcceptHeadAction;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -23,6 +23,7 @@ import picocli.CommandLine.Option;
     })
 final class AcceptHead extends MessageGroupCommand {
   @Mixin private OperatorOptions operator = new OperatorOptions();
+  @Mixin private HeadOptions head = new HeadOptions();
 
   @Option(
       names = "--all-conflicts",
@@ -33,11 +34,10 @@ final class AcceptHead extends MessageGroupCommand {
 
   @Override
   public Integer call() throws Exception {
-    return changeGroup(
-        (jdbi, key) -> {
-          ConflictResolution.Result result =
-              new ConflictResolution(jdbi, hints())
-                  .accept(key, allConflicts, operator.operatorWithReason());
+    return execute(
+        new AcceptHeadAction(head.expected(), allConflicts),
+        operator.operatorWithReason(),
+        (key, result) -> {
           result.accepted().forEach(message -> out().println(message + " has its new content"));
           return result.conflicts() == 0
               ? key + " continues; the workers process its held messages in order"

@@ -1,8 +1,8 @@
 package dev.lanekeeper.worker.cli.groups;
 
 import dev.lanekeeper.common.output.ShellWord;
-import dev.lanekeeper.engine.internal.operate.CommandHints;
 import dev.lanekeeper.program.database.DatabaseOptions;
+import dev.lanekeeper.worker.operate.CommandHints;
 import java.io.File;
 import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;

@@ -1,10 +1,12 @@
 package dev.lanekeeper.worker.cli.groups;
 
 import dev.lanekeeper.core.store.GroupKey;
+import dev.lanekeeper.engine.internal.operate.GroupOperations;
+import dev.lanekeeper.engine.internal.operate.Operator;
+import dev.lanekeeper.engine.internal.operate.OperatorAction;
 import dev.lanekeeper.worker.operate.GroupReport;
 import dev.lanekeeper.worker.operate.KnownGroups;
 import java.util.function.BiFunction;
-import org.jdbi.v3.core.Jdbi;
 import picocli.CommandLine.Parameters;
 
 /** A command whose argument is one message group. */
@@ -14,11 +16,17 @@ abstract class MessageGroupCommand extends ConsumerGroupCommand {
       description = "The message group. For a ledger, this is the order ID.")
   private String name = "";
 
-  /** Changes the group, and prints the result that the change returns. */
-  final int changeGroup(BiFunction<Jdbi, GroupKey, String> change) throws Exception {
+  /** Executes an action on the group, and prints the description of its result. */
+  final <R> int execute(
+      OperatorAction<R> action, Operator operator, BiFunction<GroupKey, R, String> describe)
+      throws Exception {
     return succeed(
         groupOptions.run(
-            database -> change.apply(database.jdbi(), groupOptions.key(database.reading(), name))));
+            database -> {
+              GroupKey key = groupOptions.key(database.reading(), name);
+              GroupOperations groups = new GroupOperations(database.jdbi(), hints());
+              return describe.apply(key, groups.execute(key, action, operator));
+            }));
   }
 
   final GroupReport.Detail detail() throws Exception {

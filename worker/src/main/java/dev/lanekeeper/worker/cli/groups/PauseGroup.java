@@ -1,8 +1,8 @@
 package dev.lanekeeper.worker.cli.groups;
 
-import dev.lanekeeper.engine.internal.operate.GroupOperations;
-import dev.lanekeeper.engine.internal.operate.Operator;
+import dev.lanekeeper.engine.internal.operate.StateAction;
 import dev.lanekeeper.program.ProgramCommand;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -24,13 +24,11 @@ final class PauseGroup extends ProgramCommand {
 
   @Override
   public Integer call() throws Exception {
-    Operator author = operator.operatorWithReason();
-    return selection.change(
+    return selection.execute(
         spec,
-        (database, key) -> {
-          new GroupOperations(database.jdbi()).pause(key, author);
-          return key + " is paused; new messages are held";
-        },
-        (groups, selected) -> groups.pause(selected, author));
+        StateAction.PAUSE::expecting,
+        Optional.empty(),
+        operator.operatorWithReason(),
+        (key, state) -> key + " is paused; new messages are held");
   }
 }

@@ -1,6 +1,6 @@
 package dev.lanekeeper.worker.cli.groups;
 
-import dev.lanekeeper.engine.internal.operate.GroupOperations;
+import dev.lanekeeper.engine.internal.operate.StateAction;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -17,10 +17,6 @@ final class ReopenGroup extends MessageGroupCommand {
 
   @Override
   public Integer call() throws Exception {
-    return changeGroup(
-        (jdbi, key) -> {
-          new GroupOperations(jdbi).reopen(key, operator.operator());
-          return key + " is open again";
-        });
+    return execute(StateAction.REOPEN, operator.operator(), (key, state) -> key + " is open again");
   }
 }

@@ -2,10 +2,8 @@ package dev.lanekeeper.worker.cli.groups;
 
 import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
-import dev.lanekeeper.core.store.held.HeldMessage;
-import dev.lanekeeper.engine.internal.operate.CommandHints;
-import dev.lanekeeper.engine.internal.operate.GroupOperations;
 import dev.lanekeeper.engine.internal.operate.Payload;
+import dev.lanekeeper.engine.internal.operate.ReplaceHeadAction;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,6 +25,7 @@ import picocli.CommandLine.Option;
     })
 final class ReplaceHead extends MessageGroupCommand {
   @Mixin private OperatorOptions operator = new OperatorOptions();
+  @Mixin private HeadOptions head = new HeadOptions();
 
   @Option(
       names = "--body",
@@ -38,16 +37,14 @@ final class ReplaceHead extends MessageGroupCommand {
   @Override
   public Integer call() throws Exception {
     Payload payload = new Payload(read());
-    CommandHints hints = hints();
-    return changeGroup(
-        (jdbi, key) -> {
-          HeldMessage before =
-              new GroupOperations(jdbi, hints)
-                  .replaceHead(key, payload, operator.operatorWithReason());
+    return execute(
+        new ReplaceHeadAction(head.expected(), payload),
+        operator.operatorWithReason(),
+        (key, before) -> {
           payload.jsonProblem(before).ifPresent(this::warn);
           return key
               + " has a corrected head; continue with: "
-              + hints.group("groups redrive", key);
+              + hints().group("groups redrive", key);
         });
   }
 

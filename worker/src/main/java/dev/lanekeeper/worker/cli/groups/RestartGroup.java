@@ -1,8 +1,8 @@
 package dev.lanekeeper.worker.cli.groups;
 
 import dev.lanekeeper.common.output.CountText;
-import dev.lanekeeper.engine.internal.operate.GroupOperations;
-import dev.lanekeeper.engine.internal.operate.Operator;
+import dev.lanekeeper.engine.internal.operate.ExpectedHead;
+import dev.lanekeeper.engine.internal.operate.RestartAction;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -24,14 +24,13 @@ final class RestartGroup extends MessageGroupCommand {
 
   @Override
   public Integer call() throws Exception {
-    Operator author = operator.operatorWithReason();
-    return changeGroup(
-        (jdbi, key) -> {
-          int kept = new GroupOperations(jdbi, hints()).restart(key, author);
-          return key
-              + " starts again; the workers process its "
-              + CountText.of(kept, "held message")
-              + " in order";
-        });
+    return execute(
+        new RestartAction(ExpectedHead.ANY),
+        operator.operatorWithReason(),
+        (key, kept) ->
+            key
+                + " starts again; the workers process its "
+                + CountText.of(kept, "held message")
+                + " in order");
   }
 }

@@ -1,6 +1,6 @@
 package dev.lanekeeper.worker.cli.groups;
 
-import dev.lanekeeper.engine.internal.operate.GroupOperations;
+import dev.lanekeeper.engine.internal.operate.StateAction;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -17,10 +17,9 @@ final class ResumeGroup extends MessageGroupCommand {
 
   @Override
   public Integer call() throws Exception {
-    return changeGroup(
-        (jdbi, key) -> {
-          new GroupOperations(jdbi).resume(key, operator.operator());
-          return key + " continues; the workers process its held messages in order";
-        });
+    return execute(
+        StateAction.RESUME,
+        operator.operator(),
+        (key, state) -> key + " continues; the workers process its held messages in order");
   }
 }

@@ -1,7 +1,6 @@
 package dev.lanekeeper.worker.cli.groups;
 
-import dev.lanekeeper.engine.internal.operate.GroupOperations;
-import dev.lanekeeper.engine.internal.operate.Operator;
+import dev.lanekeeper.engine.internal.operate.RevertHeadAction;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -19,14 +18,13 @@ import picocli.CommandLine.Mixin;
     })
 final class RevertHead extends MessageGroupCommand {
   @Mixin private OperatorOptions operator = new OperatorOptions();
+  @Mixin private HeadOptions head = new HeadOptions();
 
   @Override
   public Integer call() throws Exception {
-    Operator author = operator.operatorWithReason();
-    return changeGroup(
-        (jdbi, key) -> {
-          new GroupOperations(jdbi, hints()).revertHead(key, author);
-          return "the head of " + key + " has its original payload again";
-        });
+    return execute(
+        new RevertHeadAction(head.expected()),
+        operator.operatorWithReason(),
+        (key, before) -> "the head of " + key + " has its original payload again");
   }
 }

@@ -7,12 +7,18 @@ import dev.lanekeeper.core.store.GroupKey;
 import dev.lanekeeper.core.store.blocked.BlockedGroup;
 import dev.lanekeeper.core.store.consumer.TopicConsumer;
 import dev.lanekeeper.engine.internal.operate.BlockedGroups;
+import dev.lanekeeper.engine.internal.operate.ExpectedHead;
+import dev.lanekeeper.engine.internal.operate.GroupOperations;
+import dev.lanekeeper.engine.internal.operate.Operator;
+import dev.lanekeeper.engine.internal.operate.OperatorAction;
 import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.worker.operate.SelectedGroups;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -43,22 +49,18 @@ final class Selection {
       description = "With --error-like, only list the groups.")
   private boolean dryRun;
 
-  /** Changes one group, and returns a description of the change. */
-  interface SingleChange {
-    String change(Database database, GroupKey key);
-  }
-
-  /** Changes several groups, and returns a result for each. */
-  interface BulkChange {
-    List<SelectedGroups.Result> change(SelectedGroups groups, List<BlockedGroup> selected);
-  }
-
-  ConsumerGroupOptions groupOptions() {
-    return groupOptions;
-  }
-
-  /** Changes the selected groups and prints the results. */
-  Integer change(CommandSpec command, SingleChange singleChange, BulkChange bulkChange)
+  /**
+   * Executes an action on the selected groups, and prints the results.
+   *
+   * @param head the head that the operator expects in a named group
+   * @param describe returns the text for the result of a named group
+   */
+  Integer execute(
+      CommandSpec command,
+      Function<ExpectedHead, OperatorAction<String>> action,
+      Optional<ExpectedHead> head,
+      Operator operator,
+      BiFunction<GroupKey, String, String> describe)
       throws Exception {
     if ((name == null) == (errorLike == null)) {
       throw new ProgramException(
@@ -66,7 +68,10 @@ final class Selection {
           "name one GROUP, or select parked groups with --error-like TEXT, one of the two");
     }
     if (name == null) {
-      return groupOptions.run(database -> changeMany(command, database, bulkChange));
+      if (head.isPresent()) {
+        throw new ProgramException(ErrorCategory.USAGE, "--event-id needs one GROUP");
+      }
+      return groupOptions.run(database -> changeMany(command, database, action, operator));
     }
     if (dryRun) {
       throw new ProgramException(ErrorCategory.USAGE, "--dry-run needs --error-like TEXT");
@@ -76,7 +81,10 @@ final class Selection {
         groupOptions.run(
             database -> {
               GroupKey key = groupOptions.key(database.reading(), group);
-              return new SelectedGroups.Result(key, true, singleChange.change(database, key));
+              String result =
+                  new GroupOperations(database.jdbi(), groupOptions.hints(command))
+                      .execute(key, action.apply(head.orElse(ExpectedHead.ANY)), operator);
+              return new SelectedGroups.Result(key, true, describe.apply(key, result));
             });
     if (output.format() == OutputFormat.JSON) {
       print(command, 1, List.of(done));
@@ -86,7 +94,11 @@ final class Selection {
     return ExitCode.OK.code();
   }
 
-  private Integer changeMany(CommandSpec command, Database database, BulkChange bulkChange) {
+  private Integer changeMany(
+      CommandSpec command,
+      Database database,
+      Function<ExpectedHead, OperatorAction<String>> action,
+      Operator operator) {
     BlockedGroups groups = new BlockedGroups(database.reading());
     List<TopicConsumer> topics = groupOptions.topics(database.reading());
     List<BlockedGroup> selected =
@@ -111,8 +123,8 @@ final class Selection {
       return ExitCode.OK.code();
     }
     List<SelectedGroups.Result> results =
-        bulkChange.change(
-            new SelectedGroups(database.jdbi(), groupOptions.hints(command)), selected);
+        new SelectedGroups(database.jdbi(), groupOptions.hints(command))
+            .execute(selected, action, operator);
     print(command, topics.size(), results);
     return results.stream().allMatch(SelectedGroups.Result::isDone)
         ? ExitCode.OK.code()

@@ -46,7 +46,7 @@ final class ShowEffect extends ConsumerGroupCommand {
     out.println("epoch          " + effect.epoch());
     out.println("result         " + effect.result().orElse(""));
     out.println();
-    out.println(EffectAdvice.of(effect, mayCallAgain, hints()));
+    out.println(EffectAdvice.of(effect, mayCallAgain).text(hints()));
     return ExitCode.OK.code();
   }
 }

@@ -1,7 +1,6 @@
 package dev.lanekeeper.worker.cli.groups;
 
-import dev.lanekeeper.engine.internal.operate.GroupOperations;
-import dev.lanekeeper.engine.internal.operate.Operator;
+import dev.lanekeeper.engine.internal.operate.SkipHeadAction;
 import dev.lanekeeper.program.ProgramCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -22,6 +21,7 @@ import picocli.CommandLine.Option;
 final class SkipHead extends ProgramCommand {
   @Mixin private Selection selection = new Selection();
   @Mixin private OperatorOptions operator = new OperatorOptions();
+  @Mixin private HeadOptions head = new HeadOptions();
 
   @Option(
       names = "--all-conflicts",
@@ -31,19 +31,11 @@ final class SkipHead extends ProgramCommand {
 
   @Override
   public Integer call() throws Exception {
-    Operator author = operator.operatorWithReason();
-    return selection.change(
+    return selection.execute(
         spec,
-        (database, key) -> {
-          GroupOperations groups =
-              new GroupOperations(database.jdbi(), selection.groupOptions().hints(spec));
-          return key
-              + ": "
-              + (allConflicts ? groups.skipConflicts(key, author) : groups.skipHead(key, author));
-        },
-        (groups, selected) ->
-            allConflicts
-                ? groups.skipConflicts(selected, author)
-                : groups.skipHeads(selected, author));
+        expected -> new SkipHeadAction(expected, allConflicts),
+        head.given(),
+        operator.operatorWithReason(),
+        (key, skipped) -> key + ": " + skipped);
   }
 }

@@ -4,6 +4,7 @@ import dev.lanekeeper.api.EnvironmentException;
 import dev.lanekeeper.api.RejectedMessageException;
 import dev.lanekeeper.api.TryAgainException;
 import dev.lanekeeper.api.UnknownOutcomeException;
+import dev.lanekeeper.worker.store.StoredErrors;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -132,13 +133,6 @@ final class EndpointResponse {
         text.length() > MAX_DISPLAYED_LENGTH
             ? text.substring(0, MAX_DISPLAYED_LENGTH) + "..."
             : text;
-    return String.format(
-        Locale.ROOT,
-        "%s://%s%s answered %d%s",
-        target.getScheme(),
-        target.getAuthority(),
-        target.getPath(),
-        status,
-        shown.isEmpty() ? "" : ": " + shown);
+    return StoredErrors.httpAnswer(target, status) + (shown.isEmpty() ? "" : ": " + shown);
   }
 }

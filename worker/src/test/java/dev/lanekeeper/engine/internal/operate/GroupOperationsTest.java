@@ -29,7 +29,7 @@ import dev.lanekeeper.testing.EachDatabase;
 import dev.lanekeeper.testing.Messages;
 import dev.lanekeeper.testing.ProcessingFixture;
 import dev.lanekeeper.testing.TestRequests;
-import dev.lanekeeper.worker.operate.ConflictResolution;
+import dev.lanekeeper.worker.operate.CommandHints;
 import dev.lanekeeper.worker.operate.Explanation;
 import dev.lanekeeper.worker.operate.GroupReport;
 import dev.lanekeeper.worker.store.ReportQueries;
@@ -53,7 +53,7 @@ class GroupOperationsTest {
 
   GroupOperationsTest(DatabaseProduct product) {
     fixture = new ProcessingFixture(product, OnExhausted.PARK, FirstSequence.ONE);
-    operations = new GroupOperations(fixture.database().jdbi());
+    operations = new GroupOperations(fixture.database().jdbi(), CommandHints.PLAIN);
     report = new GroupReport(fixture.database().jdbi());
   }
 
@@ -65,11 +65,11 @@ class GroupOperationsTest {
   @Test
   void pausedGroupHoldsAndResumedGroupDrainsFirst() {
     fixture.process(sequenced("A", 1));
-    operations.pause(key("A"), OPERATOR);
+    operations.execute(key("A"), StateAction.PAUSE, OPERATOR);
     assertThat(fixture.process(sequenced("A", 2))).isEqualTo(new Outcome.Held(Reason.BEHIND));
     assertThat(explain("A")).contains("ada paused it").contains("because of a test");
 
-    operations.resume(key("A"), OPERATOR);
+    operations.execute(key("A"), StateAction.RESUME, OPERATOR);
     // A message that arrives before the held ones are drained must not overtake them.
     assertThat(fixture.process(sequenced("A", 3))).isEqualTo(new Outcome.Held(Reason.EARLY));
     fixture.drain("A");
@@ -84,7 +84,8 @@ class GroupOperationsTest {
     park("A");
     fixture.process(sequenced("A", 2));
 
-    assertThat(operations.skipHead(key("A"), OPERATOR)).contains("dead letter");
+    assertThat(operations.execute(key("A"), new SkipHeadAction(ExpectedHead.ANY), OPERATOR))
+        .contains("dead letter");
     fixture.drain("A");
     assertThat(fixture.effects("A")).containsExactly("2");
     assertThat(fixture.query("select status || ' ' || event_id from held_message"))
@@ -96,7 +97,7 @@ class GroupOperationsTest {
   void skippedHeadThatIsTheLastEndsItsGroup() {
     fixture.handlerFails();
     fixture.processWithRetries(last("A", 1));
-    operations.skipHead(key("A"), OPERATOR);
+    operations.execute(key("A"), new SkipHeadAction(ExpectedHead.ANY), OPERATOR);
     assertThat(state("A")).isEqualTo(GroupState.ENDED);
   }
 
@@ -106,7 +107,8 @@ class GroupOperationsTest {
     fixture.backdateGroups();
     fixture.processing().gapTimeout().parkOverdue();
 
-    assertThat(operations.skipHead(key("A"), OPERATOR)).isEqualTo("skipped the missing sequence 1");
+    assertThat(operations.execute(key("A"), new SkipHeadAction(ExpectedHead.ANY), OPERATOR))
+        .isEqualTo("skipped the missing sequence 1");
   }
 
   @Test
@@ -116,7 +118,8 @@ class GroupOperationsTest {
     fixture.processing().gapTimeout().parkOverdue();
     assertThat(explain("A")).contains("Sequences 1 and 2 did not come");
 
-    assertThat(operations.skipHead(key("A"), OPERATOR)).contains("missing sequences 1 to 2");
+    assertThat(operations.execute(key("A"), new SkipHeadAction(ExpectedHead.ANY), OPERATOR))
+        .contains("missing sequences 1 to 2");
     fixture.drain("A");
     assertThat(fixture.effects("A")).containsExactly("3");
     assertThat(state("A")).isEqualTo(GroupState.OPEN);
@@ -137,7 +140,7 @@ class GroupOperationsTest {
     RawMessage misrouted = Messages.inGroup("A", stray);
     assertThat(fixture.process(misrouted))
         .isEqualTo(new Outcome.Parked(Fate.REJECTED, Reason.MISROUTED));
-    operations.skipHead(key("A"), OPERATOR);
+    operations.execute(key("A"), new SkipHeadAction(ExpectedHead.ANY), OPERATOR);
     assertThat(fixture.process(misrouted)).isInstanceOf(Outcome.Duplicate.class);
 
     fixture.process(sequenced("B", 1));
@@ -157,7 +160,7 @@ class GroupOperationsTest {
         .contains("#3 conflicts with an earlier message")
         .contains("the bodies differ at");
 
-    operations.skipHead(key("A"), OPERATOR);
+    operations.execute(key("A"), new SkipHeadAction(ExpectedHead.ANY), OPERATOR);
     assertThat(state("A")).isEqualTo(GroupState.WAITING);
     assertThat(fixture.process(sequenced("A", 2))).isEqualTo(new Outcome.Applied(true));
     fixture.drain("A");
@@ -169,7 +172,7 @@ class GroupOperationsTest {
   @Test
   void redriveThatRacesWithASkipDoesNothing() {
     park("A");
-    operations.skipHead(key("A"), OPERATOR);
+    operations.execute(key("A"), new SkipHeadAction(ExpectedHead.ANY), OPERATOR);
 
     assertThat(fixture.redrive("A")).isEmpty();
     assertThat(fixture.effects("A")).isEmpty();
@@ -181,7 +184,7 @@ class GroupOperationsTest {
     fixture.handlerFails();
     fixture.processWithRetries(unsequenced("A", "x"));
     fixture.handlerSucceeds();
-    operations.skipHead(key("A"), OPERATOR);
+    operations.execute(key("A"), new SkipHeadAction(ExpectedHead.ANY), OPERATOR);
     assertThat(fixture.process(unsequenced("A", "y"))).isInstanceOf(Outcome.Applied.class);
 
     assertThat(fixture.process(unsequenced("A", "x"))).isInstanceOf(Outcome.Duplicate.class);
@@ -210,7 +213,11 @@ class GroupOperationsTest {
     fixture.process(sequenced("A", 1));
     assertThat(explain("A")).contains("groups replace-head ");
 
-    operations.replaceHead(key("A"), new Payload("{\"corrected\":true}".getBytes(UTF_8)), OPERATOR);
+    operations.execute(
+        key("A"),
+        new ReplaceHeadAction(
+            ExpectedHead.ANY, new Payload("{\"corrected\":true}".getBytes(UTF_8))),
+        OPERATOR);
     assertThat(explain("A")).contains("has a corrected payload").doesNotContain("not corrected");
     GroupCounts counts =
         new GroupQueries(fixture.database().jdbi(), ProcessingFixture.CONSUMER_GROUP).counts();
@@ -228,7 +235,10 @@ class GroupOperationsTest {
   @Test
   void errorOfACorrectedHeadThatFailsAgainIsShown() {
     park("A");
-    operations.replaceHead(key("A"), new Payload("{}".getBytes(UTF_8)), OPERATOR);
+    operations.execute(
+        key("A"),
+        new ReplaceHeadAction(ExpectedHead.ANY, new Payload("{}".getBytes(UTF_8))),
+        OPERATOR);
     fixture.handlerFails();
     fixture.redrive("A");
     assertThat(explain("A")).contains("the handler is broken");
@@ -244,7 +254,7 @@ class GroupOperationsTest {
     fixture.process(sequenced("A", 1));
     fixture.process(sequenced("A", 2, "{\"good\":1}"));
     fixture.process(sequenced("A", 3));
-    assertThat(explain("A")).contains("groups accept-head ");
+    assertThat(explain("A")).containsPattern("groups accept-head .* --event-id 2 ");
     assertThat(accept("A", false).accepted()).extracting(DedupKey::id).containsExactly("2");
     assertThat(state("A")).isEqualTo(GroupState.WAITING);
     fixture.drain("A");
@@ -325,28 +335,29 @@ class GroupOperationsTest {
         });
   }
 
-  private ConflictResolution.Result accept(String group, boolean severalMessages) {
-    return new ConflictResolution(fixture.database().jdbi(), CommandHints.PLAIN)
-        .accept(key(group), severalMessages, OPERATOR);
+  private AcceptHeadAction.Result accept(String group, boolean severalMessages) {
+    return operations.execute(
+        key(group), new AcceptHeadAction(ExpectedHead.ANY, severalMessages), OPERATOR);
   }
 
   @Test
   void reopenedGroupTakesMessagesAgain() {
     fixture.process(last("A", 1));
-    operations.reopen(key("A"), OPERATOR);
+    operations.execute(key("A"), StateAction.REOPEN, OPERATOR);
     assertThat(fixture.process(sequenced("A", 2))).isInstanceOf(Outcome.Applied.class);
   }
 
   @Test
   void operationInTheWrongStateIsRefusedAndChangesNothing() {
     fixture.process(sequenced("A", 1));
-    assertThatThrownBy(() -> operations.resume(key("A"), OPERATOR))
+    assertThatThrownBy(() -> operations.execute(key("A"), StateAction.RESUME, OPERATOR))
         .isInstanceOf(NotPossibleException.class)
         .hasMessageContaining("is open, not paused");
-    assertThatThrownBy(() -> operations.skipHead(key("A"), OPERATOR))
+    assertThatThrownBy(
+            () -> operations.execute(key("A"), new SkipHeadAction(ExpectedHead.ANY), OPERATOR))
         .isInstanceOf(NotPossibleException.class)
         .hasMessageContaining("not parked");
-    assertThatThrownBy(() -> operations.reopen(key("unknown"), OPERATOR))
+    assertThatThrownBy(() -> operations.execute(key("unknown"), StateAction.REOPEN, OPERATOR))
         .isInstanceOf(NotPossibleException.class)
         .hasMessageContaining("was never seen");
     assertThat(fixture.query("select action from operator_action")).isEmpty();
@@ -374,7 +385,7 @@ class GroupOperationsTest {
     park("A");
     fixture.process(sequenced("A", 2));
     fixture.process(sequenced("B", 2));
-    operations.pause(key("C"), OPERATOR);
+    operations.execute(key("C"), StateAction.PAUSE, OPERATOR);
 
     GroupCounts counts =
         new GroupQueries(fixture.database().jdbi(), ProcessingFixture.CONSUMER_GROUP).counts();
@@ -393,7 +404,7 @@ class GroupOperationsTest {
   @Test
   void replayRecordsItsAttemptFirstAndIsReported() throws Exception {
     park("A");
-    operations.skipHead(key("A"), OPERATOR);
+    operations.execute(key("A"), new SkipHeadAction(ExpectedHead.ANY), OPERATOR);
     DeadLetters.DeadLetter letter =
         new DeadLetters(fixture.database().jdbi())
             .find(ProcessingFixture.CONSUMER_GROUP, "test", "A/1")
@@ -417,7 +428,7 @@ class GroupOperationsTest {
   @Test
   void deadLetterIsReplayedOnceAndOnlyWhenItSucceeds() throws Exception {
     park("A");
-    operations.skipHead(key("A"), OPERATOR);
+    operations.execute(key("A"), new SkipHeadAction(ExpectedHead.ANY), OPERATOR);
     DeadLetters letters = new DeadLetters(fixture.database().jdbi());
     DeadLetters.DeadLetter letter =
         letters.find(ProcessingFixture.CONSUMER_GROUP, "test", "A/1").orElseThrow();

@@ -11,6 +11,7 @@ import dev.lanekeeper.core.store.group.FirstSequence;
 import dev.lanekeeper.core.store.sql.NumberedColumn;
 import dev.lanekeeper.engine.internal.operate.GroupOperations;
 import dev.lanekeeper.engine.internal.operate.Operator;
+import dev.lanekeeper.engine.internal.operate.StateAction;
 import dev.lanekeeper.testing.ApplicationPool;
 import dev.lanekeeper.testing.ProcessingFixture;
 import dev.lanekeeper.testing.TestDelivery;
@@ -40,7 +41,7 @@ class SequenceCheckIT {
     fixture.query(SET_ALL.formatted(100));
     fixture.process(unsequenced("B", "applied"));
     new GroupOperations(fixture.database().jdbi())
-        .pause(ProcessingFixture.key("B"), new Operator("ada", "test"));
+        .execute(ProcessingFixture.key("B"), StateAction.PAUSE, new Operator("ada", "test"));
     fixture.database().jdbi().useHandle(handle -> handle.execute(INSERT_OUTBOX_ROW));
     assertThat(defer("first")).isTrue();
     fixture.query(SET_ALL.formatted(1));

@@ -96,7 +96,7 @@ public final class DeadLetters {
   public void discard(DeadLetter letter, Operator operator) {
     jdbi.useTransaction(
         handle -> {
-          ParkedGroup.lockKnown(handle, letter.key());
+          LockedGroup.lock(handle, letter.key(), Hints.NAMES);
           NotPossibleException.unless(
               !letter.isReplaced() || !heldMessages.isHeld(handle, letter.key(), letter.dedupKey()),
               letter.name()

@@ -1,28 +1,22 @@
 package dev.lanekeeper.engine.internal.operate;
 
 import dev.lanekeeper.api.DedupKey;
-import dev.lanekeeper.common.settings.CommandOption;
-import dev.lanekeeper.core.store.GroupKey;
 import dev.lanekeeper.core.store.effect.Effect;
 import dev.lanekeeper.core.store.effect.EffectKey;
 import dev.lanekeeper.core.store.effect.EffectState;
 import dev.lanekeeper.core.store.effect.Effects;
 import java.util.Locale;
 import java.util.Optional;
-import org.jdbi.v3.core.Handle;
 
 /**
  * Checks whether a group's head (the held message that blocks it) may be changed, given the state
  * of its effect (its call to an external service). The caller holds the group's row lock, which
  * keeps workers from starting a new call. Thread-safe.
  */
-public final class HeadEffectCheck {
-  private final Effects effects = new Effects();
-  private final CommandHints commands;
+final class HeadEffectCheck {
+  private static final Effects EFFECTS = new Effects();
 
-  public HeadEffectCheck(CommandHints commands) {
-    this.commands = commands;
-  }
+  private HeadEffectCheck() {}
 
   /**
    * Checks that the head's external call is not running. Otherwise later messages could overtake
@@ -30,9 +24,9 @@ public final class HeadEffectCheck {
    *
    * @throws NotPossibleException if a process holds the lease for the head's call
    */
-  void requireUnclaimed(Handle handle, GroupKey group, DedupKey head) {
+  static void requireUnclaimed(LockedGroup group, DedupKey head) {
     EffectKey key = keyOf(group, head);
-    Optional<Effect> effect = effects.find(handle, key);
+    Optional<Effect> effect = EFFECTS.find(group.handle(), key);
     if (effect.isPresent() && effect.get().claimLeft().isPresent()) {
       throw new NotPossibleException(
           String.format(
@@ -51,36 +45,35 @@ public final class HeadEffectCheck {
    *
    * @throws NotPossibleException if the head's effect may have happened
    */
-  public void requireReplaceable(Handle handle, GroupKey group, DedupKey head) {
-    requireUnclaimed(handle, group, head);
+  static void requireReplaceable(LockedGroup group, DedupKey head) {
+    requireUnclaimed(group, head);
     EffectKey key = keyOf(group, head);
-    Optional<Effect> effect = effects.find(handle, key);
+    Optional<Effect> effect = EFFECTS.find(group.handle(), key);
     if (effect.isPresent() && effect.get().state() == EffectState.DONE) {
       throw new NotPossibleException(
           "the effect "
               + key.idempotencyKey()
               + " of the head has happened, with the payload that it has. Settle it, and send the"
               + " correction as a new message: "
-              + commands.group("groups redrive", group));
+              + group.hint(NextStep.Kind.REDRIVE));
     }
     if (effect.isPresent() && effect.get().isOpen()) {
+      Hints hints = group.hints();
       throw new NotPossibleException(
           "it is unknown whether the effect "
               + key.idempotencyKey()
-              + " of the head happened, with the payload that it has. Record it first, with"
-              + " "
-              + CommandOption.HAPPENED
+              + " of the head happened, with the payload that it has. Record it first, with "
+              + hints.parameter("happened")
               + " or "
-              + CommandOption.DID_NOT_HAPPEN
+              + hints.parameter("did-not-happen")
               + ": "
-              + commands
-                  .topic("effects resolve", group)
-                  .option(CommandOption.REASON.toString(), "TEXT")
-                  .operand(key.idempotencyKey().toString()));
+              + hints.render(
+                  NextStep.of(
+                      NextStep.Kind.RESOLVE_EFFECT, group.key(), key.idempotencyKey().toString())));
     }
   }
 
-  private static EffectKey keyOf(GroupKey group, DedupKey head) {
-    return new EffectKey(group.consumerGroup(), head);
+  private static EffectKey keyOf(LockedGroup group, DedupKey head) {
+    return new EffectKey(group.key().consumerGroup(), head);
   }
 }

@@ -12,10 +12,13 @@ import dev.lanekeeper.engine.RedriveResult;
 import dev.lanekeeper.engine.internal.operate.BlockedGroups;
 import dev.lanekeeper.engine.internal.operate.ConsumerOperations;
 import dev.lanekeeper.engine.internal.operate.DeadLetters;
+import dev.lanekeeper.engine.internal.operate.ExpectedHead;
 import dev.lanekeeper.engine.internal.operate.GroupOperations;
 import dev.lanekeeper.engine.internal.operate.LossDecision;
 import dev.lanekeeper.engine.internal.operate.NotPossibleException;
 import dev.lanekeeper.engine.internal.operate.Operator;
+import dev.lanekeeper.engine.internal.operate.SkipHeadAction;
+import dev.lanekeeper.engine.internal.operate.StateAction;
 import dev.lanekeeper.engine.internal.operate.request.ItemOutcome;
 import dev.lanekeeper.engine.internal.operate.request.ItemResult;
 import dev.lanekeeper.engine.internal.operate.request.Request;
@@ -75,17 +78,20 @@ record EngineOperations(EngineConsumer consumer, Operator operator, Spelling spe
 
   @Override
   public void pauseGroup(String messageGroup) {
-    run(jdbi -> new GroupOperations(jdbi).pause(key(messageGroup), operator));
+    run(jdbi -> new GroupOperations(jdbi).execute(key(messageGroup), StateAction.PAUSE, operator));
   }
 
   @Override
   public void resumeGroup(String messageGroup) {
-    run(jdbi -> new GroupOperations(jdbi).resume(key(messageGroup), operator));
+    run(jdbi -> new GroupOperations(jdbi).execute(key(messageGroup), StateAction.RESUME, operator));
   }
 
   @Override
   public void skipHead(String messageGroup) {
-    run(jdbi -> new GroupOperations(jdbi).skipHead(key(messageGroup), operator));
+    run(
+        jdbi ->
+            new GroupOperations(jdbi)
+                .execute(key(messageGroup), new SkipHeadAction(ExpectedHead.ANY), operator));
   }
 
   @Override
@@ -94,7 +100,8 @@ record EngineOperations(EngineConsumer consumer, Operator operator, Spelling spe
         spelling,
         () ->
             new GroupOperations(consumer.database().jdbi())
-                .skipHead(key(messageGroup), eventId, operator));
+                .execute(
+                    key(messageGroup), new SkipHeadAction(ExpectedHead.event(eventId)), operator));
   }
 
   @Override

@@ -15,8 +15,11 @@ import dev.lanekeeper.core.store.held.HeldRow;
 import dev.lanekeeper.core.store.held.Reason;
 import dev.lanekeeper.core.store.inbox.Fate;
 import dev.lanekeeper.engine.internal.operate.DeadLetters;
+import dev.lanekeeper.engine.internal.operate.ExpectedHead;
 import dev.lanekeeper.engine.internal.operate.GroupOperations;
 import dev.lanekeeper.engine.internal.operate.Operator;
+import dev.lanekeeper.engine.internal.operate.SkipHeadAction;
+import dev.lanekeeper.engine.internal.operate.StateAction;
 import dev.lanekeeper.testing.ProcessingFixture;
 import dev.lanekeeper.testing.TestDelivery;
 import dev.lanekeeper.testing.UsualDatabases;
@@ -147,10 +150,10 @@ class HeldEffectsTest {
   void messagePausedDuringItsCallIsSettledLaterWithoutASecondCall() {
     GroupOperations operations = new GroupOperations(fixture.database().jdbi());
     fixture.process(sequenced("A", 1));
-    caller.during = () -> operations.pause(key("A"), OPERATOR);
+    caller.during = () -> operations.execute(key("A"), StateAction.PAUSE, OPERATOR);
     assertThat(fixture.process(sequenced("A", 2))).isEqualTo(new Outcome.Held(Reason.BEHIND));
     caller.during = () -> {};
-    operations.resume(key("A"), OPERATOR);
+    operations.execute(key("A"), StateAction.RESUME, OPERATOR);
     assertThat(fixture.drain("A")).hasSize(1);
     assertThat(caller.calls).hasSize(2);
     assertThat(effects.states()).containsExactly("done 1", "done 1");
@@ -202,13 +205,13 @@ class HeldEffectsTest {
     GroupOperations operations = new GroupOperations(fixture.database().jdbi());
     fixture.process(sequenced("A", 2));
     fixture.process(sequenced("A", 1));
-    caller.during = () -> operations.pause(key("A"), OPERATOR);
+    caller.during = () -> operations.execute(key("A"), StateAction.PAUSE, OPERATOR);
     assertThat(fixture.drainNext(key("A"), TestDelivery.repeated()))
         .isInstanceOf(Outcome.Unprocessed.class);
     assertThat(effects.states()).containsExactly("done 1", "done 1");
     caller.during = () -> {};
     fixture.simulateCrash();
-    operations.resume(key("A"), OPERATOR);
+    operations.execute(key("A"), StateAction.RESUME, OPERATOR);
     assertThat(fixture.drain("A")).hasSize(1).hasOnlyElementsOfType(Outcome.Applied.class);
     assertThat(caller.calls).hasSize(2);
   }
@@ -275,7 +278,8 @@ class HeldEffectsTest {
 
   private HeldRow deadLetter() {
     parkWithoutAnEffect();
-    new GroupOperations(fixture.database().jdbi()).skipHead(key("A"), OPERATOR);
+    new GroupOperations(fixture.database().jdbi())
+        .execute(key("A"), new SkipHeadAction(ExpectedHead.ANY), OPERATOR);
     return new DeadLetters(fixture.database().jdbi())
         .list(ProcessingFixture.CONSUMER_GROUP)
         .get(0)

@@ -11,10 +11,14 @@ import dev.lanekeeper.api.RejectedMessageException;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.core.process.Outcome;
 import dev.lanekeeper.core.store.held.Reason;
+import dev.lanekeeper.engine.internal.operate.ExpectedHead;
 import dev.lanekeeper.engine.internal.operate.GroupOperations;
 import dev.lanekeeper.engine.internal.operate.NotPossibleException;
 import dev.lanekeeper.engine.internal.operate.Operator;
 import dev.lanekeeper.engine.internal.operate.Payload;
+import dev.lanekeeper.engine.internal.operate.ReplaceHeadAction;
+import dev.lanekeeper.engine.internal.operate.SkipHeadAction;
+import dev.lanekeeper.engine.internal.operate.StateAction;
 import dev.lanekeeper.testing.EachDatabase;
 import dev.lanekeeper.testing.ProcessingFixture;
 import dev.lanekeeper.testing.TestDelivery;
@@ -56,7 +60,9 @@ class OperatorsAndEffectsTest {
     caller.during =
         () -> {
           caller.during = () -> {};
-          assertThatThrownBy(() -> operations.skipHead(key("A"), OPERATOR))
+          assertThatThrownBy(
+                  () ->
+                      operations.execute(key("A"), new SkipHeadAction(ExpectedHead.ANY), OPERATOR))
               .isInstanceOf(NotPossibleException.class)
               .hasMessageContaining("may be calling; wait until then");
           assertThatThrownBy(this::replaceHead)
@@ -75,8 +81,9 @@ class OperatorsAndEffectsTest {
     assertThatThrownBy(this::replaceHead)
         .isInstanceOf(NotPossibleException.class)
         .hasMessageContaining("has happened")
-        .hasMessageContaining("groups redrive ");
-    assertThat(operations.skipHead(key("A"), OPERATOR)).contains("is a dead letter now");
+        .hasMessageContaining("new message: redrive");
+    assertThat(operations.execute(key("A"), new SkipHeadAction(ExpectedHead.ANY), OPERATOR))
+        .contains("is a dead letter now");
   }
 
   /** The replacement's call would use the idempotency key of the original. */
@@ -86,7 +93,7 @@ class OperatorsAndEffectsTest {
     fixture.processWithRetries(sequenced("A", 1));
     assertThatThrownBy(this::replaceHead)
         .isInstanceOf(NotPossibleException.class)
-        .hasMessageContaining("effects resolve ")
+        .hasMessageContaining("resolve effect")
         .hasMessageContaining(caller.calls.get(0));
     fixture
         .database()
@@ -103,13 +110,13 @@ class OperatorsAndEffectsTest {
     fixture.process(sequenced("B", 1));
     effects.crashDuringCall();
     effects.expireClaims();
-    caller.duringReconcile = () -> operations.pause(key("A"), OPERATOR);
+    caller.duringReconcile = () -> operations.execute(key("A"), StateAction.PAUSE, OPERATOR);
     assertThat(fixture.processWithRetries(sequenced("A", 1)))
         .isEqualTo(new Outcome.Held(Reason.BEHIND));
     assertThat(caller.calls).hasSize(2);
 
     caller.duringReconcile = () -> {};
-    operations.resume(key("A"), OPERATOR);
+    operations.execute(key("A"), StateAction.RESUME, OPERATOR);
     assertThat(fixture.drain("A")).hasSize(1).hasOnlyElementsOfType(Outcome.Applied.class);
     assertThat(caller.calls).hasSize(3);
   }
@@ -124,7 +131,7 @@ class OperatorsAndEffectsTest {
     caller.during = () -> {};
     fixture.simulateCrash();
     effects.expireClaims();
-    caller.duringReconcile = () -> operations.pause(key("A"), OPERATOR);
+    caller.duringReconcile = () -> operations.execute(key("A"), StateAction.PAUSE, OPERATOR);
     assertThat(fixture.drain("A")).isEmpty();
     assertThat(caller.calls).hasSize(2);
   }
@@ -142,6 +149,9 @@ class OperatorsAndEffectsTest {
   }
 
   private void replaceHead() {
-    operations.replaceHead(key("A"), new Payload("{}".getBytes(UTF_8)), OPERATOR);
+    operations.execute(
+        key("A"),
+        new ReplaceHeadAction(ExpectedHead.ANY, new Payload("{}".getBytes(UTF_8))),
+        OPERATOR);
   }
 }

@@ -17,9 +17,12 @@ import dev.lanekeeper.core.process.Outcome;
 import dev.lanekeeper.core.store.group.FirstSequence;
 import dev.lanekeeper.engine.internal.operate.Action;
 import dev.lanekeeper.engine.internal.operate.DeadLetters;
+import dev.lanekeeper.engine.internal.operate.ExpectedHead;
 import dev.lanekeeper.engine.internal.operate.GroupOperations;
 import dev.lanekeeper.engine.internal.operate.Operator;
 import dev.lanekeeper.engine.internal.operate.OperatorActions;
+import dev.lanekeeper.engine.internal.operate.SkipHeadAction;
+import dev.lanekeeper.engine.internal.operate.StateAction;
 import dev.lanekeeper.testing.DeferredRows;
 import dev.lanekeeper.testing.EachDatabase;
 import dev.lanekeeper.testing.Messages;
@@ -161,7 +164,8 @@ class RetentionTest {
           throw new RejectedMessageException("never");
         });
     fixture.processWithRetries(sequenced("B", 1));
-    new GroupOperations(fixture.database().jdbi()).skipHead(key("B"), OPERATOR);
+    new GroupOperations(fixture.database().jdbi())
+        .execute(key("B"), new SkipHeadAction(ExpectedHead.ANY), OPERATOR);
     daysPass(400);
 
     assertThat(purge.next()).isEqualTo(PurgeResult.EMPTY);
@@ -178,8 +182,10 @@ class RetentionTest {
     fixture.handlerFails();
     fixture.processWithRetries(sequenced("A", 1));
     fixture.processWithRetries(last("B", 1));
-    new GroupOperations(fixture.database().jdbi()).skipHead(key("A"), OPERATOR);
-    new GroupOperations(fixture.database().jdbi()).skipHead(key("B"), OPERATOR);
+    new GroupOperations(fixture.database().jdbi())
+        .execute(key("A"), new SkipHeadAction(ExpectedHead.ANY), OPERATOR);
+    new GroupOperations(fixture.database().jdbi())
+        .execute(key("B"), new SkipHeadAction(ExpectedHead.ANY), OPERATOR);
     DeadLetters letters = new DeadLetters(fixture.database().jdbi());
     daysPass(400);
     letters.discard(letters.find(CONSUMER_GROUP, "test", "B/1").orElseThrow(), OPERATOR);
@@ -218,7 +224,8 @@ class RetentionTest {
     fixture.process(sequenced("A", 2));
     fixture.backdateGroups();
     fixture.processing().gapTimeout().parkOverdue();
-    new GroupOperations(fixture.database().jdbi()).skipHead(key("A"), OPERATOR);
+    new GroupOperations(fixture.database().jdbi())
+        .execute(key("A"), new SkipHeadAction(ExpectedHead.ANY), OPERATOR);
     fixture.drain("A");
     daysPass(400);
     purgeAll();
@@ -232,7 +239,8 @@ class RetentionTest {
   void onlyEndedGroupsArePurgedAfterTheirRetention() {
     fixture.process(sequenced("open", 1));
     fixture.process(sequenced("waiting", 2));
-    new GroupOperations(fixture.database().jdbi()).pause(key("open2"), OPERATOR);
+    new GroupOperations(fixture.database().jdbi())
+        .execute(key("open2"), StateAction.PAUSE, OPERATOR);
     fixture.handlerFails();
     fixture.processWithRetries(sequenced("parked", 1));
     fixture.handlerSucceeds();

@@ -15,6 +15,7 @@ import dev.lanekeeper.core.store.group.FirstSequence;
 import dev.lanekeeper.core.store.group.GroupQueries;
 import dev.lanekeeper.engine.internal.operate.GroupOperations;
 import dev.lanekeeper.engine.internal.operate.Operator;
+import dev.lanekeeper.engine.internal.operate.StateAction;
 import dev.lanekeeper.testing.EachDatabase;
 import dev.lanekeeper.testing.ProcessingFixture;
 import dev.lanekeeper.testing.RequestWorker;
@@ -140,7 +141,7 @@ class RecoveryRedrivesIT {
     runBadRelease();
     fixture.process(sequenced("G0", 1, "{\"other\":true}"));
     new GroupOperations(fixture.database().jdbi())
-        .pause(ProcessingFixture.key("G1"), new Operator("operator", "wait"));
+        .execute(ProcessingFixture.key("G1"), StateAction.PAUSE, new Operator("operator", "wait"));
     execute("update held_message set why = 'partly applied' where message_group = 'G2'");
     execute("update message_group set reason = 'unknown effect' where name = 'G3'");
     // The error of a call that may not be repeated.

@@ -1,4 +1,4 @@
-package dev.lanekeeper.engine.internal.operate;
+package dev.lanekeeper.worker.console;
 
 import static dev.lanekeeper.testing.Messages.sequenced;
 import static dev.lanekeeper.testing.Messages.with;
@@ -11,9 +11,15 @@ import dev.lanekeeper.core.config.OnExhausted;
 import dev.lanekeeper.core.message.BodyText;
 import dev.lanekeeper.core.message.RawMessage;
 import dev.lanekeeper.core.store.group.FirstSequence;
+import dev.lanekeeper.engine.internal.operate.ExpectedHead;
+import dev.lanekeeper.engine.internal.operate.GroupOperations;
+import dev.lanekeeper.engine.internal.operate.NotPossibleException;
+import dev.lanekeeper.engine.internal.operate.Operator;
+import dev.lanekeeper.engine.internal.operate.ReplaceHeadAction;
+import dev.lanekeeper.engine.internal.operate.SkipHeadAction;
 import dev.lanekeeper.testing.EachDatabase;
 import dev.lanekeeper.testing.ProcessingFixture;
-import dev.lanekeeper.worker.operate.ConditionalHeadChanges;
+import dev.lanekeeper.worker.operate.CommandHints;
 import dev.lanekeeper.worker.operate.GroupReport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -22,15 +28,15 @@ import org.junit.jupiter.params.ParameterizedClass;
 /** An operator changes the message that the page showed, and no other. */
 @ParameterizedClass
 @EachDatabase
-class ConditionalHeadChangesTest {
+class ShownHeadTest {
   private static final Operator OPERATOR = new Operator("ada", "because of a test");
 
   private final ProcessingFixture fixture;
-  private final ConditionalHeadChanges heads;
+  private final GroupOperations groups;
 
-  ConditionalHeadChangesTest(DatabaseProduct product) {
+  ShownHeadTest(DatabaseProduct product) {
     fixture = new ProcessingFixture(product, OnExhausted.PARK, FirstSequence.ONE);
-    heads = new ConditionalHeadChanges(fixture.database().jdbi(), CommandHints.PLAIN);
+    groups = new GroupOperations(fixture.database().jdbi(), CommandHints.PLAIN);
   }
 
   @AfterEach
@@ -42,23 +48,22 @@ class ConditionalHeadChangesTest {
   void headThatHasChangedIsLeftAlone() {
     park(sequenced("A", 1));
     String seen = headIdentity();
-    heads.correct(key("A"), seen, "{\"by\": \"another operator\"}", OPERATOR);
+    correct(seen, "{\"by\": \"another operator\"}");
 
-    assertThatThrownBy(() -> heads.skip(key("A"), seen, OPERATOR))
+    assertThatThrownBy(() -> skip(seen))
         .isInstanceOf(NotPossibleException.class)
         .hasMessageContaining("has changed since you opened this page");
-    assertThatThrownBy(() -> heads.correct(key("A"), seen, "{}", OPERATOR))
-        .isInstanceOf(NotPossibleException.class);
-    assertThat(heads.skip(key("A"), headIdentity(), OPERATOR)).contains("is a dead letter now");
+    assertThatThrownBy(() -> correct(seen, "{}")).isInstanceOf(NotPossibleException.class);
+    assertThat(skip(headIdentity())).contains("is a dead letter now");
   }
 
   @Test
   void correctionMustBeValidJsonAndDifferFromTheOriginal() {
     park(sequenced("A", 1, "{\"n\": 1}"));
-    assertThatThrownBy(() -> heads.correct(key("A"), headIdentity(), "{\r\n\"n\": }", OPERATOR))
+    assertThatThrownBy(() -> correct(headIdentity(), "{\r\n\"n\": }"))
         .isInstanceOf(NotPossibleException.class)
         .hasMessageContaining("not valid JSON (line 2, column 6)");
-    assertThatThrownBy(() -> heads.correct(key("A"), headIdentity(), "{ \"n\" : 1.0 }", OPERATOR))
+    assertThatThrownBy(() -> correct(headIdentity(), "{ \"n\" : 1.0 }"))
         .isInstanceOf(NotPossibleException.class)
         .hasMessageContaining("the same as before");
   }
@@ -66,8 +71,19 @@ class ConditionalHeadChangesTest {
   @Test
   void lineBreaksStayAsTheyWere() {
     park(with(sequenced("A", 1, "a\nb"), "CE_contenttype", "text/csv"));
-    heads.correct(key("A"), headIdentity(), "a\r\nc", OPERATOR);
+    correct(headIdentity(), "a\r\nc");
     assertThat(body()).isEqualTo("a\nc");
+  }
+
+  private String skip(String seen) {
+    return groups.execute(key("A"), new SkipHeadAction(ExpectedHead.shown(seen)), OPERATOR);
+  }
+
+  private void correct(String seen, String text) {
+    groups.execute(
+        key("A"),
+        new ReplaceHeadAction(ExpectedHead.shown(seen), new EditedPayload(text)::replacing),
+        OPERATOR);
   }
 
   private void park(RawMessage message) {
@@ -77,7 +93,7 @@ class ConditionalHeadChangesTest {
   }
 
   private String headIdentity() {
-    return ConditionalHeadChanges.identity(detail().firstMessage().orElseThrow());
+    return ExpectedHead.identity(detail().firstMessage().orElseThrow());
   }
 
   private String body() {

@@ -1,4 +1,4 @@
-package dev.lanekeeper.worker.store;
+package dev.lanekeeper.engine.internal.store;
 
 import dev.lanekeeper.api.DedupKey;
 import dev.lanekeeper.core.store.Columns;

@@ -1,0 +1,59 @@
+package dev.lanekeeper.engine.internal.operate;
+
+import dev.lanekeeper.core.store.group.GroupAction;
+import dev.lanekeeper.core.store.group.GroupState;
+import dev.lanekeeper.core.store.group.MessageGroup;
+import java.util.Optional;
+
+/**
+ * An operator's change of one message group, with its parameters. Commands, console and the public
+ * API create these values, and only {@link GroupOperations} executes them. Immutable.
+ *
+ * @param <R> the result for the operator
+ */
+public sealed interface OperatorAction<R>
+    permits StateAction,
+        RestartAction,
+        SkipHeadAction,
+        ReplaceHeadAction,
+        RevertHeadAction,
+        AcceptHeadAction {
+
+  /** Returns the name under which the action is recorded. */
+  Action kind();
+
+  AllowedStates allowedStates();
+
+  ExpectedHead expectedHead();
+
+  /**
+   * Changes the messages of a group that is in an allowed state and has the expected head.
+   *
+   * @throws NotPossibleException if the messages do not allow the action
+   */
+  Change<R> apply(LockedGroup group);
+
+  /**
+   * The states that allow a transition.
+   *
+   * @param refusal the text that follows the name of any other state in the error
+   */
+  record AllowedStates(GroupAction transition, String refusal) {
+    static final AllowedStates PARKED =
+        new AllowedStates(GroupAction.UNPARK, ", not parked; it has no head to act on");
+
+    void check(LockedGroup group) {
+      GroupState state = group.row().state();
+      NotPossibleException.unless(
+          transition.isPossibleIn(state), group.key() + " is " + state.label() + refusal);
+    }
+  }
+
+  /**
+   * The outcome of an action.
+   *
+   * @param next the group's new row; empty if the row stays as it is
+   * @param messages the number of affected messages, for the log of actions
+   */
+  record Change<R>(Optional<MessageGroup> next, int messages, R result) {}
+}

@@ -1,0 +1,117 @@
+package dev.lanekeeper.engine.internal.operate;
+
+import dev.lanekeeper.common.output.CountText;
+import dev.lanekeeper.core.store.group.GroupAction;
+import dev.lanekeeper.core.store.group.MessageGroup;
+import dev.lanekeeper.core.store.held.HeldMessage;
+import dev.lanekeeper.core.store.held.HeldMessages;
+import dev.lanekeeper.core.store.held.HeldRow;
+import dev.lanekeeper.core.store.held.HeldStatus;
+import dev.lanekeeper.core.store.held.Reason;
+import dev.lanekeeper.core.store.inbox.Fate;
+import dev.lanekeeper.core.store.inbox.Inbox;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * Turns the head of a parked group into a dead letter, or skips the missing messages of a gap.
+ * Workers then process the remaining held messages. The result describes what was skipped.
+ * Immutable.
+ *
+ * @param allConflicts whether to skip all conflicts of a group that is parked for one
+ */
+public record SkipHeadAction(ExpectedHead expectedHead, boolean allConflicts)
+    implements OperatorAction<String> {
+  private static final long MAX_SKIPPED_GAP = 10_000;
+  private static final Inbox INBOX = new Inbox();
+  private static final HeldMessages HELD = new HeldMessages();
+
+  public SkipHeadAction(ExpectedHead expectedHead) {
+    this(expectedHead, false);
+  }
+
+  @Override
+  public Action kind() {
+    return Action.SKIP_HEAD;
+  }
+
+  @Override
+  public AllowedStates allowedStates() {
+    return AllowedStates.PARKED;
+  }
+
+  @Override
+  public Change<String> apply(LockedGroup group) {
+    HeldRow head = group.head();
+    if (allConflicts) {
+      return skipConflicts(group);
+    }
+    return group.row().isParkedFor(Reason.GAP) ? skipGap(group, head) : skipMessage(group, head);
+  }
+
+  private static Change<String> skipConflicts(LockedGroup group) {
+    NotPossibleException.unless(
+        group.row().isParkedFor(Reason.CONFLICT), group.key() + " is not parked for a conflict");
+    int skipped = HELD.deadLetterConflicts(group.handle(), group.key());
+    return unpark(
+        group.row().addHeld(-skipped),
+        skipped,
+        "turned " + CountText.of(skipped, "conflict") + " into dead letters");
+  }
+
+  private static Change<String> skipGap(LockedGroup group, HeldRow first) {
+    long from = group.row().lastSequence() + 1;
+    long to = first.message().sequence().orElse(from) - 1;
+    NotPossibleException.unless(
+        to - from < MAX_SKIPPED_GAP,
+        String.format(
+            Locale.ROOT,
+            "%d sequences are missing from %s; not more than %d can be skipped at once",
+            to - from + 1,
+            group.key(),
+            MAX_SKIPPED_GAP));
+    for (long sequence = from; sequence <= to; sequence++) {
+      INBOX.skipGap(group.handle(), group.key(), sequence);
+    }
+    MessageGroup next = group.row().pass(to, 0);
+    if (to < from) {
+      return unpark(next, 0, "the gap is closed already; the workers process the held messages");
+    }
+    String missing = to == from ? "sequence " + from : "sequences " + from + " to " + to;
+    return unpark(next, 0, "skipped the missing " + missing);
+  }
+
+  private static Change<String> skipMessage(LockedGroup group, HeldRow head) {
+    HeldMessage message = head.message();
+    HeadEffectCheck.requireUnclaimed(group, message.dedupKey());
+    HELD.change(
+        group.handle(),
+        group.key(),
+        head.position(),
+        HeldStatus.DEAD,
+        message.reason(),
+        message.attempts(),
+        message.lastError());
+    MessageGroup next = group.row().addHeld(-1);
+    String skipped = "the head " + message.dedupKey() + " is a dead letter now";
+    // Skipping a message does not advance this group's sequence number if the message conflicts
+    // with a recorded one, or if it was sent to the wrong message group, for example with the id of
+    // another order in its body.
+    if (message.reason() == Reason.MISROUTED || message.reason() == Reason.CONFLICT) {
+      return unpark(next, 1, skipped);
+    }
+    INBOX.settleDead(group.handle(), group.key(), head.position(), Fate.DEAD_LETTERED);
+    long sequence = message.sequence().orElse(next.lastSequence());
+    next = next.pass(sequence, message.raw().bornAt().toEpochMilli());
+    return message.isLast()
+        ? new Change<>(
+            Optional.of(next.end()),
+            1,
+            skipped + "; it was the last of its sequence, so the group has ended")
+        : unpark(next, 1, skipped);
+  }
+
+  private static Change<String> unpark(MessageGroup row, int messages, String description) {
+    return new Change<>(Optional.of(row.after(GroupAction.UNPARK)), messages, description);
+  }
+}

@@ -1,0 +1,38 @@
+package dev.lanekeeper.engine.internal.operate;
+
+import dev.lanekeeper.core.store.group.GroupAction;
+import dev.lanekeeper.core.store.group.MessageGroup;
+import java.util.Optional;
+
+/** Changes only the state of a group. The result is the name of the new state. Immutable. */
+public record StateAction(Action kind, AllowedStates allowedStates, ExpectedHead expectedHead)
+    implements OperatorAction<String> {
+
+  /**
+   * Holds the new messages of a group, which need not exist yet. A parked group is excluded from
+   * redrives while it is paused, and workers retry its head when it is resumed.
+   */
+  public static final StateAction PAUSE =
+      of(Action.PAUSE, GroupAction.PAUSE, " already, so it cannot be paused");
+
+  /** Continues a paused group. Workers process its held messages before new ones. */
+  public static final StateAction RESUME = of(Action.RESUME, GroupAction.RESUME, ", not paused");
+
+  /** Lets an ended group accept further messages. */
+  public static final StateAction REOPEN = of(Action.REOPEN, GroupAction.REOPEN, ", not ended");
+
+  private static StateAction of(Action kind, GroupAction transition, String refusal) {
+    return new StateAction(kind, new AllowedStates(transition, refusal), ExpectedHead.ANY);
+  }
+
+  /** Returns a copy that expects the given head. */
+  public StateAction expecting(ExpectedHead head) {
+    return new StateAction(kind, allowedStates, head);
+  }
+
+  @Override
+  public Change<String> apply(LockedGroup group) {
+    MessageGroup next = group.row().after(allowedStates.transition());
+    return new Change<>(Optional.of(next), next.heldCount(), next.state().label());
+  }
+}
