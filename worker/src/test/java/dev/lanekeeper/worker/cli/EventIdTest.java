@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.api.RejectedMessageException;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
-import dev.lanekeeper.core.process.OnExhausted;
+import dev.lanekeeper.core.config.OnExhausted;
 import dev.lanekeeper.core.store.group.FirstSequence;
 import dev.lanekeeper.testing.Messages;
 import dev.lanekeeper.testing.ProcessingFixture;
