@@ -1,6 +1,7 @@
 package dev.lanekeeper.worker.operate;
 
 import dev.lanekeeper.common.output.CountText;
+import dev.lanekeeper.core.config.CoreSettings;
 import dev.lanekeeper.core.message.BodyText;
 import dev.lanekeeper.core.message.ErrorText;
 import dev.lanekeeper.core.message.ProducerHints;
@@ -248,7 +249,8 @@ public final class Explanation {
   private Advice withOtherRules(Advice advice, ProducerHints.Hint hint) {
     String restart =
         "It looks like " + hint.producer() + ". Restart the workers with " + hint.settings();
-    if (hint.options().containsKey("--group-key") && QueueGroup.matches(key.name())) {
+    if (hint.options().containsKey(CoreSettings.GROUP_KEY.key())
+        && QueueGroup.matches(key.name())) {
       return advice.option(restart + ". They then process the held messages.");
     }
     return advice.option(restart + ", then:", suggest(Kind.REDRIVE));
