@@ -339,6 +339,16 @@ class ExistingStreamsIT {
   }
 
   @Test
+  void explanationNeedsNoRedriveAfterANewGroupKey() {
+    deliver(
+        plain("7", "{'op':'c','before':null,'after':{},'source':{'connector':'mysql'},'ts_ms':1}"));
+
+    assertThat(explainQueue())
+        .contains("--group-key key", "They then process the held messages.")
+        .doesNotContain("groups redrive");
+  }
+
+  @Test
   void duplicateWithOtherContentIsReportedWithItsFields() {
     use("--dedup-key json:/id --dedup-compare id");
     String first = "{'id':1,'order':{'step':1,'total':5}}";

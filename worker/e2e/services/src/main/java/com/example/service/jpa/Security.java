@@ -11,7 +11,7 @@ import org.springframework.security.core.userdetails.UserDetailsService;
 import org.springframework.security.provisioning.InMemoryUserDetailsManager;
 import org.springframework.security.web.SecurityFilterChain;
 
-/** The rules from docs/monitoring.md. Ann is an operator, and Bob may only read. */
+/** The rules from docs/actuator.md. Ann is an operator, and Bob may only read. */
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnWebApplication
 class Security {
