@@ -36,9 +36,6 @@ final class RetryReader {
   private final Set<String> reportedTopics = new HashSet<>();
   private volatile boolean hasBacklog;
 
-  /**
-   * @param topic the topic's name without a namespace
-   */
   RetryReader(GroupClient client, PullClient.Settings settings, PullDispatcher dispatcher) {
     this.client = client;
     this.settings = settings;

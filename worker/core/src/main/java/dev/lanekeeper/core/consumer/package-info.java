@@ -1,6 +1,6 @@
 /**
- * What one consumer has for itself. {@link dev.lanekeeper.core.consumer.WorkerRuntime}
- * joins its parts.
+ * What one consumer has for itself. {@link dev.lanekeeper.core.consumer.WorkerRuntime} joins its
+ * parts.
  */
 @NullMarked
 package dev.lanekeeper.core.consumer;
