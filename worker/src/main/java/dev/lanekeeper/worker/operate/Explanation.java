@@ -99,7 +99,8 @@ public final class Explanation {
             + " is parked when --gap-timeout has passed."
         : "The workers are processing its held messages, and "
             + group.heldCount()
-            + " are left. If the number stays the same, no worker runs.";
+            + (group.heldCount() == 1 ? " is" : " are")
+            + " left. If the number stays the same, no worker runs.";
   }
 
   private Advice parked() {
