@@ -111,6 +111,9 @@ class LibraryTest {
         type.getDirectDependenciesFromSelf()
             .forEach(use -> open.add(use.getTargetClass().getBaseComponentType()));
         type.getEnclosingClass().ifPresent(open::add);
+        if (type.reflect().isSealed()) { // ArchUnit does not count a permits clause as a use.
+          open.addAll(type.getSubclasses());
+        }
       }
     }
 
