@@ -2,9 +2,9 @@ package dev.lanekeeper.e2e.sending;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.broker.BrokerConnection;
 import dev.lanekeeper.common.broker.ClientStart;
-import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.testing.ClosedPort;
 import dev.lanekeeper.testing.MisleadingProxy;
 import java.io.IOException;
@@ -28,8 +28,8 @@ class PortMappingIT {
 
       assertThatThrownBy(() -> start.start(() -> OrderedProducer.start(configuration, "ledger")))
           .hasMessageContainingAll(inner.address(), "useEndpointPortFromRequest")
-          .extracting("exitCode")
-          .isEqualTo(ExitCode.UNAVAILABLE);
+          .extracting("category")
+          .isEqualTo(ErrorCategory.UNAVAILABLE);
     }
   }
 }
