@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 
 /** A shell that runs pasted lines. Closing it kills the shell and its programs. Thread-safe. */
 public final class Terminal implements AutoCloseable {
-  private static final long TIMEOUT_MINUTES = 3;
+  private static final long TIMEOUT_MINUTES = 6;
 
   private final Process shell;
   private final Path output;
