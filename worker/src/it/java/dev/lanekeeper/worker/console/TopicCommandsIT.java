@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.example.steps.ArrivalsHandler;
 import dev.lanekeeper.api.RejectedMessageException;
-import dev.lanekeeper.common.Listeners;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.core.message.RawMessage;
 import dev.lanekeeper.core.process.Envelope;
 import dev.lanekeeper.core.process.HandlerSlot;
+import dev.lanekeeper.core.process.Listeners;
 import dev.lanekeeper.core.process.MessageLease;
 import dev.lanekeeper.core.store.GroupKey;
 import dev.lanekeeper.core.store.consumer.ConsumerNames;

@@ -2,7 +2,7 @@ package dev.lanekeeper.worker.handler;
 
 import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
-import dev.lanekeeper.common.ShortDigest;
+import dev.lanekeeper.engine.internal.runtime.setup.ShortDigest;
 import java.io.IOException;
 import java.net.MalformedURLException;
 import java.net.URL;

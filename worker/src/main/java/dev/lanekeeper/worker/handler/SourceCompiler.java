@@ -7,7 +7,7 @@ import com.sun.source.util.JavacTask;
 import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
-import dev.lanekeeper.common.ShortDigest;
+import dev.lanekeeper.engine.internal.runtime.setup.ShortDigest;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -4,11 +4,11 @@ import static dev.lanekeeper.core.consumer.Task.SECOND;
 import static dev.lanekeeper.core.consumer.Task.background;
 import static dev.lanekeeper.core.consumer.Task.urgent;
 
-import dev.lanekeeper.common.Listeners;
 import dev.lanekeeper.common.jdbc.SqlDatabase;
 import dev.lanekeeper.core.fault.FaultPoints;
 import dev.lanekeeper.core.gate.Hindrance;
 import dev.lanekeeper.core.lane.LaneScheduler;
+import dev.lanekeeper.core.process.Listeners;
 import dev.lanekeeper.core.process.Processing;
 import dev.lanekeeper.core.receive.GateKeeper;
 import dev.lanekeeper.core.receive.IdleTimer;

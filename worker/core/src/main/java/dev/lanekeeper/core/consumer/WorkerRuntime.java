@@ -1,7 +1,6 @@
 package dev.lanekeeper.core.consumer;
 
 import dev.lanekeeper.api.EffectHandler;
-import dev.lanekeeper.common.Listeners;
 import dev.lanekeeper.common.StallDetector;
 import dev.lanekeeper.common.jdbc.SqlDatabase;
 import dev.lanekeeper.common.output.CountText;
@@ -15,6 +14,7 @@ import dev.lanekeeper.core.gate.Hindrance;
 import dev.lanekeeper.core.lane.LaneScheduler;
 import dev.lanekeeper.core.message.Decoder;
 import dev.lanekeeper.core.process.CrashDetection;
+import dev.lanekeeper.core.process.Listeners;
 import dev.lanekeeper.core.process.Processing;
 import dev.lanekeeper.core.process.SuspectSlot;
 import dev.lanekeeper.core.receive.Receiver;

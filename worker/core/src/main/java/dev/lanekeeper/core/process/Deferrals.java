@@ -1,7 +1,6 @@
 package dev.lanekeeper.core.process;
 
 import dev.lanekeeper.api.DedupKey;
-import dev.lanekeeper.common.Listeners;
 import dev.lanekeeper.core.config.StoredAdvice;
 import dev.lanekeeper.core.fault.FaultPoints;
 import dev.lanekeeper.core.fault.Step;

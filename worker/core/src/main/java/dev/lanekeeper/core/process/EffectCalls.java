@@ -9,7 +9,6 @@ import dev.lanekeeper.api.Reconciliation;
 import dev.lanekeeper.api.RejectedMessageException;
 import dev.lanekeeper.api.TryAgainException;
 import dev.lanekeeper.api.UnknownOutcomeException;
-import dev.lanekeeper.common.Listeners;
 import dev.lanekeeper.core.config.OnUnknownEffect;
 import dev.lanekeeper.core.config.StoredAdvice;
 import dev.lanekeeper.core.fault.FaultPoints;

@@ -1,7 +1,6 @@
 package dev.lanekeeper.core.process;
 
 import dev.lanekeeper.api.ConflictingMessageException;
-import dev.lanekeeper.common.Listeners;
 import dev.lanekeeper.core.message.ErrorText;
 import dev.lanekeeper.core.process.effect.UnknownEffectException;
 import dev.lanekeeper.core.process.failure.CircuitBreaker;

@@ -4,7 +4,6 @@ import dev.lanekeeper.api.BatchHandler;
 import dev.lanekeeper.api.Message;
 import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.api.internal.EventIds;
-import dev.lanekeeper.common.Listeners;
 import dev.lanekeeper.core.fault.FaultPoints;
 import dev.lanekeeper.core.fault.Step;
 import dev.lanekeeper.core.process.effect.HandlerResults;

@@ -1,6 +1,5 @@
 package dev.lanekeeper.core.process;
 
-import dev.lanekeeper.common.Listeners;
 import dev.lanekeeper.common.output.DurationText;
 import dev.lanekeeper.core.config.StoredAdvice;
 import dev.lanekeeper.core.message.RawMessage;

@@ -1,7 +1,6 @@
 package dev.lanekeeper.core.process;
 
 import dev.lanekeeper.api.MessageHandler;
-import dev.lanekeeper.common.Listeners;
 import dev.lanekeeper.core.config.InboxBody;
 import dev.lanekeeper.core.config.OnExhausted;
 import dev.lanekeeper.core.config.OnReordered;

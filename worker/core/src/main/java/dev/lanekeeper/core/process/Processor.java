@@ -1,6 +1,5 @@
 package dev.lanekeeper.core.process;
 
-import dev.lanekeeper.common.Listeners;
 import dev.lanekeeper.core.fault.FaultPoints;
 import dev.lanekeeper.core.fault.Step;
 import dev.lanekeeper.core.message.Decoder;

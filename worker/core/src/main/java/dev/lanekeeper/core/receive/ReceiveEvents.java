@@ -1,9 +1,9 @@
 package dev.lanekeeper.core.receive;
 
-import dev.lanekeeper.common.Listeners;
 import dev.lanekeeper.core.fault.FaultPoints;
 import dev.lanekeeper.core.fault.Step;
 import dev.lanekeeper.core.message.RawMessage;
+import dev.lanekeeper.core.process.Listeners;
 import dev.lanekeeper.core.process.failure.CircuitBreaker;
 import java.time.Duration;
 

@@ -3,8 +3,8 @@ package dev.lanekeeper.core.receive;
 import static dev.lanekeeper.testing.Messages.sequenced;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.common.Listeners;
 import dev.lanekeeper.common.broker.Lease;
+import dev.lanekeeper.core.process.Listeners;
 import dev.lanekeeper.core.telemetry.BrokerEvents;
 import dev.lanekeeper.core.trace.DeliveryTrace;
 import dev.lanekeeper.testing.TestEvents;

@@ -4,11 +4,11 @@ import static dev.lanekeeper.testing.Messages.sequenced;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.lanekeeper.common.Listeners;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.core.config.OnExhausted;
 import dev.lanekeeper.core.lane.LaneScheduler;
 import dev.lanekeeper.core.message.RawMessage;
+import dev.lanekeeper.core.process.Listeners;
 import dev.lanekeeper.core.store.group.FirstSequence;
 import dev.lanekeeper.core.trace.MessageTraces;
 import dev.lanekeeper.testing.ProcessingFixture;

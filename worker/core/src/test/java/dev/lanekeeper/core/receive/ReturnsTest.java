@@ -3,7 +3,6 @@ package dev.lanekeeper.core.receive;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.lanekeeper.common.Listeners;
 import dev.lanekeeper.common.broker.Lease;
 import dev.lanekeeper.common.broker.ReceiveBudget;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
@@ -13,6 +12,7 @@ import dev.lanekeeper.core.gate.Hindrance;
 import dev.lanekeeper.core.lane.LaneScheduler;
 import dev.lanekeeper.core.lane.LaneSettings;
 import dev.lanekeeper.core.process.DeferredBacklog;
+import dev.lanekeeper.core.process.Listeners;
 import dev.lanekeeper.core.store.group.FirstSequence;
 import dev.lanekeeper.core.trace.DeliveryTrace;
 import dev.lanekeeper.testing.DeferredRows;

@@ -1,11 +1,11 @@
 package dev.lanekeeper.core.receive;
 
-import dev.lanekeeper.common.Listeners;
 import dev.lanekeeper.common.broker.ReceiveBudget;
 import dev.lanekeeper.common.broker.ReceiveLinger;
 import dev.lanekeeper.core.fault.FaultPoints;
 import dev.lanekeeper.core.gate.Gate;
 import dev.lanekeeper.core.lane.LaneScheduler;
+import dev.lanekeeper.core.process.Listeners;
 import dev.lanekeeper.core.process.failure.CircuitBreaker;
 import dev.lanekeeper.core.telemetry.OutageLog;
 import dev.lanekeeper.core.trace.MessageTraces;

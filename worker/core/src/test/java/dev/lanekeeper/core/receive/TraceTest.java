@@ -6,7 +6,6 @@ import static dev.lanekeeper.testing.RecordedSpans.attribute;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.lanekeeper.common.Listeners;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.common.tracing.SendSpan;
 import dev.lanekeeper.common.tracing.TracedMessage;
@@ -15,6 +14,7 @@ import dev.lanekeeper.core.lane.DeliveredMessage;
 import dev.lanekeeper.core.lane.LaneScheduler;
 import dev.lanekeeper.core.lane.Submission;
 import dev.lanekeeper.core.message.RawMessage;
+import dev.lanekeeper.core.process.Listeners;
 import dev.lanekeeper.core.process.Outcome;
 import dev.lanekeeper.core.store.group.FirstSequence;
 import dev.lanekeeper.core.trace.MessageTraces;

@@ -2,7 +2,6 @@ package dev.lanekeeper.core.receive;
 
 import static org.awaitility.Awaitility.await;
 
-import dev.lanekeeper.common.Listeners;
 import dev.lanekeeper.common.broker.ClientStart;
 import dev.lanekeeper.common.broker.Endpoints;
 import dev.lanekeeper.common.broker.ReceiveBudget;
@@ -13,6 +12,7 @@ import dev.lanekeeper.core.fault.FaultPoints;
 import dev.lanekeeper.core.gate.Gate;
 import dev.lanekeeper.core.lane.LaneScheduler;
 import dev.lanekeeper.core.message.BodyLimits;
+import dev.lanekeeper.core.process.Listeners;
 import dev.lanekeeper.core.process.failure.CircuitBreaker;
 import dev.lanekeeper.core.receive.order.QueueOrder;
 import dev.lanekeeper.core.store.group.FirstSequence;

@@ -2,7 +2,6 @@ package dev.lanekeeper.engine.internal.doctor;
 
 import dev.lanekeeper.common.jdbc.Rows;
 import dev.lanekeeper.common.jdbc.SqlDatabase;
-import dev.lanekeeper.common.output.ByteText;
 import dev.lanekeeper.common.output.CountText;
 import dev.lanekeeper.core.schema.Schema;
 import dev.lanekeeper.core.store.retention.Retention;

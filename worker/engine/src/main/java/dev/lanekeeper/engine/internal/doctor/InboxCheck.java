@@ -1,7 +1,6 @@
 package dev.lanekeeper.engine.internal.doctor;
 
 import dev.lanekeeper.common.jdbc.SqlDatabase;
-import dev.lanekeeper.common.output.ByteText;
 import dev.lanekeeper.core.schema.Schema;
 import java.util.List;
 

@@ -3,11 +3,11 @@ package dev.lanekeeper.engine.internal.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.api.MessageHandler;
-import dev.lanekeeper.common.Listeners;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.core.message.ErrorText;
 import dev.lanekeeper.core.process.Envelope;
 import dev.lanekeeper.core.process.HandlerSlot;
+import dev.lanekeeper.core.process.Listeners;
 import dev.lanekeeper.core.process.MessageLease;
 import dev.lanekeeper.core.process.ProcessListener;
 import dev.lanekeeper.core.process.Processing;

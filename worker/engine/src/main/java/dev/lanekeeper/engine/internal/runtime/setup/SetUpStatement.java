@@ -1,6 +1,5 @@
 package dev.lanekeeper.engine.internal.runtime.setup;
 
-import dev.lanekeeper.common.ShortDigest;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;

@@ -1,4 +1,4 @@
-package dev.lanekeeper.common.output;
+package dev.lanekeeper.engine.internal.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package dev.lanekeeper.common;
+package dev.lanekeeper.engine.internal.runtime.setup;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

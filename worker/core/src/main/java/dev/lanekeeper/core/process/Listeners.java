@@ -1,4 +1,4 @@
-package dev.lanekeeper.common;
+package dev.lanekeeper.core.process;
 
 import java.util.List;
 import java.util.function.Consumer;

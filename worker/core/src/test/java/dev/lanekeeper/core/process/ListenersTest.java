@@ -1,4 +1,4 @@
-package dev.lanekeeper.common;
+package dev.lanekeeper.core.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,15 +1,15 @@
-package dev.lanekeeper.common.output;
+package dev.lanekeeper.engine.internal.doctor;
 
 import java.util.Locale;
 
 /** Formats sizes in readable units, such as {@code 900 B}, {@code 1.5 kB} and {@code 20.0 GB}. */
-public final class ByteText {
+final class ByteText {
   private static final String PREFIXES = "kMGTPE";
 
   private ByteText() {}
 
   /** Formats a size in decimal units. */
-  public static String of(long bytes) {
+  static String of(long bytes) {
     if (bytes < 1000) {
       return bytes + " B";
     }
