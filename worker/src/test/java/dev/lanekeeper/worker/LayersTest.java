@@ -167,6 +167,18 @@ class LayersTest {
           .because("each return uses one of a message's deliveries");
 
   @ArchTest
+  static final ArchRule partsNameWhatTheyNeed =
+      noClasses()
+          .that()
+          .resideInAnyPackage(CORE + "consumer", CORE + "telemetry")
+          .and()
+          .doNotHaveSimpleName("WorkerRuntime")
+          .should()
+          .dependOnClassesThat()
+          .haveNameMatching(".*\\.(Processing|Monitoring)")
+          .because("a bundle of collaborators hides what a part depends on");
+
+  @ArchTest
   static final ArchRule onlyTheExecutorAppliesActions =
       noClasses()
           .that()

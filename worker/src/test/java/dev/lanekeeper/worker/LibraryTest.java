@@ -60,8 +60,6 @@ class LibraryTest {
           "Gate.has",
           "Gate.state",
           "HandlerWatchdog.hanging",
-          "Processing.deferrals",
-          "Processing.watchdog",
           "TimeSource.nanoTime");
 
   @ArchTest

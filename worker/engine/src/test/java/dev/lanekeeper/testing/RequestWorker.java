@@ -64,7 +64,7 @@ public final class RequestWorker implements AutoCloseable {
     this.actions =
         new RequestActions(
             fixture.database().jdbi(),
-            processing,
+            processing.redrives(),
             processing.processor().decoder(),
             (message, handle) -> Optional.empty());
   }

@@ -28,7 +28,7 @@ public final class TestRequests {
   public static RequestActions actions(ProcessingFixture fixture, MessageHandler handler) {
     return new RequestActions(
         fixture.database().jdbi(),
-        fixture.processing(),
+        fixture.processing().redrives(),
         new Decoder(ProcessingFixture.CONSUMER_GROUP, KeyRules.DEFAULT),
         handler);
   }

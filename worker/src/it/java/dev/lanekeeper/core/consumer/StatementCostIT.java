@@ -232,7 +232,7 @@ class StatementCostIT {
       worker.losses.watch.start();
       examined.take();
 
-      worker.membership.join();
+      worker.membership.join(worker.processing().rules().onUnknownEffect());
       worker.shared.leave(worker.member());
       process(worker);
       List<Runnable> tasks = worker.tasks().stream().map(worker.housekeeping::add).toList();

@@ -54,11 +54,11 @@ final class LossDetection {
       SqlDatabase database,
       Jdbi handlerJdbi,
       BooleanSupplier isDrained,
-      Monitoring monitoring,
+      ConsumerEvents events,
+      BrokerEvents brokerEvents,
       Routine routine,
       TimeSource time) {
     ConsumerSettings settings = consumer.settings();
-    ConsumerEvents events = monitoring.consumerEvents;
     Jdbi jdbi = database.jdbi();
     var rules =
         new LossSettings(
@@ -89,7 +89,6 @@ final class LossDetection {
             events,
             time::nanoTime);
     String group = consumer.consumerGroup();
-    BrokerEvents brokerEvents = monitoring.brokerEvents;
     this.deadLetters =
         consumer
             .nameServers()

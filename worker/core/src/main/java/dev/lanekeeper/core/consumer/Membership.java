@@ -6,9 +6,11 @@ import static dev.lanekeeper.core.consumer.Task.urgent;
 import dev.lanekeeper.api.EnvironmentException;
 import dev.lanekeeper.common.jdbc.SqlDatabase;
 import dev.lanekeeper.core.config.CoreSettings;
+import dev.lanekeeper.core.config.OnUnknownEffect;
 import dev.lanekeeper.core.gate.Gate;
 import dev.lanekeeper.core.gate.Hindrance;
-import dev.lanekeeper.core.process.Processing;
+import dev.lanekeeper.core.process.PendingWrites;
+import dev.lanekeeper.core.process.WaitingMessages;
 import dev.lanekeeper.core.process.effect.ClaimRenewals;
 import dev.lanekeeper.core.receive.PauseWatch;
 import dev.lanekeeper.core.schedule.TimeSource;
@@ -21,7 +23,6 @@ import dev.lanekeeper.core.store.consumer.HandlerBuild;
 import dev.lanekeeper.core.store.consumer.PendingWork.Kind;
 import dev.lanekeeper.core.store.consumer.WorkerHealth;
 import dev.lanekeeper.core.store.consumer.WorkerRow;
-import dev.lanekeeper.core.store.consumer.WorkerRows;
 import dev.lanekeeper.core.store.consumer.WorkerSite;
 import dev.lanekeeper.core.telemetry.ConsumerEvents;
 import java.time.Duration;
@@ -38,12 +39,10 @@ final class Membership {
 
   final Heartbeat heartbeat;
   final PeerWatch peers;
-  final Standby standby;
   final PauseWatch pause;
   private final ConsumerDefinition consumer;
   private final SqlDatabase database;
   private final SharedDatabase shared;
-  private final Processing processing;
   private final Member member;
   private final Gate gate;
 
@@ -52,7 +51,7 @@ final class Membership {
       Member member,
       SqlDatabase database,
       SharedDatabase shared,
-      Processing processing,
+      WaitingMessages waiting,
       ConsumerRules keyRules,
       Optional<HandlerBuild> build,
       ConsumerEvents events,
@@ -72,7 +71,7 @@ final class Membership {
     Runnable preparation =
         () -> {
           WorkerRules.record(jdbi, name, keyRules, consumer.spelling());
-          processing.waiting().regroupParkedQueues();
+          waiting.regroupParkedQueues();
         };
     WorkerSite site =
         WorkerSite.of(
@@ -80,7 +79,6 @@ final class Membership {
     this.consumer = consumer;
     this.database = database;
     this.shared = shared;
-    this.processing = processing;
     this.member = member;
     this.gate = member.gate();
     this.pause =
@@ -99,33 +97,28 @@ final class Membership {
             heartbeat,
             consumer.settings().get(CoreSettings.CAUTIOUS_START),
             time::nanoTime);
-    this.standby =
-        new Standby(
-            processing.failureRun(),
-            () -> polling.withHandle(handle -> new WorkerRows().others(handle, name, member.id())),
-            gate,
-            time::nanoTime);
   }
 
   /** Registers the worker, and throws if that fails. */
-  void join() {
+  void join(OnUnknownEffect onUnknownEffect) {
     new WorkerSettings(database.jdbi(), member.consumerGroup())
-        .record(consumer.handlerNames(), processing.rules().onUnknownEffect());
+        .record(consumer.handlerNames(), onUnknownEffect);
     pause.run();
     heartbeat.start(new Heartbeat.Status(gate.has(Hindrance.PAUSED), 0, WorkerHealth.GOOD));
     shared.join(member);
     peers.check(worker -> false);
   }
 
-  List<Task> tasks(Receiving receiving, Supplier<Heartbeat.Status> status) {
+  List<Task> tasks(
+      Receiving receiving,
+      ClaimRenewals renewals,
+      PendingWrites pendingWrites,
+      Supplier<Heartbeat.Status> status) {
     return List.of(
         new Task("a pause", true, () -> SECOND.dividedBy(gate.has(Hindrance.PAUSED) ? 1 : 5), pause)
             .always()
             .onlyIf(() -> gate.has(Hindrance.PAUSED) || member.has(Kind.PAUSE)),
-        urgent(
-                "claims of calls",
-                ClaimRenewals.INTERVAL,
-                () -> processing.renewals().renew(shared.reserved()))
+        urgent("claims of calls", ClaimRenewals.INTERVAL, () -> renewals.renew(shared.reserved()))
             .always(),
         urgent("heartbeats", SECOND.dividedBy(2), this::requireHeartbeats),
         urgent(
@@ -141,7 +134,7 @@ final class Membership {
             .always()
             .atStop(
                 () -> {
-                  processing.pendingWrites().flush();
+                  pendingWrites.flush();
                   heartbeat.end();
                   receiving.handover.ifPresent(Handover::reportRest);
                 }));

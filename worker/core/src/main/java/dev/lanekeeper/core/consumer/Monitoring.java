@@ -18,7 +18,10 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 
-/** The metrics, logs and circuit breakers to which the parts of a consumer report. Thread-safe. */
+/**
+ * Creates the metrics, logs and circuit breakers of a consumer. Each part gets only those to which
+ * it reports. Thread-safe.
+ */
 final class Monitoring {
   final Activity activity;
   final Health health;

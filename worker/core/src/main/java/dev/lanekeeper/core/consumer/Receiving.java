@@ -8,8 +8,10 @@ import dev.lanekeeper.common.jdbc.SqlDatabase;
 import dev.lanekeeper.core.fault.FaultPoints;
 import dev.lanekeeper.core.gate.Hindrance;
 import dev.lanekeeper.core.lane.LaneScheduler;
+import dev.lanekeeper.core.process.Deferrals;
 import dev.lanekeeper.core.process.Listeners;
-import dev.lanekeeper.core.process.Processing;
+import dev.lanekeeper.core.process.PendingWrites;
+import dev.lanekeeper.core.process.failure.CircuitBreaker;
 import dev.lanekeeper.core.receive.GateKeeper;
 import dev.lanekeeper.core.receive.IdleTimer;
 import dev.lanekeeper.core.receive.ReceiveEvents;
@@ -23,7 +25,7 @@ import dev.lanekeeper.core.schema.Schema;
 import dev.lanekeeper.core.shared.Member;
 import dev.lanekeeper.core.store.consumer.PendingWork.Kind;
 import dev.lanekeeper.core.store.inbox.Inbox;
-import dev.lanekeeper.core.telemetry.Metric;
+import dev.lanekeeper.core.telemetry.BrokerEvents;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -48,42 +50,37 @@ final class Receiving {
       ConsumerDefinition consumer,
       Member member,
       SqlDatabase database,
-      Processing processing,
+      OffsetExemption exemption,
+      Deferrals deferrals,
+      PendingWrites pendingWrites,
       LaneScheduler lanes,
       Membership membership,
-      Monitoring monitoring,
+      BrokerEvents brokerEvents,
+      CircuitBreaker receiveBreaker,
+      CircuitBreaker processingBreaker,
       FaultPoints faults,
       TimeSource time,
       BiFunction<QueueOrder, ReceiveEvents, ReceiverFactory> receivers) {
     boolean ownsQueues = consumer.settings().mode().ownsQueues();
     this.member = member;
     this.membership = membership;
-    this.order =
-        new QueueOrder(database, member.consumerGroup(), consumer.topic(), monitoring.brokerEvents);
+    this.order = new QueueOrder(database, member.consumerGroup(), consumer.topic(), brokerEvents);
     this.replay =
         new UnorderedReplay(
-            member.id(),
-            database.jdbi(),
-            order,
-            new OffsetExemption(processing.processor().decoder(), processing.rules().sequences()),
-            lanes,
-            monitoring.brokerEvents,
-            time::nanoTime);
+            member.id(), database.jdbi(), order, exemption, lanes, brokerEvents, time::nanoTime);
     // A receiver that owns its queues knows whether they are locked.
     this.idleTimer =
         new IdleTimer(
             ownsQueues ? Duration.ZERO : consumer.receiveSettings().invisibleTime(),
             time::nanoTime);
-    var events =
-        new ReceiveEvents(
-            monitoring.receiveBreaker, idleTimer, faults, Listeners.of(monitoring.brokerEvents));
+    var events = new ReceiveEvents(receiveBreaker, idleTimer, faults, Listeners.of(brokerEvents));
     this.receiver = consumer.transport().receiver(receivers.apply(order, events));
     this.recovery =
         new Recovery(
             member.gate(),
-            monitoring.processingBreaker,
+            processingBreaker,
             () -> lanes.busy() > 0 || receiver.awaitsRedelivery(),
-            () -> probe(database, processing),
+            () -> probe(database, pendingWrites),
             period ->
                 database
                     .reading()
@@ -92,8 +89,7 @@ final class Receiving {
                             new Inbox().hasAppliedWithin(handle, member.consumerGroup(), period)),
             time::nanoTime);
     this.keeper =
-        new GateKeeper(
-            member.gate(), receiver, lanes, monitoring.receiveBreaker::failed, time::nanoTime);
+        new GateKeeper(member.gate(), receiver, lanes, receiveBreaker::failed, time::nanoTime);
     this.handover =
         ownsQueues
             ? Optional.of(
@@ -102,18 +98,17 @@ final class Receiving {
                     database.reading(),
                     membership.heartbeat,
                     lanes,
-                    processing.deferrals(),
+                    deferrals,
                     receiver))
             : Optional.empty();
-    Metric.UNORDERED_STORED.gauge(monitoring.registry, order::storedCount);
   }
 
   /** Throws unless the database accepts writes and its schema is complete. */
-  private void probe(SqlDatabase database, Processing processing) {
+  private void probe(SqlDatabase database, PendingWrites pendingWrites) {
     membership.requireHeartbeats();
     database.jdbi().useHandle(handle -> handle.execute("select 1"));
     new Schema(database).requireComplete();
-    processing.pendingWrites().flush();
+    pendingWrites.flush();
   }
 
   void start() {

@@ -5,7 +5,10 @@ import static dev.lanekeeper.core.consumer.Task.background;
 import static dev.lanekeeper.core.consumer.Task.urgent;
 
 import dev.lanekeeper.core.lane.LaneScheduler;
-import dev.lanekeeper.core.process.Processing;
+import dev.lanekeeper.core.process.Deferrals;
+import dev.lanekeeper.core.process.GapTimeout;
+import dev.lanekeeper.core.process.PendingWrites;
+import dev.lanekeeper.core.process.WaitingMessages;
 import dev.lanekeeper.core.shared.Member;
 import dev.lanekeeper.core.store.consumer.PendingWork.Kind;
 import dev.lanekeeper.core.store.group.GroupCounts;
@@ -34,7 +37,10 @@ final class StoredWork {
 
   private final Member member;
   private final Jdbi polling;
-  private final Processing processing;
+  private final Deferrals deferrals;
+  private final WaitingMessages waiting;
+  private final GapTimeout gapTimeout;
+  private final PendingWrites pendingWrites;
   private final LaneScheduler lanes;
   private final ConsumerEvents events;
   private final Routine routine;
@@ -44,13 +50,19 @@ final class StoredWork {
   StoredWork(
       Member member,
       Jdbi polling,
-      Processing processing,
+      Deferrals deferrals,
+      WaitingMessages waiting,
+      GapTimeout gapTimeout,
+      PendingWrites pendingWrites,
       LaneScheduler lanes,
       ConsumerEvents events,
       Routine routine) {
     this.member = member;
     this.polling = polling;
-    this.processing = processing;
+    this.deferrals = deferrals;
+    this.waiting = waiting;
+    this.gapTimeout = gapTimeout;
+    this.pendingWrites = pendingWrites;
     this.lanes = lanes;
     this.events = events;
     this.routine = routine;
@@ -64,17 +76,15 @@ final class StoredWork {
             .atStop(this::releaseClaims),
         urgent("messages for other workers", SECOND, this::offerDeferred)
             .always()
-            .onlyIf(
-                () -> member.gate().state().yieldsToPeers() && !processing.deferrals().isEmpty()),
+            .onlyIf(() -> member.gate().state().yieldsToPeers() && !deferrals.isEmpty()),
         background(
                 "held messages",
                 SECOND,
-                processing.gapTimeout()::resumeClosedGaps,
-                () -> processing.waiting().groupsToDrain().forEach(lanes::drain))
+                gapTimeout::resumeClosedGaps,
+                () -> waiting.groupsToDrain().forEach(lanes::drain))
             .onlyIf(() -> member.has(Kind.NEXT_HELD)),
         // During a pause too, because they end the claims on calls that have not started.
-        background("pending writes", SECOND.multipliedBy(2), processing.pendingWrites()::flush)
-            .always(),
+        background("pending writes", SECOND.multipliedBy(2), pendingWrites::flush).always(),
         new Task("blocked groups", false, this::countInterval, this::parkOverdueGaps, this::count)
             .onlyIf(() -> isDue.getAsBoolean() || areCountsChanging()));
   }
@@ -87,9 +97,7 @@ final class StoredWork {
   /** Returns the groups whose messages have waited longest, in memory or in the database. */
   HeadOfLine slowest() {
     return HeadOfLine.of(
-        lanes.slowest(HeadOfLine.MAX_GROUPS),
-        slowestHeld,
-        processing.deferrals().backlog().groups());
+        lanes.slowest(HeadOfLine.MAX_GROUPS), slowestHeld, deferrals.backlog().groups());
   }
 
   /** Parked groups alone change rarely, so idle consumers seldom count them. */
@@ -102,8 +110,8 @@ final class StoredWork {
 
   private boolean hasDeferredWork() {
     return member.has(Kind.DEFERRED)
-        || !processing.deferrals().isEmpty()
-        || processing.deferrals().backlog().hasOlderWorker();
+        || !deferrals.isEmpty()
+        || deferrals.backlog().hasOlderWorker();
   }
 
   /**
@@ -113,12 +121,12 @@ final class StoredWork {
     if (lanes.lanes() == 0) {
       releaseClaims();
     }
-    processing.deferrals().refresh();
+    deferrals.refresh();
   }
 
   private void releaseClaims() {
-    if (!processing.deferrals().isEmpty()) {
-      processing.deferrals().releaseAll();
+    if (!deferrals.isEmpty()) {
+      deferrals.releaseAll();
     }
   }
 
@@ -126,8 +134,8 @@ final class StoredWork {
   private void parkOverdueGaps() {
     if (counts.groups().containsKey(GroupState.WAITING)
         && member.gate().state().expectsMessages()) {
-      processing.gapTimeout().confirmReceiving();
-      processing.gapTimeout().parkOverdue();
+      gapTimeout.confirmReceiving();
+      gapTimeout.parkOverdue();
     }
   }
 

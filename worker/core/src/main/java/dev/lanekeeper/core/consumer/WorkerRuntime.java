@@ -14,10 +14,12 @@ import dev.lanekeeper.core.gate.Hindrance;
 import dev.lanekeeper.core.lane.LaneScheduler;
 import dev.lanekeeper.core.message.Decoder;
 import dev.lanekeeper.core.process.CrashDetection;
+import dev.lanekeeper.core.process.HandlerWatchdog;
 import dev.lanekeeper.core.process.Listeners;
 import dev.lanekeeper.core.process.Processing;
 import dev.lanekeeper.core.process.SuspectSlot;
 import dev.lanekeeper.core.receive.Receiver;
+import dev.lanekeeper.core.receive.order.OffsetExemption;
 import dev.lanekeeper.core.restore.LossSettings;
 import dev.lanekeeper.core.restore.QueueHistory;
 import dev.lanekeeper.core.schedule.Deadline;
@@ -36,9 +38,13 @@ import dev.lanekeeper.core.store.consumer.ConsumerRules;
 import dev.lanekeeper.core.store.group.GroupCounts;
 import dev.lanekeeper.core.store.sql.Dialect;
 import dev.lanekeeper.core.telemetry.ConsumerEvents;
+import dev.lanekeeper.core.telemetry.FailureReport;
 import dev.lanekeeper.core.telemetry.HeadOfLine;
 import dev.lanekeeper.core.telemetry.Health;
+import dev.lanekeeper.core.telemetry.HealthReport;
 import dev.lanekeeper.core.telemetry.LogEvent;
+import dev.lanekeeper.core.telemetry.Metric;
+import dev.lanekeeper.core.telemetry.ProcessEvents;
 import dev.lanekeeper.core.telemetry.Summary;
 import dev.lanekeeper.core.trace.MessageTraces;
 import io.micrometer.core.instrument.Gauge;
@@ -86,7 +92,8 @@ public final class WorkerRuntime {
   private final LaneScheduler lanes;
   private final Receiving receiving;
   private final StoredWork stored;
-  private final HealthChecks checks;
+  private final BrokerChecks brokerChecks;
+  private final HealthReport report;
   private final DrainTime drainTime;
   private final CompletableFuture<Throwable> fatalError = new CompletableFuture<>();
   private boolean started;
@@ -149,7 +156,7 @@ public final class WorkerRuntime {
               member,
               database,
               shared,
-              processing,
+              processing.waiting(),
               rules,
               host.handlerBuild(consumer.topic()),
               events,
@@ -157,12 +164,39 @@ public final class WorkerRuntime {
       this.lanes = lanes(pool, handlerJdbi, scheduler);
       this.losses =
           new LossDetection(
-              consumer, member, database, handlerJdbi, this::isDrained, monitoring, routine, time);
+              consumer,
+              member,
+              database,
+              handlerJdbi,
+              this::isDrained,
+              events,
+              monitoring.brokerEvents,
+              routine,
+              time);
       this.receiving = receiving(traces, faults, scheduler);
-      this.stored = new StoredWork(member, shared.polling(), processing, lanes, events, routine);
-      this.checks =
-          new HealthChecks(
-              consumer, member, database, processing, lanes, losses, monitoring, routine, time);
+      this.stored =
+          new StoredWork(
+              member,
+              shared.polling(),
+              processing.deferrals(),
+              processing.waiting(),
+              processing.gapTimeout(),
+              processing.pendingWrites(),
+              lanes,
+              events,
+              routine);
+      this.brokerChecks =
+          new BrokerChecks(
+              consumer,
+              member,
+              database.jdbi(),
+              losses,
+              events,
+              monitoring.brokerEvents,
+              routine,
+              time);
+      this.report = report();
+      registerGauges();
       this.tasks = collectTasks();
     } catch (RuntimeException failure) {
       release(Deadline.after(Duration.ZERO, time::nanoTime));
@@ -238,10 +272,14 @@ public final class WorkerRuntime {
         consumer,
         member,
         database,
-        processing,
+        new OffsetExemption(processing.processor().decoder(), processing.rules().sequences()),
+        processing.deferrals(),
+        processing.pendingWrites(),
         lanes,
         membership,
-        monitoring,
+        monitoring.brokerEvents,
+        monitoring.receiveBreaker,
+        monitoring.processingBreaker,
         faults,
         time,
         (order, events) ->
@@ -259,17 +297,51 @@ public final class WorkerRuntime {
                 this::fail));
   }
 
+  private HealthReport report() {
+    return new HealthReport(
+        monitoring.outages,
+        new FailureReport(
+            processing.failureRun(), monitoring.health, ProcessInfo.host(), processing.rules()),
+        gate,
+        brokerChecks.brokers,
+        brokerChecks.backlog,
+        processing.watchdog(),
+        monitoring.advice);
+  }
+
+  private void registerGauges() {
+    MeterRegistry registry = monitoring.registry;
+    Metric.UNORDERED_STORED.gauge(registry, receiving.order::storedCount);
+    ProcessEvents.registerGauges(
+        registry, processing.deferrals(), processing.watchdog(), lanes::lanes, lanes::busy);
+  }
+
+  private HandlerChecks handlerChecks() {
+    return new HandlerChecks(
+        member,
+        shared.polling(),
+        processing.failureRun(),
+        report.failures(),
+        processing.watchdog(),
+        HandlerWatchdog.Limits.of(consumer.settings().get(CoreSettings.HANDLER_TIMEOUT)),
+        monitoring.health,
+        lanes,
+        time);
+  }
+
   /** Returns the periodic tasks of all parts, in the order of their last steps. */
   private List<Task> collectTasks() {
     return Stream.of(
-            checks.tasks(stored::counts, membership.standby),
+            handlerChecks().tasks(stored::counts),
+            brokerChecks.tasks(),
             receiving.tasks(),
             losses.tasks(),
             stored.tasks(),
             features.stream().flatMap(feature -> feature.tasks(this).stream()).toList(),
             Cleanup.tasks(
                 consumer, member, database, lanes, monitoring.consumerEvents, routine, time),
-            membership.tasks(receiving, this::status))
+            membership.tasks(
+                receiving, processing.renewals(), processing.pendingWrites(), this::status))
         .flatMap(List::stream)
         .toList();
   }
@@ -288,7 +360,7 @@ public final class WorkerRuntime {
     boolean isFinishing = receiver().hasUnstoredOffsets() || receiver().hasMessagesNearLimit();
     int finishing = state.isPaused() && isFinishing ? 1 : 0;
     int busy = lanes.busy() + housekeeping.running();
-    return new Heartbeat.Status(state.has(Hindrance.PAUSED), busy + finishing, checks.report.get());
+    return new Heartbeat.Status(state.has(Hindrance.PAUSED), busy + finishing, report.get());
   }
 
   private static MeterRegistry tagged(MeterRegistry target, Tags tags) {
@@ -303,10 +375,10 @@ public final class WorkerRuntime {
     }
     started = true;
     losses.start();
-    membership.join();
+    membership.join(processing.rules().onUnknownEffect());
     processing.deferrals().refresh();
     receiving.start();
-    checks.health.beat();
+    monitoring.health.beat();
     gate.set(Hindrance.STARTING, false);
     monitoring.activity.receivingStarted();
     housekeeping.start(tasks());
@@ -413,7 +485,7 @@ public final class WorkerRuntime {
     boolean finished =
         receiving.receiver.close(deadline.remainingMinus(drainTime.disconnectTimeout()), half);
     finished &= lanes.awaitIdle(finished ? deadline.remainingMinus(half) : Duration.ZERO);
-    if (checks.health.isStarted()) {
+    if (monitoring.health.isStarted()) {
       log.info("disconnected from the broker{}", isDedicated ? "; closing the database" : "");
     }
     for (Feature feature : features) {
@@ -522,7 +594,7 @@ public final class WorkerRuntime {
   }
 
   public Health health() {
-    return checks.health;
+    return monitoring.health;
   }
 
   public Summary summary() {

@@ -8,10 +8,11 @@ import dev.lanekeeper.core.config.StoredAdvice;
 import dev.lanekeeper.core.message.ErrorText;
 import dev.lanekeeper.core.message.QueueGroup;
 import dev.lanekeeper.core.message.RawMessage;
+import dev.lanekeeper.core.process.Deferrals;
 import dev.lanekeeper.core.process.DeferredBacklog;
+import dev.lanekeeper.core.process.HandlerWatchdog;
 import dev.lanekeeper.core.process.Outcome;
 import dev.lanekeeper.core.process.ProcessListener;
-import dev.lanekeeper.core.process.Processing;
 import dev.lanekeeper.core.process.effect.EffectOutcome;
 import dev.lanekeeper.core.process.failure.FailureClassifier;
 import dev.lanekeeper.core.schedule.TimeSource;
@@ -133,15 +134,19 @@ public final class ProcessEvents implements ProcessListener {
 
   /** Registers the gauges of lanes, deferred messages and hanging handlers. */
   public static void registerGauges(
-      MeterRegistry registry, Processing processing, IntSupplier lanes, IntSupplier busy) {
+      MeterRegistry registry,
+      Deferrals deferrals,
+      HandlerWatchdog watchdog,
+      IntSupplier lanes,
+      IntSupplier busy) {
     Metric.LANES.gauge(registry, lanes::getAsInt);
     Metric.LANES_BUSY.gauge(registry, busy::getAsInt);
-    Supplier<DeferredBacklog> backlog = processing.deferrals()::backlog;
+    Supplier<DeferredBacklog> backlog = deferrals::backlog;
     Metric.DEFERRED.gauge(registry, () -> backlog.get().messages());
     Metric.DEFERRED_GROUPS.gauge(registry, () -> backlog.get().groups().size());
     Metric.DEFERRED_LARGEST_GROUP.gauge(registry, () -> backlog.get().largestGroup());
     Metric.DEFERRED_OLDEST.gauge(registry, () -> backlog.get().oldest().toMillis() / 1000.0);
-    Metric.HANDLERS_HANGING.gauge(registry, () -> processing.watchdog().hanging().size());
+    Metric.HANDLERS_HANGING.gauge(registry, () -> watchdog.hanging().size());
   }
 
   /** Returns the totals since the worker started. */

@@ -135,7 +135,7 @@ public final class LocalHandler implements AutoCloseable {
             new SuspectSlot(System::nanoTime),
             UUID.randomUUID().toString(),
             System::nanoTime);
-    return new RequestActions(database.jdbi(), processing, decoder, handler);
+    return new RequestActions(database.jdbi(), processing.redrives(), decoder, handler);
   }
 
   private Handlers load(TopicSettings topic) {

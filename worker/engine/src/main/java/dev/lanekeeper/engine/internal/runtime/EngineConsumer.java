@@ -435,6 +435,9 @@ public final class EngineConsumer implements LaneConsumer {
   RequestActions requestActions() {
     Processing processing = processing(UnaryOperator.identity(), Listeners.of());
     return new RequestActions(
-        database().jdbi(), processing, processing.processor().decoder(), definition.handler());
+        database().jdbi(),
+        processing.redrives(),
+        processing.processor().decoder(),
+        definition.handler());
   }
 }

@@ -2,7 +2,7 @@ package dev.lanekeeper.engine.internal.operate.request;
 
 import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.core.message.Decoder;
-import dev.lanekeeper.core.process.Processing;
+import dev.lanekeeper.core.process.Redrives;
 import org.jdbi.v3.core.Jdbi;
 
 /**
@@ -14,12 +14,12 @@ public final class RequestActions {
   private final ItemAction reconcile;
 
   /**
-   * Creates the actions. {@code decoder} and {@code handler} must be the ones that {@code
-   * processing} uses.
+   * Creates the actions. {@code decoder} and {@code handler} must be the ones that {@code redrives}
+   * uses.
    */
-  public RequestActions(Jdbi jdbi, Processing processing, Decoder decoder, MessageHandler handler) {
-    this.redrive = new RedriveAction(jdbi, processing.redrives());
-    this.replay = new ReplayAction(jdbi, processing.redrives());
+  public RequestActions(Jdbi jdbi, Redrives redrives, Decoder decoder, MessageHandler handler) {
+    this.redrive = new RedriveAction(jdbi, redrives);
+    this.replay = new ReplayAction(jdbi, redrives);
     this.reconcile = new ReconcileAction(jdbi, decoder, handler);
   }
 

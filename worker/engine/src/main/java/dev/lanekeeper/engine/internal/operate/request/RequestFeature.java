@@ -50,7 +50,10 @@ public final class RequestFeature implements Feature {
         new RequestRunner(worker.database(), name, member.id(), handlers, worker::fail, nanoTime);
     var actions =
         new RequestActions(
-            jdbi, processing, processing.processor().decoder(), worker.definition().handler());
+            jdbi,
+            processing.redrives(),
+            processing.processor().decoder(),
+            worker.definition().handler());
     var redrives =
         new AutomaticRedrives(
             jdbi, name, requests, actions, worker.definition().settings().redriveAfter());

@@ -1,0 +1,92 @@
+package dev.lanekeeper.core.consumer;
+
+import static dev.lanekeeper.core.consumer.Task.SECOND;
+import static dev.lanekeeper.core.consumer.Task.background;
+
+import dev.lanekeeper.common.broker.NameServers;
+import dev.lanekeeper.core.admin.BacklogReader;
+import dev.lanekeeper.core.admin.BacklogWatch;
+import dev.lanekeeper.core.admin.BlockedQueues;
+import dev.lanekeeper.core.admin.TopicRoute;
+import dev.lanekeeper.core.receive.ReceiveSettings;
+import dev.lanekeeper.core.schedule.TimeSource;
+import dev.lanekeeper.core.shared.Member;
+import dev.lanekeeper.core.store.consumer.BrokerWatch;
+import dev.lanekeeper.core.store.consumer.PendingWork.Kind;
+import dev.lanekeeper.core.telemetry.BrokerEvents;
+import dev.lanekeeper.core.telemetry.ConsumerEvents;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import org.jdbi.v3.core.Jdbi;
+
+/** Watches a consumer's brokers and backlog, for its metrics and heartbeats. Thread-safe. */
+final class BrokerChecks {
+  final BrokerWatch brokers;
+  final Optional<BacklogWatch> backlog;
+  private final ConsumerDefinition consumer;
+  private final Member member;
+  private final Routine routine;
+  private final TimeSource time;
+
+  BrokerChecks(
+      ConsumerDefinition consumer,
+      Member member,
+      Jdbi jdbi,
+      LossDetection losses,
+      ConsumerEvents events,
+      BrokerEvents brokerEvents,
+      Routine routine,
+      TimeSource time) {
+    this.consumer = consumer;
+    this.member = member;
+    this.routine = routine;
+    this.time = time;
+    this.brokers =
+        new BrokerWatch(
+            jdbi,
+            member.consumerGroup(),
+            consumer.topic(),
+            () -> consumer.route().flatMap(TopicRoute::brokersOf),
+            events);
+    this.backlog = consumer.nameServers().map(servers -> backlog(servers, losses, brokerEvents));
+  }
+
+  private BacklogWatch backlog(NameServers servers, LossDetection losses, BrokerEvents events) {
+    BooleanSupplier isHalted = () -> !member.gate().state().expectsMessages();
+    ReceiveSettings settings = consumer.receiveSettings();
+    var queues = new BlockedQueues(settings.invisibleTime(), time::nanoTime, events);
+    var watch =
+        new BacklogWatch(
+            new BacklogReader(
+                servers,
+                settings.topic(),
+                settings.consumerGroup(),
+                consumer.settings().mode().ownsQueues() && consumer.kind() == HandlerKind.LISTENER),
+            queues,
+            isHalted,
+            (states, start) -> {
+              // A receiver that owns its queues reports their offsets after it has verified them.
+              if (!consumer.settings().mode().ownsQueues() && !isHalted.getAsBoolean()) {
+                losses.acknowledged(states, start);
+              }
+            });
+    events.registerBacklogGauges(
+        queues, watch::retryBacklog, () -> !brokers.missing().isEmpty(), settings.consumerGroup());
+    return watch;
+  }
+
+  List<Task> tasks() {
+    BooleanSupplier hasNews = routine.hasNews();
+    return List.of(
+        background("known brokers", SECOND.multipliedBy(2), brokers::update)
+            .onlyIf(() -> member.has(Kind.MISSING_BROKER) || brokers.needsUpdate(hasNews)),
+        background("the route", BrokerWatch.ROUTE_INTERVAL, brokers::readRoute)
+            .always()
+            .interruptible(),
+        background(
+                "the backlog", BacklogWatch.POLL_INTERVAL, () -> backlog.ifPresent(Runnable::run))
+            .always()
+            .interruptible());
+  }
+}
