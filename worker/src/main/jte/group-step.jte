@@ -37,7 +37,7 @@
 ${user.formError("replace-head").isEmpty() ? body.get().text() : user.submittedValue("replace-head", "body")}</textarea></label>
   `)
 @elseif(step.kind() == Kind.ACCEPT_HEAD)
-  @template.change(layout = layout, route = "accept-head", about = group, label = "Use the latest content", button = "Use it")
+  @template.change(layout = layout, route = "accept-head", about = head, label = "Use the latest content", button = "Use it")
 @elseif(step.kind() == Kind.LIST_EFFECTS && detail.firstMessage().isPresent())
   <a class="go" href="${Links.effect(detail.group().key(), detail.firstMessage().get())}">Open the effect</a>
 @elseif(step.kind() == Kind.RESOLVE_EFFECT)

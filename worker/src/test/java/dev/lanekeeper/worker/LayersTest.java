@@ -187,7 +187,8 @@ class LayersTest {
           .areNotAssignableTo(OperatorAction.class)
           .should()
           .accessTargetWhere(
-              target(owner(assignableTo(OperatorAction.class))).and(target(nameMatching("apply"))))
+              target(owner(assignableTo(OperatorAction.class)))
+                  .and(target(nameMatching("apply|recordedAs"))))
           .because("it locks, checks and records");
 
   @ArchTest

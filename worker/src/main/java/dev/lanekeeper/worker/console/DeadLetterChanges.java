@@ -2,6 +2,8 @@ package dev.lanekeeper.worker.console;
 
 import dev.lanekeeper.core.store.GroupKey;
 import dev.lanekeeper.engine.internal.operate.DeadLetters;
+import dev.lanekeeper.engine.internal.operate.DiscardAction;
+import dev.lanekeeper.engine.internal.operate.GroupOperations;
 import dev.lanekeeper.engine.internal.operate.NotPossibleException;
 import dev.lanekeeper.engine.internal.operate.request.ItemOutcome;
 import dev.lanekeeper.engine.internal.operate.request.ItemResult;
@@ -17,6 +19,7 @@ final class DeadLetterChanges {
   private static final Duration RESULT_TIMEOUT = Duration.ofSeconds(30);
 
   private final DeadLetters letters;
+  private final GroupOperations groups;
   private final Optional<BackgroundRequests> background;
 
   /**
@@ -24,6 +27,7 @@ final class DeadLetterChanges {
    */
   DeadLetterChanges(Jdbi jdbi, Optional<BackgroundRequests> background) {
     this.letters = new DeadLetters(jdbi);
+    this.groups = new GroupOperations(jdbi);
     this.background = background;
   }
 
@@ -53,7 +57,7 @@ final class DeadLetterChanges {
 
   private String discard(Form form) {
     DeadLetters.DeadLetter letter = find(form.group());
-    letters.discard(letter, form.operatorWithReason());
+    groups.execute(letter.key(), new DiscardAction(letter), form.operatorWithReason());
     return letter.name() + " is discarded.";
   }
 

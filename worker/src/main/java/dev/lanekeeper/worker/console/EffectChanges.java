@@ -2,8 +2,10 @@ package dev.lanekeeper.worker.console;
 
 import dev.lanekeeper.api.Reconciliation;
 import dev.lanekeeper.core.store.effect.EffectRow;
-import dev.lanekeeper.engine.internal.operate.EffectOperations;
+import dev.lanekeeper.engine.internal.operate.EffectSearch;
+import dev.lanekeeper.engine.internal.operate.GroupOperations;
 import dev.lanekeeper.engine.internal.operate.NotPossibleException;
+import dev.lanekeeper.engine.internal.operate.ResolveEffectAction;
 import java.util.Map;
 import java.util.Optional;
 import org.jdbi.v3.core.Jdbi;
@@ -15,12 +17,14 @@ import org.jdbi.v3.core.Jdbi;
 final class EffectChanges {
   private final String consumerGroup;
 
-  private final EffectOperations effects;
+  private final EffectSearch effects;
+  private final GroupOperations groups;
 
   EffectChanges(String consumerGroup, Jdbi jdbi) {
     this.consumerGroup = consumerGroup;
 
-    this.effects = new EffectOperations(jdbi);
+    this.effects = new EffectSearch(jdbi);
+    this.groups = new GroupOperations(jdbi);
   }
 
   Map<String, FormHandlers.Change> byRoute() {
@@ -29,7 +33,8 @@ final class EffectChanges {
 
   private String resolve(Form form) {
     EffectRow effect = effects.find(consumerGroup, form.required("key"));
-    effects.resolve(effect, finding(form), form.operatorWithReason());
+    groups.execute(
+        effect.group(), new ResolveEffectAction(effect, finding(form)), form.operatorWithReason());
     return "Recorded. If "
         + effect.group().name()
         + " is parked because of this effect, redrive it now.";

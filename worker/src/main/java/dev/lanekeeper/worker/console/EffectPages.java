@@ -4,7 +4,7 @@ import dev.lanekeeper.core.store.MessageQueries;
 import dev.lanekeeper.core.store.effect.EffectRow;
 import dev.lanekeeper.core.store.effect.EffectState;
 import dev.lanekeeper.core.store.held.HeldMessage;
-import dev.lanekeeper.engine.internal.operate.EffectOperations;
+import dev.lanekeeper.engine.internal.operate.EffectSearch;
 import dev.lanekeeper.worker.operate.CommandHints;
 import dev.lanekeeper.worker.operate.EffectAdvice;
 import io.javalin.http.Context;
@@ -23,14 +23,14 @@ final class EffectPages {
 
   private final Pages pages;
   private final MessageQueries queries;
-  private final EffectOperations operations;
+  private final EffectSearch search;
   private final CommandHints commands;
   private final boolean hidesBodies;
 
   EffectPages(Pages pages, Jdbi jdbi, CommandHints commands, boolean hidesBodies) {
     this.pages = pages;
     this.queries = new MessageQueries(jdbi, pages.consumerGroup());
-    this.operations = new EffectOperations(jdbi);
+    this.search = new EffectSearch(jdbi);
     this.commands = commands;
     this.hidesBodies = hidesBodies;
   }
@@ -47,8 +47,8 @@ final class EffectPages {
   }
 
   void show(Context request) {
-    EffectRow effect = operations.find(pages.consumerGroup(), GroupPage.parameter(request, "key"));
-    Optional<HeldMessage> message = operations.messageOf(effect);
+    EffectRow effect = search.find(pages.consumerGroup(), GroupPage.parameter(request, "key"));
+    Optional<HeldMessage> message = search.messageOf(effect);
     boolean mayCallAgain = queries.mayCallAgain(effect);
     pages.show(
         request,

@@ -1,5 +1,6 @@
 package dev.lanekeeper.worker.store;
 
+import dev.lanekeeper.core.config.CoreSettings;
 import java.net.URI;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -9,7 +10,7 @@ import java.util.regex.Pattern;
  * released versions contain them, so they must not change. Stateless.
  */
 public final class StoredErrors {
-  private static final String DEDUP_KEY = "--dedup-key";
+  private static final String DEDUP_KEY = CoreSettings.DEDUP_KEY.name().toString();
   private static final String ANSWERED = " answered ";
   private static final Pattern HTTP_ANSWER =
       Pattern.compile("https?://\\S+" + ANSWERED + "(\\d{3})\\b");

@@ -92,6 +92,22 @@ class ConsoleRepairsTest {
   }
 
   @Test
+  void latestContentIsAcceptedOnlyForTheShownHead() throws Exception {
+    fixture.handlerFails();
+    fixture.processWithRetries(sequenced("A", 1, "{\"amount\": -1}"));
+    fixture.process(sequenced("A", 1, "{\"amount\": 1}"));
+    FormClient client = open(false);
+    assertThat(client.get(GROUP)).containsPattern("(?s)accept-head\"((?!</form>).)*name=\"head\"");
+
+    client.send(
+        "accept-head", Map.of("topic", "test", "name", "A", "reason", "test", "head", "another"));
+    assertThat(client.get(GROUP)).contains("has changed since you opened this page");
+
+    changeHead(client, "accept-head", "");
+    assertThat(client.get(GROUP)).contains("continues with its latest content");
+  }
+
+  @Test
   void gapNamesAllMissingNumbers() throws Exception {
     LongStream.of(1, 4, 6, 100).forEach(sequence -> fixture.process(sequenced("A", sequence)));
     fixture.backdateGroups();

@@ -13,6 +13,7 @@ import dev.lanekeeper.core.message.RawMessage;
 import dev.lanekeeper.core.process.HandlerSlot;
 import dev.lanekeeper.core.store.group.FirstSequence;
 import dev.lanekeeper.engine.internal.operate.DeadLetters;
+import dev.lanekeeper.engine.internal.operate.DiscardAction;
 import dev.lanekeeper.engine.internal.operate.ExpectedHead;
 import dev.lanekeeper.engine.internal.operate.GroupOperations;
 import dev.lanekeeper.engine.internal.operate.Operator;
@@ -162,8 +163,10 @@ class VerificationTest {
         .execute(ProcessingFixture.key("A"), new SkipHeadAction(ExpectedHead.ANY), OPERATOR);
     fixture.process(sequenced("A", 2));
     DeadLetters letters = new DeadLetters(fixture.database().jdbi());
-    letters.discard(
-        letters.find(ProcessingFixture.CONSUMER_GROUP, "test", "A/1").orElseThrow(), OPERATOR);
+    DeadLetters.DeadLetter letter =
+        letters.find(ProcessingFixture.CONSUMER_GROUP, "test", "A/1").orElseThrow();
+    new GroupOperations(fixture.database().jdbi())
+        .execute(letter.key(), new DiscardAction(letter), OPERATOR);
 
     VerificationTotals totals = verify(sequenced("A", 1), sequenced("A", 2));
     assertThat(totals).isEqualTo(new VerificationTotals(2, 2, 1, Map.of(Kind.DISCARDED, 1L)));

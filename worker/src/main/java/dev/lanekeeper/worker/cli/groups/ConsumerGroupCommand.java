@@ -7,7 +7,7 @@ import dev.lanekeeper.core.store.MessageQueries;
 import dev.lanekeeper.core.store.consumer.TopicConsumer;
 import dev.lanekeeper.core.store.effect.EffectRow;
 import dev.lanekeeper.engine.internal.operate.DeadLetters;
-import dev.lanekeeper.engine.internal.operate.EffectOperations;
+import dev.lanekeeper.engine.internal.operate.EffectSearch;
 import dev.lanekeeper.program.ProgramCommand;
 import dev.lanekeeper.worker.operate.CommandHints;
 import java.util.List;
@@ -78,6 +78,6 @@ public abstract class ConsumerGroupCommand extends ProgramCommand {
                 new MessageQueries(jdbi, each.name())
                     .effectsByKey(prefix).stream()
                         .anyMatch(effect -> effect.group().topic().equals(each.topic())));
-    return new EffectOperations(jdbi).find(topic.name(), prefix);
+    return new EffectSearch(jdbi).find(topic.name(), prefix);
   }
 }

@@ -2,6 +2,8 @@ package dev.lanekeeper.worker.cli.groups;
 
 import dev.lanekeeper.common.output.OutputFormat;
 import dev.lanekeeper.engine.internal.operate.DeadLetters;
+import dev.lanekeeper.engine.internal.operate.DiscardAction;
+import dev.lanekeeper.engine.internal.operate.GroupOperations;
 import dev.lanekeeper.engine.internal.operate.Operator;
 import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.output.OutputOptions;
@@ -35,11 +37,9 @@ final class DiscardDeadLetter extends ConsumerGroupCommand {
     Operator author = operator.operatorWithReason();
     change(
         jdbi -> {
-          new DeadLetters(jdbi)
-              .discard(
-                  findDeadLetter(jdbi, name).orElseThrow(() -> unknownDeadLetter(jdbi, name)),
-                  author);
-          return true;
+          DeadLetters.DeadLetter letter =
+              findDeadLetter(jdbi, name).orElseThrow(() -> unknownDeadLetter(jdbi, name));
+          return new GroupOperations(jdbi).execute(letter.key(), new DiscardAction(letter), author);
         });
     PrintWriter out = out();
     if (output.format() == OutputFormat.JSON) {

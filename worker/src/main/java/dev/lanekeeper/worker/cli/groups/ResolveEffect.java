@@ -4,8 +4,9 @@ import dev.lanekeeper.api.Reconciliation;
 import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.core.store.effect.EffectRow;
-import dev.lanekeeper.engine.internal.operate.EffectOperations;
+import dev.lanekeeper.engine.internal.operate.GroupOperations;
 import dev.lanekeeper.engine.internal.operate.Operator;
+import dev.lanekeeper.engine.internal.operate.ResolveEffectAction;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -70,8 +71,9 @@ final class ResolveEffect extends ConsumerGroupCommand {
         groupOptions.run(
             database -> {
               EffectRow unresolved = findEffect(database.reading(), key);
-              new EffectOperations(database.jdbi()).resolve(unresolved, decision, author);
-              return unresolved;
+              return new GroupOperations(database.jdbi())
+                  .execute(
+                      unresolved.group(), new ResolveEffectAction(unresolved, decision), author);
             });
     return succeed(
         effect.idempotencyKey()

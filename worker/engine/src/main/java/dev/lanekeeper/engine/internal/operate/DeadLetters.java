@@ -5,7 +5,6 @@ import dev.lanekeeper.core.message.RawMessage;
 import dev.lanekeeper.core.store.GroupKey;
 import dev.lanekeeper.core.store.MessageQueries;
 import dev.lanekeeper.core.store.held.HeldMessage;
-import dev.lanekeeper.core.store.held.HeldMessages;
 import dev.lanekeeper.core.store.held.HeldRow;
 import dev.lanekeeper.core.store.held.Reason;
 import java.util.List;
@@ -14,14 +13,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jdbi.v3.core.Jdbi;
 
-/** Reads and discards the dead letters of a consumer group. Thread-safe. */
+/** Reads the dead letters of a consumer group. Thread-safe. */
 public final class DeadLetters {
 
   private static final Pattern NAME = Pattern.compile("(.*)/([0-9]{1,18})", Pattern.DOTALL);
 
   private final Jdbi jdbi;
   private final OperatorActions actions = new OperatorActions();
-  private final HeldMessages heldMessages = new HeldMessages();
 
   public DeadLetters(Jdbi jdbi) {
     this.jdbi = jdbi;
@@ -84,27 +82,5 @@ public final class DeadLetters {
                 .map(
                     dead ->
                         new DeadLetter(key, dead.row(), actions.find(handle, dead.discardedBy()))));
-  }
-
-  /**
-   * Discards a dead letter, or the original of a corrected message. It can no longer be replayed,
-   * and expires like an inbox row.
-   *
-   * @throws NotPossibleException if it is not a dead letter any more, or its correction can still
-   *     be reverted
-   */
-  public void discard(DeadLetter letter, Operator operator) {
-    jdbi.useTransaction(
-        handle -> {
-          LockedGroup.lock(handle, letter.key(), Hints.NAMES);
-          NotPossibleException.unless(
-              !letter.isReplaced() || !heldMessages.isHeld(handle, letter.key(), letter.dedupKey()),
-              letter.name()
-                  + " is the original of a message that is still held; redrive or skip that message first");
-          long action = actions.record(handle, letter.key(), Action.DISCARD, operator, 1);
-          NotPossibleException.unless(
-              heldMessages.discard(handle, letter.key(), letter.row().position(), action),
-              letter.name() + " is not a dead letter, or not any more");
-        });
   }
 }

@@ -33,9 +33,9 @@ public final class GroupOperations {
   public <R> R execute(GroupKey key, OperatorAction<R> action, Operator operator) {
     return jdbi.inTransaction(
         handle -> {
-          // A group can be paused before its first message arrives.
+          // A pause or a call can precede the commit of the group's first message.
           LockedGroup group =
-              action.kind() == Action.PAUSE
+              action.kind() == Action.PAUSE || action.kind() == Action.RESOLVE_EFFECT
                   ? LockedGroup.lockOrCreate(handle, key, hints)
                   : LockedGroup.lock(handle, key, hints);
           action.expectedHead().check(group, action.kind());
@@ -43,7 +43,8 @@ public final class GroupOperations {
           OperatorAction.Change<R> change = action.apply(group);
           Optional<String> author = Optional.of(operator.author());
           change.next().ifPresent(next -> GroupStore.change(handle, key, next, author));
-          log.record(handle, key, action.kind(), operator, change.messages());
+          long number = log.record(handle, key, action.kind(), operator, change.messages());
+          action.recordedAs(number, group);
           return change.result();
         });
   }

@@ -4,6 +4,7 @@ import dev.lanekeeper.core.store.group.GroupAction;
 import dev.lanekeeper.core.store.group.GroupState;
 import dev.lanekeeper.core.store.group.MessageGroup;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * An operator's change of one message group, with its parameters. Commands, console and the public
@@ -17,14 +18,20 @@ public sealed interface OperatorAction<R>
         SkipHeadAction,
         ReplaceHeadAction,
         RevertHeadAction,
-        AcceptHeadAction {
+        AcceptHeadAction,
+        DiscardAction,
+        ResolveEffectAction {
 
   /** Returns the name under which the action is recorded. */
   Action kind();
 
-  AllowedStates allowedStates();
+  default AllowedStates allowedStates() {
+    return AllowedStates.ANY;
+  }
 
-  ExpectedHead expectedHead();
+  default ExpectedHead expectedHead() {
+    return ExpectedHead.ANY;
+  }
 
   /**
    * Changes the messages of a group that is in an allowed state and has the expected head.
@@ -33,19 +40,25 @@ public sealed interface OperatorAction<R>
    */
   Change<R> apply(LockedGroup group);
 
+  /** Writes the rows that refer to the action's number in the log, in the same transaction. */
+  default void recordedAs(long number, LockedGroup group) {}
+
   /**
-   * The states that allow a transition.
+   * The states in which an action is possible.
    *
    * @param refusal the text that follows the name of any other state in the error
    */
-  record AllowedStates(GroupAction transition, String refusal) {
+  record AllowedStates(Predicate<GroupState> states, String refusal) {
+
+    static final AllowedStates ANY = new AllowedStates(state -> true, "");
     static final AllowedStates PARKED =
-        new AllowedStates(GroupAction.UNPARK, ", not parked; it has no head to act on");
+        new AllowedStates(
+            GroupAction.UNPARK::isPossibleIn, ", not parked; it has no head to act on");
 
     void check(LockedGroup group) {
       GroupState state = group.row().state();
       NotPossibleException.unless(
-          transition.isPossibleIn(state), group.key() + " is " + state.label() + refusal);
+          states.test(state), group.key() + " is " + state.label() + refusal);
     }
   }
 

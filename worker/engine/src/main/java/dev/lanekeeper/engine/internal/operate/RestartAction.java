@@ -19,7 +19,8 @@ public record RestartAction(ExpectedHead expectedHead) implements OperatorAction
 
   @Override
   public AllowedStates allowedStates() {
-    return new AllowedStates(GroupAction.RESTART, "; only a parked or ended group can restart");
+    return new AllowedStates(
+        GroupAction.RESTART::isPossibleIn, "; only a parked or ended group can restart");
   }
 
   @Override

@@ -5,7 +5,8 @@ import dev.lanekeeper.core.store.group.MessageGroup;
 import java.util.Optional;
 
 /** Changes only the state of a group. The result is the name of the new state. Immutable. */
-public record StateAction(Action kind, AllowedStates allowedStates, ExpectedHead expectedHead)
+public record StateAction(
+    Action kind, GroupAction transition, String refusal, ExpectedHead expectedHead)
     implements OperatorAction<String> {
 
   /**
@@ -22,17 +23,22 @@ public record StateAction(Action kind, AllowedStates allowedStates, ExpectedHead
   public static final StateAction REOPEN = of(Action.REOPEN, GroupAction.REOPEN, ", not ended");
 
   private static StateAction of(Action kind, GroupAction transition, String refusal) {
-    return new StateAction(kind, new AllowedStates(transition, refusal), ExpectedHead.ANY);
+    return new StateAction(kind, transition, refusal, ExpectedHead.ANY);
   }
 
   /** Returns a copy that expects the given head. */
   public StateAction expecting(ExpectedHead head) {
-    return new StateAction(kind, allowedStates, head);
+    return new StateAction(kind, transition, refusal, head);
+  }
+
+  @Override
+  public AllowedStates allowedStates() {
+    return new AllowedStates(transition::isPossibleIn, refusal);
   }
 
   @Override
   public Change<String> apply(LockedGroup group) {
-    MessageGroup next = group.row().after(allowedStates.transition());
+    MessageGroup next = group.row().after(transition);
     return new Change<>(Optional.of(next), next.heldCount(), next.state().label());
   }
 }

@@ -17,6 +17,7 @@ import dev.lanekeeper.core.process.Outcome;
 import dev.lanekeeper.core.store.group.FirstSequence;
 import dev.lanekeeper.engine.internal.operate.Action;
 import dev.lanekeeper.engine.internal.operate.DeadLetters;
+import dev.lanekeeper.engine.internal.operate.DiscardAction;
 import dev.lanekeeper.engine.internal.operate.ExpectedHead;
 import dev.lanekeeper.engine.internal.operate.GroupOperations;
 import dev.lanekeeper.engine.internal.operate.Operator;
@@ -188,7 +189,9 @@ class RetentionTest {
         .execute(key("B"), new SkipHeadAction(ExpectedHead.ANY), OPERATOR);
     DeadLetters letters = new DeadLetters(fixture.database().jdbi());
     daysPass(400);
-    letters.discard(letters.find(CONSUMER_GROUP, "test", "B/1").orElseThrow(), OPERATOR);
+    DeadLetters.DeadLetter letter = letters.find(CONSUMER_GROUP, "test", "B/1").orElseThrow();
+    new GroupOperations(fixture.database().jdbi())
+        .execute(letter.key(), new DiscardAction(letter), OPERATOR);
     assertThat(purge.next()).isEqualTo(PurgeResult.EMPTY);
     assertThat(letters.find(CONSUMER_GROUP, "test", "B/1")).isPresent();
 

@@ -12,8 +12,10 @@ import dev.lanekeeper.core.process.effect.HandlerResults;
 import dev.lanekeeper.core.store.effect.EffectRow;
 import dev.lanekeeper.core.store.effect.EffectState;
 import dev.lanekeeper.core.store.held.HeldMessage;
-import dev.lanekeeper.engine.internal.operate.EffectOperations;
+import dev.lanekeeper.engine.internal.operate.EffectSearch;
+import dev.lanekeeper.engine.internal.operate.GroupOperations;
 import dev.lanekeeper.engine.internal.operate.Operator;
+import dev.lanekeeper.engine.internal.operate.ResolveEffectAction;
 import java.util.OptionalLong;
 import org.jdbi.v3.core.Jdbi;
 import org.jdbi.v3.core.JdbiException;
@@ -26,27 +28,27 @@ final class ReconcileAction implements ItemAction {
   private static final ItemOutcome RECORDED = ItemOutcome.done("written down");
 
   private final Jdbi jdbi;
-  private final EffectOperations operations;
+  private final EffectSearch search;
   private final Decoder decoder;
   private final MessageHandler handler;
 
   ReconcileAction(Jdbi jdbi, Decoder decoder, MessageHandler handler) {
     this.jdbi = jdbi;
-    this.operations = new EffectOperations(jdbi);
+    this.search = new EffectSearch(jdbi);
     this.decoder = decoder;
     this.handler = handler;
   }
 
   @Override
   public StepResult step(ClaimedItem item, HandlerSlot slot) {
-    EffectRow effect = new EffectOperations(jdbi).find(item.group().consumerGroup(), item.target());
+    EffectRow effect = search.find(item.group().consumerGroup(), item.target());
     if (item.isResumed()
         && (effect.state() == EffectState.DONE || effect.state() == EffectState.FAILED)) {
       return new Finished(RECORDED);
     }
     jdbi.useTransaction(handle -> item.start(handle, OptionalLong.empty()));
     return new Finished(
-        operations
+        search
             .messageOf(effect)
             .map(held -> reconcile(effect, held, item.request().operator()))
             .orElse(
@@ -64,10 +66,10 @@ final class ReconcileAction implements ItemAction {
       if (answer.finding() == Reconciliation.Finding.UNKNOWN) {
         return ItemOutcome.failed("its handler does not know either");
       }
-      operations.resolve(
-          effect,
-          new Reconciliation(answer.finding(), answer.result().map(HandlerResults::storable)),
-          operator);
+      var storable =
+          new Reconciliation(answer.finding(), answer.result().map(HandlerResults::storable));
+      new GroupOperations(jdbi)
+          .execute(effect.group(), new ResolveEffectAction(effect, storable), operator);
       return RECORDED;
     } catch (JdbiException unavailable) {
       throw unavailable;
