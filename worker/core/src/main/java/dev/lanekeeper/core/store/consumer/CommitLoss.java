@@ -1,6 +1,11 @@
 package dev.lanekeeper.core.store.consumer;
 
-import dev.lanekeeper.common.settings.CommandOption;
+import static dev.lanekeeper.common.settings.CommandOption.ACCEPT_LOSS;
+import static dev.lanekeeper.common.settings.CommandOption.OFFSETS_RESET;
+import static dev.lanekeeper.common.settings.CommandOption.TO;
+import static dev.lanekeeper.common.settings.CommandOption.TO_RESTORE;
+import static dev.lanekeeper.common.settings.Spelling.COMMAND_LINE;
+
 import dev.lanekeeper.core.config.CoreSettings;
 import java.time.Instant;
 
@@ -38,46 +43,36 @@ public record CommitLoss(
   /** Returns one line that tells an operator how the loss can be resolved. */
   public String remedy() {
     if (cause == LossCause.DEAD_LETTERS) {
-      return "run 'worker.jar rewind "
-          + CommandOption.TO
-          + " "
-          + resetTo
-          + "', or with an earlier time if the workers were behind, then 'resume "
-          + CommandOption.OFFSETS_RESET
-          + "'."
-          + " 'resume "
-          + CommandOption.ACCEPT_LOSS
-          + "' continues without the messages. See ops/README.md#rocketmq-has-dead-lettered-messages";
+      return COMMAND_LINE.format(
+          "run 'worker.jar rewind %s %s', or with an earlier time if the workers were behind,"
+              + " then 'resume %s'. 'resume %s' continues without the messages."
+              + " See ops/README.md#rocketmq-has-dead-lettered-messages",
+          TO, resetTo, OFFSETS_RESET, ACCEPT_LOSS);
     }
     if (cause == LossCause.EXPIRED) {
-      return "run 'worker.jar rewind "
-          + CommandOption.TO_RESTORE
-          + "' for the remaining messages, then 'resume "
-          + CommandOption.ACCEPT_LOSS
-          + "'."
-          + " Send the expired ones again from their source. See ops/README.md#the-database-was-restored";
+      return COMMAND_LINE.format(
+          "run 'worker.jar rewind %s' for the remaining messages, then 'resume %s'."
+              + " Send the expired ones again from their source."
+              + " See ops/README.md#the-database-was-restored",
+          TO_RESTORE, ACCEPT_LOSS);
     }
-    String question =
-        cause.isCertain()
-            ? ""
-            : "first check: has another listener consumed this group meanwhile? Then do not rewind, which would repeat its messages, but run 'resume "
-                + CommandOption.ACCEPT_LOSS
-                + "' (in a service: the action accept-loss). Otherwise ";
-    return question
-        + "run 'worker.jar rewind "
-        + CommandOption.TO_RESTORE
-        + "', then 'resume'. Without "
-        + CoreSettings.NAME_SERVER
-        + ", reset the"
-        + " consumer group's offsets to "
-        + resetTo
-        + " ("
-        + resetTo.toEpochMilli()
-        + "), then run 'resume "
-        + CommandOption.OFFSETS_RESET
-        + "'. 'resume "
-        + CommandOption.ACCEPT_LOSS
-        + "' continues without the"
-        + " messages. See ops/README.md#the-database-was-restored";
+    String rewind =
+        COMMAND_LINE.format(
+            "run 'worker.jar rewind %s', then 'resume'. Without %s, reset the consumer group's"
+                + " offsets to %s (%s), then run 'resume %s'. 'resume %s' continues without the"
+                + " messages. See ops/README.md#the-database-was-restored",
+            TO_RESTORE,
+            CoreSettings.NAME_SERVER,
+            resetTo,
+            resetTo.toEpochMilli(),
+            OFFSETS_RESET,
+            ACCEPT_LOSS);
+    return cause.isCertain()
+        ? rewind
+        : COMMAND_LINE.format(
+            "first check: has another listener consumed this group meanwhile? Then do not rewind,"
+                + " which would repeat its messages, but run 'resume %s' (in a service: the action"
+                + " accept-loss). Otherwise %s",
+            ACCEPT_LOSS, rewind);
   }
 }
