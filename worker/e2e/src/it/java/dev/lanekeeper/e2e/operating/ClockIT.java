@@ -63,7 +63,7 @@ class ClockIT {
         programs.faultyProcess(
             environment, database, "--invisible-time", "10s", "--backoff-initial", "6s")) {
       await()
-          .atMost(Duration.ofMinutes(1))
+          .atMost(Duration.ofMinutes(3)) // With faketime, a JVM starts slowly.
           .until(
               () ->
                   !database.query("select 1 from attempt where last_error is not null").isEmpty());

@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Consumes the streams of Spring's RocketMQTemplate, Canal and Debezium from NORMAL topics. With
- * {@code -Plong}, each stream runs in both modes with two workers, and one is killed.
+ * {@code -Plong}, each stream runs in every mode, and its first worker is killed.
  */
 @ExtendWith(BrokerExtension.class)
 class ExistingProducersIT {
@@ -90,20 +90,19 @@ class ExistingProducersIT {
   @ParameterizedTest
   @MethodSource("dev.lanekeeper.testing.TestOptions#modes")
   @Tag("long")
-  void streamsSurviveTheKillOfOneOfTwoWorkers(String mode, TestBroker broker) throws Exception {
+  void streamsSurviveTheKillOfTheirWorker(String mode, TestBroker broker) throws Exception {
     List<Run> runs = new ArrayList<>();
     for (Source source : Source.values()) {
       runs.add(new Run(broker, source, mode));
     }
     List<RunningProgram> victims = runs.stream().map(Run::startDyingWorker).toList();
-    runs.forEach(Run::startWorker);
-    await()
-        .atMost(TIMEOUT)
-        .until(() -> processes.stream().allMatch(worker -> worker.stderr().contains("receiving")));
     send(broker, runs);
+    // A second worker could take all messages, so that the first one would never reach its fault.
+    await().atMost(TIMEOUT).until(() -> victims.stream().noneMatch(RunningProgram::isAlive));
+    runs.forEach(run -> assertThat(run.database.query("select 1 from inbox")).isNotEmpty());
+    runs.forEach(Run::startWorker);
 
     runs.forEach(Run::assertExpectedRows);
-    assertThat(victims).noneMatch(RunningProgram::isAlive);
   }
 
   private void send(TestBroker broker, List<Run> runs) throws InterruptedException {
@@ -163,7 +162,7 @@ class ExistingProducersIT {
     RunningProgram startDyingWorker() {
       RunningProgram worker =
           programs
-              .with(Map.of("JAVA_TOOL_OPTIONS", "-Dlanekeeper.fault=committed:30"))
+              .with(Map.of("JAVA_TOOL_OPTIONS", "-Dlanekeeper.fault=committed:5"))
               .workerProcess(database, arguments);
       processes.add(worker);
       return worker;

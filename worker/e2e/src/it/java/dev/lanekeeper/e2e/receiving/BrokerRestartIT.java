@@ -61,7 +61,7 @@ class BrokerRestartIT {
   void workersSurviveBrokerKillsUnderLoadAndWhileIdle() throws InterruptedException, IOException {
     TestLedger slow =
         new TestLedger()
-            .add("create", "slow", "t1", 1, 100, "wait:go-on")
+            .add("create", "slow", "t1", 1, 100, "wait:" + folder.resolve("go-on"))
             .add("add", "slow", "t2", 2, 1, "")
             .add("add", "slow", "t3", 3, 1, "");
     TestLedger load = TestLedger.interleaved(60, 4, 8).withNote("pause:250"); // Takes seconds.
