@@ -17,14 +17,19 @@ import java.util.function.LongSupplier;
  * <p>Each small response makes one later call wait. The starts follow the clock, not the handlers,
  * so a slow message delays no other queue. Each large response frees a waiting call, so a backlog
  * soon has all of them.
+ *
+ * <p>A consumer asks for its next call when it has settled a response. It is <i>behind</i> if that
+ * mostly takes longer than the usual interval. Longer waits then free saturated processors.
+ * Saturation alone is no reason for them: a JIT compiler can fill a core while the consumer keeps
+ * up.
  */
 public final class ReceiveLinger {
   /**
    * The longest times for which messages gather. Immutable.
    *
-   * @param saturated applies while the processors are fully used
+   * @param overloaded applies while the consumer is behind, and the processors are fully used
    */
-  public record Intervals(Duration usual, Duration saturated) {
+  public record Intervals(Duration usual, Duration overloaded) {
     public static final Intervals DEFAULT =
         new Intervals(Duration.ofMillis(20), Duration.ofMillis(50));
 
@@ -45,8 +50,15 @@ public final class ReceiveLinger {
   private final BooleanSupplier isSaturated;
   private final Deque<Long> lastArrivals = new ArrayDeque<>();
   private final Deque<CompletableFuture<Boolean>> waiting = new ArrayDeque<>();
-  private int smallResponses;
+
+  /** When the small responses arrived that are not settled yet. */
+  private final Deque<Long> unsettled = new ArrayDeque<>();
+
+  /** One bit for each of the last small responses, which is set if it was settled late. */
+  private int lateResponses;
+
   private long lastStart;
+  private long lastPacedStart;
   private boolean isTimerSet;
 
   /**
@@ -65,21 +77,43 @@ public final class ReceiveLinger {
     this.timer = timer;
     this.isSaturated = isSaturated;
     this.lastStart = nanoTime.getAsLong();
+    this.lastPacedStart = lastStart;
   }
 
   /** Returns a future that completes when a receive call may start. */
   public CompletableFuture<Boolean> nextStart() {
     CompletableFuture<Boolean> start = new CompletableFuture<>();
     synchronized (this) {
-      if (smallResponses == 0) {
+      Long arrival = unsettled.pollFirst();
+      if (arrival != null) {
+        recordSettled(arrival);
+      }
+      if (arrival == null || needsExtraCall(arrival)) {
         lastStart = nanoTime.getAsLong();
         return CompletableFuture.completedFuture(true);
       }
-      smallResponses--;
       waiting.addLast(start);
     }
     startCalls(0);
     return start;
+  }
+
+  private void recordSettled(long arrival) {
+    boolean isLate = nanoTime.getAsLong() - arrival > intervals.usual().toNanos();
+    lateResponses = (lateResponses << 1) | (isLate ? 1 : 0);
+  }
+
+  private boolean isBehind() {
+    return Integer.bitCount(lateResponses) > Integer.SIZE / 2;
+  }
+
+  /**
+   * A response locks its queues until it is settled. If they have missed a call, their messages
+   * should not gather for a second interval, unless extra calls would be frequent or lack
+   * processors.
+   */
+  private boolean needsExtraCall(long arrival) {
+    return lastPacedStart - arrival > 0 && !isBehind() && !isSaturated.getAsBoolean();
   }
 
   /**
@@ -96,7 +130,7 @@ public final class ReceiveLinger {
         }
       }
       if (messages > 0 && !isLarge && arriveQuickly()) {
-        smallResponses++;
+        unsettled.addLast(nanoTime.getAsLong());
       }
     }
     if (isLarge) {
@@ -120,6 +154,7 @@ public final class ReceiveLinger {
           break;
         }
         lastStart = nanoTime.getAsLong();
+        lastPacedStart = lastStart;
         started.add(waiting.removeFirst());
       }
     }
@@ -130,7 +165,9 @@ public final class ReceiveLinger {
     if (!arriveQuickly()) {
       return 0;
     }
-    Duration interval = isSaturated.getAsBoolean() ? intervals.saturated() : intervals.usual();
+    // Always ask for the load, which is measured between two requests.
+    boolean isOverloaded = isSaturated.getAsBoolean() && isBehind();
+    Duration interval = isOverloaded ? intervals.overloaded() : intervals.usual();
     return lastStart + interval.toNanos() - nanoTime.getAsLong();
   }
 

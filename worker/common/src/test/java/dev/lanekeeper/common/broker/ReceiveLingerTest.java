@@ -28,8 +28,18 @@ class ReceiveLingerTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"false, 20", "true, 50"})
-  void callsAfterSmallResponsesStartOneIntervalApart(boolean saturated, int intervalMillis) {
+  @CsvSource(
+      textBlock =
+          """
+          # saturated, time to settle a response, interval
+          false,  5, 20
+          true,   5, 20
+          false, 30, 20
+          true,  30, 50
+          """)
+  void callsAfterSmallResponsesStartOneIntervalApart(
+      boolean saturated, int settleMillis, int intervalMillis) {
+    settleResponses(32, settleMillis);
     isSaturated = saturated;
     List<CompletableFuture<Boolean>> calls = waitingCalls(3);
 
@@ -45,6 +55,7 @@ class ReceiveLingerTest {
   @CsvSource({"false, 5", "true, 5", "true, 20", "true, 80"})
   void limitHoldsUnderEveryLoad(boolean saturated, int limitMillis) {
     linger = lingerOf(ReceiveLinger.Intervals.atMost(Duration.ofMillis(limitMillis)));
+    settleResponses(32, 90);
     isSaturated = saturated;
     CompletableFuture<Boolean> call = waitingCalls(1).get(0);
 
@@ -52,6 +63,35 @@ class ReceiveLingerTest {
     assertThat(call).isNotDone();
     pass(1);
     assertThat(call).isDone();
+  }
+
+  @Test
+  void longerWaitEndsWhenTheConsumerHasCaughtUp() {
+    settleResponses(32, 30);
+    settleResponses(16, 5);
+    isSaturated = true;
+    CompletableFuture<Boolean> call = waitingCalls(1).get(0);
+
+    pass(20);
+
+    assertThat(call).isDone();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, 5, true", "true, 5, false", "false, 30, false"})
+  void queuesThatHaveMissedACallGetAnExtraOneIfThatIsCheap(
+      boolean saturated, int usualSettleMillis, boolean isStarted) {
+    settleResponses(32, usualSettleMillis);
+    isSaturated = saturated;
+    CompletableFuture<Boolean> missed = waitingCalls(1).get(0);
+    linger.received(1, false);
+    pass(21);
+    assertThat(missed).isDone();
+    linger.received(1, false);
+    pass(1);
+
+    assertThat(linger.nextStart().isDone()).isEqualTo(isStarted);
+    assertThat(linger.nextStart()).as("an extra call causes no further one").isNotDone();
   }
 
   @Test
@@ -98,6 +138,16 @@ class ReceiveLingerTest {
     pass(1020);
 
     assertThat(calls).allMatch(CompletableFuture::isDone);
+  }
+
+  private void settleResponses(int count, int millis) {
+    for (int i = 0; i < count; i++) {
+      linger.received(50, false);
+      pass(millis);
+      CompletableFuture<Boolean> call = linger.nextStart();
+      pass(100);
+      assertThat(call).isDone();
+    }
   }
 
   private List<CompletableFuture<Boolean>> waitingCalls(int count) {

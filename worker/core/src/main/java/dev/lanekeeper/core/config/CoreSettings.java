@@ -125,7 +125,7 @@ public final class CoreSettings {
               .range(Range.between("0ms", "100ms"))
               .help(
                   Section.CONSUMER_GROUP,
-                  "The longest time for which messages gather before a receive in simple and push mode, up to 100ms. Use 0 for the lowest latency, which costs processor time. Unless it is set, messages gather for up to 50ms while the processors are saturated."));
+                  "The longest time for which messages gather before a receive in simple and push mode, up to 100ms. Use 0 for the lowest latency, which costs processor time. Unless it is set, messages gather for up to 50ms while the worker falls behind on saturated processors."));
 
   public static final Setting<Endpoints> NAME_SERVER =
       add(RECEIVING, ConnectionSettings.NAME_SERVER);
