@@ -71,6 +71,13 @@ class BenchmarkIT {
   }
 
   @Test
+  void sizingHasARowForEachRate() throws Exception {
+    assertThat(runBriefly("--sizing=20,50", "--warm-up=1000").lines())
+        .filteredOn(line -> line.matches("\\| \\d.*"))
+        .hasSize(2);
+  }
+
+  @Test
   void hotGroupDelaysOthersFarLessThanWithTheListener() throws Exception {
     assertThat(run(hotGroup())).contains("| PostgreSQL, Lanekeeper");
   }

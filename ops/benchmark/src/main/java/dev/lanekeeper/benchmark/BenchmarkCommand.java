@@ -104,6 +104,14 @@ public final class BenchmarkCommand implements Callable<Integer> {
   private @Nullable Integer liveRate;
 
   @Option(
+      names = "--sizing",
+      split = ",",
+      paramLabel = "RATE",
+      description =
+          "Measures what one worker needs at these numbers of messages a second, on PostgreSQL.")
+  private @Nullable List<Integer> sizingRates;
+
+  @Option(
       names = "--ledger",
       paramLabel = "RECORDS",
       description = "Measures a ledger of this size, from the producer tool to the ledger handler.")
@@ -128,7 +136,7 @@ public final class BenchmarkCommand implements Callable<Integer> {
       arity = "0..1",
       paramLabel = "TABLE",
       description =
-          "Measures all tables of README.md in --out, or the given ones, and rewrites them: ${COMPLETION-CANDIDATES}.")
+          "Measures all tables of the pages in --out, or the given ones, and rewrites them: ${COMPLETION-CANDIDATES}.")
   private @Nullable List<Publication> publications;
 
   @Option(
@@ -142,7 +150,7 @@ public final class BenchmarkCommand implements Callable<Integer> {
       split = ",",
       defaultValue = "b,e,p,pull_shared,pull_batch",
       description =
-          "The consumers of --isolation: b listener, e simple, d push, p pull, pull_shared, pull_batch.")
+          "The consumers of --isolation: b classic listener, f FIFO listener, e simple, d push, p pull, pull_shared, pull_batch.")
   private List<Subject> subjects = List.of();
 
   @Option(
@@ -172,7 +180,7 @@ public final class BenchmarkCommand implements Callable<Integer> {
   @Option(
       names = "--out",
       defaultValue = "ops/benchmark",
-      description = "The folder of the charts, and of the page that --publish rewrites.")
+      description = "The folder of the charts, and of the pages that --publish rewrites.")
   private Path out = Path.of("");
 
   @Option(
@@ -196,7 +204,7 @@ public final class BenchmarkCommand implements Callable<Integer> {
       description =
           "Measures the latency of healthy groups while other groups are slow or fail. Takes"
               + " --databases (postgresql, mariadb), --variants, --workers, --scenarios,"
-              + " --steady-seconds, --warm-up.")
+              + " --rounds, --steady-seconds, --warm-up.")
   private boolean isolation;
 
   @Option(
@@ -273,7 +281,7 @@ public final class BenchmarkCommand implements Callable<Integer> {
     try (JarFile jar = new JarFile(workerJar.toFile())) {
       String version =
           jar.getManifest().getMainAttributes().getValue(Attributes.Name.IMPLEMENTATION_VERSION);
-      table.write(out.resolve("README.md"), result, version);
+      table.write(out.resolve(table.page()), result, version);
     }
   }
 
@@ -302,9 +310,9 @@ public final class BenchmarkCommand implements Callable<Integer> {
         return new SendingSeries(environment, workload, producerJar, goals).run(sentRecords);
       } else if (liveRate != null) {
         return new LiveSeries(environment, workload, contenderSettings(), other, goals)
-            .run(
-                contenders.isEmpty() ? List.of(Contender.SINGLE, Contender.PUSH) : contenders,
-                liveRate);
+            .run(contenders.isEmpty() ? LiveSeries.DEFAULT_CONTENDERS : contenders, liveRate);
+      } else if (sizingRates != null) {
+        return new SizingSeries(environment, workload, contenderSettings()).run(sizingRates);
       } else if (isolation) {
         List<Disturbance> inOrder = List.copyOf(EnumSet.copyOf(disturbances));
         return new IsolationSeries(environment, workload, inOrder).run(deployments(), out, goals);
@@ -318,7 +326,11 @@ public final class BenchmarkCommand implements Callable<Integer> {
     return new BenchmarkEnvironment(
         brokerJar,
         List.of("--batch-ack=" + batchAck, "--large-files=" + retention),
-        isolation || crashes != null || liveRate != null || ledgerSize != null
+        isolation
+                || crashes != null
+                || liveRate != null
+                || sizingRates != null
+                || ledgerSize != null
             ? CompilerPriority.NORMAL
             : CompilerPriority.HIGH,
         spec.commandLine().getErr());
@@ -364,15 +376,23 @@ public final class BenchmarkCommand implements Callable<Integer> {
     require(
         ledgerSize != null || !databases.contains(DatabaseProduct.H2),
         "--databases: give postgresql or mariadb");
+    require(sizingRates == null || Collections.min(sizingRates) >= 1, "--sizing: give at least 1");
     require(delay == null || delay >= 0, "--delay: give milliseconds from 0");
     require(workerCounts.stream().allMatch(workers -> workers >= 1), "--workers: give at least 1");
     require(
-        Stream.of(crashes, parkedGroups, ledgerSize, liveRate, sentRecords, publications)
+        Stream.of(
+                        crashes,
+                        parkedGroups,
+                        ledgerSize,
+                        liveRate,
+                        sentRecords,
+                        sizingRates,
+                        publications)
                     .filter(Objects::nonNull)
                     .count()
                 + Stream.of(retention, isolation).filter(given -> given).count()
             <= 1,
-        "give only one of --crash, --isolation, --ledger, --live, --publish, --recovery, --retention and --sending");
+        "give only one of --crash, --isolation, --ledger, --live, --publish, --recovery, --retention, --sending and --sizing");
 
     if (baseline != null) {
       require(crashes == null, "--baseline: with --crash, give the other build as --worker-jar");

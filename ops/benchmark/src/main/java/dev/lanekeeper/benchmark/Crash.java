@@ -6,6 +6,7 @@ import dev.lanekeeper.benchmark.throughput.Contender;
 enum Crash {
   LISTENER_FROZEN(Contender.LISTENER, Fault.FREEZE),
   PUSH_FROZEN(Contender.PUSH, Fault.FREEZE),
+  FIFO_KILLED(Contender.FIFO, Fault.KILL),
   LISTENER_KILLED(Contender.LISTENER, Fault.KILL),
   PUSH_KILLED(Contender.PUSH, Fault.KILL, 20),
   PULL_FROZEN(Contender.PULL_SINGLE, Fault.FREEZE, 15),

@@ -20,7 +20,7 @@ final class IsolationResult {
 
   private record Cell(Deployment deployment, Disturbance scenario) {}
 
-  private final Map<Cell, Double> p99Millis = new HashMap<>();
+  private final Map<Cell, List<Double>> p99Millis = new HashMap<>();
   private final List<Deployment> deployments;
   private final List<Disturbance> scenarios;
 
@@ -37,20 +37,27 @@ final class IsolationResult {
     return scenarios;
   }
 
-  void put(Deployment deployment, Disturbance scenario, double millis) {
-    p99Millis.put(new Cell(deployment, scenario), millis);
+  /** Adds the result of the next round. */
+  void add(Deployment deployment, Disturbance scenario, double millis) {
+    p99Millis
+        .computeIfAbsent(new Cell(deployment, scenario), cell -> new ArrayList<>())
+        .add(millis);
   }
 
-  /** Returns the latency in milliseconds, or empty if the consumer stopped or was not measured. */
+  private List<Double> rounds(Deployment deployment, Disturbance scenario) {
+    return p99Millis.getOrDefault(new Cell(deployment, scenario), List.of());
+  }
+
+  /** Returns the median in milliseconds, or empty if the consumer stopped or was not measured. */
   Optional<Double> p99(Deployment deployment, Disturbance scenario) {
-    return Optional.ofNullable(p99Millis.get(new Cell(deployment, scenario)));
+    return Optional.ofNullable(p99Millis.get(new Cell(deployment, scenario))).map(Table::median);
   }
 
   String p99Text(Deployment deployment, Disturbance scenario) {
     return p99(deployment, scenario).map(millis -> format("%,.0f ms", millis)).orElse("stops");
   }
 
-  /** Checks Lanekeeper's latency in each scenario with slow or failing groups. */
+  /** Checks Lanekeeper's latency in each scenario. */
   void check(Goals goals) {
     for (Deployment deployment : deployments) {
       for (Disturbance scenario : scenarios) {
@@ -63,13 +70,30 @@ final class IsolationResult {
                   ratio -> goals.atMost(MAX_RATIO_TO_HEALTHY, ratio, figure + "all healthy"));
         }
       }
+      if (deployment.subject().isLanekeeper()) {
+        checkHealthy(deployment, goals);
+      }
+    }
+  }
+
+  private void checkHealthy(Deployment deployment, Goals goals) {
+    List<Double> extra =
+        Table.paired(
+            rounds(deployment, Disturbance.HEALTHY),
+            rounds(Deployment.listener(deployment.product()), Disturbance.HEALTHY),
+            (own, listener) -> own - listener);
+    if (!extra.isEmpty()) {
+      goals.atMost(
+          LiveSeries.MAX_EXTRA_P99_MILLIS,
+          Table.median(extra),
+          deployment + ", all healthy: p99 - the listener's, in ms");
     }
   }
 
   Table table() {
     Table table =
         new Table(
-            "p99 (÷ listener; ÷ all healthy) | "
+            "p99, ms | "
                 + scenarios.stream().map(Disturbance::label).collect(Collectors.joining(" | ")));
     for (Deployment deployment : deployments) {
       List<Object> row = new ArrayList<>(List.of(deployment));
@@ -80,14 +104,8 @@ final class IsolationResult {
   }
 
   private String cellText(Deployment deployment, Disturbance scenario) {
-    if (!deployment.subject().isLanekeeper()) {
-      return p99Text(deployment, scenario);
-    }
-    return format(
-        "%s (%s; %s)",
-        p99Text(deployment, scenario),
-        ratioToListener(deployment, scenario).map(ratio -> format("%.3f", ratio)).orElse("n/a"),
-        ratioToHealthy(deployment, scenario).map(ratio -> format("%.1f", ratio)).orElse("n/a"));
+    List<Double> rounds = rounds(deployment, scenario);
+    return rounds.isEmpty() ? "stops" : Table.spread("%,.0f", rounds);
   }
 
   private Optional<Double> ratioToListener(Deployment deployment, Disturbance scenario) {

@@ -3,19 +3,22 @@ package dev.lanekeeper.benchmark;
 import dev.lanekeeper.benchmark.consumer.CommitLog;
 import dev.lanekeeper.benchmark.consumer.Disturbance;
 import dev.lanekeeper.benchmark.environment.BenchmarkEnvironment;
+import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.OptionalDouble;
 import org.apache.rocketmq.client.apis.ClientException;
 
 /**
- * Measures the latency of healthy message groups while other groups are slow or fail. One
- * deployment (a kind of consumer with its database) runs at a time: it is warmed up once, and then
- * goes through all scenarios. The handler records each event in a table, and the run fails unless
- * that table shows that Lanekeeper applied each event once and in order.
+ * Measures the latency of healthy message groups while other groups are slow or fail. The
+ * deployments of one database are warmed up once, and then take turns in each scenario. The handler
+ * records each event in a table, and the run fails unless that table shows that Lanekeeper applied
+ * each event once and in order.
  */
 record IsolationSeries(
     BenchmarkEnvironment environment, Workload workload, List<Disturbance> scenarios) {
@@ -38,19 +41,9 @@ record IsolationSeries(
   String run(List<Deployment> deployments, Path folder, Goals goals)
       throws IOException, ClientException, InterruptedException {
     IsolationResult result = new IsolationResult(deployments, scenarios);
-    for (Deployment deployment : deployments) {
-      try (WorkerSet workers =
-              new WorkerSet(
-                  environment, workload, deployment.subject(), deployment.product(), QUEUES);
-          AppliedEvents applied = new AppliedEvents(workers.databaseUrl())) {
-        Trial trial = new Trial(deployment, workers, applied);
-        trial.startWarm();
-        for (Disturbance scenario : scenarios) {
-          trial.measure(scenario).ifPresent(p99 -> result.put(deployment, scenario, p99));
-          environment.report(
-              "%s, %s: p99 %s", deployment, scenario.label(), result.p99Text(deployment, scenario));
-        }
-      }
+    for (DatabaseProduct product :
+        deployments.stream().map(Deployment::product).distinct().toList()) {
+      compare(deployments.stream().filter(each -> each.product() == product).toList(), result);
     }
     result.check(goals);
     Files.createDirectories(folder);
@@ -59,7 +52,7 @@ record IsolationSeries(
         .table()
         .below(
             Table.format(
-                "Latency of healthy groups. %d queues, %d messages a second for %d s, concurrency %d,"
+                "%d queues, %d messages a second, rounds of %d s, concurrency %d,"
                     + " after a warm-up of %,d for each worker; %s.",
                 QUEUES,
                 MESSAGES_PER_SECOND,
@@ -67,6 +60,37 @@ record IsolationSeries(
                 workload.concurrency,
                 workload.warmUp,
                 environment.conditions().text()));
+  }
+
+  private void compare(List<Deployment> deployments, IsolationResult result)
+      throws IOException, ClientException, InterruptedException {
+    List<Trial> trials = new ArrayList<>();
+    try {
+      for (Deployment deployment : deployments) {
+        Trial trial = new Trial(deployment);
+        trials.add(trial);
+        trial.startWarm();
+      }
+      for (Disturbance scenario : scenarios) {
+        for (int round = 1; round <= roundsOf(scenario); round++) {
+          for (Trial trial : trials) {
+            OptionalDouble p99 = trial.measure(scenario);
+            p99.ifPresent(millis -> result.add(trial.deployment, scenario, millis));
+            environment.report(
+                "round %d, %s, %s: p99 %.1f ms",
+                round, trial.deployment, scenario.label(), p99.orElse(Double.POSITIVE_INFINITY));
+          }
+          Collections.reverse(trials); // A fixed order would bias the results.
+        }
+      }
+    } finally {
+      trials.forEach(Trial::close);
+    }
+  }
+
+  /** In the other scenarios, the consumers differ far more than their rounds. */
+  private int roundsOf(Disturbance scenario) {
+    return scenario == Disturbance.HEALTHY ? workload.rounds : 1;
   }
 
   /** The measurements of one deployment. */
@@ -77,10 +101,17 @@ record IsolationSeries(
     private final WorkerSet workers;
     private final AppliedEvents applied;
 
-    Trial(Deployment deployment, WorkerSet workers, AppliedEvents applied) {
+    Trial(Deployment deployment) throws IOException {
       this.deployment = deployment;
-      this.workers = workers;
-      this.applied = applied;
+      this.workers =
+          new WorkerSet(environment, workload, deployment.subject(), deployment.product(), QUEUES);
+      this.applied = new AppliedEvents(workers.databaseUrl());
+    }
+
+    void close() {
+      try (workers) {
+        applied.close();
+      }
     }
 
     void startWarm() throws IOException, ClientException, InterruptedException {
@@ -89,7 +120,7 @@ record IsolationSeries(
           deployment.workers(),
           backlog
               + STEADY_WARM_UP_SECONDS * WARM_UP_MESSAGES_PER_SECOND
-              + scenarios.size() * workload.steadySeconds * MESSAGES_PER_SECOND,
+              + scenarios.size() * workload.rounds * workload.steadySeconds * MESSAGES_PER_SECOND,
           delaySwitch);
       environment.sender().burst(workers.name(), () -> events.next(Disturbance.HEALTHY), backlog);
       workers.await(backlog);

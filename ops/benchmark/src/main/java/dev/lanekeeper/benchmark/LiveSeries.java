@@ -21,7 +21,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
-import java.util.stream.IntStream;
 
 /**
  * Compares the cost and latency of consumers that keep up with steady traffic, on PostgreSQL. Each
@@ -38,9 +37,22 @@ record LiveSeries(
     Goals goals) {
   private static final int QUEUES = 8;
   private static final double MAX_COST_RATIO = 1;
-  private static final double MAX_P99_MILLIS = 50;
+  private static final double MAX_EXTRA_P50_MILLIS = 4;
 
-  private record Row(String label, boolean hasGoal, LiveMeter meter, List<LiveMeter.Round> rounds) {
+  /** What the default settings may add to a listener's p99. */
+  static final double MAX_EXTRA_P99_MILLIS = 25;
+
+  static final List<Contender> DEFAULT_CONTENDERS =
+      List.of(
+          Contender.SINGLE, Contender.PUSH, Contender.SINGLE_NO_LINGER, Contender.PUSH_NO_LINGER);
+
+  private record Row(
+      Contender contender, boolean isBaseline, LiveMeter meter, List<LiveMeter.Round> rounds) {
+
+    String label() {
+      return contender.label() + (isBaseline ? " (baseline)" : "");
+    }
+
     List<Double> micros(ToDoubleFunction<Drain> cpuSeconds) {
       return rounds.stream()
           .map(round -> cpuSeconds.applyAsDouble(round.cost()) * 1e6 / round.cost().messages())
@@ -62,7 +74,7 @@ record LiveSeries(
       rows.add(start(Contender.FIFO, false, backlog, groups));
       for (Contender contender : contenders) {
         rows.add(start(contender, false, backlog, groups));
-        if (baseline.isPresent() && contender.isWorker()) {
+        if (baseline.isPresent() && contender.isWorker() && !contender.hasLingerOff()) {
           rows.add(start(contender, true, backlog, groups));
         }
       }
@@ -76,7 +88,12 @@ record LiveSeries(
         for (Row row : turns) {
           row.rounds.add(row.meter.round(perSecond, Duration.ofSeconds(workload.steadySeconds)));
           environment.report(
-              "round %d, %s: %.0f µs", round, row.label, row.micros(Drain::cpu).get(round - 1));
+              "round %d, %s: %.0f µs, p50 %.1f ms, p99 %.1f ms",
+              round,
+              row.label(),
+              row.micros(Drain::cpu).get(round - 1),
+              row.latency(50).get(round - 1),
+              row.latency(99).get(round - 1));
         }
         Collections.reverse(turns); // A fixed order would bias the results.
       }
@@ -110,11 +127,7 @@ record LiveSeries(
             DatabaseProduct.POSTGRESQL,
             isBaseline ? settings.withWorkerJar(baseline.orElseThrow()) : settings);
     groups.add(group);
-    return new Row(
-        contender.label() + (isBaseline ? " (baseline)" : ""),
-        contender.isWorker() && !isBaseline,
-        new LiveMeter(group),
-        new ArrayList<>());
+    return new Row(contender, isBaseline, new LiveMeter(group), new ArrayList<>());
   }
 
   private Table table(List<Row> rows) {
@@ -122,24 +135,31 @@ record LiveSeries(
         new Table(
             "PostgreSQL | processor time ÷ FIFO listener | µs in consumer | in broker"
                 + " | in database | p50, ms | p99, ms");
-    List<Double> listener = rows.get(0).micros(Drain::cpu);
+    Row listener = rows.get(0);
     for (Row row : rows) {
-      List<Double> own = row.micros(Drain::cpu);
       List<Double> ratios =
-          IntStream.range(0, own.size()).mapToObj(i -> own.get(i) / listener.get(i)).toList();
+          Table.paired(row.micros(Drain::cpu), listener.micros(Drain::cpu), (a, b) -> a / b);
       table.row(
-          row.label,
+          row.label(),
           spread("%.2f", ratios),
           spread("%.0f", row.micros(Drain::consumerCpu)),
           spread("%.0f", row.micros(Drain::brokerCpu)),
           spread("%.0f", row.micros(Drain::databaseCpu)),
           format("%.0f", median(row.latency(50))),
           spread("%.0f", row.latency(99)));
-      if (row.hasGoal) {
-        goals.atMost(MAX_COST_RATIO, median(ratios), row.label + ", processor time ÷ listener");
-        goals.atMost(MAX_P99_MILLIS, median(row.latency(99)), row.label + ", p99 in ms");
+      if (row.contender.hasLingerOff()) {
+        checkLatency(row, listener, 50, MAX_EXTRA_P50_MILLIS);
+      } else if (row.contender.isWorker() && !row.isBaseline) {
+        goals.atMost(MAX_COST_RATIO, median(ratios), row.label() + ", processor time ÷ listener");
+        checkLatency(row, listener, 99, MAX_EXTRA_P99_MILLIS);
       }
     }
     return table;
+  }
+
+  private void checkLatency(Row row, Row listener, int percent, double limit) {
+    List<Double> extra =
+        Table.paired(row.latency(percent), listener.latency(percent), (a, b) -> a - b);
+    goals.atMost(limit, median(extra), row.label() + ", p" + percent + " - the listener's, in ms");
   }
 }

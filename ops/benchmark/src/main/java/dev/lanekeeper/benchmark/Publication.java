@@ -6,17 +6,20 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 
-/** The tables of the benchmark's page, each with the options that measure it. */
+/** The tables of the benchmark's pages, each with the options that measure it. */
 enum Publication {
   LIVE("--live --warm-up 20000 --warm-up-seconds 40 --steady-seconds 12"),
-  LEDGER("--ledger 30000 --databases postgresql,h2"),
+  LEDGER("--ledger 30000 --databases postgresql"),
   BACKLOG(
       "--databases postgresql --contenders single,shared,push,push_shared,pull_single,pull_shared"
           + " --steady-seconds 8"),
   ISOLATION(
-      "--isolation --databases postgresql --workers 1 --variants b,e,p"
+      "--isolation --databases postgresql --workers 1 --variants f,e,d,b,p"
           + " --scenarios healthy,slow,hot,poison --steady-seconds 10"),
-  CRASH("--crash listener_killed,simple_killed,push_killed,pull_killed --databases postgresql");
+  CRASH(
+      "--crash fifo_killed,listener_killed,simple_killed,push_killed,pull_killed"
+          + " --databases postgresql"),
+  SIZING("--sizing 20,200,500 --warm-up 20000 --steady-seconds 8");
 
   private static final String END = "<!-- end -->";
 
@@ -24,6 +27,10 @@ enum Publication {
 
   Publication(String options) {
     this.options = options;
+  }
+
+  String page() {
+    return this == SIZING ? "sizing.md" : "README.md";
   }
 
   List<String> options() {

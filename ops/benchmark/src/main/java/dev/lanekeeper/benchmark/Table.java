@@ -4,6 +4,8 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.DoubleBinaryOperator;
+import java.util.stream.IntStream;
 
 /** A Markdown table. Not thread-safe. */
 final class Table {
@@ -41,6 +43,14 @@ final class Table {
     double min = Collections.min(values);
     double max = Collections.max(values);
     return min == max ? median : format("%s (" + format + " to " + format + ")", median, min, max);
+  }
+
+  /** Combines two figures within each round that has both. */
+  static List<Double> paired(
+      List<Double> first, List<Double> second, DoubleBinaryOperator combination) {
+    return IntStream.range(0, Math.min(first.size(), second.size()))
+        .mapToObj(round -> combination.applyAsDouble(first.get(round), second.get(round)))
+        .toList();
   }
 
   static double median(Collection<Double> values) {

@@ -11,7 +11,7 @@ final class Workload {
   @Option(
       names = "--warm-up",
       defaultValue = "6000",
-      description = "Messages that warm up each consumer of --isolation and --live.")
+      description = "Messages that warm up each consumer of --isolation, --live and --sizing.")
   int warmUp;
 
   @Option(

@@ -10,11 +10,11 @@ import org.junit.jupiter.api.Test;
 
 class IsolationResultTest {
   @Test
-  void tableHasBothRatiosAndMarksAStoppedListener() {
+  void tableHasMillisecondsAndMarksAStoppedListener() {
     assertThat(result().table().toString())
         .contains(
-            "| MariaDB, classic ordered listener | 10 ms | 2,000 ms | stops |",
-            "2 workers | 20 ms (2.000; 1.0) | 100 ms (0.050; 5.0) | 30 ms (n/a; 1.5) |");
+            "| MariaDB, classic ordered listener | 10 | 2,000 | stops |",
+            "2 workers | 20 | 100 | 30 |");
   }
 
   @Test
@@ -24,13 +24,33 @@ class IsolationResultTest {
     result.check(goals);
     assertThat(goals.misses()).isEmpty();
 
-    result.put(new Deployment(DatabaseProduct.MARIADB, Subject.E, 2), Disturbance.SLOW, 202);
+    result.add(new Deployment(DatabaseProduct.MARIADB, Subject.E, 2), Disturbance.SLOW, 304);
     result.check(goals);
 
     assertThat(goals.misses())
         .satisfiesExactly(
             miss -> assertThat(miss).endsWith("÷ listener is 0.101; the goal is at most 0.1"),
             miss -> assertThat(miss).endsWith("÷ all healthy is 10.100; the goal is at most 5.0"));
+  }
+
+  @Test
+  void healthyLatencyIsComparedWithinEachRound() {
+    IsolationResult result = result();
+    Deployment listener = result.deployments().get(0);
+    Deployment simple = result.deployments().get(1);
+    result.add(listener, Disturbance.HEALTHY, 5);
+    result.add(simple, Disturbance.HEALTHY, 31);
+    result.add(listener, Disturbance.HEALTHY, 30);
+    result.add(simple, Disturbance.HEALTHY, 60);
+    Goals goals = new Goals();
+
+    result.check(goals);
+
+    assertThat(result.table().toString()).contains("| 31 (20 to 60) |");
+    assertThat(goals.misses())
+        .singleElement()
+        .asString()
+        .endsWith("is 26.000; the goal is at most 25.0");
   }
 
   @Test
@@ -48,11 +68,11 @@ class IsolationResultTest {
         new IsolationResult(
             List.of(listener, simple),
             List.of(Disturbance.HEALTHY, Disturbance.SLOW, Disturbance.POISON));
-    result.put(listener, Disturbance.HEALTHY, 10);
-    result.put(listener, Disturbance.SLOW, 2000);
-    result.put(simple, Disturbance.HEALTHY, 20);
-    result.put(simple, Disturbance.SLOW, 100);
-    result.put(simple, Disturbance.POISON, 30);
+    result.add(listener, Disturbance.HEALTHY, 10);
+    result.add(listener, Disturbance.SLOW, 2000);
+    result.add(simple, Disturbance.HEALTHY, 20);
+    result.add(simple, Disturbance.SLOW, 100);
+    result.add(simple, Disturbance.POISON, 30);
     return result;
   }
 }

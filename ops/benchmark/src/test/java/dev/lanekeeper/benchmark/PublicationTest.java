@@ -15,7 +15,7 @@ class PublicationTest {
   @EnumSource
   void tableReplacesOnlyItsOwnPartOfThePage(Publication table, @TempDir Path folder)
       throws IOException {
-    Path page = Files.copy(Path.of("README.md"), folder.resolve("README.md"));
+    Path page = Files.copy(Path.of(table.page()), folder.resolve(table.page()));
     var headings = Files.readAllLines(page).stream().filter(line -> line.startsWith("#")).toList();
 
     table.write(page, "| earlier |", "1.0.0");

@@ -24,7 +24,14 @@ public final class ConsumerMain {
               settings.topic(),
               settings.topic(),
               settings.concurrency(),
-              new HandWrittenTransaction(settings, handler));
+              new HandWrittenTransaction(settings, handler)::handle);
+      case F ->
+          FifoListener.start(
+              settings.endpoints(),
+              settings.topic(),
+              settings.topic(),
+              settings.concurrency(),
+              new HandWrittenTransaction(settings, handler)::handle);
       case D, E, P, PULL_SHARED -> runWorker(handler, settings);
       case PULL_BATCH -> runWorker(inBatches(handler), settings);
     }

@@ -7,6 +7,7 @@ import dev.lanekeeper.api.MessageBuilder;
 import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.benchmark.environment.LedgerDatabase;
 import java.util.Map;
+import org.apache.rocketmq.client.apis.message.MessageView;
 import org.apache.rocketmq.common.message.MessageExt;
 import org.jdbi.v3.core.Jdbi;
 
@@ -14,7 +15,7 @@ import org.jdbi.v3.core.Jdbi;
  * Runs the handler in one transaction per message, without an inbox or a check of the order.
  * Thread-safe.
  */
-final class HandWrittenTransaction implements OrderedListener.Handler {
+final class HandWrittenTransaction {
   private final MessageHandler handler;
   private final Jdbi jdbi;
 
@@ -25,29 +26,33 @@ final class HandWrittenTransaction implements OrderedListener.Handler {
             LedgerDatabase.open(settings.databaseUrl(), settings.concurrency()).dataSource());
   }
 
-  @Override
-  public void handle(MessageExt view) throws Exception {
-    Message message = message(view);
+  void handle(MessageExt view) throws Exception {
+    apply(
+        message(
+            view.getTopic(), OrderedListener.groupOf(view), view.getProperties(), view.getBody()));
+  }
+
+  void handle(MessageView view) throws Exception {
+    byte[] body = new byte[view.getBody().remaining()];
+    view.getBody().get(body);
+    apply(
+        message(view.getTopic(), view.getMessageGroup().orElseThrow(), view.getProperties(), body));
+  }
+
+  private void apply(Message message) throws Exception {
     jdbi.useTransaction(handle -> handler.handle(message, handle));
   }
 
-  private static Message message(MessageExt view) {
-    Map<String, String> properties = view.getProperties();
+  private static Message message(
+      String topic, String group, Map<String, String> properties, byte[] body) {
 
     DedupKey key =
         new DedupKey(
             properties.getOrDefault(MessageAttributes.SOURCE, ""),
             properties.getOrDefault(MessageAttributes.ID, ""));
     MessageBuilder builder =
-        new MessageBuilder(
-            OrderedListener.groupOf(view),
-            key,
-            properties.getOrDefault(MessageAttributes.TYPE, ""));
+        new MessageBuilder(group, key, properties.getOrDefault(MessageAttributes.TYPE, ""));
     properties.forEach(builder::property);
-    return builder
-        .consumerGroup(view.getTopic())
-        .topic(view.getTopic())
-        .body(MessageAttributes.JSON, view.getBody())
-        .build();
+    return builder.consumerGroup(topic).topic(topic).body(MessageAttributes.JSON, body).build();
   }
 }

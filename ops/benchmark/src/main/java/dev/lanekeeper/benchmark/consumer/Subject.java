@@ -7,6 +7,7 @@ public enum Subject {
   B("classic ordered listener"),
   D("Lanekeeper, push", "--mode=push"),
   E("Lanekeeper, simple", "--mode=simple"),
+  F("FIFO listener"),
   P("Lanekeeper, pull", "--mode=pull"),
   PULL_SHARED(
       "Lanekeeper, pull, shared transactions", "--mode=pull", "--messages-per-transaction=32"),
@@ -31,7 +32,7 @@ public enum Subject {
 
   /** Returns whether it connects to the NameServer instead of the proxy. */
   public boolean pulls() {
-    return this != D && this != E;
+    return this != D && this != E && this != F;
   }
 
   /** Returns the worker's command-line options; empty for hand-written consumers. */

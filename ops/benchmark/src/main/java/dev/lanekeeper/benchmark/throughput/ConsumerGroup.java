@@ -271,6 +271,11 @@ public final class ConsumerGroup implements AutoCloseable {
         .minus(new Drain(0, 0, compilers, environment.brokerCompilerCpuSeconds(), 0, 0));
   }
 
+  /** Returns the heap of the first process after a full garbage collection. */
+  public double liveHeapMib() throws IOException, InterruptedException {
+    return processes.get(0).liveHeapMib();
+  }
+
   /** Polls a condition, and throws if a process ends, or stalls. */
   public void await(Callable<Boolean> condition, Duration interval) throws Exception {
     long start = System.nanoTime();

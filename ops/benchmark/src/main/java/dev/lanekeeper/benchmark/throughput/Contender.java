@@ -13,6 +13,17 @@ public enum Contender {
   BATCH("simple mode, batch handler", Program.WORKER, "--handler=batch"),
   PUSH("push mode", Program.WORKER, "--handler=single", "--mode=push"),
   PUSH_SHARED("push mode, shared transactions", Program.WORKER, "--handler=shared", "--mode=push"),
+  SINGLE_NO_LINGER(
+      "simple mode, `--receive-linger 0`",
+      Program.WORKER,
+      "--handler=single",
+      "--receive-linger=0"),
+  PUSH_NO_LINGER(
+      "push mode, `--receive-linger 0`",
+      Program.WORKER,
+      "--handler=single",
+      "--mode=push",
+      "--receive-linger=0"),
   PULL_SINGLE("pull mode", Program.WORKER, "--handler=single", "--mode=pull"),
   PULL_64("pull mode, 64 handlers", Program.WORKER, "--handler=single", "--mode=pull"),
   PULL_SHARED("pull mode, shared transactions", Program.WORKER, "--handler=shared", "--mode=pull"),
@@ -55,5 +66,9 @@ public enum Contender {
 
   public boolean isWorker() {
     return program == Program.WORKER;
+  }
+
+  public boolean hasLingerOff() {
+    return options.contains("--receive-linger=0");
   }
 }

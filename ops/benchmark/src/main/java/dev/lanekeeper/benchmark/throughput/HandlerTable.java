@@ -69,6 +69,18 @@ public final class HandlerTable implements AutoCloseable {
         .list();
   }
 
+  /** Returns the size of an inbox row with its index entries. Works only on PostgreSQL. */
+  public long inboxBytesPerMessage() {
+    return query("select pg_total_relation_size('inbox') / count(*) from inbox");
+  }
+
+  /** Counts the connections of the consumers. Works only on PostgreSQL. */
+  public long otherConnections() {
+    return query(
+        "select count(*) - 1 from pg_stat_activity"
+            + " where datname = current_database() and backend_type = 'client backend'");
+  }
+
   /** Counts the rows that are not the successor of their group's previous row. */
   long violations() {
     return query(VIOLATIONS);

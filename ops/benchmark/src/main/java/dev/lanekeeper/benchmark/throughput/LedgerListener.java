@@ -3,6 +3,7 @@ package dev.lanekeeper.benchmark.throughput;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.lanekeeper.benchmark.consumer.FifoListener;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;

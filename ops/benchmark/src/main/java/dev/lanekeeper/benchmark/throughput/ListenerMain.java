@@ -1,6 +1,7 @@
 package dev.lanekeeper.benchmark.throughput;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.lanekeeper.benchmark.consumer.FifoListener;
 import dev.lanekeeper.benchmark.consumer.OrderedListener;
 import java.sql.Connection;
 import java.sql.PreparedStatement;

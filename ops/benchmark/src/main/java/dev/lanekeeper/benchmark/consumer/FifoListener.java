@@ -1,4 +1,4 @@
-package dev.lanekeeper.benchmark.throughput;
+package dev.lanekeeper.benchmark.consumer;
 
 import java.time.Duration;
 import java.util.Map;
@@ -12,17 +12,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The FIFO listener of the RocketMQ 5 client. Its accelerator runs groups side by side. */
-final class FifoListener {
+public final class FifoListener {
   private static final Logger log = LoggerFactory.getLogger(FifoListener.class);
 
   private FifoListener() {}
 
-  interface Handler {
+  /** Processes one message. */
+  public interface Handler {
     void handle(MessageView message) throws Exception;
   }
 
   /** Starts a consumer that lives as long as the process. */
-  static void start(String endpoints, String topic, String group, int threads, Handler handler)
+  public static void start(
+      String endpoints, String topic, String group, int threads, Handler handler)
       throws ClientException {
     ClientServiceProvider.loadService()
         .newPushConsumerBuilder()
