@@ -103,10 +103,11 @@ public interface MessageHandler {
   default void repeated(Message message, String result) throws Exception {}
 
   /**
-   * Returns SQL statements that a consumer runs at each start, before it receives. Each commits by
-   * itself, and must be harmless to repeat, as {@code create table if not exists} is. A statement
-   * that has succeeded before is left out if it would have to wait for a lock. Use a migration tool
-   * once your tables change.
+   * Returns SQL statements that a consumer runs at each start, before it receives. Each must be
+   * harmless to repeat, as {@code create table if not exists} is. A statement that has succeeded
+   * before is left out if it would have to wait for a lock. Each commits by itself, except that on
+   * PostgreSQL a removal commits together with all later ones. Use a migration tool once your
+   * tables change.
    */
   default List<String> setUpStatements() {
     return List.of();

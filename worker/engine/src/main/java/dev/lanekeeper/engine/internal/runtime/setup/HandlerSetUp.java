@@ -3,6 +3,7 @@ package dev.lanekeeper.engine.internal.runtime.setup;
 import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.common.jdbc.SqlDatabase;
 import dev.lanekeeper.common.jdbc.SqlFailures;
 import dev.lanekeeper.common.settings.Passwords;
@@ -11,6 +12,7 @@ import dev.lanekeeper.core.store.sql.Dialect;
 import dev.lanekeeper.core.store.sql.EnvironmentFailure;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.ListIterator;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.jdbi.v3.core.Handle;
@@ -25,8 +27,43 @@ import org.slf4j.LoggerFactory;
 public record HandlerSetUp(SqlDatabase database, String consumerGroup) {
   private static final Logger log = LoggerFactory.getLogger(HandlerSetUp.class);
 
+  /** Statements that lock several tables can deadlock with the handlers of other workers. */
+  private static final int MAX_DEADLOCKS = 5;
+
+  /** On PostgreSQL, "if not exists" fails once if another worker is creating the same table. */
+  private static final int MAX_ATTEMPTS = 2;
+
+  /** The failure of the statement at an index of its transaction. */
+  private record Failure(int index, SQLException cause) {
+    boolean isLocked() {
+      return new FailureClassifier().isCausedBy(EnvironmentFailure.CONTENTION, cause);
+    }
+
+    boolean isDeadlock() {
+      return hasState("40P01");
+    }
+
+    /** Returns whether PostgreSQL refuses the statement in any transaction, as it does vacuum. */
+    boolean needsAutoCommit() {
+      return hasState("25001");
+    }
+
+    /**
+     * Returns whether the earlier statements must commit first, also for a new enum value (55P04)
+     * or a deferred constraint (55006).
+     */
+    boolean needsEarlierCommit() {
+      return index > 0 && (needsAutoCommit() || hasState("55P04") || hasState("55006"));
+    }
+
+    private boolean hasState(String state) {
+      return state.equals(cause.getSQLState());
+    }
+  }
+
   /**
-   * Runs each statement in its own transaction.
+   * Runs each statement in its own transaction. On PostgreSQL, one that removes something commits
+   * together with all later ones, so that no writer sees the state between them.
    *
    * @throws ProgramException if one fails, or creates a table that Lanekeeper needs
    */
@@ -45,11 +82,12 @@ public record HandlerSetUp(SqlDatabase database, String consumerGroup) {
       int end = statements.get(done).removes() ? statements.size() : done + 1;
       List<SetUpStatement> unit = statements.subList(done, end);
       boolean isRepeat = unit.stream().allMatch(hasSucceeded);
-      if (execute(unit.get(0), isRepeat)) {
-        if (!isRepeat || unit.size() > 1) {
-          history.write(statements.subList(0, done)); // The start may still fail halfway.
-        }
-        unit.stream().skip(1).forEach(statement -> execute(statement, false));
+      int committed = commitFirst(unit, isRepeat);
+      if (committed > 0 && (!isRepeat || committed < unit.size())) {
+        history.write(statements.subList(0, done)); // The start may still fail halfway.
+      }
+      while (committed > 0 && committed < unit.size()) {
+        committed += commitFirst(unit.subList(committed, unit.size()), false);
       }
       done = end;
     }
@@ -72,57 +110,70 @@ public record HandlerSetUp(SqlDatabase database, String consumerGroup) {
     }
   }
 
-  /** Returns false if the statement is a repeat, and was left out. */
-  private boolean execute(SetUpStatement statement, boolean isRepeat) {
-    // On PostgreSQL, "if not exists" fails once if another worker is creating the same table.
-    Optional<SQLException> failure =
-        attempt(statement, isRepeat)
-            .flatMap(
-                first ->
-                    isRepeat && isLocked(first)
-                        ? Optional.of(first)
-                        : attempt(statement, isRepeat));
-    if (failure.isEmpty()) {
-      return true;
+  /**
+   * Commits as many of the leading statements as can share a transaction.
+   *
+   * @return their number, or 0 if they are repeats and were left out
+   */
+  private int commitFirst(List<SetUpStatement> unit, boolean isRepeat) {
+    boolean isPostgres = database.product() == DatabaseProduct.POSTGRESQL;
+    List<SetUpStatement> statements = isPostgres ? unit : unit.subList(0, 1);
+    for (int attempts = 1; ; attempts++) {
+      Failure failure = attempt(statements, isRepeat).orElse(null);
+      if (failure == null) {
+        return statements.size();
+      }
+      SetUpStatement failed = statements.get(failure.index());
+      if (failure.needsEarlierCommit()) {
+        return commitFirst(statements.subList(0, failure.index()), isRepeat);
+      }
+      if (isPostgres && failure.needsAutoCommit()) {
+        executeWithAutoCommit(failed);
+        return 1;
+      }
+      if (isRepeat && failure.isLocked()) {
+        log.info(
+            "a set-up statement that has succeeded before is left out, because its table is in use: {}",
+            Passwords.masked(failed.firstLine()));
+        return 0;
+      }
+      if (attempts >= (failure.isDeadlock() ? MAX_DEADLOCKS : MAX_ATTEMPTS)) {
+        throw refusal(failed, failure.cause());
+      }
     }
-    if (!isRepeat || !isLocked(failure.get())) {
-      throw refusal(statement, failure.get());
-    }
-    log.info(
-        "a set-up statement that has succeeded before is left out, because its table is in use: {}",
-        Passwords.masked(statement.firstLine()));
-    return false;
   }
 
-  private Optional<SQLException> attempt(SetUpStatement statement, boolean isRepeat) {
+  private Optional<Failure> attempt(List<SetUpStatement> statements, boolean isRepeat) {
+    ListIterator<SetUpStatement> remaining = statements.listIterator();
     try {
       database
           .jdbi()
           .useTransaction(
               handle -> {
-                SetUpSession session = session(handle);
-                Optional<SetUpStatement.Index> index = statement.createdIndex();
-                if (index.isPresent() && session.exists(index.get())) {
-                  return; // The database would lock the table before it looks for the index.
-                }
-                if (isRepeat) {
-                  session.executeWithoutWaiting(statement.sql());
-                } else {
-                  session.execute(statement.sql());
+                while (remaining.hasNext()) {
+                  session(handle).run(remaining.next(), isRepeat);
                 }
               });
       return Optional.empty();
     } catch (SQLException failure) {
-      return Optional.of(failure);
+      return Optional.of(new Failure(remaining.previousIndex(), failure));
+    }
+  }
+
+  /**
+   * Makes only one attempt, because a second would accept the invalid index that the first has
+   * left.
+   */
+  private void executeWithAutoCommit(SetUpStatement statement) {
+    try {
+      database.jdbi().useHandle(handle -> session(handle).executeWithAutoCommit(statement.sql()));
+    } catch (SQLException failure) {
+      throw refusal(statement, failure);
     }
   }
 
   private SetUpSession session(Handle handle) {
     return new SetUpSession(database, handle.getConnection());
-  }
-
-  private static boolean isLocked(SQLException failure) {
-    return new FailureClassifier().isCausedBy(EnvironmentFailure.CONTENTION, failure);
   }
 
   private ProgramException refusal(SetUpStatement statement, SQLException failure) {

@@ -2,6 +2,7 @@ package dev.lanekeeper.engine.internal.runtime.setup;
 
 import dev.lanekeeper.common.jdbc.PlainStatements;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Savepoint;
 
@@ -39,8 +40,15 @@ record PostgresSearchPath(Connection connection) {
     PlainStatements.execute(connection, sql);
     if (countHidden() > hidden) {
       connection.rollback(before);
+      String path = PlainStatements.query(connection, "select current_setting('search_path')");
       PlainStatements.execute(connection, MOVE_FIRST_SCHEMA_LAST);
       PlainStatements.execute(connection, sql);
+      // Later statements may share this transaction.
+      try (PreparedStatement restore =
+          connection.prepareStatement("select set_config('search_path', ?, true)")) {
+        restore.setString(1, path);
+        restore.execute();
+      }
     }
   }
 

@@ -13,9 +13,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 
-/**
- * Runs a handler's SQL in one transaction, and resolves names as that SQL does. Not thread-safe.
- */
+/** Runs a handler's SQL on one connection, and resolves names as that SQL does. Not thread-safe. */
 record SetUpSession(SqlDatabase database, Connection connection) {
 
   /** Returns whether a table of this name would be one of Lanekeeper's. */
@@ -27,7 +25,30 @@ record SetUpSession(SqlDatabase database, Connection connection) {
         && schemaOf(table).equals(database.schema().map(SchemaName::name).orElse(currentSchema()));
   }
 
-  boolean exists(SetUpStatement.Index index) throws SQLException {
+  /** Runs a statement in the current transaction. A repeat does not wait for a table. */
+  void run(SetUpStatement statement, boolean isRepeat) throws SQLException {
+    Optional<SetUpStatement.Index> index = statement.createdIndex();
+    if (index.isPresent() && exists(index.get())) {
+      return; // The database would lock the table before it looks for the index.
+    }
+    if (isRepeat) {
+      executeWithoutWaiting(statement.sql());
+    } else {
+      execute(statement.sql());
+    }
+  }
+
+  void executeWithAutoCommit(String sql) throws SQLException {
+    boolean before = connection.getAutoCommit();
+    connection.setAutoCommit(true);
+    try {
+      PlainStatements.execute(connection, sql);
+    } finally {
+      connection.setAutoCommit(before);
+    }
+  }
+
+  private boolean exists(SetUpStatement.Index index) throws SQLException {
     String schema = schemaOf(index.table());
     String name = stored(index.name());
     try (ResultSet indexes =
@@ -48,7 +69,7 @@ record SetUpSession(SqlDatabase database, Connection connection) {
    * Runs a statement that fails instead of waiting for a table, because all writers would queue up
    * after it.
    */
-  void executeWithoutWaiting(String sql) throws SQLException {
+  private void executeWithoutWaiting(String sql) throws SQLException {
     switch (database.product()) {
       case POSTGRESQL -> {
         PlainStatements.execute(connection, "set local lock_timeout = 1");
@@ -68,7 +89,7 @@ record SetUpSession(SqlDatabase database, Connection connection) {
     }
   }
 
-  void execute(String sql) throws SQLException {
+  private void execute(String sql) throws SQLException {
     if (database.product() == DatabaseProduct.POSTGRESQL
         && database.schema().map(SchemaName::name).equals(Optional.of(currentSchema()))) {
       new PostgresSearchPath(connection).executeWithoutHiding(sql);

@@ -22,6 +22,7 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class HandlerSetUpTest {
   private static final String CREATE = "create table if not exists sales (id int primary key)";
@@ -55,9 +56,7 @@ class HandlerSetUpTest {
         Handle first = database.jdbi().open()) {
       first.begin().execute(CREATE);
       var second = CompletableFuture.runAsync(() -> setUp(database, CREATE));
-      String waiting =
-          "select pid from pg_stat_activity where datname = current_database() and wait_event_type = 'Lock'";
-      await().until(() -> !TestDatabases.query(database.reading(), waiting).isEmpty());
+      await().until(() -> waitingSessions(database) > 0);
       first.commit();
       assertThat(second).succeedsWithin(Duration.ofMinutes(1));
     }
@@ -94,7 +93,15 @@ class HandlerSetUpTest {
     String url = TestDatabases.newUrl(DatabaseProduct.POSTGRESQL);
     Jdbi.create(url).useHandle(handle -> handle.execute(CREATE));
     try (Database database = inSchema(url, "postgres")) {
-      setUp(database, CREATE, "insert into sales values (7)");
+      setUp(
+          database,
+          "drop view if exists old",
+          CREATE,
+          "insert into sales values (7)",
+          "create table fresh (id int)");
+
+      assertThat(TestDatabases.query(database.reading(), "select id from postgres.fresh"))
+          .isEmpty();
       assertThat(TestDatabases.query(database.reading(), "select id from public.sales"))
           .containsExactly("7");
     }
@@ -134,6 +141,72 @@ class HandlerSetUpTest {
   }
 
   @Test
+  void saleDuringAStartDoesNotMissTheTriggerThatIsReplaced() {
+    String function =
+        "create or replace function book() returns trigger language plpgsql as 'begin insert into booking values (new.id); return new; end'";
+    String trigger =
+        "create trigger book after insert on sales for each row execute function book()";
+    try (Database database = TestDatabases.create(DatabaseProduct.POSTGRESQL);
+        Handle latch = database.jdbi().open()) {
+      setUp(database, CREATE, "create table booking (id int)", function, trigger);
+      latch.begin().execute("select pg_advisory_xact_lock(7)");
+      var start =
+          CompletableFuture.runAsync(
+              () ->
+                  setUp(
+                      database,
+                      "drop trigger book on sales",
+                      "select pg_advisory_xact_lock(7)",
+                      trigger));
+      await().until(() -> waitingSessions(database) == 1);
+      var sale =
+          CompletableFuture.runAsync(
+              () ->
+                  database
+                      .jdbi()
+                      .useHandle(handle -> handle.execute("insert into sales values (1)")));
+      await().until(() -> sale.isDone() || waitingSessions(database) == 2);
+      latch.commit();
+
+      assertThat(CompletableFuture.allOf(start, sale)).succeedsWithin(Duration.ofMinutes(1));
+      assertThat(TestDatabases.query(database.reading(), "select id from booking"))
+          .containsExactly("1");
+    }
+  }
+
+  @Test
+  void failingReplacementUndoesTheRemoval() {
+    try (Database database = TestDatabases.create(DatabaseProduct.POSTGRESQL)) {
+      setUp(database, "create view answer as select 7");
+
+      assertThatThrownBy(() -> setUp(database, "drop view answer", "create veiw answer"))
+          .hasMessageContaining("create veiw answer");
+      assertThat(TestDatabases.query(database.reading(), "select * from answer"))
+          .containsExactly("7");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "create index concurrently by_id on sales (id)",
+        "commit; create index concurrently by_id on sales (id)",
+        "vacuum sales",
+        "create type size as enum ('s')|drop view if exists old|alter type size add value 'm'|select 'm'::size",
+        "create table line (sale int references sales initially deferred)|drop view if exists old|insert into line values (null)|alter table line add note text",
+        "drop index if exists by_id|create index concurrently by_id on sales (id)"
+      })
+  void statementsThatCannotShareATransactionRun(String statements) {
+    try (Database database = TestDatabases.create(DatabaseProduct.POSTGRESQL)) {
+      setUp(
+          database, (CREATE + "|" + statements + "|insert into sales values (7)").split("\\|", -1));
+
+      assertThat(TestDatabases.query(database.reading(), "select id from sales"))
+          .containsExactly("7");
+    }
+  }
+
+  @Test
   void droppedTableIsCreatedAgain() {
     try (Database database = TestDatabases.create(DatabaseProduct.POSTGRESQL)) {
       setUp(database, CREATE);
@@ -153,6 +226,13 @@ class HandlerSetUpTest {
               assertThat(CompletableFuture.runAsync(() -> setUp(database, statements)))
                   .succeedsWithin(database.sessionSettings().lockTimeout());
             });
+  }
+
+  private static int waitingSessions(Database database) {
+    return TestDatabases.query(
+            database.reading(),
+            "select pid from pg_stat_activity where datname = current_database() and wait_event_type = 'Lock'")
+        .size();
   }
 
   private static Database inSchema(String url, String schema) {
