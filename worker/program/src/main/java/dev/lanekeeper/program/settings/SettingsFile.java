@@ -4,7 +4,7 @@ import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.program.FileNames;
 import java.io.IOException;
-import java.io.Reader;
+import java.io.StringReader;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -56,8 +56,9 @@ final class SettingsFile {
    */
   static Map<String, String> read(Path path) {
     UniqueProperties properties = new UniqueProperties();
-    try (Reader reader = Files.newBufferedReader(path)) {
-      properties.load(reader);
+    try {
+      // Windows editors start the file with a byte order mark.
+      properties.load(new StringReader(Files.readString(path).replaceFirst("^\\uFEFF", "")));
     } catch (NoSuchFileException missing) {
       throw unreadable(path, "there is no such file", missing);
     } catch (CharacterCodingException notUtf8) {
