@@ -189,6 +189,7 @@ final class DoctorCommand extends ProgramCommand {
     try (TopicHandlers loader = handling.loader(builtIn, TopicSettings.sourceOf(spec))) {
       Handlers handlers = loader.load(topic.handlerNames());
       findings.add(new Finding(HANDLERS, Severity.OK, handlers.description(), "", ""));
+      handlers.warnings().forEach(warning -> findings.add(severalJars(warning)));
       // The default handler means nothing to an operator who checks an application's consumer.
       if (Settings.isGiven(spec.findOption("--handler"))
           || !topic.handlerNames().equals(handling.names())) {
@@ -205,6 +206,15 @@ final class DoctorCommand extends ProgramCommand {
     }
     running.differing().map(DoctorCommand::differentHandlers).ifPresent(findings::add);
     return findings;
+  }
+
+  private static Finding severalJars(String warning) {
+    return new Finding(
+        HANDLERS,
+        Severity.WARNING,
+        warning,
+        "the first jar by name runs, which is often the older release",
+        "remove the jars of other releases");
   }
 
   private static Finding differentHandlers(String labels) {

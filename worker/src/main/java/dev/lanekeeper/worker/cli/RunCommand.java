@@ -122,6 +122,7 @@ final class RunCommand extends ProgramCommand implements ValidatingCommand {
     try (Tracing tracing = Tracing.open("lanekeeper-worker", SPAN_EXPORT_TIMEOUT, System.getenv());
         TopicHandlers handlers = handling.loader(builtIn, source)) {
       topics.forEach(topic -> handlers.load(topic.handlerNames()));
+      handlers.warnings().forEach(LoggerFactory.getLogger(RunCommand.class)::warn);
       return run(topics, handlers, tracing);
     }
   }
@@ -149,12 +150,14 @@ final class RunCommand extends ProgramCommand implements ValidatingCommand {
   }
 
   @Override
-  public void checkCode(Problems problems, Settings settings) {
+  public List<String> checkCode(Problems problems, Settings settings) {
+    List<String> names =
+        topics(Optional.of(settings)).stream()
+            .flatMap(topic -> topic.handlerNames().stream())
+            .distinct()
+            .toList();
     try (TopicHandlers handlers = handling.loader(builtIn, Optional.of(settings))) {
-      topics(Optional.of(settings)).stream()
-          .flatMap(topic -> topic.handlerNames().stream())
-          .distinct()
-          .forEach(name -> problems.collect(() -> handlers.check(name)));
+      return handlers.check(names, problems);
     }
   }
 

@@ -11,10 +11,12 @@ import dev.lanekeeper.common.broker.BoundedClose;
 import dev.lanekeeper.common.output.DurationText;
 import dev.lanekeeper.engine.internal.runtime.ApplicationHandler;
 import dev.lanekeeper.worker.monitor.MessageLogContext;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -60,6 +62,22 @@ record HandlerCandidate(
     } catch (NoSuchMethodException impossible) {
       throw new IllegalStateException("every provider inherits this method", impossible);
     }
+  }
+
+  /** Returns a warning if several jars contain the handler, as those of two releases do. */
+  Optional<String> duplicateWarning() {
+    String className = provider instanceof HandlerClass ? name : provider.getClass().getName();
+    return code.flatMap(LoadedCode::jars)
+        .map(jars -> jars.containing(className))
+        .filter(jars -> jars.size() > 1)
+        .map(
+            jars ->
+                String.format(
+                    Locale.ROOT,
+                    "handler '%s' is in several jars: %s. %s is in use; leave only one release in the folder",
+                    name,
+                    jars.stream().map(Path::toString).collect(Collectors.joining(", ")),
+                    jars.get(0)));
   }
 
   /**

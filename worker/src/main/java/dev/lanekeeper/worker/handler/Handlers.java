@@ -98,6 +98,13 @@ public final class Handlers implements AutoCloseable {
     return build;
   }
 
+  /** Returns a warning for each handler that is in several jars. */
+  public List<String> warnings() {
+    return selected.keySet().stream()
+        .flatMap(candidate -> candidate.duplicateWarning().stream())
+        .toList();
+  }
+
   /** Describes the selected handlers, their origins and the digest of their code. */
   public String description() {
     return selected.entrySet().stream()

@@ -9,9 +9,10 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.stream.Stream;
@@ -63,7 +64,8 @@ record JarSet(Path origin, List<Path> jars) {
     return new LoadedCode(
         origin,
         new URLClassLoader("handlers in " + origin, urls().toArray(URL[]::new), shared),
-        digest());
+        digest(),
+        Optional.of(this));
   }
 
   Stream<URL> urls() {
@@ -96,16 +98,24 @@ record JarSet(Path origin, List<Path> jars) {
         .toList();
   }
 
+  /** Returns the jars that contain a class. The class loader uses the first. */
+  List<Path> containing(String className) {
+    String file = className.replace('.', '/') + ".class";
+    return jars.stream()
+        .filter(jar -> entries(jar).anyMatch(entry -> entry.getName().equals(file)))
+        .toList();
+  }
+
   private Stream<JarEntry> entries() {
-    List<JarEntry> entries = new ArrayList<>();
-    for (Path jar : jars) {
-      try (JarFile file = new JarFile(jar.toFile())) {
-        file.stream().forEach(entries::add);
-      } catch (IOException unreadable) {
-        throw invalidPath(origin, "it cannot be read as a jar: " + unreadable.getMessage());
-      }
+    return jars.stream().flatMap(this::entries);
+  }
+
+  private Stream<JarEntry> entries(Path jar) {
+    try (JarFile file = new JarFile(jar.toFile())) {
+      return Collections.list(file.entries()).stream();
+    } catch (IOException unreadable) {
+      throw invalidPath(origin, "it cannot be read as a jar: " + unreadable.getMessage());
     }
-    return entries.stream();
   }
 
   private static URL url(Path jar) {

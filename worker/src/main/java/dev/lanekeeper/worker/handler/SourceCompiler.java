@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import javax.tools.Diagnostic;
@@ -82,7 +83,7 @@ final class SourceCompiler {
       }
       CompiledClasses loader = new CompiledClasses(file, files.classes, libraries, shared);
       return new Result(
-          new LoadedCode(file, loader, digest(files.classes.values(), libraries)),
+          new LoadedCode(file, loader, digest(files.classes.values(), libraries), Optional.empty()),
           loader.classesOf(main));
     } catch (LinkageError unusable) {
       throw new ProgramException(

@@ -2,13 +2,17 @@ package dev.lanekeeper.worker.handler;
 
 import dev.lanekeeper.api.HandlerProvider;
 import dev.lanekeeper.api.internal.SettingLookup;
+import dev.lanekeeper.common.settings.Problems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The handlers of all topics of this process. Topics with the same handler names share one
@@ -19,6 +23,7 @@ public final class TopicHandlers implements AutoCloseable {
   private final List<Path> paths;
   private final Supplier<SettingLookup> settings;
   private final Map<List<String>, Handlers> loaded = new LinkedHashMap<>();
+  private final List<SettingLookup> lookups = new ArrayList<>();
 
   public TopicHandlers(
       List<HandlerProvider> builtIn, List<Path> paths, Supplier<SettingLookup> settings) {
@@ -34,28 +39,92 @@ public final class TopicHandlers implements AutoCloseable {
    */
   public synchronized Handlers load(List<String> names) {
     return loaded.computeIfAbsent(
-        names, missing -> new Handlers(builtIn, paths, missing, settings.get()));
+        names, missing -> new Handlers(builtIn, paths, missing, newLookup()));
   }
 
   /**
-   * Compiles or finds a handler, and creates it only if it takes settings. Does not require jars to
-   * exist, because settings are often checked on another machine.
-   *
-   * @throws dev.lanekeeper.common.ProgramException if the handler or its settings are invalid
+   * Returns a separate lookup, because the digest of a handler covers only the values that it
+   * reads.
    */
-  public void check(String name) {
-    boolean hasJars = !paths.isEmpty() && paths.stream().allMatch(Files::exists);
-    if (hasJars
-        || HandlerSource.named(name).isPresent()
-        || (paths.isEmpty() && HandlerSource.meantBy(name).isPresent())) {
-      try (HandlerDiscovery discovery = new HandlerDiscovery(builtIn)) {
-        paths.forEach(discovery::add);
-        HandlerCandidate candidate = discovery.choose(name);
-        if (candidate.takesSettings()) {
-          candidate.close(candidate.create(settings.get()));
-        }
+  private SettingLookup newLookup() {
+    SettingLookup lookup = settings.get();
+    lookups.add(lookup);
+    return lookup;
+  }
+
+  /**
+   * Compiles or finds handlers, and creates those that take settings. Does not require their files
+   * to exist, because settings are often checked on another machine.
+   *
+   * @param problems collects the invalid handlers and settings
+   * @return the warnings
+   */
+  public synchronized List<String> check(List<String> names, Problems problems) {
+    List<String> warnings = new ArrayList<>();
+    boolean areAllChecked = true;
+    for (String name : names) {
+      Optional<String> obstacle = obstacleToCheck(name);
+      if (obstacle.isEmpty()) {
+        problems.collect(() -> check(name).ifPresent(warnings::add));
+      } else if (!isBuiltIn(name)) {
+        warnings.add("handler '" + name + "' was not checked, because " + obstacle.get());
+        areAllChecked = false;
       }
     }
+    if (areAllChecked && problems.isEmpty()) {
+      unreadWarning().ifPresent(warnings::add);
+    }
+    return warnings;
+  }
+
+  private Optional<String> check(String name) {
+    try (HandlerDiscovery discovery = new HandlerDiscovery(builtIn)) {
+      paths.forEach(discovery::add);
+      HandlerCandidate candidate = discovery.choose(name);
+      if (candidate.takesSettings()) {
+        candidate.close(candidate.create(newLookup()));
+      }
+      return candidate.duplicateWarning();
+    }
+  }
+
+  private Optional<String> obstacleToCheck(String name) {
+    List<Path> files = new ArrayList<>(paths);
+    HandlerSource.named(name)
+        .or(() -> HandlerSource.meantBy(name))
+        .ifPresent(source -> files.add(source.file()));
+    return files.isEmpty()
+        ? Optional.of("--handlers-path is not set")
+        : files.stream()
+            .filter(file -> !Files.exists(file))
+            .findFirst()
+            .map(file -> file + " is not on this machine");
+  }
+
+  private boolean isBuiltIn(String name) {
+    return builtIn.stream().anyMatch(provider -> provider.name().equals(name));
+  }
+
+  /**
+   * Returns the warnings about the loaded handlers, and about settings that none of them has read.
+   */
+  public synchronized List<String> warnings() {
+    return Stream.concat(
+            loaded.values().stream().flatMap(handlers -> handlers.warnings().stream()),
+            unreadWarning().stream())
+        .distinct()
+        .toList();
+  }
+
+  private Optional<String> unreadWarning() {
+    List<String> unread = new ArrayList<>(settings.get().unread());
+    lookups.forEach(lookup -> unread.retainAll(lookup.unread()));
+    return unread.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "no handler has read "
+                + String.join(", ", unread)
+                + "; check the spelling, unless a handler reads it later");
   }
 
   /** Describes the loaded handlers and their origins. */

@@ -3,17 +3,20 @@ package dev.lanekeeper.worker.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.program.Program;
+import dev.lanekeeper.testing.HandlerJar;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -248,19 +251,73 @@ class ConfigCommandTest {
             run(
                 Map.of("LANEKEEPER_APP_SIGNING_KEY", PASSWORD, "LANEKEEPER_APP_TOPIC", "own"),
                 check))
-        .isEqualTo(new Result(0, "the settings are valid\n", ""));
+        .isEqualTo(validWith(unread("LANEKEEPER_APP_TOPIC")));
   }
 
   @Test
-  void checkDoesNotNeedTheJarsOfAnotherMachine() {
+  void checkReportsThatTheCodeOfAnotherMachineWasNotChecked() {
+    Map<String, String> settings = Map.of("LANEKEEPER_APP_FEE", "1");
+
+    assertThat(run(settings, "check", "--handler=points", "--handlers-path=absent.jar"))
+        .isEqualTo(
+            validWith(
+                "handler 'points' was not checked, because absent.jar is not on this machine"));
+    assertThat(run(settings, "check", "--handler=Absent.java"))
+        .isEqualTo(
+            validWith(
+                "handler 'Absent.java' was not checked, because Absent.java is not on this machine"));
+  }
+
+  @Test
+  void checkNamesTheSettingsThatNoHandlerOfAnyTopicHasRead() throws IOException {
+    Path jar =
+        new HandlerJar(folder)
+            .source("Limits", reading("Limits", "daily-limit"))
+            .source("Fees", reading("Fees", "fee"))
+            .build("shop.jar");
+    Path file =
+        file(
+            "topic=a,b\nhandler=Limits\ntopics.b.handler=Fees\napp.dailyLimit=50\napp.fee=1\napp.empty=");
+
     assertThat(
             run(
-                    Map.of(),
-                    "check",
-                    "--handler=points",
-                    "--handlers-path=" + folder.resolve("points.jar"))
-                .exitCode())
-        .isZero();
+                Map.of("LANEKEEPER_APP_FEE", "2", "LANEKEEPER_APP_KEY", PASSWORD),
+                "check",
+                "--handlers-path=" + jar,
+                "--config=" + file))
+        .isEqualTo(validWith(unread("app.dailyLimit, LANEKEEPER_APP_KEY")));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"points", "Fees"})
+  void checkWarnsOfTwoReleasesButNotOfLibrariesWithCommonClasses(String handler)
+      throws IOException {
+    Path first =
+        new HandlerJar(folder)
+            .handler("points", List.of(), "return null;")
+            .source("Fees", reading("Fees", "fee"))
+            .source("Common", "class Common {}")
+            .build("lib/shop-1.jar");
+    new HandlerJar(folder).source("Common", "class Common {}").build("lib/common.jar");
+    String[] check = {"check", "--handler=" + handler, "--handlers-path=" + first.getParent()};
+    assertThat(run(Map.of(), check)).isEqualTo(new Result(0, "the settings are valid\n", ""));
+
+    Path second = Files.copy(first, first.resolveSibling("shop-2.jar"));
+
+    assertThat(run(Map.of(), check))
+        .isEqualTo(
+            validWith(
+                "handler '%s' is in several jars: %s, %s. %s is in use; leave only one release in the folder"
+                    .formatted(handler, first, second, first)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"\uFEFFtopic = gifts", "\uFEFF# Settings\r\ntopic = gifts"})
+  void fileMayStartWithAByteOrderMark(String content) throws IOException {
+    Result run = run(Map.of(), "show", "--config=" + file(content));
+
+    assertThat(run.err()).isEmpty();
+    assertThat(run.row("topic")).isEqualTo("gifts");
   }
 
   @Test
@@ -278,6 +335,25 @@ class ConfigCommandTest {
   void unknownLogLevelIsRefused() {
     assertThat(run(Map.of(), "check", "--log-level=warn,Shop=loud").err())
         .contains("--log-level", "'Shop=loud' is no level");
+  }
+
+  private static String reading(String className, String setting) {
+    return """
+        import dev.lanekeeper.api.*;
+        class %1$s implements BatchHandler {
+          %1$s(HandlerSettings settings) { settings.has("%2$s"); }
+          public void handleBatch(java.util.List<Message> messages, org.jdbi.v3.core.Handle handle) {}
+        }
+        """
+        .formatted(className, setting);
+  }
+
+  private static String unread(String names) {
+    return "no handler has read " + names + "; check the spelling, unless a handler reads it later";
+  }
+
+  private static Result validWith(String warning) {
+    return new Result(0, "the settings are valid\n", "warning: " + warning + "\n");
   }
 
   private record Result(int exitCode, String out, String err) {

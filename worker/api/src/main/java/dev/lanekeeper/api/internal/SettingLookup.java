@@ -7,11 +7,14 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Finds a handler's settings in the environment and the settings file, and remembers those that
@@ -28,6 +31,7 @@ public final class SettingLookup implements HandlerSettings {
   private final Map<String, String> file;
   private final Map<String, String> environment;
   private final Map<String, String> valuesRead = new ConcurrentHashMap<>();
+  private final Set<String> requested = ConcurrentHashMap.newKeySet();
 
   public SettingLookup(Map<String, String> file, Map<String, String> environment) {
     this.file = Map.copyOf(file);
@@ -47,6 +51,22 @@ public final class SettingLookup implements HandlerSettings {
    */
   public Map<String, String> valuesRead() {
     return Map.copyOf(valuesRead);
+  }
+
+  /**
+   * Returns the handler's keys and variables that are set, and that nothing has asked for, sorted.
+   */
+  public List<String> unread() {
+    return Stream.concat(namesIn(file, KEY_PREFIX), namesIn(environment, VARIABLE_PREFIX))
+        .filter(name -> !requested.contains(name))
+        .toList();
+  }
+
+  private static Stream<String> namesIn(Map<String, String> source, String prefix) {
+    return source.entrySet().stream()
+        .filter(entry -> entry.getKey().startsWith(prefix) && !entry.getValue().isBlank())
+        .map(Map.Entry::getKey)
+        .sorted();
   }
 
   @Override
@@ -131,6 +151,8 @@ public final class SettingLookup implements HandlerSettings {
   }
 
   private Optional<String> inEnvironment(String name) {
+    // Every lookup passes here. A key counts as read even if its variable overrides it.
+    requested.addAll(List.of(variable(name), KEY_PREFIX + name));
     return Optional.ofNullable(environment.get(variable(name))).filter(value -> !value.isBlank());
   }
 

@@ -47,7 +47,9 @@ final class CheckSettings extends ProgramCommand implements ValidatingCommand {
       Problems problems = new Problems();
       check(problems, settings);
       if (problems.isEmpty()) {
-        owner.checkCode(problems, settings);
+        owner
+            .checkCode(problems, settings)
+            .forEach(warning -> err().println("warning: " + warning));
       }
       problems.throwIfAny();
     }

@@ -1,6 +1,7 @@
 package dev.lanekeeper.program.settings;
 
 import dev.lanekeeper.common.settings.Problems;
+import java.util.List;
 import java.util.Map;
 
 /** A command that validates its settings after they have been parsed. */
@@ -22,6 +23,10 @@ public interface ValidatingCommand {
   /**
    * Collects the problems of the user's code that valid settings name. Only {@code config check}
    * calls this, because it can be slow.
+   *
+   * @return warnings, which leave the settings valid
    */
-  default void checkCode(Problems problems, Settings settings) {}
+  default List<String> checkCode(Problems problems, Settings settings) {
+    return List.of();
+  }
 }

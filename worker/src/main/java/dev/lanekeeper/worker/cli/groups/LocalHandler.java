@@ -96,6 +96,9 @@ public final class LocalHandler implements AutoCloseable {
       requireHandlerOf(workers, consumerGroup, Handlers.recordedNames(topic.handlerNames()));
     }
     Handlers loaded = load(topic);
+    loaded
+        .warnings()
+        .forEach(warning -> command.commandLine().getErr().println("warning: " + warning));
     announce(loaded.build(), workers.currentHandlers());
     if (!options.areOnCommandLine(command)) {
       confirmation.run();
