@@ -114,7 +114,7 @@ public final class LocalBroker implements Callable<Integer> {
       paramLabel = "DURATION",
       defaultValue = "120s",
       description =
-          "In push mode: how long a client may be silent before other clients get its messages,"
+          "How long a stock PushConsumer may be silent before other clients get its messages,"
               + " at least 20s. Default: ${DEFAULT-VALUE}, the server's own")
   private DeadClientTimeout deadClientTimeout = DeadClientTimeout.parse("120s");
 

@@ -39,9 +39,7 @@ public final class MainJob {
     JsonNode first =
         summary(
             programs.stopAfter(
-                ledger.size(),
-                Fate.APPLIED,
-                programs.workerProcess(database, "--mode", mode, Programs.SHORT_POLLS)));
+                ledger.size(), Fate.APPLIED, programs.workerProcess(database, "--mode", mode)));
     assertThat(first.path("applied").asInt()).isEqualTo(ledger.size());
     assertThat(database.balances()).isEqualTo(ledger.balances());
     assertThat(database.commits())
@@ -54,9 +52,7 @@ public final class MainJob {
     JsonNode second =
         summary(
             programs.stopAfter(
-                ledger.size(),
-                Fate.DUPLICATE,
-                programs.workerProcess(database, "--mode", mode, Programs.SHORT_POLLS)));
+                ledger.size(), Fate.DUPLICATE, programs.workerProcess(database, "--mode", mode)));
     assertThat(second.path("applied").asInt()).isZero();
     assertThat(second.path("duplicate").asInt()).isEqualTo(ledger.size());
     assertThat(database.balances()).isEqualTo(ledger.balances());

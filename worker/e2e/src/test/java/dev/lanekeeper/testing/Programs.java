@@ -21,8 +21,6 @@ import java.util.function.Supplier;
  * {@link JavaProcess}. Use those only for signals, packaging, class paths and the environment.
  */
 public final class Programs {
-  /** An option that shortens the long polls of push mode, for which each stop waits. */
-  public static final String SHORT_POLLS = "--until-idle=1h";
 
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
@@ -171,12 +169,7 @@ public final class Programs {
   private RunningProgram inProcess(
       Class<? extends MessageHandler> ledger, LedgerDatabase database, String... arguments) {
     assertThat(environment).as("variables need a process").isEmpty();
-    List<String> all = runArguments(database, arguments);
-    String given = String.join("=", arguments);
-    if (given.contains("--mode=push") && !given.contains("--until-idle")) {
-      all.add(SHORT_POLLS);
-    }
-    return InProcessWorker.start(ledger, all);
+    return InProcessWorker.start(ledger, runArguments(database, arguments));
   }
 
   /** Starts {@code worker.jar run}, with MySQL's driver beside it if the database needs that. */

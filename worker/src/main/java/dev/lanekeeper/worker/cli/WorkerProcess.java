@@ -190,11 +190,6 @@ final class WorkerProcess implements Host {
   }
 
   @Override
-  public boolean stopsWhenIdle() {
-    return lifecycle.untilIdle().isPresent();
-  }
-
-  @Override
   public Optional<HandlerBuild> handlerBuild(String topic) {
     return Optional.ofNullable(buildsByTopic.get(topic));
   }

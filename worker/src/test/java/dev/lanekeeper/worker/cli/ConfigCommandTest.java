@@ -174,7 +174,7 @@ class ConfigCommandTest {
 
   @Test
   void onlyADefaultFollowsTheOtherSettings() {
-    String[] check = {"check", "--mode=push", "--request-timeout=15s"};
+    String[] check = {"check", "--mode=push", "--request-timeout=30s"};
 
     assertThat(run(Map.of(), check).exitCode()).isZero();
     assertThat(run(Map.of("LANEKEEPER_DRAIN_TIMEOUT", "30s"), check).err())

@@ -52,7 +52,7 @@ class BoundsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"simple, 3s, 7, 5", "simple, 6900ms, 7, 5", "push, 27s, 28, 23"})
+  @CsvSource({"simple, 3s, 7, 5", "simple, 6900ms, 7, 5", "push, 9s, 10, 8"})
   void drainTimeoutShorterThanAReceiveIsRefused(
       String mode, String timeout, int minSeconds, int receive) {
 
@@ -78,9 +78,35 @@ class BoundsTest {
     assertThatThrownBy(() -> receive(option, value)).hasMessageContaining(option + " has to be");
   }
 
+  @ParameterizedTest
+  @CsvSource({"simple, 7, 10", "push, 28, 25", "push, 10, 10"})
+  void shortestDrainTimeoutAndWatchdogOfEachReleaseAreAccepted(
+      String mode, int drain, int watchdog) {
+    ConsumerSettings settings =
+        new ConsumerSettings(
+            Map.of(
+                CoreSettings.MODE,
+                mode,
+                CoreSettings.DRAIN_TIMEOUT,
+                drain + "s",
+                CoreSettings.WATCHDOG,
+                watchdog + "s"));
+
+    assertThat(settings.drainTime(REQUEST_TIMEOUT).total()).hasSeconds(drain);
+    assertThat(settings.receiving("orders", "shop").watchdog()).hasSeconds(watchdog);
+  }
+
+  @Test
+  void invisibleTimeAppliesToPushMode() {
+    ConsumerSettings settings =
+        new ConsumerSettings(Map.of(CoreSettings.MODE, "push", CoreSettings.INVISIBLE_TIME, "17s"));
+
+    assertThat(settings.receiving("orders", "shop").invisibleTime()).hasSeconds(17);
+  }
+
   @Test
   void defaultDrainTimeoutFollowsTheRequestTimeout() {
-    Duration requestTimeout = Duration.ofSeconds(15);
+    Duration requestTimeout = Duration.ofSeconds(30);
 
     assertThat(shutdownSettings("push").drainTime(requestTimeout).total()).hasSeconds(40);
     assertRefused(

@@ -14,9 +14,4 @@ public interface DeliveryCalls {
 
   /** Sets how long from now the broker waits before it delivers the message again. */
   CompletableFuture<Void> changeInvisibleTime(MessageView message, Duration invisibleTime);
-
-  /** Returns the message to the broker, which delivers it again after the delay. */
-  default CompletableFuture<Void> handBack(MessageView message, Duration delay) {
-    return changeInvisibleTime(message, delay);
-  }
 }

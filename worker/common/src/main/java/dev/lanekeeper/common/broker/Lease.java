@@ -11,9 +11,9 @@ import org.apache.rocketmq.client.java.message.MessageViewImpl;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The invisible time during which the broker reserves a message for this process. A SimpleConsumer
- * does not extend that time, so this class extends it at intervals of a third of its length, even
- * if the previous request is still unanswered.
+ * The invisible time during which the broker reserves a message for this process. This class
+ * extends it at intervals of a third of its length, even if the previous request is still
+ * unanswered.
  *
  * <p>The lease is measured from the return of the receive call, so it ends slightly earlier at the
  * broker. Correctness does not depend on the lease. If two processes receive the same message,

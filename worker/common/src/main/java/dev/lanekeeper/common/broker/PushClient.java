@@ -6,7 +6,7 @@ import org.apache.rocketmq.client.apis.message.MessageView;
 
 /**
  * A consumer that keeps one receive call open for each queue of a topic. Any call can get messages
- * of any queue. The proxy extends their leases, until the client changes one itself. Thread-safe.
+ * of any queue. The listener must extend their leases. Thread-safe.
  */
 public interface PushClient extends DeliveryCalls, AutoCloseable {
   /** Accepts the received batches, and observes the calls to the RocketMQ proxy. */

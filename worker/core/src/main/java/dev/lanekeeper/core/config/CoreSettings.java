@@ -90,7 +90,7 @@ public final class CoreSettings {
                   "How to receive messages: simple, push or pull. Simple and push need a RocketMQ proxy. Pull is the default if the service has lanekeeper-pull, rocketmq.name-server and no {endpoints}.")
               .help(
                   Section.CONSUMER_GROUP,
-                  "How to receive messages: simple, push or pull. Simple and push need a RocketMQ proxy. Pull needs only {name-server}. After a crash, other workers wait longest in push mode."));
+                  "How to receive messages: simple, push or pull. Simple and push need a RocketMQ proxy. Pull needs only {name-server}."));
 
   public static final Setting<Duration> INVISIBLE_TIME =
       add(
@@ -100,7 +100,7 @@ public final class CoreSettings {
               .range(Range.between("10s", "12h"))
               .help(
                   Section.CONSUMER_GROUP,
-                  "How long the broker reserves a message for this worker, from 10s to 12h. The worker extends the time while it processes the message. After a crash, other workers wait until the time is over."));
+                  "How long the broker reserves a message for this worker in simple and push mode, from 10s to 12h. The worker extends the time while it processes the message. After a crash, other workers wait until the time is over."));
 
   public static final Setting<Integer> RECEIVE_BATCH =
       add(
@@ -196,11 +196,12 @@ public final class CoreSettings {
           RECEIVING,
           Setting.of("watchdog", ValueType.DURATION)
               .byDefault("45s")
+              .range(new Range<>("at least 10s", time -> time.toSeconds() >= 10))
               .applicationHelp(
-                  "How long push mode may go without a completed receive. The minimum is 25s. The RocketMQ client reconnects by itself.")
+                  "How long push mode may go without a completed receive. The minimum is 10s. The RocketMQ client reconnects by itself.")
               .help(
                   Section.RARE,
-                  "How long push mode may go without a completed receive. After this time, {until-idle} assumes that the connection is lost. The minimum is 25s. The RocketMQ client reconnects by itself."));
+                  "How long push mode may go without a completed receive. After this time, {until-idle} assumes that the connection is lost. The minimum is 10s. The RocketMQ client reconnects by itself."));
 
   public static final Setting<Integer> MAX_ATTEMPTS =
       add(
@@ -457,7 +458,7 @@ public final class CoreSettings {
               .byDefault("30s")
               .help(
                   Section.PROCESS,
-                  "How long stopping may take in total. Up to 5s of it are reserved for disconnecting. The minimum is 7s in simple mode and 28s in push mode, because the last receive can take that long. Use less than the grace period of your supervisor. In push mode, the minimum grows with {request-timeout}, and the default follows it."));
+                  "How long stopping may take in total. Up to 5s of it are reserved for disconnecting. The minimum is 7s in simple mode and 10s in push mode, because the last receive can take that long. Use less than the grace period of your supervisor. In push mode, the minimum grows with {request-timeout}, and the default follows it."));
 
   public static final Setting<Preflight> PREFLIGHT =
       add(

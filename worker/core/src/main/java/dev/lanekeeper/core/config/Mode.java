@@ -58,8 +58,7 @@ public enum Mode {
    */
   public Duration lockTime(Duration invisibleTime) {
     return switch (this) {
-      case SIMPLE -> invisibleTime;
-      case PUSH -> Duration.ofMinutes(1); // The proxy's defaultInvisibleTimeMills.
+      case SIMPLE, PUSH -> invisibleTime;
       case PULL -> Duration.ofMinutes(1); // The broker's rebalance.lockMaxLiveTime.
     };
   }

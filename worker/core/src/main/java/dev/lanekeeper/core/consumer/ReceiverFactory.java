@@ -22,9 +22,7 @@ import dev.lanekeeper.core.schedule.Scheduler;
 import dev.lanekeeper.core.schedule.Threads;
 import dev.lanekeeper.core.shared.Member;
 import dev.lanekeeper.core.trace.MessageTraces;
-import java.time.Duration;
 import java.time.Instant;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -95,27 +93,15 @@ public final class ReceiverFactory {
         connector, budget, scheduler.timer(), settings, dispatchers(), events, nanoTime, onFatal);
   }
 
-  Receiver push(Optional<Duration> longPoll) {
-    return push(
-        PushReceiver.proxyClients(client, settings, longPoll),
-        longPoll.orElse(PushReceiver.LONG_POLL),
-        new ReceiveBudget(maxBytes));
+  Receiver push() {
+    return push(PushReceiver.proxyClients(client, settings), new ReceiveBudget(maxBytes));
   }
 
   public Receiver push(
-      BiFunction<ReceiveBudget, PushClient.Listener, PushClient> clients,
-      Duration longPoll,
-      ReceiveBudget budget) {
+      BiFunction<ReceiveBudget, PushClient.Listener, PushClient> clients, ReceiveBudget budget) {
+
     return new PushReceiver(
-        clients,
-        longPoll,
-        scheduler.timer(),
-        start,
-        budget,
-        settings,
-        dispatchers(),
-        events,
-        nanoTime);
+        clients, scheduler.timer(), start, budget, settings, dispatchers(), events, nanoTime);
   }
 
   private DispatcherFactory dispatchers() {
@@ -124,6 +110,8 @@ public final class ReceiverFactory {
             order, lanes::isHalted, settings.invisibleTime(), scheduler.timer(), nanoTime, events);
     return new DispatcherFactory(
         client.getRequestTimeout(),
+        settings.invisibleTime(),
+        scheduler.timer(),
         new PositionReporter(filter, history.guard()),
         lanes,
         member.gate(),

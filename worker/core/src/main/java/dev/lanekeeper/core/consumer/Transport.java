@@ -7,22 +7,16 @@ import dev.lanekeeper.core.admin.ProbeResult;
 import dev.lanekeeper.core.admin.TopicRoute;
 import dev.lanekeeper.core.config.Mode;
 import dev.lanekeeper.core.receive.Receiver;
-import dev.lanekeeper.core.receive.SimpleReceiver;
 import dev.lanekeeper.core.settings.ConsumerSettings;
 import java.time.Clock;
 import java.util.Optional;
 
 /** How messages reach this process. Implementations are immutable. */
 public interface Transport {
-  /**
-   * Returns the transport of a mode.
-   *
-   * @param shortPolls whether push mode shortens its long polls, so that the worker notices sooner
-   *     that no messages are left
-   */
-  static Transport of(ConsumerSettings settings, boolean shortPolls) {
+  /** Returns the transport of a mode. */
+  static Transport of(ConsumerSettings settings) {
     return switch (settings.mode()) {
-      case SIMPLE, PUSH -> new Proxy(settings.mode(), shortPolls);
+      case SIMPLE, PUSH -> new Proxy(settings.mode());
       case PULL -> new Classic(settings);
     };
   }
@@ -37,7 +31,7 @@ public interface Transport {
   Receiver receiver(ReceiverFactory receivers);
 
   /** RocketMQ 5's client and a proxy. */
-  record Proxy(Mode mode, boolean shortPolls) implements Transport {
+  record Proxy(Mode mode) implements Transport {
     @Override
     public String label() {
       return mode.label();
@@ -52,9 +46,7 @@ public interface Transport {
 
     @Override
     public Receiver receiver(ReceiverFactory receivers) {
-      return mode == Mode.PUSH
-          ? receivers.push(shortPolls ? Optional.of(SimpleReceiver.LONG_POLL) : Optional.empty())
-          : receivers.simple();
+      return mode == Mode.PUSH ? receivers.push() : receivers.simple();
     }
   }
 

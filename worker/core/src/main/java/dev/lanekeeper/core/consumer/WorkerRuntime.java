@@ -601,7 +601,7 @@ public final class WorkerRuntime {
     return monitoring.processEvents.summary();
   }
 
-  /** Describes the receive mode (simple or push), topic, consumer group and proxy for the log. */
+  /** Describes the receive mode, topic, consumer group and proxy for the log. */
   public String description() {
     return String.format(
         Locale.ROOT,

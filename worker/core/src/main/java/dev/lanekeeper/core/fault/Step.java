@@ -36,14 +36,11 @@ public enum Step {
   DEFERRED,
   /** A worker has reserved a group for itself and read the group's deferred messages. */
   DEFERRED_LOADED,
-  /**
-   * The broker has received the acknowledgement. With the push consumer, the acknowledgement is
-   * about to be sent.
-   */
+  /** The broker has received the acknowledgement. */
   ACKNOWLEDGED,
   /**
-   * The broker has extended the time for which the message is reserved for this worker. Occurs only
-   * with RocketMQ's simple consumer; for the push consumer, the proxy extends that time.
+   * The broker has extended the time for which the message is reserved for this worker. Does not
+   * occur in pull mode.
    */
   LEASE_EXTENDED,
   /** The transaction that stores the message as held has committed. */

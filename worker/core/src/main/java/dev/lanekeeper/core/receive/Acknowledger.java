@@ -1,8 +1,6 @@
 package dev.lanekeeper.core.receive;
 
-import static java.util.Objects.requireNonNull;
 
-import dev.lanekeeper.common.broker.ClientFailure;
 import dev.lanekeeper.core.trace.DeliveryTrace;
 import io.github.resilience4j.core.IntervalFunction;
 import io.opentelemetry.api.trace.Span;
@@ -10,7 +8,6 @@ import java.time.Duration;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,25 +22,17 @@ final class Acknowledger {
 
   private final BrokerCalls calls;
   private final Sleeper sleeper;
-  private final BooleanSupplier isDisconnecting;
   private final ReceiveEvents events;
 
-  /**
-   * Creates an acknowledger.
-   *
-   * @param isDisconnecting whether the worker is stopping, which closes a push consumer
-   */
-  Acknowledger(
-      BrokerCalls calls, Sleeper sleeper, BooleanSupplier isDisconnecting, ReceiveEvents events) {
+  Acknowledger(BrokerCalls calls, Sleeper sleeper, ReceiveEvents events) {
     this.calls = calls;
     this.sleeper = sleeper;
-    this.isDisconnecting = isDisconnecting;
     this.events = events;
   }
 
   /**
    * Acknowledges messages of one receive call. Retries a failed acknowledgement a few times while
-   * the lease is valid, and in push mode for as long as the proxy may renew the lease.
+   * the lease is valid.
    */
   void acknowledge(List<Delivery> deliveries) throws InterruptedException {
     List<Span> spans =
@@ -52,40 +41,17 @@ final class Acknowledger {
     try {
       calls.awaitAll(deliveries.stream().map(Delivery::release).toList());
       List<Delivery> pending = deliveries;
-      for (int attempt = 1; !pending.isEmpty(); attempt++) {
+      for (int attempt = 1; attempt <= MAX_ATTEMPTS && !pending.isEmpty(); attempt++) {
         if (attempt > 1) {
           sleeper.sleep(Duration.ofMillis(BACKOFF.apply(attempt - 1)));
         }
         pending = send(pending.stream().filter(Delivery::hasLease).toList(), responses);
-        if (attempt >= MAX_ATTEMPTS) {
-          pending =
-              pending.stream()
-                  .filter(
-                      delivery ->
-                          isRenewedByProxy(delivery, requireNonNull(responses.get(delivery))))
-                  .toList();
-        }
       }
     } finally {
       for (int i = 0; i < deliveries.size(); i++) {
         reportAcknowledgement(deliveries.get(i), responses.get(deliveries.get(i)), spans.get(i));
       }
     }
-  }
-
-  /**
-   * Returns whether the RocketMQ proxy may still renew the lease after a failed acknowledgement, as
-   * it does for a connected push consumer. The worker must then keep retrying, or the message would
-   * block its queue indefinitely.
-   */
-  private boolean isRenewedByProxy(Delivery delivery, CompletableFuture<Void> response) {
-    boolean isRefused =
-        response
-            .handle(
-                (done, failure) ->
-                    failure != null && ClientFailure.of(failure) == ClientFailure.REFUSED)
-            .getNow(false);
-    return delivery.lease().isEmpty() && !isRefused && !isDisconnecting.getAsBoolean();
   }
 
   /** Sends the acknowledgements once, and returns the messages whose acknowledgement failed. */

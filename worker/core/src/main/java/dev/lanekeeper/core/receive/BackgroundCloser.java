@@ -13,8 +13,8 @@ import java.util.concurrent.TimeoutException;
 final class BackgroundCloser {
 
   /**
-   * The time limit for closing a client. A push client first waits for its open long polls, which
-   * takes up to 23 s (ops/rocketmq.md, "Long polls").
+   * The time limit for closing a client. A push client first waits for its open long polls
+   * (ops/rocketmq.md, "Long polls").
    */
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(40);
 

@@ -93,7 +93,7 @@ final class BrokerCalls {
 
   /** Lets the broker deliver the message again after the delay. */
   CompletableFuture<Void> handBack(MessageView message, Duration delay) {
-    return start(() -> client.handBack(message, delay));
+    return changeInvisibleTime(message, delay);
   }
 
   CompletableFuture<Void> changeInvisibleTime(MessageView message, Duration invisibleTime) {

@@ -4,17 +4,15 @@ import dev.lanekeeper.common.broker.Lease;
 import dev.lanekeeper.core.lane.DeliveredMessage;
 import dev.lanekeeper.core.message.RawMessage;
 import dev.lanekeeper.core.trace.DeliveryTrace;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.rocketmq.client.apis.message.MessageView;
 
 /**
  * A received message that is neither acknowledged nor returned to the broker yet. Thread-safe.
  *
- * @param lease keeps the message invisible to other consumers; empty with a PushConsumer, for which
- *     the RocketMQ proxy does that
+ * @param lease keeps the message invisible to other consumers
  */
-record Delivery(MessageView view, RawMessage raw, Optional<Lease> lease, DeliveryTrace trace) {
+record Delivery(MessageView view, RawMessage raw, Lease lease, DeliveryTrace trace) {
 
   /** Returns the message in the form that lanes accept. */
   DeliveredMessage forLane() {
@@ -27,7 +25,7 @@ record Delivery(MessageView view, RawMessage raw, Optional<Lease> lease, Deliver
   }
 
   boolean hasLease() {
-    return lease.isEmpty() || lease.get().isValid();
+    return lease.isValid();
   }
 
   /**
@@ -35,6 +33,6 @@ record Delivery(MessageView view, RawMessage raw, Optional<Lease> lease, Deliver
    * finished; until then, the message's receipt handle may change.
    */
   CompletableFuture<?> release() {
-    return lease.isPresent() ? lease.get().release() : CompletableFuture.completedFuture(true);
+    return lease.release();
   }
 }

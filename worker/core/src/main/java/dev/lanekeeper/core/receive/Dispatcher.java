@@ -65,7 +65,7 @@ final class Dispatcher {
   private final BrokerCalls calls;
   private final ReceiveBudget budget;
   private final Acknowledger acknowledger;
-  private final Function<MessageView, Optional<Lease>> leases;
+  private final Function<MessageView, Lease> leases;
   private final LaneScheduler lanes;
   private final MessageTraces traces;
   private final LongSupplier nanoTime;
@@ -75,13 +75,12 @@ final class Dispatcher {
   /**
    * Creates a dispatcher.
    *
-   * @param leases starts to extend the lease (invisible time) of a message, unless the proxy does
-   *     that
+   * @param leases starts to extend the lease (invisible time) of a message
    */
   Dispatcher(
       BrokerCalls calls,
       ReceiveBudget budget,
-      Function<MessageView, Optional<Lease>> leases,
+      Function<MessageView, Lease> leases,
       Acknowledger acknowledger,
       Returns returns,
       LaneScheduler lanes,

@@ -8,6 +8,7 @@ import dev.lanekeeper.core.lane.LaneScheduler;
 import dev.lanekeeper.core.trace.MessageTraces;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -20,6 +21,8 @@ import org.apache.rocketmq.client.java.impl.ClientImpl;
 /** Creates the {@link Dispatcher} of a client, once that has connected. Thread-safe. */
 public final class DispatcherFactory {
   private final Duration requestTimeout;
+  private final Duration invisibleTime;
+  private final ScheduledExecutorService timer;
   private final DeliveryFilter filter;
   private final LaneScheduler lanes;
   private final Gate gate;
@@ -30,6 +33,8 @@ public final class DispatcherFactory {
 
   public DispatcherFactory(
       Duration requestTimeout,
+      Duration invisibleTime,
+      ScheduledExecutorService timer,
       DeliveryFilter filter,
       LaneScheduler lanes,
       Gate gate,
@@ -38,6 +43,8 @@ public final class DispatcherFactory {
       LongSupplier nanoTime,
       Consumer<Throwable> onFatal) {
     this.requestTimeout = requestTimeout;
+    this.invisibleTime = invisibleTime;
+    this.timer = timer;
     this.filter = filter;
     this.lanes = lanes;
     this.gate = gate;
@@ -62,21 +69,17 @@ public final class DispatcherFactory {
   }
 
   Dispatcher create(
-      BrokerCalls calls,
-      ReceiveBudget budget,
-      Function<MessageView, Optional<Lease>> leases,
-      IntSupplier maxDeliveries,
-      ReceiveSwitch receiving,
-      Duration longPoll) {
+      BrokerCalls calls, ReceiveBudget budget, IntSupplier maxDeliveries, ReceiveSwitch receiving) {
+
+    Function<MessageView, Lease> leases =
+        view ->
+            new Lease(
+                calls::changeInvisibleTime, view, invisibleTime, nanoTime, timer, events::extended);
     var acknowledger =
-        new Acknowledger(
-            calls,
-            time -> TimeUnit.NANOSECONDS.sleep(time.toNanos()),
-            receiving::isStopped,
-            events);
+        new Acknowledger(calls, time -> TimeUnit.NANOSECONDS.sleep(time.toNanos()), events);
+
     var returns =
-        new Returns(
-            calls, acknowledger, maxDeliveries, receiving, longPoll, lanes, gate, events, nanoTime);
+        new Returns(calls, acknowledger, maxDeliveries, receiving, lanes, gate, events, nanoTime);
     return new Dispatcher(
         calls, budget, leases, acknowledger, returns, lanes, traces, nanoTime, onFatal);
   }

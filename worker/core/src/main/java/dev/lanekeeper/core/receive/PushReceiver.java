@@ -5,7 +5,6 @@ import dev.lanekeeper.common.broker.PushClient;
 import dev.lanekeeper.common.broker.ReceiveBudget;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.BiFunction;
@@ -16,16 +15,11 @@ import org.apache.rocketmq.client.java.impl.consumer.OrderedPushConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The receiver for push mode. One PushConsumer receives from all assigned queues, and the RocketMQ
- * proxy extends each message's lease (invisible time). It stays connected during a pause, so that
- * the worker can keep a batch. Thread-safe; one thread pauses and resumes.
+ * The receiver for push mode. One PushConsumer receives from all assigned queues. It stays
+ * connected during a pause, so that the worker can keep a batch. Thread-safe; one thread pauses and
+ * resumes.
  */
 public final class PushReceiver implements Receiver {
-  /**
-   * How long the proxy keeps a receive call open while there are no messages (ops/rocketmq.md,
-   * "Long polls"). The client's own timeout for the call is longer.
-   */
-  public static final Duration LONG_POLL = Duration.ofSeconds(20);
 
   private static final Duration MAX_ANSWER_TIME = Duration.ofHours(1);
 
@@ -35,7 +29,6 @@ public final class PushReceiver implements Receiver {
   private final DispatcherFactory dispatchers;
   private final ReceiveEvents events;
   private final LongSupplier nanoTime;
-  private final Duration longPoll;
   private final BiFunction<ReceiveBudget, PushClient.Listener, PushClient> clients;
   private final ClientWatchdog watchdog;
   private final ReceiveSwitch receiving;
@@ -50,9 +43,7 @@ public final class PushReceiver implements Receiver {
     Connection() {
       client = clients.apply(budget, this);
       BrokerCalls calls = dispatchers.callsOf(client, settings.consumerGroup());
-      dispatcher =
-          dispatchers.create(
-              calls, budget, view -> Optional.empty(), client::maxDeliveries, receiving, longPoll);
+      dispatcher = dispatchers.create(calls, budget, client::maxDeliveries, receiving);
     }
 
     @Override
@@ -66,7 +57,7 @@ public final class PushReceiver implements Receiver {
 
     @Override
     public CompletableFuture<Void> received(List<MessageView> batch) {
-      receiving.callEnded(true);
+      receiving.callAnswered();
       if (receiving.isStopped()) {
         dispatcher.handBackLate(batch);
         return CompletableFuture.completedFuture(null);
@@ -77,8 +68,7 @@ public final class PushReceiver implements Receiver {
 
     @Override
     public void receiveFailed(Throwable cause) {
-      receiving.callEnded(false);
-      if (receiving.state() == ReceiveSwitch.State.RECEIVING) {
+      if (receiving.isRunning()) {
         events.receiveFailed(cause);
       }
     }
@@ -95,20 +85,17 @@ public final class PushReceiver implements Receiver {
     }
   }
 
-  /**
-   * Returns the source of clients for a RocketMQ proxy.
-   *
-   * @param longPoll how long the proxy waits for a message; empty for its maximum
-   */
+  /** Returns the source of clients for a RocketMQ proxy. */
   public static BiFunction<ReceiveBudget, PushClient.Listener, PushClient> proxyClients(
-      ClientConfiguration configuration, ReceiveSettings settings, Optional<Duration> longPoll) {
+      ClientConfiguration configuration, ReceiveSettings settings) {
     return (budget, listener) ->
         new OrderedPushConsumer(
             configuration,
             settings.consumerGroup(),
             settings.topic(),
             settings.filter(),
-            longPoll,
+            ReceiveSettings.LONG_POLL,
+            settings.invisibleTime(),
             settings.batch(),
             settings.linger(),
             budget,
@@ -118,7 +105,6 @@ public final class PushReceiver implements Receiver {
   /** Creates a receiver that is not started, and whose client comes from the given function. */
   public PushReceiver(
       BiFunction<ReceiveBudget, PushClient.Listener, PushClient> clients,
-      Duration longPoll,
       ScheduledExecutorService timer,
       ClientStart start,
       ReceiveBudget budget,
@@ -132,7 +118,6 @@ public final class PushReceiver implements Receiver {
     this.dispatchers = dispatchers;
     this.events = events;
     this.nanoTime = nanoTime;
-    this.longPoll = longPoll;
     this.clients = clients;
     this.watchdog = new ClientWatchdog(nanoTime);
     this.receiving = new ReceiveSwitch(watchdog, timer);

@@ -100,14 +100,13 @@ final class ReceiveLoop implements Runnable {
               receiveTimeout,
               dispatcher::handBackLate);
     } catch (ClientException | RuntimeException failure) {
-      receiving.callEnded(false);
       consecutiveFailures++;
       events.receiveFailed(failure);
       receiving.sleep(Duration.ofMillis(BACKOFF.apply(consecutiveFailures)));
       return List.of();
     }
     consecutiveFailures = 0;
-    receiving.callEnded(true);
+    receiving.callAnswered();
     events.received(batch.size());
     return batch;
   }

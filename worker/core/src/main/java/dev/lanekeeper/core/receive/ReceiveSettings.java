@@ -27,4 +27,11 @@ public record ReceiveSettings(
     OptionalInt batch,
     Duration invisibleTime,
     Duration watchdog,
-    ReceiveLinger.Intervals linger) {}
+    ReceiveLinger.Intervals linger) {
+
+  /**
+   * How long the RocketMQ proxy keeps a receive call open while there are no messages. This is the
+   * shortest time that a proxy allows (ops/rocketmq.md, "Long polls").
+   */
+  public static final Duration LONG_POLL = Duration.ofSeconds(5);
+}

@@ -7,22 +7,11 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Pauses, resumes and stops the receive calls of a receiver. Thread-safe. */
 final class ReceiveSwitch {
-  enum State {
-    RECEIVING,
-    /**
-     * No call starts, but the open ones cannot be cancelled. They get the messages that this worker
-     * returns.
-     */
-    DRAINING,
-    /** No call starts, and none is open. */
-    DRAINED
-  }
 
   private final ClientWatchdog watchdog;
   private final ScheduledExecutorService timer;
   private volatile boolean stopped;
   private boolean paused;
-  private int openCalls;
 
   /**
    * Creates the switch.
@@ -43,28 +32,22 @@ final class ReceiveSwitch {
     return !isStopped();
   }
 
-  synchronized State state() {
-    if (!paused && !stopped) {
-      return State.RECEIVING;
-    }
-    return openCalls > 0 ? State.DRAINING : State.DRAINED;
+  /** Returns whether receiving is neither paused nor stopped. */
+  synchronized boolean isRunning() {
+    return !paused && !stopped;
   }
 
-  /** Returns whether a receive call may start. If so, it is open until {@link #callEnded}. */
+  /** Returns whether a receive call may start. Neither a pause nor a stop cancels it afterwards. */
   synchronized boolean startCall() {
-    if (state() != State.RECEIVING) {
+    if (!isRunning()) {
       return false;
     }
-    openCalls++;
     watchdog.receiveStarted();
     return true;
   }
 
-  synchronized void callEnded(boolean isAnswered) {
-    openCalls--;
-    if (isAnswered) {
-      watchdog.receiveEnded();
-    }
+  void callAnswered() {
+    watchdog.receiveEnded();
   }
 
   synchronized void pause() {

@@ -1,6 +1,7 @@
 package dev.lanekeeper.core.receive;
 
-import dev.lanekeeper.common.broker.Lease;
+import static dev.lanekeeper.core.receive.ReceiveSettings.LONG_POLL;
+
 import dev.lanekeeper.core.gate.Gate;
 import dev.lanekeeper.core.gate.Hindrance;
 import dev.lanekeeper.core.lane.LaneScheduler;
@@ -38,7 +39,6 @@ final class Returns {
   private final Acknowledger acknowledger;
   private final IntSupplier maxDeliveries;
   private final ReceiveSwitch receiving;
-  private final Duration longPoll;
   private final LaneScheduler lanes;
   private final Gate gate;
   private final ReceiveEvents events;
@@ -50,14 +50,12 @@ final class Returns {
    * Creates the returns of one client.
    *
    * @param maxDeliveries the consumer group's limit, as the proxy reports it
-   * @param longPoll the longest time for which a receive call stays open
    */
   Returns(
       BrokerCalls calls,
       Acknowledger acknowledger,
       IntSupplier maxDeliveries,
       ReceiveSwitch receiving,
-      Duration longPoll,
       LaneScheduler lanes,
       Gate gate,
       ReceiveEvents events,
@@ -66,7 +64,6 @@ final class Returns {
     this.acknowledger = acknowledger;
     this.maxDeliveries = maxDeliveries;
     this.receiving = receiving;
-    this.longPoll = longPoll;
     this.lanes = lanes;
     this.gate = gate;
     this.events = events;
@@ -175,22 +172,19 @@ final class Returns {
       return RETRY_INTERVAL.multipliedBy(1L << Math.min(earlierReturns, MAX_DOUBLINGS));
     }
     if (isNearLimit(batch)) {
-      return longPoll.plus(RETRY_INTERVAL);
+      return LONG_POLL.plus(RETRY_INTERVAL);
     }
     if (earlierReturns < FIRST_DELAYS.size()) {
       return FIRST_DELAYS.get(earlierReturns);
     }
-    return switch (receiving.state()) {
-      case DRAINING -> longPoll;
-      case RECEIVING, DRAINED -> RETRY_INTERVAL;
-    };
+    return receiving.isRunning() ? RETRY_INTERVAL : LONG_POLL;
   }
 
   /** Returns a message unless its lease is lost. No handler starts on it afterwards. */
   private CompletableFuture<?> send(Delivery message, Duration delay) {
     Span span = message.trace().startSettleSpan();
     boolean hadLease = message.hasLease();
-    message.lease().ifPresent(Lease::end);
+    message.lease().end();
     if (!hadLease) {
       DeliveryTrace.settled(span, Acknowledgement.LATE.label());
       events.leaseLost();

@@ -1,11 +1,11 @@
 package dev.lanekeeper.core.receive;
 
+import static dev.lanekeeper.core.receive.ReceiveSettings.LONG_POLL;
+
 import dev.lanekeeper.common.broker.BoundedClose;
 import dev.lanekeeper.common.broker.ClientStart;
-import dev.lanekeeper.common.broker.Lease;
 import dev.lanekeeper.common.broker.ReceiveBudget;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -17,21 +17,14 @@ import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import org.apache.rocketmq.client.apis.ClientConfiguration;
 import org.apache.rocketmq.client.apis.consumer.SimpleConsumer;
-import org.apache.rocketmq.client.apis.message.MessageView;
 import org.apache.rocketmq.client.java.impl.consumer.OrderedSimpleConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Receives messages if {@code --mode} is {@code simple}. Several threads share one SimpleConsumer,
- * and each receives, processes and acknowledges messages in a loop. Thread-safe.
+ * and each runs a {@link ReceiveLoop}. Thread-safe.
  */
 public final class SimpleReceiver implements Receiver {
-
-  /**
-   * How long the RocketMQ proxy keeps a receive call open while there are no messages. This is the
-   * shortest time that a proxy allows (ops/rocketmq.md, "Long polls").
-   */
-  public static final Duration LONG_POLL = Duration.ofSeconds(5);
 
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
 
@@ -40,7 +33,6 @@ public final class SimpleReceiver implements Receiver {
   private final ReceiveEvents events;
   private final LongSupplier nanoTime;
   private final Consumer<Throwable> onFatal;
-  private final ScheduledExecutorService timer;
 
   private final Function<ReceiveBudget, Connection> connector;
   private final ExecutorService threads;
@@ -70,7 +62,6 @@ public final class SimpleReceiver implements Receiver {
     this.events = events;
     this.nanoTime = nanoTime;
     this.onFatal = onFatal;
-    this.timer = timer;
 
     this.budget = budget;
     this.watchdog = new ClientWatchdog(nanoTime);
@@ -101,14 +92,8 @@ public final class SimpleReceiver implements Receiver {
     IntSupplier activeLoops = () -> Math.max(1, Math.min(loops, connection.queues().getAsInt()));
     BrokerCalls calls = dispatchers.callsOf(connected);
     consumer = connected;
-    dispatcher =
-        dispatchers.create(
-            calls,
-            budget,
-            view -> Optional.of(lease(calls, view)),
-            connection.maxDeliveries(),
-            receiving,
-            longPoll);
+    dispatcher = dispatchers.create(calls, budget, connection.maxDeliveries(), receiving);
+
     for (int i = 0; i < loops; i++) {
       threads.execute(
           new ReceiveLoop(
@@ -124,16 +109,6 @@ public final class SimpleReceiver implements Receiver {
               onFatal));
     }
     threads.shutdown();
-  }
-
-  private Lease lease(BrokerCalls calls, MessageView view) {
-    return new Lease(
-        calls::changeInvisibleTime,
-        view,
-        settings.invisibleTime(),
-        nanoTime,
-        timer,
-        events::extended);
   }
 
   /** Returns the connector to a RocketMQ proxy. */

@@ -31,9 +31,7 @@ import dev.lanekeeper.core.process.BatchLimits;
 import dev.lanekeeper.core.process.Processing;
 import dev.lanekeeper.core.process.failure.RetryPolicy;
 import dev.lanekeeper.core.receive.PullClient;
-import dev.lanekeeper.core.receive.PushReceiver;
 import dev.lanekeeper.core.receive.ReceiveSettings;
-import dev.lanekeeper.core.receive.SimpleReceiver;
 import dev.lanekeeper.core.store.consumer.ConsumerRules;
 import dev.lanekeeper.core.store.consumer.Rule;
 import dev.lanekeeper.core.store.group.SequencePolicy;
@@ -152,7 +150,6 @@ public record ConsumerSettings(Map<Setting<?>, String> values) {
 
   public ReceiveSettings receiving(String topic, String consumerGroup) {
     Duration invisibleTime = get(CoreSettings.INVISIBLE_TIME);
-    int minWatchdogSeconds = mode() == Mode.PUSH ? 25 : 10;
     Problems problems = new Problems();
     Names.requireTopicAndGroup(
         problems, Phrase.of(SettingName.TOPIC), topic, Phrase.of(SettingName.GROUP), consumerGroup);
@@ -173,11 +170,6 @@ public record ConsumerSettings(Map<Setting<?>, String> values) {
             Phrase.format(
                 "%s has to be first, unless %s is set",
                 CoreSettings.START_FROM, CoreSettings.NAME_SERVER))
-        .require(
-            get(CoreSettings.WATCHDOG).toSeconds() >= minWatchdogSeconds,
-            Phrase.format(
-                "%s has to be at least %ss in this mode",
-                CoreSettings.WATCHDOG, minWatchdogSeconds))
         .require(
             tags().stream().noneMatch(tag -> tag.isEmpty() || tag.equals("*") || tag.contains("|")),
             Phrase.format("%s has to be a list such as paid,shipped", CoreSettings.TAGS))
@@ -311,8 +303,8 @@ public record ConsumerSettings(Map<Setting<?>, String> values) {
   public DrainTime drainTime(Duration requestTimeout) {
     Duration lastReceive =
         switch (mode()) {
-          case SIMPLE -> SimpleReceiver.LONG_POLL;
-          case PUSH -> PushReceiver.LONG_POLL.plus(requestTimeout);
+          case SIMPLE -> ReceiveSettings.LONG_POLL;
+          case PUSH -> ReceiveSettings.LONG_POLL.plus(requestTimeout);
           case PULL -> Duration.ZERO;
         };
     Duration minimum = DrainTime.minimumTotal(lastReceive);

@@ -31,12 +31,6 @@ public interface Host {
    */
   boolean isDedicated();
 
-  /**
-   * Returns whether the host stops the worker when no messages are left, which it detects with
-   * {@code WorkerRuntime.isIdleFor}.
-   */
-  boolean stopsWhenIdle();
-
   /** Returns the build of a topic's handlers, if the host has loaded them itself. */
   default Optional<HandlerBuild> handlerBuild(String topic) {
     return Optional.empty();

@@ -12,7 +12,6 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.apache.rocketmq.client.java.message.MessageViewImpl;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -39,10 +38,9 @@ class AcknowledgerTest {
           timer,
           metrics::extended);
   private final Delivery delivery =
-      new Delivery(view, MessageViews.raw(view), Optional.of(lease), DeliveryTrace.NONE);
+      new Delivery(view, MessageViews.raw(view), lease, DeliveryTrace.NONE);
   private final Acknowledger acknowledger =
-      new Acknowledger(
-          calls, this::sleep, () -> false, ScriptedReceiver.events(Listeners.of(metrics)));
+      new Acknowledger(calls, this::sleep, ScriptedReceiver.events(Listeners.of(metrics)));
 
   @AfterEach
   void close() {

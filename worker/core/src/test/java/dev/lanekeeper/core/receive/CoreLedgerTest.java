@@ -167,10 +167,5 @@ class CoreLedgerTest {
     public boolean isDedicated() {
       return false;
     }
-
-    @Override
-    public boolean stopsWhenIdle() {
-      return false;
-    }
   }
 }

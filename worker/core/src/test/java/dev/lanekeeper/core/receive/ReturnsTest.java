@@ -76,10 +76,9 @@ class ReturnsTest {
   private final Returns returns =
       new Returns(
           calls,
-          new Acknowledger(calls, time -> {}, () -> false, events),
+          new Acknowledger(calls, time -> {}, events),
           () -> limit,
           receiving,
-          PushReceiver.LONG_POLL,
           lanes,
           gate,
           events,
@@ -92,13 +91,12 @@ class ReturnsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"1, true, PT0.01S", "2, true, PT0.1S", "3, true, PT20S", "3, false, PT1S"})
-  void laterDelaysOutlastTheCallsOfADrainingReceiver(
-      int delivery, boolean hasOpenCall, Duration delay) throws InterruptedException {
-    if (hasOpenCall) {
-      receiving.startCall();
+  @CsvSource({"1, true, PT0.01S", "2, true, PT0.1S", "3, true, PT5S", "3, false, PT1S"})
+  void laterDelaysOutlastTheCallsOfAPausedReceiver(int delivery, boolean isPaused, Duration delay)
+      throws InterruptedException {
+    if (isPaused) {
+      receiving.pause();
     }
-    receiving.pause();
 
     returns.handBack(batch(delivery), ReturnReason.UNPROCESSED);
 
@@ -129,7 +127,7 @@ class ReturnsTest {
 
     returns.handBack(batch(6), ReturnReason.UNPROCESSED);
 
-    assertThat(consumer.calls()).containsExactly("change handle-0 PT21S");
+    assertThat(consumer.calls()).containsExactly("change handle-0 PT6S");
   }
 
   @Test
@@ -177,7 +175,7 @@ class ReturnsTest {
     gate.set(Hindrance.LOST_COMMITS, true);
 
     assertThat(keeping).succeedsWithin(TIMEOUT);
-    assertThat(consumer.calls()).containsExactly("change handle-0 PT21S");
+    assertThat(consumer.calls()).containsExactly("change handle-0 PT6S");
   }
 
   @Test
@@ -220,7 +218,7 @@ class ReturnsTest {
     Lease lease =
         new Lease(calls::changeInvisibleTime, view, LEASE, timer::nanoTime, timer, accepted -> {});
     return new QueueBatch(
-        List.of(new Delivery(view, MessageViews.raw(view), Optional.of(lease), DeliveryTrace.NONE)),
+        List.of(new Delivery(view, MessageViews.raw(view), lease, DeliveryTrace.NONE)),
         isNext,
         ReceiveBudget.unlimited());
   }

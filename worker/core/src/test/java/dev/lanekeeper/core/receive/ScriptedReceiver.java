@@ -54,6 +54,8 @@ final class ScriptedReceiver {
             ReceiveLinger.Intervals.DEFAULT),
         new DispatcherFactory(
             Duration.ZERO,
+            LEASE,
+            timer,
             (batch, unused) -> batch,
             lanes,
             new Gate(),

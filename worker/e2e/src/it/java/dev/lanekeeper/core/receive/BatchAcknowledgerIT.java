@@ -78,7 +78,7 @@ class BatchAcknowledgerIT {
                 name,
                 name,
                 FilterExpression.SUB_ALL,
-                SimpleReceiver.LONG_POLL,
+                ReceiveSettings.LONG_POLL,
                 ReceiveLinger.Intervals.DEFAULT,
                 ReceiveBudget.unlimited())) {
       for (String id : List.of("resent", "resent", "next")) {

@@ -3,20 +3,14 @@ package dev.lanekeeper.core.receive;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.lanekeeper.common.broker.ReceiveBudget;
-import dev.lanekeeper.common.broker.ReceiveLinger;
 import dev.lanekeeper.testing.BrokerExtension;
 import dev.lanekeeper.testing.FaultProxy.Fault;
 import dev.lanekeeper.testing.Sender;
 import dev.lanekeeper.testing.TestBroker;
-import dev.lanekeeper.testing.WireSender;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import org.apache.rocketmq.client.apis.consumer.FilterExpression;
-import org.apache.rocketmq.client.java.impl.consumer.OrderedSimpleConsumer;
-import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -107,13 +101,10 @@ class LostRequestsIT {
     }
   }
 
-  /**
-   * The proxy renews a push consumer's leases for hours, so only the acknowledgement frees the
-   * queue.
-   */
   @Execution(ExecutionMode.CONCURRENT)
   @Test
-  void acknowledgementIsRetriedUntilTheProxyAnswersInPushMode(TestBroker broker) throws Exception {
+  void lostAcknowledgementBlocksItsQueueOnlyForTheLeaseInPushMode(TestBroker broker)
+      throws Exception {
     try (ReceiverFixture fixture = new ReceiverFixture(broker, "lost-acknowledgement");
         Sender sender = new Sender(broker.endpoints(), "lost-acknowledgement")) {
       fixture
@@ -128,22 +119,21 @@ class LostRequestsIT {
       sender.send("A", 1, "test.v1", "{}");
       await()
           .atMost(TIMEOUT)
-          .during(Duration.ofSeconds(6))
-          .until(() -> fixture.processing().effects("A").size() == 1);
+          .until(() -> fixture.count("lanekeeper.acknowledgements", "refused") == 1);
 
       fixture.processing().handlerSucceeds();
       fixture.proxy().set(Fault.NONE);
       sender.send("A", 2, "test.v1", "{}");
 
       await().atMost(TIMEOUT).until(() -> fixture.processing().effects("A").size() == 2);
-      assertThat(fixture.count("lanekeeper.acknowledgements", "refused")).isZero();
+      assertThat(fixture.processing().runs()).isEqualTo(2);
       fixture.close(receiver);
     }
   }
 
   @Execution(ExecutionMode.CONCURRENT)
   @Test
-  void handBackIsRetriedUntilTheProxyAnswersInPushMode(TestBroker broker) throws Exception {
+  void lostReturnBlocksItsQueueOnlyForTheLeaseInPushMode(TestBroker broker) throws Exception {
     try (ReceiverFixture fixture = new ReceiverFixture(broker, "lost-hand-back");
         Sender sender = new Sender(broker.endpoints(), "lost-hand-back")) {
       fixture
@@ -168,51 +158,6 @@ class LostRequestsIT {
 
       await().atMost(TIMEOUT).until(() -> fixture.processing().effects("A").size() == 1);
       fixture.close(receiver);
-    }
-  }
-
-  /** The filter postpones a batch that skips offsets if it cannot read the queue positions. */
-  @Execution(ExecutionMode.CONCURRENT)
-  @Test
-  void postponementIsRetriedUntilTheProxyAnswersInPushMode(TestBroker broker) throws Exception {
-    try (ReceiverFixture fixture = new ReceiverFixture(broker, "lost-postponement");
-        Sender sender = new Sender(broker.endpoints(), "lost-postponement")) {
-      sender.send("A", 1, "test.v1", "{}");
-      acknowledgeElsewhere(broker, "lost-postponement");
-      Jdbi jdbi = fixture.processing().database().jdbi();
-      jdbi.useHandle(handle -> handle.execute("alter table queue_position rename to hidden"));
-      fixture.beforeHandBack(() -> fixture.proxy().set(Fault.CUTTING));
-      Receiver receiver = fixture.push();
-      receiver.start();
-      sender.send("A", 1, "test.v1", "{}");
-      await()
-          .atMost(TIMEOUT)
-          .during(Duration.ofSeconds(4))
-          .until(() -> fixture.count("lanekeeper.handed.back") == 1);
-
-      jdbi.useHandle(handle -> handle.execute("alter table hidden rename to queue_position"));
-      fixture.proxy().set(Fault.NONE);
-
-      await().atMost(TIMEOUT).until(() -> fixture.processing().effects("A").size() == 1);
-      fixture.close(receiver);
-    }
-  }
-
-  private static void acknowledgeElsewhere(TestBroker broker, String name) throws Exception {
-    try (OrderedSimpleConsumer other =
-        OrderedSimpleConsumer.start(
-            WireSender.configuration(broker),
-            name,
-            name,
-            FilterExpression.SUB_ALL,
-            SimpleReceiver.LONG_POLL,
-            ReceiveLinger.Intervals.DEFAULT,
-            ReceiveBudget.unlimited())) {
-      other.ack(
-          await()
-              .atMost(TIMEOUT)
-              .until(() -> other.receive(1, TIMEOUT), batch -> !batch.isEmpty())
-              .get(0));
     }
   }
 }

@@ -13,7 +13,6 @@ import dev.lanekeeper.testing.TestBroker;
 import dev.lanekeeper.testing.WireSender;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -34,13 +33,14 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class OrderedConsumersIT {
   private static final String NAME = "ordered-consumers";
   private static final Duration TIMEOUT = Duration.ofSeconds(40);
+  private static final Duration LEASE = Duration.ofMinutes(5);
 
   @Test
   void bothConsumersRequestOrderedDeliveryAndManyAttempts(TestBroker broker) {
     broker.createTopic(NAME, 3);
     broker.createGroup(NAME, false);
     ClientConfiguration client = WireSender.configuration(broker);
-    Duration poll = SimpleReceiver.LONG_POLL;
+    Duration poll = ReceiveSettings.LONG_POLL;
 
     try (OrderedSimpleConsumer simple =
             OrderedSimpleConsumer.start(
@@ -57,7 +57,8 @@ class OrderedConsumersIT {
                 NAME,
                 NAME,
                 FilterExpression.SUB_ALL,
-                Optional.of(poll),
+                poll,
+                LEASE,
                 OptionalInt.empty(),
                 ReceiveLinger.Intervals.DEFAULT,
                 ReceiveBudget.unlimited(),
@@ -84,7 +85,7 @@ class OrderedConsumersIT {
                 name,
                 name,
                 FilterExpression.SUB_ALL,
-                SimpleReceiver.LONG_POLL,
+                ReceiveSettings.LONG_POLL,
                 ReceiveLinger.Intervals.DEFAULT,
                 ReceiveBudget.unlimited())) {
       // The client sends its settings once more shortly after the start.
@@ -114,7 +115,8 @@ class OrderedConsumersIT {
                 name,
                 name,
                 FilterExpression.SUB_ALL,
-                Optional.of(SimpleReceiver.LONG_POLL),
+                ReceiveSettings.LONG_POLL,
+                LEASE,
                 OptionalInt.empty(),
                 ReceiveLinger.Intervals.DEFAULT,
                 ReceiveBudget.unlimited(),
@@ -143,7 +145,8 @@ class OrderedConsumersIT {
                 name,
                 name,
                 FilterExpression.SUB_ALL,
-                Optional.of(SimpleReceiver.LONG_POLL),
+                ReceiveSettings.LONG_POLL,
+                LEASE,
                 OptionalInt.empty(),
                 ReceiveLinger.Intervals.DEFAULT,
                 ReceiveBudget.unlimited(),
@@ -154,7 +157,8 @@ class OrderedConsumersIT {
       MessageView message = listener.messages.get(0);
       assertThat(consumer.changeInvisibleTime(message, Duration.ofDays(1))).failsWithin(TIMEOUT);
 
-      assertThat(consumer.handBack(message, Duration.ofMillis(10))).succeedsWithin(TIMEOUT);
+      assertThat(consumer.changeInvisibleTime(message, Duration.ofMillis(10)))
+          .succeedsWithin(TIMEOUT);
 
       await().atMost(TIMEOUT).until(() -> listener.messages.size() == 2);
     }

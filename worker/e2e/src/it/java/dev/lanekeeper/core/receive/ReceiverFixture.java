@@ -66,7 +66,7 @@ final class ReceiverFixture implements AutoCloseable {
           this::nanoTime,
           new OutageLog());
   private final AtomicInteger openReceives = new AtomicInteger();
-  private volatile Runnable beforeHandBack = () -> {};
+
   private final Listeners<ReceiveListener> listeners =
       Listeners.of(
           new ReceiveListener() {
@@ -78,11 +78,6 @@ final class ReceiverFixture implements AutoCloseable {
             @Override
             public void received(int messages) {
               openReceives.decrementAndGet();
-            }
-
-            @Override
-            public void handedBack() {
-              beforeHandBack.run();
             }
 
             @Override
@@ -129,11 +124,6 @@ final class ReceiverFixture implements AutoCloseable {
             Endpoints.parse(proxy.endpoints()), false, false, name, Optional.of(name), TIMEOUT);
   }
 
-  /** Sets an action that runs just before a message is returned to the broker. */
-  void beforeHandBack(Runnable action) {
-    beforeHandBack = action;
-  }
-
   Receiver simple() {
     ReceiveSettings settings = settings(OptionalInt.of(1));
     return new SimpleReceiver(
@@ -150,8 +140,7 @@ final class ReceiverFixture implements AutoCloseable {
   Receiver push() {
     ReceiveSettings settings = settings(OptionalInt.empty());
     return new PushReceiver(
-        PushReceiver.proxyClients(client, settings, Optional.empty()),
-        PushReceiver.LONG_POLL,
+        PushReceiver.proxyClients(client, settings),
         timer,
         start,
         budget,
@@ -181,6 +170,8 @@ final class ReceiverFixture implements AutoCloseable {
         new OrderFilter(order, lanes::isHalted, INVISIBLE_TIME, timer, this::nanoTime, events);
     return new DispatcherFactory(
         REQUEST_TIMEOUT,
+        INVISIBLE_TIME,
+        timer,
         filter,
         lanes,
         new Gate(),

@@ -67,7 +67,6 @@ final class Workers implements AutoCloseable {
             "--dedup-key=key",
             "--name-server=" + servers.broker.nameServer(),
             "--on-lost-commits=rewind",
-            Programs.SHORT_POLLS,
             JavaProcess.JSON_LOG,
             "--max-attempts=" + MAX_ATTEMPTS,
             "--concurrency=" + Setup.CONCURRENCY,

@@ -18,10 +18,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two workers under load that are replaced one after the other, as in a rollout. */
 @ExtendWith(BrokerExtension.class)
@@ -32,13 +33,10 @@ class RollingRestartIT {
   private static final int BASELINE_MESSAGES = 75;
 
   /**
-   * The documented limit of 2 s assumes a machine that is not busy starting processes. A lease that
-   * was not released would cause a delay of 30 s.
+   * The documented limit of one long poll assumes a machine that is not busy starting processes. A
+   * lease that was not released would cause a delay of 30 s.
    */
   private static final Duration MAX_EXTRA_DELAY = Duration.ofSeconds(10);
-
-  /** Messages fetched by the long poll of a stopping client wait until that client has stopped. */
-  private static final Duration MAX_EXTRA_PUSH_DELAY = Duration.ofSeconds(30);
 
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
@@ -46,19 +44,10 @@ class RollingRestartIT {
 
   /** No message waits for a stopped worker's lease. */
   @Incident("versions-differ")
-  @Test
-  void rollingRestartDelaysNoMessage(TestBroker broker) throws Exception {
-    assertRollingRestart("rolling", "simple", MAX_EXTRA_DELAY, broker);
-  }
-
-  @Test
-  void rollingRestartInPushModeDelaysNoMessageForLongerThanALongPoll(TestBroker broker)
-      throws Exception {
-    assertRollingRestart("rolling-push", "push", MAX_EXTRA_PUSH_DELAY, broker);
-  }
-
-  private void assertRollingRestart(
-      String name, String mode, Duration maxExtraDelay, TestBroker broker) throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {"simple", "push"})
+  void rollingRestartDelaysNoMessage(String mode, TestBroker broker) throws Exception {
+    String name = "rolling-" + mode;
     broker.createTopic(name, 8);
     broker.createGroup(name, true);
     Programs programs = new Programs(folder, broker, name, name);
@@ -87,7 +76,7 @@ class RollingRestartIT {
       Duration longest = longest(delays.subList(restart, delays.size()));
       System.out.printf(
           "%s mode, longest delay: %s without a restart, %s with them%n", mode, baseline, longest);
-      assertThat(longest).isLessThan(baseline.plus(maxExtraDelay));
+      assertThat(longest).isLessThan(baseline.plus(MAX_EXTRA_DELAY));
       assertThat(database.commits())
           .hasSize(ORDERS)
           .allSatisfy(

@@ -160,6 +160,20 @@ class StopIT {
   }
 
   @Test
+  void idlePushWorkerStopsAfterOneLongPoll(TestBroker broker) throws Exception {
+    Programs programs = programs(broker, "stop-push-idle", 16);
+    LedgerDatabase database = new LedgerDatabase(DatabaseProduct.POSTGRESQL, folder);
+    programs.replay(new TestLedger().add("create", "A", "t1", 1, 100, ""));
+
+    try (JavaProcess worker = programs.faultyProcess(database, "--mode", "push")) {
+      await().atMost(Duration.ofMinutes(1)).until(() -> database.applied() == 1);
+      worker.terminate();
+
+      assertThat(worker.await(Duration.ofSeconds(8)).exitCode()).as(worker.stderr()).isZero();
+    }
+  }
+
+  @Test
   void secondSigtermRollsBackAndExitsImmediatelyInPushMode(TestBroker broker) throws Exception {
     Programs programs = programs(broker, "stop-push-twice", 1);
     LedgerDatabase database = new LedgerDatabase(DatabaseProduct.POSTGRESQL, folder);

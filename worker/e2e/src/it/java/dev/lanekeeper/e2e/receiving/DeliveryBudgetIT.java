@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.lanekeeper.common.broker.ReceiveBudget;
 import dev.lanekeeper.common.broker.ReceiveLinger;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
-import dev.lanekeeper.core.receive.SimpleReceiver;
+import dev.lanekeeper.core.receive.ReceiveSettings;
 import dev.lanekeeper.core.telemetry.LogEvent;
 import dev.lanekeeper.testing.BrokerExtension;
 import dev.lanekeeper.testing.HealthWatch;
@@ -53,6 +53,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DeliveryBudgetIT {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final int STOCK_RETRIES = 16;
+  private static final int QUEUES = 64;
 
   private final String name = "budget-" + UUID.randomUUID();
   private final Path service;
@@ -66,7 +67,7 @@ class DeliveryBudgetIT {
     this.broker = (LocalTestBroker) broker;
     this.service = folder.resolve("service");
     this.database = new LedgerDatabase(DatabaseProduct.POSTGRESQL, folder);
-    this.stream = new PlainStream(folder, broker, name, 32, database);
+    this.stream = new PlainStream(folder, broker, name, QUEUES, database);
     broker.createGroup(name, STOCK_RETRIES);
   }
 
@@ -101,6 +102,29 @@ class DeliveryBudgetIT {
       setReadOnly(administrator, false);
       send(24, "finish");
       stream.awaitApplied();
+    }
+  }
+
+  /** The slow messages occupy all handlers, so the others keep their leases for a minute. */
+  @Tag("long")
+  @Test
+  void handlersThatTakeAMinuteCostNoDeliveryInPushMode() throws Exception {
+    try (RunningProgram worker =
+        stream.workerProcess(
+            Jars.worker(),
+            "--mode=push",
+            "--concurrency=4",
+            "--handler-timeout=2m",
+            "--idle-in-transaction-timeout=2m")) {
+      send(1, "finish");
+      stream.awaitApplied();
+
+      send(4, "sleep 60000\nfinish");
+      IntStream.range(0, 32 * QUEUES).forEach(i -> stream.send("waiting-" + i, "finish"));
+
+      stream.awaitApplied();
+      assertThat(database.query("select distinct delivery_attempt from inbox"))
+          .containsExactly("1");
     }
   }
 
@@ -208,7 +232,7 @@ class DeliveryBudgetIT {
             name,
             name,
             FilterExpression.SUB_ALL,
-            SimpleReceiver.LONG_POLL,
+            ReceiveSettings.LONG_POLL,
             ReceiveLinger.Intervals.DEFAULT,
             ReceiveBudget.unlimited())) {
       await()

@@ -10,22 +10,29 @@ import dev.lanekeeper.testing.Programs;
 import dev.lanekeeper.testing.TestBroker;
 import dev.lanekeeper.testing.TestLedger;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Leases in simple mode. */
+/** Workers extend their own leases. */
+@Execution(ExecutionMode.CONCURRENT)
 @ExtendWith(BrokerExtension.class)
 class LeaseIT {
   @TempDir Path folder = Path.of("");
 
-  @Test
-  void handlerLongerThanTheInvisibleTimeRunsOnce(TestBroker broker) throws InterruptedException {
-    broker.createTopic("lease", 1);
-    broker.createGroup("lease", true);
-    Programs programs = new Programs(folder, broker, "lease", "lease");
+  @ParameterizedTest
+  @ValueSource(strings = {"simple", "push"})
+  void handlerLongerThanTheInvisibleTimeRunsOnce(String mode, TestBroker broker)
+      throws InterruptedException {
+    String name = "lease-" + mode;
+    broker.createTopic(name, 1);
+    broker.createGroup(name, true);
+    Programs programs = new Programs(folder, broker, name, name);
     LedgerDatabase database = new LedgerDatabase(DatabaseProduct.H2, folder);
     TestLedger ledger =
         new TestLedger()
@@ -34,7 +41,8 @@ class LeaseIT {
     programs.replay(ledger);
 
     ProgramResult result =
-        programs.drain(database, "16s", "--invisible-time", "10s", "--receive-batch", "2");
+        programs.drain(
+            database, "16s", "--mode", mode, "--invisible-time", "10s", "--receive-batch", "2");
 
     JsonNode summary = JsonMapper.shared().readTree(result.stdout()).get(0);
     assertThat(summary.path("attempts").asInt()).isEqualTo(2);

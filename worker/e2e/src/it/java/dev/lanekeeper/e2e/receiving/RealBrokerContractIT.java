@@ -3,6 +3,12 @@ package dev.lanekeeper.e2e.receiving;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import apache.rocketmq.v2.FilterType;
+import apache.rocketmq.v2.MessageQueue;
+import apache.rocketmq.v2.QueryRouteRequest;
+import apache.rocketmq.v2.ReceiveMessageRequest;
+import apache.rocketmq.v2.ReceiveMessageResponse;
+import apache.rocketmq.v2.Resource;
 import dev.lanekeeper.common.broker.NameServers;
 import dev.lanekeeper.common.broker.PushClient;
 import dev.lanekeeper.common.broker.ReceiveBudget;
@@ -10,7 +16,7 @@ import dev.lanekeeper.common.broker.ReceiveLinger;
 import dev.lanekeeper.core.admin.Brokers;
 import dev.lanekeeper.core.admin.DeadLetterWatch;
 import dev.lanekeeper.core.admin.Offsets;
-import dev.lanekeeper.core.receive.SimpleReceiver;
+import dev.lanekeeper.core.receive.ReceiveSettings;
 import dev.lanekeeper.engine.internal.simulation.BrokerContract;
 import dev.lanekeeper.testing.BrokerExtension;
 import dev.lanekeeper.testing.Sender;
@@ -19,7 +25,6 @@ import dev.lanekeeper.testing.WireSender;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -28,8 +33,15 @@ import org.apache.rocketmq.client.apis.ClientConfiguration;
 import org.apache.rocketmq.client.apis.ClientException;
 import org.apache.rocketmq.client.apis.consumer.FilterExpression;
 import org.apache.rocketmq.client.apis.consumer.SimpleConsumer;
+import org.apache.rocketmq.client.apis.message.MessageView;
+import org.apache.rocketmq.client.java.impl.ClientManager;
 import org.apache.rocketmq.client.java.impl.consumer.OrderedPushConsumer;
 import org.apache.rocketmq.client.java.impl.consumer.OrderedSimpleConsumer;
+import org.apache.rocketmq.client.java.message.MessageViewImpl;
+import org.apache.rocketmq.client.java.route.Endpoints;
+import org.apache.rocketmq.client.java.route.MessageQueueImpl;
+import org.apache.rocketmq.shaded.com.google.common.util.concurrent.Futures;
+import org.apache.rocketmq.shaded.com.google.protobuf.util.Durations;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -61,7 +73,7 @@ class RealBrokerContractIT extends BrokerContract {
             name,
             name,
             new FilterExpression("wanted"),
-            SimpleReceiver.LONG_POLL,
+            ReceiveSettings.LONG_POLL,
             ReceiveLinger.Intervals.DEFAULT,
             ReceiveBudget.unlimited());
   }
@@ -87,13 +99,40 @@ class RealBrokerContractIT extends BrokerContract {
   }
 
   @Override
+  protected List<MessageView> receive(String attemptId, Duration lease) {
+    Endpoints proxy = new Endpoints(configuration.getEndpoints());
+    Resource resource = Resource.newBuilder().setName(name).build();
+    ClientManager calls = consumer.getClientManager();
+    QueryRouteRequest route =
+        QueryRouteRequest.newBuilder().setTopic(resource).setEndpoints(proxy.toProtobuf()).build();
+    MessageQueue queue =
+        Futures.getUnchecked(calls.queryRoute(proxy, route, TIMEOUT)).getMessageQueues(0);
+    ReceiveMessageRequest.Builder request =
+        ReceiveMessageRequest.newBuilder()
+            .setGroup(resource)
+            .setMessageQueue(queue)
+            .setBatchSize(1)
+            .setAttemptId(attemptId)
+            .setInvisibleDuration(Durations.fromNanos(lease.toNanos()))
+            .setLongPollingTimeout(Durations.fromNanos(ReceiveSettings.LONG_POLL.toNanos()));
+    request.getFilterExpressionBuilder().setType(FilterType.TAG).setExpression("wanted");
+    return Futures.getUnchecked(calls.receiveMessage(proxy, request.build(), TIMEOUT)).stream()
+        .filter(ReceiveMessageResponse::hasMessage)
+        .<MessageView>map(
+            response ->
+                MessageViewImpl.fromProtobuf(response.getMessage(), new MessageQueueImpl(queue)))
+        .toList();
+  }
+
+  @Override
   protected PushClient pushClient(PushClient.Listener listener) {
     return new OrderedPushConsumer(
         configuration,
         name,
         name,
         new FilterExpression("wanted"),
-        Optional.empty(),
+        ReceiveSettings.LONG_POLL,
+        LEASE,
         OptionalInt.empty(),
         ReceiveLinger.Intervals.DEFAULT,
         ReceiveBudget.unlimited(),

@@ -232,7 +232,7 @@ class SeveralTopicsIT {
     }
 
     RunningProgram worker() {
-      return InProcessWorker.start(List.of("run", "--config=" + settings, Programs.SHORT_POLLS));
+      return InProcessWorker.start(List.of("run", "--config=" + settings));
     }
 
     JavaProcess processForOrders() {

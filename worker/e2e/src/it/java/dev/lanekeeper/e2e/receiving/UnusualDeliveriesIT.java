@@ -9,7 +9,7 @@ import dev.lanekeeper.common.broker.ReceiveBudget;
 import dev.lanekeeper.common.broker.ReceiveLinger;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.core.admin.RetryTopicReader;
-import dev.lanekeeper.core.receive.SimpleReceiver;
+import dev.lanekeeper.core.receive.ReceiveSettings;
 import dev.lanekeeper.core.telemetry.LogEvent;
 import dev.lanekeeper.testing.BrokerExtension;
 import dev.lanekeeper.testing.HandlerJar;
@@ -213,7 +213,7 @@ class UnusualDeliveriesIT {
                 name,
                 name,
                 FilterExpression.SUB_ALL,
-                SimpleReceiver.LONG_POLL,
+                ReceiveSettings.LONG_POLL,
                 ReceiveLinger.Intervals.DEFAULT,
                 ReceiveBudget.unlimited())) {
       sender.send("A", text);

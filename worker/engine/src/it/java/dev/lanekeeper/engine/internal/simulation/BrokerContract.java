@@ -15,7 +15,6 @@ import java.util.stream.Stream;
 import org.apache.rocketmq.client.apis.ClientException;
 import org.apache.rocketmq.client.apis.consumer.SimpleConsumer;
 import org.apache.rocketmq.client.apis.message.MessageView;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -43,7 +42,10 @@ public abstract class BrokerContract {
   /** Waits for the end of a call, in the broker's time. */
   protected abstract <T> T resultOf(CompletableFuture<T> call);
 
-  /** Returns a client that is not connected. */
+  /** Receives one message in a call with an attempt id, as a push client does. */
+  protected abstract List<MessageView> receive(String attemptId, Duration lease);
+
+  /** Returns a client that is not connected, and asks for the {@link #LEASE}. */
   protected abstract PushClient pushClient(PushClient.Listener listener);
 
   protected abstract void assertDeadLetters(int count);
@@ -121,28 +123,47 @@ public abstract class BrokerContract {
     sendAll("a");
 
     for (int delivery = 1; delivery <= RETRIES; delivery++) {
-      client.handBack(resultOf(listener.delivery(delivery)), AT_ONCE).join();
+      client.changeInvisibleTime(resultOf(listener.delivery(delivery)), AT_ONCE).join();
     }
     assertThat(describe(resultOf(listener.delivery(3)))).isEqualTo("a at 0, delivery 3");
     resultOf(closed);
   }
 
-  /** The proxy's first lease lasts for a minute. */
-  @Tag("long")
   @Test
-  void proxyRenewsLeasesUntilThePushClientDisconnects() {
+  void proxyDoesNotRenewTheLeaseOfAConnectedPushClient() {
     PushListener listener = new PushListener();
     PushClient client = pushClient(listener);
     client.connect();
     sendAll("a");
     resultOf(listener.delivery(1));
 
-    for (int poll = 0; poll < 15; poll++) {
-      assertThat(resultOf(consumer().receiveAsync(1, LONG))).isEmpty();
-    }
+    assertThat(next(1, LONG)).map(BrokerContract::describe).containsExactly("a at 0, delivery 2");
     resultOf(close(client));
+  }
+
+  /** A push client repeats its attempt id if it has got no response. */
+  @Test
+  void repeatedAttemptGetsItsMessageWithANewLeaseAndUsesNoDelivery() {
+    sendAll("a", "b");
+    assertThat(receive("lost", LONG)).hasSize(1);
+    assertThat(receive("other", LONG)).isEmpty();
+
+    List<MessageView> repeated = receive("lost", LEASE);
+
+    assertThat(repeated).map(BrokerContract::describe).containsExactly("a at 0, delivery 1");
+    consumer().changeInvisibleDurationAsync(repeated.get(0), LONG).join();
+    consumer().ackAsync(repeated.get(0)).join();
+    assertThat(next(1, LONG)).map(BrokerContract::describe).containsExactly("b at 1, delivery 1");
+  }
+
+  @Test
+  void leaseOfARepeatedAttemptExpiresAndItsIdTakesNoQueueFromOthers() {
+    sendAll("a");
+    assertThat(receive("lost", LONG)).hasSize(1);
+    assertThat(receive("lost", LEASE)).hasSize(1);
 
     assertThat(next(1, LONG)).map(BrokerContract::describe).containsExactly("a at 0, delivery 2");
+    assertThat(receive("lost", LEASE)).isEmpty();
   }
 
   private static CompletableFuture<Void> close(PushClient client) {

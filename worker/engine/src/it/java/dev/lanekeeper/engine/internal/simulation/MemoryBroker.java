@@ -81,15 +81,15 @@ final class MemoryBroker {
     log.add(new Entry(log.size(), group, key, tag, body, sentAt));
   }
 
-  /** Takes messages from the queues that are not locked, and locks them. */
-  synchronized List<Message> receive(int max, Duration invisibleTime) {
+  /** Takes messages from the queues that no other attempt has locked, and locks them. */
+  synchronized List<Message> receive(int max, Duration invisibleTime, Optional<String> attemptId) {
     List<Message> batch = new ArrayList<>();
     long first = lastLock;
     for (int i = 0; i < queues.size() && batch.size() < max; i++) {
       batch.addAll(
           queues
               .get(Math.floorMod(first + i, queues.size()))
-              .receive(max - batch.size(), invisibleTime));
+              .receive(max - batch.size(), invisibleTime, attemptId));
     }
     return batch;
   }
@@ -157,18 +157,22 @@ final class MemoryBroker {
     List<Entry> inFlight = List.of();
     int offset;
     long lock;
+    Optional<String> lastAttemptId = Optional.empty();
 
     OrderedQueue(int id) {
       this.id = id;
     }
 
-    List<Message> receive(int max, Duration invisibleTime) {
+    List<Message> receive(int max, Duration invisibleTime, Optional<String> attemptId) {
       long now = nanoTime.getAsLong();
-      if (offset == log.size()
-          || inFlight.stream().anyMatch(entry -> !entry.isAcknowledged && entry.visibleAt > now)) {
+      boolean isRepeat = attemptId.isPresent() && attemptId.equals(lastAttemptId);
+      boolean isLocked =
+          inFlight.stream().anyMatch(entry -> !entry.isAcknowledged && entry.visibleAt > now);
+      if (offset == log.size() || (isLocked && !isRepeat)) {
         return List.of();
       }
       lock = ++lastLock;
+      lastAttemptId = attemptId;
       inFlight =
           log.subList(offset, log.size()).stream()
               .filter(entry -> !entry.tag.equals(UNWANTED))
@@ -177,7 +181,7 @@ final class MemoryBroker {
       for (Entry entry : inFlight) {
         entry.isAcknowledged = false;
         entry.visibleAt = now + invisibleTime.toNanos();
-        entry.deliveries++;
+        entry.deliveries = isRepeat ? Math.max(1, entry.deliveries) : entry.deliveries + 1;
       }
       List<Message> batch = new ArrayList<>();
       for (Entry entry : inFlight) {

@@ -4,11 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.common.broker.PushClient;
 import dev.lanekeeper.common.broker.ReceiveBudget;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.rocketmq.client.apis.consumer.SimpleConsumer;
+import org.apache.rocketmq.client.apis.message.MessageView;
 
 class MemoryBrokerIT extends BrokerContract {
   private final AtomicLong now = new AtomicLong();
@@ -23,6 +27,12 @@ class MemoryBrokerIT extends BrokerContract {
   @Override
   protected SimpleConsumer consumer() {
     return client.simple(ReceiveBudget.unlimited()).consumer();
+  }
+
+  @Override
+  protected List<MessageView> receive(String attemptId, Duration lease) {
+    return List.copyOf(
+        ReceiveBudget.unlimited().decode(broker.receive(1, lease, Optional.of(attemptId)), null));
   }
 
   @Override

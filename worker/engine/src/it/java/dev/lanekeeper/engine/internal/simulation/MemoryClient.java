@@ -6,6 +6,7 @@ import dev.lanekeeper.common.broker.ClientCalls;
 import dev.lanekeeper.common.broker.PushClient;
 import dev.lanekeeper.common.broker.ReceiveBudget;
 import dev.lanekeeper.common.jdbc.Proxies;
+import dev.lanekeeper.core.receive.ReceiveSettings;
 import dev.lanekeeper.core.receive.SimpleReceiver;
 import java.time.Duration;
 import java.util.List;
@@ -43,11 +44,7 @@ final class MemoryClient {
             (proxy, method, arguments) ->
                 switch (method.getName()) {
                   case "receiveAsync" ->
-                      receive(
-                          budget,
-                          (Integer) arguments[0],
-                          (Duration) arguments[1],
-                          SimpleReceiver.LONG_POLL);
+                      receive(budget, (Integer) arguments[0], (Duration) arguments[1]);
                   case "ackAsync" -> acknowledge((MessageView) arguments[0]);
                   case "changeInvisibleDurationAsync" ->
                       changeInvisibleTime((MessageView) arguments[0], (Duration) arguments[1]);
@@ -66,8 +63,8 @@ final class MemoryClient {
   }
 
   CompletableFuture<List<MessageView>> receive(
-      ReceiveBudget budget, int max, Duration invisibleTime, Duration longPoll) {
-    Poll poll = new Poll(budget, max, invisibleTime, longPoll);
+      ReceiveBudget budget, int max, Duration invisibleTime) {
+    Poll poll = new Poll(budget, max, invisibleTime);
     polls.add(poll);
     return poll.result;
   }
@@ -90,19 +87,13 @@ final class MemoryClient {
             .build());
   }
 
-  boolean isReachable() {
+  private boolean isReachable() {
     return isReachable.getAsBoolean();
   }
 
   /** Notes a fault that can end the leases of this client. */
   void countCrash() {
     unacknowledged.forEach(broker::countCrash);
-  }
-
-  /** Ends the process without telling the proxy. */
-  void kill() {
-    countCrash();
-    push.ifPresent(MemoryPushClient::kill);
   }
 
   /** Lets a second pass, and returns the open calls. */
@@ -120,10 +111,10 @@ final class MemoryClient {
     private final Duration invisibleTime;
     final long endsAt;
 
-    Poll(ReceiveBudget budget, int max, Duration invisibleTime, Duration longPoll) {
+    Poll(ReceiveBudget budget, int max, Duration invisibleTime) {
       this.budget = budget;
       this.invisibleTime = invisibleTime;
-      this.endsAt = nanoTime.getAsLong() + longPoll.toNanos();
+      this.endsAt = nanoTime.getAsLong() + ReceiveSettings.LONG_POLL.toNanos();
       this.reservation = budget.reserve(max);
       // A step outlasts the reservation, which the budget would end in real time.
       var unused =
@@ -139,7 +130,7 @@ final class MemoryClient {
       }
       int max = reservation.join().map(ReceiveBudget.Reservation::messages).orElse(0);
       List<MessageView> batch =
-          List.copyOf(budget.decode(broker.receive(max, invisibleTime), null));
+          List.copyOf(budget.decode(broker.receive(max, invisibleTime, Optional.empty()), null));
       if (!batch.isEmpty() || max == 0 || nanoTime.getAsLong() >= endsAt) {
         unacknowledged.addAll(batch);
         result.complete(batch);

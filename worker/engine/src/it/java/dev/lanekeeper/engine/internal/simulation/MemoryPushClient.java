@@ -1,31 +1,16 @@
 package dev.lanekeeper.engine.internal.simulation;
 
-import static java.util.Objects.requireNonNull;
 
 import dev.lanekeeper.common.broker.PushClient;
 import dev.lanekeeper.common.broker.ReceiveBudget;
 import dev.lanekeeper.core.config.Mode;
-import dev.lanekeeper.core.receive.PushReceiver;
 import java.time.Duration;
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import org.apache.rocketmq.client.apis.message.MessageView;
 
-/**
- * A PushConsumer of the {@link MemoryBroker}, and the proxy that renews its leases. Thread-safe.
- */
+/** A PushConsumer of the {@link MemoryBroker}, with the default invisible time. Thread-safe. */
 final class MemoryPushClient implements PushClient {
-  /** How long the proxy renews the leases of a client that has disappeared. */
-  static final Duration CHANNEL_TIMEOUT = Duration.ofMinutes(2);
-
-  private static final Duration MAX_RENEWAL = Duration.ofHours(3);
-
-  private final Set<MessageView> renewed = ConcurrentHashMap.newKeySet();
-  private final Map<MessageView, Duration> failedReturns = new ConcurrentHashMap<>();
   private final Semaphore idleQueues = new Semaphore(0);
   private final MemoryBroker broker;
   private final MemoryClient connection;
@@ -46,23 +31,16 @@ final class MemoryPushClient implements PushClient {
     idleQueues.release(broker.queues());
   }
 
-  /** Repeats the failed returns, and starts a call for each queue that has none. */
+  /** Starts a call for each queue that has none. */
   synchronized void step() {
-    if (connection.isReachable()) {
-      for (MessageView message : List.copyOf(failedReturns.keySet())) {
-        var unused = changeInvisibleTime(message, requireNonNull(failedReturns.remove(message)));
-      }
-    }
     while (!isClosing && idleQueues.availablePermits() > 0 && listener.startReceive()) {
       idleQueues.acquireUninterruptibly();
       var unused =
           connection
-              .receive(budget, Mode.PUSH.maxBatch(), MAX_RENEWAL, PushReceiver.LONG_POLL)
+              .receive(budget, Mode.PUSH.maxBatch(), BrokerContract.LEASE)
               .whenComplete(
                   (batch, failure) -> {
-                    if (failure == null) {
-                      renewed.addAll(batch);
-                    } else {
+                    if (failure != null) {
                       listener.receiveFailed(failure);
                     }
                   })
@@ -78,15 +56,12 @@ final class MemoryPushClient implements PushClient {
 
   @Override
   public CompletableFuture<Void> acknowledgeAsync(MessageView message) {
-    return connection.acknowledge(message).thenRun(() -> renewed.remove(message));
+    return connection.acknowledge(message);
   }
 
   @Override
   public CompletableFuture<Void> changeInvisibleTime(MessageView message, Duration time) {
-    if (!connection.isReachable()) {
-      failedReturns.put(message, time);
-    }
-    return connection.changeInvisibleTime(message, time).thenRun(() -> renewed.remove(message));
+    return connection.changeInvisibleTime(message, time);
   }
 
   @Override
@@ -96,15 +71,5 @@ final class MemoryPushClient implements PushClient {
     }
     idleQueues.acquireUninterruptibly(broker.queues());
     listener.awaitAnswers();
-    endRenewals(Duration.ofSeconds(1));
-  }
-
-  void kill() {
-    endRenewals(CHANNEL_TIMEOUT);
-  }
-
-  private void endRenewals(Duration time) {
-    renewed.forEach(message -> broker.changeInvisibleTime(message, time));
-    renewed.clear();
   }
 }

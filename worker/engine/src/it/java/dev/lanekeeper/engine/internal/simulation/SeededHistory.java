@@ -2,7 +2,6 @@ package dev.lanekeeper.engine.internal.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.core.config.Mode;
 import dev.lanekeeper.core.telemetry.LogEvent;
 import dev.lanekeeper.engine.ConsumerHealth;
 import java.time.Duration;
@@ -182,10 +181,7 @@ final class SeededHistory {
               SERVICE_RETURNS_FOR_ONE,
               SERVICE_DOWN_FOR_ONE ->
               0;
-          case KILL ->
-              simulation.setup.mode() == Mode.PUSH
-                  ? (int) MemoryPushClient.CHANNEL_TIMEOUT.toSeconds()
-                  : 15;
+          case KILL -> 15;
           case BROKER_DOWN,
               PAUSE,
               FREEZE,

@@ -8,7 +8,6 @@ import dev.lanekeeper.core.admin.TopicRoute;
 import dev.lanekeeper.core.config.Mode;
 import dev.lanekeeper.core.consumer.ReceiverFactory;
 import dev.lanekeeper.core.consumer.Transport;
-import dev.lanekeeper.core.receive.PushReceiver;
 import dev.lanekeeper.core.receive.Receiver;
 import dev.lanekeeper.core.receive.SimpleReceiver;
 import java.util.Optional;
@@ -35,8 +34,6 @@ public record SimulatedTransport(
   @Override
   public Receiver receiver(ReceiverFactory receivers) {
     ReceiveBudget budget = new ReceiveBudget(maxBytes);
-    return mode == Mode.PUSH
-        ? receivers.push(push, PushReceiver.LONG_POLL, budget)
-        : receivers.simple(simple, budget);
+    return mode == Mode.PUSH ? receivers.push(push, budget) : receivers.simple(simple, budget);
   }
 }

@@ -95,7 +95,7 @@ final class SimulatedWorker {
   void kill() {
     isKilled = true;
     pool.setCutOff(true);
-    client.kill();
+    client.countCrash();
   }
 
   /** Freezes the worker between its transactions: it gets no tick and no answer. */

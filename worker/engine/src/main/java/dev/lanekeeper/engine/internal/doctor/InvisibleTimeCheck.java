@@ -1,6 +1,5 @@
 package dev.lanekeeper.engine.internal.doctor;
 
-import dev.lanekeeper.core.config.Mode;
 import java.util.List;
 
 /** Reports the time for which the broker reserves a message for one worker. */
@@ -13,9 +12,6 @@ record InvisibleTimeCheck(CheckContext context) implements Check {
 
   @Override
   public List<Finding> examine() {
-    if (context.mode() == Mode.PUSH) {
-      return List.of(ok("the proxy renews it in push mode"));
-    }
     return List.of(
         ok(context.invisibleTime().toSeconds() + "s, extended while a message is processed"));
   }

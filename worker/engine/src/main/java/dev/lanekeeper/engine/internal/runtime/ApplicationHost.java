@@ -49,9 +49,4 @@ public record ApplicationHost(DataSource dataSource) implements Host {
   public boolean isDedicated() {
     return false;
   }
-
-  @Override
-  public boolean stopsWhenIdle() {
-    return false;
-  }
 }

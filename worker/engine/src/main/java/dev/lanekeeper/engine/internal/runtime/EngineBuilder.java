@@ -75,7 +75,7 @@ public final class EngineBuilder extends ConfigurationScope<Lanekeeper.Builder>
 
   public EngineBuilder(Host host) {
     this.host = host;
-    this.transports = settings -> Transport.of(settings, host.stopsWhenIdle());
+    this.transports = Transport::of;
   }
 
   @Override

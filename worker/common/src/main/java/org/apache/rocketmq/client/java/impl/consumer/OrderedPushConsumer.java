@@ -7,7 +7,6 @@ import apache.rocketmq.v2.Settings;
 import apache.rocketmq.v2.Status;
 import dev.lanekeeper.common.broker.AnnouncedAddress;
 import dev.lanekeeper.common.broker.ClientCalls;
-import dev.lanekeeper.common.broker.ClientFailure;
 import dev.lanekeeper.common.broker.ProxyChannels;
 import dev.lanekeeper.common.broker.PushClient;
 import dev.lanekeeper.common.broker.ReceiveBudget;
@@ -15,7 +14,6 @@ import dev.lanekeeper.common.broker.ReceiveLinger;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -33,13 +31,17 @@ import org.apache.rocketmq.client.java.route.MessageQueueImpl;
 import org.apache.rocketmq.client.java.route.TopicRouteData;
 import org.apache.rocketmq.shaded.com.google.common.util.concurrent.Futures;
 import org.apache.rocketmq.shaded.com.google.common.util.concurrent.ListenableFuture;
+import org.apache.rocketmq.shaded.com.google.protobuf.util.Durations;
 import org.jspecify.annotations.NullMarked;
 
 /**
  * A PushConsumer of one topic that requests an {@link OrderedSubscription}, and passes each
  * received batch to a listener, which acknowledges the messages or returns them to the broker. The
  * client's own message listener is not used, because it would block a thread for each waiting
- * message, and its retries and dead-letter queue would break the order. Thread-safe.
+ * message, and its retries and dead-letter queue would break the order.
+ *
+ * <p>The listener also extends the leases. The proxy would do that for hours, even for a message
+ * whose response was lost, and for minutes after the client has died. Thread-safe.
  */
 @NullMarked
 public final class OrderedPushConsumer extends PushConsumerImpl implements PushClient {
@@ -47,15 +49,13 @@ public final class OrderedPushConsumer extends PushConsumerImpl implements PushC
   private static final int MAX_CACHED_MESSAGES = 4096;
   private static final int MAX_CACHED_BYTES = 64 << 20;
 
-  private static final Executor RETRY_EXECUTOR =
-      CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS);
-
   /** A paused queue gets empty results, because the client replaces one whose call never ends. */
   private static final Executor PAUSE_EXECUTOR =
       CompletableFuture.delayedExecutor(250, TimeUnit.MILLISECONDS, Runnable::run);
 
   private final AnnouncedAddress announced = new AnnouncedAddress();
   private final BoundedReceive receive;
+  private final Duration invisibleTime;
   private final Map<MessageQueueImpl, Long> batchCounts = new ConcurrentHashMap<>();
   private final PushClient.Listener listener;
   private final PushSubscriptionSettings settings;
@@ -64,7 +64,8 @@ public final class OrderedPushConsumer extends PushConsumerImpl implements PushC
   /**
    * Creates a consumer that is not connected.
    *
-   * @param longPoll how long the proxy waits for a message; empty for the proxy's maximum
+   * @param longPoll how long the proxy waits for a message before it answers a receive call
+   * @param invisibleTime the lease of a received message, until the listener changes it
    * @param batchSize how many messages to request at once; empty for the proxy's choice
    * @param linger how long messages gather before a receive call
    * @param budget limits the received bytes; the listener must release each received message
@@ -74,7 +75,8 @@ public final class OrderedPushConsumer extends PushConsumerImpl implements PushC
       String group,
       String topic,
       FilterExpression filter,
-      Optional<Duration> longPoll,
+      Duration longPoll,
+      Duration invisibleTime,
       OptionalInt batchSize,
       ReceiveLinger.Intervals linger,
       ReceiveBudget budget,
@@ -89,6 +91,7 @@ public final class OrderedPushConsumer extends PushConsumerImpl implements PushC
         /* consumptionThreadCount= */ 1,
         /* enableFifoConsumeAccelerator= */ true);
     this.receive = new BoundedReceive(this, linger, budget);
+    this.invisibleTime = invisibleTime;
     this.listener = listener;
     this.settings =
         new PushSubscriptionSettings(
@@ -118,7 +121,7 @@ public final class OrderedPushConsumer extends PushConsumerImpl implements PushC
 
           @Override
           public Duration getLongPollingTimeout() {
-            return longPoll.orElseGet(super::getLongPollingTimeout);
+            return longPoll;
           }
         };
   }
@@ -161,8 +164,13 @@ public final class OrderedPushConsumer extends PushConsumerImpl implements PushC
     // sees, because dispatch() passes all messages to the listener instead. Append the batch count,
     // so that the id changes after each batch.
     String attemptId = request.getAttemptId() + "-" + batchCounts.getOrDefault(queue, 0L);
-    ReceiveMessageRequest unique = request.toBuilder().setAttemptId(attemptId).build();
-    ListenableFuture<ReceiveMessageResult> call = receive.receive(unique, queue, longPoll);
+    ReceiveMessageRequest leasing =
+        request.toBuilder()
+            .setAttemptId(attemptId)
+            .setAutoRenew(false)
+            .setInvisibleDuration(Durations.fromNanos(invisibleTime.toNanos()))
+            .build();
+    ListenableFuture<ReceiveMessageResult> call = receive.receive(leasing, queue, longPoll);
     // Use Guava's futures, because a CompletableFuture would wrap a failure in a
     // CompletionException. The client chooses its backoff by the type of the exception.
     return Futures.transformAsync(
@@ -193,10 +201,6 @@ public final class OrderedPushConsumer extends PushConsumerImpl implements PushC
     return checked(super.ackMessage((MessageViewImpl) message), AckMessageResponse::getStatus);
   }
 
-  /**
-   * {@inheritDoc} After this call, the proxy no longer extends the message's invisible time
-   * automatically.
-   */
   @Override
   public CompletableFuture<Void> changeInvisibleTime(MessageView message, Duration invisibleTime) {
     MessageViewImpl view = (MessageViewImpl) message;
@@ -209,21 +213,6 @@ public final class OrderedPushConsumer extends PushConsumerImpl implements PushC
           }
           return response.getStatus();
         });
-  }
-
-  /**
-   * {@inheritDoc} Repeats a failed call until the proxy accepts or refuses it, or this consumer
-   * stops. The proxy would otherwise keep extending the invisible time, which blocks the queue.
-   */
-  @Override
-  public CompletableFuture<Void> handBack(MessageView message, Duration delay) {
-    return changeInvisibleTime(message, delay)
-        .exceptionallyCompose(
-            failure ->
-                isRunning() && ClientFailure.of(failure) != ClientFailure.REFUSED
-                    ? CompletableFuture.completedFuture(message)
-                        .thenComposeAsync(again -> handBack(again, delay), RETRY_EXECUTOR)
-                    : CompletableFuture.failedFuture(failure));
   }
 
   @Override
