@@ -74,6 +74,11 @@ public final class Lease {
     return nanoTime.getAsLong() - endsAt < 0;
   }
 
+  /** Returns whether the lease is valid and still extended. */
+  public synchronized boolean isHeld() {
+    return !released && isValid();
+  }
+
   /**
    * Stops extending the lease. The returned future completes when the last extension request has
    * finished; until then, the message's receipt handle may change.
@@ -87,15 +92,21 @@ public final class Lease {
   /**
    * Invalidates the lease of a message that is returned to the broker unprocessed, so that no
    * handler starts to process the message.
+   *
+   * @return false if this method was called before
    */
-  public synchronized void end() {
+  public synchronized boolean end() {
+    if (ended) {
+      return false;
+    }
     var unused = release();
     ended = true;
     endsAt = nanoTime.getAsLong();
+    return true;
   }
 
   synchronized void extend() {
-    if (released || !isValid()) {
+    if (!isHeld()) {
       return;
     }
     long requestedAt = nanoTime.getAsLong();

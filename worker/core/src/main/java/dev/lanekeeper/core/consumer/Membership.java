@@ -140,12 +140,17 @@ final class Membership {
                 }));
   }
 
+  /** Returns whether the heartbeats are late. They wait neither for handlers nor for the pool. */
+  boolean missesHeartbeats() {
+    return !database.isEmbedded() && !member.isSteadyFor(Duration.ZERO);
+  }
+
   /**
    * Throws unless the database accepts writes. Other statements cannot show that: reads pass on a
    * replica, and waits for a lock or a pool are no outage.
    */
   void requireHeartbeats() {
-    if (!database.isEmbedded() && !member.isSteadyFor(Duration.ZERO)) {
+    if (missesHeartbeats()) {
       throw new EnvironmentException(
           "the database accepts no heartbeat: it is unavailable, read-only or locked");
     }

@@ -14,6 +14,7 @@ import dev.lanekeeper.core.process.PendingWrites;
 import dev.lanekeeper.core.process.failure.CircuitBreaker;
 import dev.lanekeeper.core.receive.GateKeeper;
 import dev.lanekeeper.core.receive.IdleTimer;
+import dev.lanekeeper.core.receive.LeaseWatch;
 import dev.lanekeeper.core.receive.ReceiveEvents;
 import dev.lanekeeper.core.receive.Receiver;
 import dev.lanekeeper.core.receive.Recovery;
@@ -119,6 +120,11 @@ final class Receiving {
     return List.of(
         urgent("the gate", SECOND.dividedBy(10), keeper).always().interruptible(),
         urgent("recovery", SECOND.dividedBy(10), recovery).always().interruptible(),
+        urgent(
+                "leases",
+                LeaseWatch.INTERVAL,
+                new LeaseWatch(member.gate(), membership::missesHeartbeats, receiver::giveUpLeases))
+            .always(),
         background("unordered messages", UnorderedReplay.INTERVAL, replay)
             .onlyIf(this::hasUnorderedWork)
             .atStop(replay::finish),

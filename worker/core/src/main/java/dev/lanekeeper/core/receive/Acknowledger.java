@@ -1,6 +1,5 @@
 package dev.lanekeeper.core.receive;
 
-
 import dev.lanekeeper.core.trace.DeliveryTrace;
 import io.github.resilience4j.core.IntervalFunction;
 import io.opentelemetry.api.trace.Span;

@@ -24,6 +24,11 @@ record Delivery(MessageView view, RawMessage raw, Lease lease, DeliveryTrace tra
     return new Delivery(view, MessageViews.raw(complete), lease, trace);
   }
 
+  /** Returns how often the broker has delivered the message, including this time. */
+  int number() {
+    return view.getDeliveryAttempt();
+  }
+
   boolean hasLease() {
     return lease.isValid();
   }

@@ -1,5 +1,7 @@
 package dev.lanekeeper.core.receive;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.lanekeeper.common.broker.Lease;
 import dev.lanekeeper.common.broker.ReceiveBudget;
 import dev.lanekeeper.core.lane.DeliveredMessage;
@@ -17,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -60,6 +63,7 @@ final class Dispatcher {
             return thread;
           });
   private final AtomicInteger running = new AtomicInteger();
+  private final Set<QueueBatch> unsettled = ConcurrentHashMap.newKeySet();
   private final AtomicInteger batchesNearLimit = new AtomicInteger();
   private final Returns returns;
   private final BrokerCalls calls;
@@ -145,13 +149,13 @@ final class Dispatcher {
           .computeIfAbsent(MessageViews.queue(view), queue -> new ArrayList<>())
           .add(new Delivery(view, raw, leases.apply(view), traces.received(raw, requestedAt)));
     }
-    Set<QueueKey> overtaking = calls.overtaking(admitted);
-    List<QueueBatch> batches = new ArrayList<>();
-    queues.forEach(
-        (queue, messages) ->
-            batches.add(
-                new QueueBatch(messages, queue.filter(overtaking::contains).isEmpty(), budget)));
-    return batches;
+    Map<Optional<QueueKey>, QueueBatch> batches = new LinkedHashMap<>();
+    queues.forEach((queue, messages) -> batches.put(queue, new QueueBatch(messages, budget)));
+    unsettled.addAll(batches.values()); // First, because the next step can wait for the database.
+    for (QueueKey queue : calls.overtaking(admitted)) {
+      requireNonNull(batches.get(Optional.of(queue))).markOvertaking();
+    }
+    return List.copyOf(batches.values());
   }
 
   /** Calls {@link #dispatch} in another thread. The result completes when that call returns. */
@@ -199,6 +203,7 @@ final class Dispatcher {
       Submission submission = submissions.get(i);
       if (submission.durableCount() == batch.size()) {
         finished.addAll(batch.release(batch.remove(batch.size())));
+        unsettled.remove(batch);
       } else {
         settled.add(settle(batch, () -> acknowledgeOrHandBack(batch, submission)));
       }
@@ -239,6 +244,7 @@ final class Dispatcher {
             }
           } finally {
             batchesNearLimit.addAndGet(-nearLimit);
+            unsettled.remove(batch);
           }
         });
   }
@@ -258,6 +264,11 @@ final class Dispatcher {
     if (!batch.isEmpty()) {
       returns.handBack(batch, batch.obstacle(lanes.isHalted()).orElse(ReturnReason.UNPROCESSED));
     }
+  }
+
+  /** See {@link Receiver#giveUpLeases}. */
+  void giveUpLeases() {
+    unsettled.forEach(returns::giveUp);
   }
 
   /** Returns how many messages the handlers need from the next receive calls. */

@@ -159,6 +159,13 @@ public final class PushReceiver implements Receiver {
   }
 
   @Override
+  public void giveUpLeases() {
+    if (connection != null) {
+      connection.dispatcher.giveUpLeases();
+    }
+  }
+
+  @Override
   public void pause() {
     receiving.pause();
   }

@@ -12,16 +12,18 @@ import org.apache.rocketmq.client.apis.message.MessageView;
 
 /**
  * The messages of one queue and receive call that are neither acknowledged nor returned, in their
- * order. The last ones have no body if the {@link ReceiveBudget} has refused them. Not thread-safe.
+ * order. The last ones have no body if the {@link ReceiveBudget} has refused them. Only {@link
+ * #leased} is thread-safe.
  */
 final class QueueBatch {
   private final List<Delivery> accepted = new ArrayList<>();
   private final Deque<Delivery> refused = new ArrayDeque<>();
   private final ReceiveBudget budget;
-  private boolean isNext;
+  private final List<Delivery> received;
+  private boolean isNext = true;
 
-  QueueBatch(List<Delivery> messages, boolean isNext, ReceiveBudget budget) {
-    this.isNext = isNext;
+  QueueBatch(List<Delivery> messages, ReceiveBudget budget) {
+    this.received = List.copyOf(messages);
     this.budget = budget;
     messages.forEach(
         message -> (budget.isRefused(message.view()) ? refused : accepted).add(message));
@@ -29,6 +31,11 @@ final class QueueBatch {
 
   Stream<Delivery> messages() {
     return Stream.concat(accepted.stream(), refused.stream());
+  }
+
+  /** Returns the messages whose leases are still extended. */
+  List<Delivery> leased() {
+    return received.stream().filter(message -> message.lease().isHeld()).toList();
   }
 
   /** Returns the leading messages that have a body. */
@@ -48,9 +55,14 @@ final class QueueBatch {
     return isNext;
   }
 
+  /** Notes that earlier messages of the queue must be processed first. */
+  void markOvertaking() {
+    isNext = false;
+  }
+
   /** Returns the highest number of deliveries among the messages. */
   int deliveries() {
-    return messages().mapToInt(message -> message.view().getDeliveryAttempt()).max().orElse(0);
+    return messages().mapToInt(Delivery::number).max().orElse(0);
   }
 
   boolean hasLeases() {

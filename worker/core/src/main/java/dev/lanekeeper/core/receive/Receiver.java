@@ -46,6 +46,13 @@ public interface Receiver {
     return false;
   }
 
+  /**
+   * Returns the unfinished messages to the broker, although their handlers may be running. The lock
+   * on a group's row and the inbox keep such a handler from applying its message twice. Does not
+   * block.
+   */
+  default void giveUpLeases() {}
+
   /** Stops receiving until {@link #resume} is called. Does not block. */
   void pause();
 

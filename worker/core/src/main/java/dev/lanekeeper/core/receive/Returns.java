@@ -32,6 +32,9 @@ final class Returns {
   private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
   private static final int MAX_DOUBLINGS = 4;
 
+  /** A delay after which only workers that still start receive calls can get a message. */
+  private static final Duration AFTER_OPEN_CALLS = LONG_POLL.plus(RETRY_INTERVAL);
+
   /** A refused message exceeds the memory budget while it is stored, so only one is at a time. */
   private final Semaphore excessBody = new Semaphore(1, true);
 
@@ -91,6 +94,19 @@ final class Returns {
         returned.add(send(message, delay));
       }
       calls.awaitAll(returned);
+    }
+  }
+
+  /**
+   * Returns a batch whose own thread waits for the database, unless no delivery is left to spare.
+   * If all workers have the outage, none is receiving when the batch is due. Does not block.
+   */
+  void giveUp(QueueBatch batch) {
+    List<Delivery> leased = batch.leased();
+    if (leased.stream().noneMatch(message -> budget().isSpent(message.number()))) {
+      for (Delivery message : leased) {
+        var unused = send(message, AFTER_OPEN_CALLS);
+      }
     }
   }
 
@@ -172,7 +188,7 @@ final class Returns {
       return RETRY_INTERVAL.multipliedBy(1L << Math.min(earlierReturns, MAX_DOUBLINGS));
     }
     if (isNearLimit(batch)) {
-      return LONG_POLL.plus(RETRY_INTERVAL);
+      return AFTER_OPEN_CALLS;
     }
     if (earlierReturns < FIRST_DELAYS.size()) {
       return FIRST_DELAYS.get(earlierReturns);
@@ -180,11 +196,13 @@ final class Returns {
     return receiving.isRunning() ? RETRY_INTERVAL : LONG_POLL;
   }
 
-  /** Returns a message unless its lease is lost. No handler starts on it afterwards. */
+  /** Returns a message once, unless its lease is lost. No handler starts on it afterwards. */
   private CompletableFuture<?> send(Delivery message, Duration delay) {
-    Span span = message.trace().startSettleSpan();
     boolean hadLease = message.hasLease();
-    message.lease().end();
+    if (!message.lease().end()) {
+      return CompletableFuture.completedFuture(true);
+    }
+    Span span = message.trace().startSettleSpan();
     if (!hadLease) {
       DeliveryTrace.settled(span, Acknowledgement.LATE.label());
       events.leaseLost();

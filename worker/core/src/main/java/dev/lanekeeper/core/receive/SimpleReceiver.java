@@ -148,6 +148,13 @@ public final class SimpleReceiver implements Receiver {
   }
 
   @Override
+  public void giveUpLeases() {
+    if (dispatcher != null) {
+      dispatcher.giveUpLeases();
+    }
+  }
+
+  @Override
   public void pause() {
     receiving.pause();
   }

@@ -253,6 +253,19 @@ class ReceiveLoopTest {
   }
 
   @Test
+  void leasesAreGivenUpWhileTheirHandlerHangs() throws Exception {
+    receiveTwo();
+
+    receiver.giveUpLeases();
+    assertThat(consumer.calls()).containsExactly("change handle-0 PT6S", "change handle-0 PT6S");
+    releaseHandler.countDown();
+    awaitEndOfBatch();
+
+    assertThat(fixture.effects("A")).as("no other handler starts").containsExactly("1");
+    assertThat(consumer.calls()).hasSize(2);
+  }
+
+  @Test
   void outageHandsBackWaitingMessages() throws Exception {
     receiveTwo();
     lanes.pause();

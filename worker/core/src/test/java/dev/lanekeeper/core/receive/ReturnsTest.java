@@ -132,14 +132,14 @@ class ReturnsTest {
 
   @Test
   void overtakingMessageIsNeverStored() throws InterruptedException {
-    returns.handBack(batch(5, false), ReturnReason.OVERTAKING);
+    returns.handBack(overtaking(5), ReturnReason.OVERTAKING);
 
     assertThat(consumer.calls()).containsExactly("change handle-0 PT16S");
   }
 
   @Test
   void keptBatchStopsReceivingUntilItCanBeProcessed() {
-    QueueBatch batch = batch(7, false);
+    QueueBatch batch = overtaking(7);
     Future<?> keeping = keep(batch);
     assertThat(gate.state().receives()).isFalse();
 
@@ -193,6 +193,31 @@ class ReturnsTest {
     assertThat(count("lanekeeper.leases.lost")).isOne();
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {1, 6})
+  void batchThatIsGivenUpReturnsOnceAndAfterAllOpenCalls(int delivery) throws InterruptedException {
+    QueueBatch batch = batch(delivery);
+
+    returns.giveUp(batch);
+    returns.giveUp(batch);
+    timer.advance(LEASE);
+    returns.handBack(batch, ReturnReason.UNPROCESSED);
+
+    assertThat(consumer.calls()).containsExactly("change handle-0 PT6S");
+    assertThat(count("lanekeeper.handed.back")).isOne();
+    assertThat(count("lanekeeper.leases.lost")).isZero();
+  }
+
+  @Test
+  void batchWithoutASpareDeliveryIsNotGivenUp() {
+    QueueBatch batch = batch(7);
+
+    returns.giveUp(batch);
+
+    assertThat(batch.hasLeases()).isTrue();
+    assertThat(consumer.calls()).isEmpty();
+  }
+
   private Future<?> keep(QueueBatch batch) {
     fillGroup();
     Future<?> keeping =
@@ -209,17 +234,18 @@ class ReturnsTest {
     DeferredRows.add(fixture, Messages.sequenced("A", 1));
   }
 
-  private QueueBatch batch(int delivery) {
-    return batch(delivery, true);
+  private QueueBatch overtaking(int delivery) {
+    QueueBatch batch = batch(delivery);
+    batch.markOvertaking();
+    return batch;
   }
 
-  private QueueBatch batch(int delivery, boolean isNext) {
+  private QueueBatch batch(int delivery) {
     MessageView view = TestViews.view(Messages.redelivered(Messages.sequenced("A", 2), delivery));
     Lease lease =
         new Lease(calls::changeInvisibleTime, view, LEASE, timer::nanoTime, timer, accepted -> {});
     return new QueueBatch(
         List.of(new Delivery(view, MessageViews.raw(view), lease, DeliveryTrace.NONE)),
-        isNext,
         ReceiveBudget.unlimited());
   }
 
