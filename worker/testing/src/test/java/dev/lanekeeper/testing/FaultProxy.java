@@ -10,6 +10,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -53,6 +54,7 @@ public final class FaultProxy implements AutoCloseable {
   private final AtomicInteger roundTrips = new AtomicInteger();
   private volatile boolean answered;
   private final AtomicInteger commitRepliesToLose = new AtomicInteger();
+  private volatile Optional<String> textToLose = Optional.empty();
   private Fault fault = Fault.NONE;
   private ServerSocket listening;
 
@@ -115,6 +117,11 @@ public final class FaultProxy implements AutoCloseable {
 
   public boolean losesCommitReplies() {
     return commitRepliesToLose.get() > 0;
+  }
+
+  /** Begins {@link Fault#SWALLOWING} with the next response that has this ASCII text. */
+  public void swallowFrom(String text) {
+    textToLose = Optional.of(text);
   }
 
   /** Returns whether an open connection has lost bytes. */
@@ -195,6 +202,10 @@ public final class FaultProxy implements AutoCloseable {
           commitRepliesToLose.decrementAndGet();
           break;
         }
+        if (isResponse && hasTextToLose(buffer, length)) {
+          textToLose = Optional.empty();
+          set(Fault.SWALLOWING);
+        }
         if (!isResponse && answered) {
           roundTrips.incrementAndGet();
         }
@@ -216,6 +227,12 @@ public final class FaultProxy implements AutoCloseable {
     open.remove(from);
     open.remove(to);
     mute.remove(to);
+  }
+
+  private boolean hasTextToLose(byte[] buffer, int length) {
+    return textToLose
+        .filter(text -> new String(buffer, 0, length, StandardCharsets.ISO_8859_1).contains(text))
+        .isPresent();
   }
 
   private synchronized boolean isCutting() {

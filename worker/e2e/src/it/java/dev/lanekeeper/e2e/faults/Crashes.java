@@ -4,13 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.core.fault.Step;
 import dev.lanekeeper.core.telemetry.LogEvent;
+import dev.lanekeeper.testing.FaultProxy;
 import dev.lanekeeper.testing.HealthWatch;
 import dev.lanekeeper.testing.JavaProcess;
 import dev.lanekeeper.testing.LedgerDatabase;
 import dev.lanekeeper.testing.ProgramResult;
 import dev.lanekeeper.testing.Programs;
+import dev.lanekeeper.testing.RunningProgram;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -20,9 +21,6 @@ import java.util.stream.Stream;
  */
 final class Crashes {
   private static final int SIGKILL = 128 + 9;
-
-  /** Less than the time after which a queue lock or a transaction would expire by itself. */
-  private static final Duration MAX_TAKEOVER_TIME = Duration.ofSeconds(50);
 
   /** A cautious worker would share no transaction after an earlier fault. */
   private static final String INCAUTIOUS = "--cautious-start=0s";
@@ -104,8 +102,7 @@ final class Crashes {
     bed.send(round.during());
     workers.kill(victim);
     bed.openLatch();
-    bed.awaitApplied(round.before());
-    bed.awaitApplied(round.during());
+    bed.awaitTakeover(round.events());
     workers.fillUp();
   }
 
@@ -117,7 +114,7 @@ final class Crashes {
     victim.suspend();
     bed.openLatch();
     bed.send(whileFrozen);
-    awaitTakeover(Stream.concat(round.before().stream(), whileFrozen.stream()).toList());
+    bed.awaitTakeover(Stream.concat(round.before().stream(), whileFrozen.stream()).toList());
 
     victim.resume();
     victim.awaitEvent(TestBed.TIMEOUT, LogEvent.WORKER_RETURNED);
@@ -133,11 +130,56 @@ final class Crashes {
 
     workers.kill(victim);
     bed.send(afterKill);
-    awaitTakeover(afterKill);
+    bed.awaitTakeover(afterKill);
     assertThat(database.query("select event_id from inbox where attempts <> 1"))
         .doesNotContainAnyElementsOf(TestBed.ids(round.before()))
         .doesNotContainAnyElementsOf(TestBed.ids(round.during()));
     workers.fillUp();
+  }
+
+  void loseReceiveResponse(Scenario.Round round) throws InterruptedException {
+    stopWorkers();
+    try (FaultProxy relay = FaultProxy.forwardingTo(bed.servers.broker.endpoints())) {
+      workers.addWith(relay, database);
+      bed.awaitThat(workers::areReceiving);
+      relay.swallowFrom(round.before().get(0).id());
+      bed.send(round.before());
+      bed.awaitThat(relay::hasLostBytes);
+
+      workers.fillUp();
+      bed.send(round.during());
+      bed.awaitTakeover(round.events());
+
+      relay.set(FaultProxy.Fault.NONE);
+      relay.cut();
+      workers.restart(0);
+    }
+  }
+
+  /** No timeout ends the victim's transaction, and its handler waits in vain for the commit. */
+  void silenceDatabase(Scenario.Round round) throws IOException, InterruptedException {
+    stopWorkers();
+    try (FaultProxy relay = database.faultProxy()) {
+      bed.send(round.before());
+      RunningProgram victim =
+          workers.addWith(
+              bed.servers.toBroker(),
+              database.through(relay),
+              "--defer-after=off",
+              "--statement-timeout=10m",
+              "--idle-in-transaction-timeout=10m");
+      bed.awaitThat(() -> bed.arrivals() > 0);
+      workers.fillUp();
+
+      relay.set(FaultProxy.Fault.STALLED);
+      bed.openLatch();
+      bed.send(round.during());
+      bed.awaitTakeover(round.events());
+
+      relay.set(FaultProxy.Fault.NONE);
+      victim.awaitEvent(TestBed.TIMEOUT, LogEvent.WORKER_RETURNED);
+      workers.restart(0);
+    }
   }
 
   /** Returns a process whose handler waits at the latch, and has deferred its group's events. */
@@ -148,14 +190,6 @@ final class Crashes {
     bed.awaitThat(() -> bed.arrivals() > 0 && bed.lag() == 0);
     workers.fillUp();
     return victim;
-  }
-
-  private void awaitTakeover(List<Event> events) {
-    long start = System.nanoTime();
-    bed.awaitApplied(events);
-    if (!bed.setup.mode().equals("push")) { // There, the proxy decides when a client is gone.
-      assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(MAX_TAKEOVER_TIME);
-    }
   }
 
   private void stopWorkers() throws InterruptedException {

@@ -47,6 +47,10 @@ enum Fault {
   /** A call takes all connections of its worker's pool for longer than any claim lasts. */
   EXHAUST_POOL,
   LOSE_ACKNOWLEDGEMENTS,
+  /** A response with messages is lost, and so are those to the repeats of its call. */
+  LOSE_RECEIVE_RESPONSE,
+  /** The database stops answering a worker that has a lease and an open transaction. */
+  SILENCE_DATABASE_FOR_ONE,
   /** The database commits, but the worker sees a broken connection. */
   LOSE_COMMIT_REPLIES,
   DELIVER_UNORDERED,
@@ -74,8 +78,8 @@ enum Fault {
   }
 
   boolean isPossibleIn(Setup setup) {
-    if (this == CRASH_AFTER_LEASE_EXTENSION) {
-      return setup.mode().equals("simple"); // In the other modes, the worker extends no lease.
+    if (needsLeases() && setup.pulls()) {
+      return false;
     }
     return switch (setup.database()) {
       case H2 -> !steps.isEmpty(); // It has one worker, and no server.
@@ -84,8 +88,18 @@ enum Fault {
     };
   }
 
+  private boolean needsLeases() {
+    return Set.of(CRASH_AFTER_LEASE_EXTENSION, LOSE_RECEIVE_RESPONSE, SILENCE_DATABASE_FOR_ONE)
+        .contains(this);
+  }
+
   boolean needsOwnBroker() {
-    return Set.of(KILL_BROKER, RESTART_BROKER, TRUNCATE_BROKER, LOSE_ACKNOWLEDGEMENTS)
+    return Set.of(
+            KILL_BROKER,
+            RESTART_BROKER,
+            TRUNCATE_BROKER,
+            LOSE_ACKNOWLEDGEMENTS,
+            LOSE_RECEIVE_RESPONSE)
         .contains(this);
   }
 

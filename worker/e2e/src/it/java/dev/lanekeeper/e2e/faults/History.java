@@ -13,7 +13,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
@@ -118,6 +117,8 @@ final class History {
     switch (round.fault()) {
       case KILL_IN_TRANSACTION -> disconnect(() -> {}, () -> crashes.killInTransaction(round));
       case FREEZE_IN_TRANSACTION -> disconnect(() -> {}, () -> crashes.freezeInTransaction(round));
+      case SILENCE_DATABASE_FOR_ONE -> disconnect(() -> {}, () -> crashes.silenceDatabase(round));
+      case LOSE_RECEIVE_RESPONSE -> disconnect(() -> {}, () -> crashes.loseReceiveResponse(round));
       case BLOCK_HANDLER -> blockHandler(round);
       case BAD_RELEASE_ON_ONE -> disconnect(() -> {}, () -> releaseOnOne(round));
       case BAD_RELEASE_ON_BOTH -> disconnect(() -> {}, () -> releaseOnBoth(round));
@@ -239,8 +240,7 @@ final class History {
   private void outlastLeases(JavaProcess worker, Runnable send) throws InterruptedException {
     worker.suspend();
     send.run();
-    Instant expiry =
-        Instant.now().plusSeconds(Map.of("push", 45).getOrDefault(scenario.setup().mode(), 15));
+    Instant expiry = Instant.now().plusSeconds(15);
     bed.awaitThat(() -> Instant.now().isAfter(expiry));
     worker.resume();
   }

@@ -20,7 +20,12 @@ record Scenario(long seed, Setup setup, List<Round> rounds, int maxDeferred) {
    *
    * @param target the affected worker or group, modulo their count
    */
-  record Round(List<Event> before, Fault fault, int target, List<Event> during) {}
+  record Round(List<Event> before, Fault fault, int target, List<Event> during) {
+
+    List<Event> events() {
+      return Stream.concat(before.stream(), during.stream()).toList();
+    }
+  }
 
   /** Enough for one of two workers to count as failing. */
   private static final int MANY_GROUPS = 24;
@@ -50,7 +55,7 @@ record Scenario(long seed, Setup setup, List<Round> rounds, int maxDeferred) {
   /** Returns each event once, in the order of its group. */
   List<Event> events() {
     return rounds.stream()
-        .flatMap(round -> Stream.concat(round.before().stream(), round.during().stream()))
+        .flatMap(round -> round.events().stream())
         .distinct()
         .sorted(Comparator.comparing(Event::group).thenComparingInt(Event::number))
         .toList();
@@ -88,6 +93,11 @@ record Scenario(long seed, Setup setup, List<Round> rounds, int maxDeferred) {
         List<Event> blocked = new ArrayList<>(oneEach("neighbour-", 32));
         blocked.addAll(16, ledBy(fault, false, Event.AWAIT, Event.Repair.NONE));
         return new Round(blocked, fault, 0, oneEach("spread-", 40));
+      }
+      if (fault == Fault.LOSE_RECEIVE_RESPONSE || fault == Fault.SILENCE_DATABASE_FOR_ONE) {
+        String instruction = fault == Fault.LOSE_RECEIVE_RESPONSE ? Event.APPLY : Event.AWAIT;
+        return new Round(
+            ledBy(fault, false, instruction, Event.Repair.NONE), fault, 0, oneEach("spread-", 8));
       }
       if (fault == Fault.BLOCK_HANDLER) {
         List<Event> blocked = new ArrayList<>(oneEach("neighbour-", 32));

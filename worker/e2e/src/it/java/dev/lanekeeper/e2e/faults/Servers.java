@@ -30,7 +30,7 @@ final class Servers implements AutoCloseable {
     List<Fault> faults = scenario.faults();
     Setup.Database kind = scenario.setup().database();
     ownsBroker = faults.stream().anyMatch(Fault::needsOwnBroker);
-    broker = ownsBroker ? LocalTestBroker.start() : sharedBroker;
+    broker = ownsBroker ? startBroker(faults) : sharedBroker;
     toBroker = FaultProxy.forwardingTo(broker.endpoints());
     databaseServer =
         faults.stream().anyMatch(Fault::needsOwnDatabaseServer)
@@ -45,6 +45,13 @@ final class Servers implements AutoCloseable {
         faults.contains(Fault.LOSE_COMMIT_REPLIES)
             ? Optional.of(database.faultProxy())
             : Optional.empty();
+  }
+
+  /** A proxy that drops silent clients early would hide a lease that it renews. */
+  private static LocalTestBroker startBroker(List<Fault> faults) {
+    return faults.contains(Fault.LOSE_RECEIVE_RESPONSE)
+        ? LocalTestBroker.startWith(LocalTestBroker.STOCK_CLIENT_TIMEOUT)
+        : LocalTestBroker.start();
   }
 
   private static LedgerDatabase onSharedServer(Setup.Database kind, Path folder)

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -26,6 +27,10 @@ import org.apache.rocketmq.client.apis.ClientException;
  */
 final class TestBed implements AutoCloseable {
   static final Duration TIMEOUT = Duration.ofMinutes(3);
+
+  /** Less than the time after which a queue lock or a transaction would expire by itself. */
+  private static final Duration MAX_TAKEOVER_TIME = Duration.ofSeconds(50);
+
   private static final String APPLIED = "select id from done order by number";
 
   /** One statement, so that a message cannot move between the tables while they are read. */
@@ -116,6 +121,13 @@ final class TestBed implements AutoCloseable {
   /** Waits without an operator. */
   void awaitApplied(List<Event> events) {
     awaitThat(() -> applied().containsAll(ids(events)));
+  }
+
+  /** Waits for events that a fault has delayed. The limit is the same in all modes. */
+  void awaitTakeover(List<Event> events) {
+    Instant limit = Instant.now().plus(MAX_TAKEOVER_TIME);
+    awaitThat(() -> applied().containsAll(ids(events)) || Instant.now().isAfter(limit));
+    assertThat(applied()).as("events after %s", MAX_TAKEOVER_TIME).containsAll(ids(events));
   }
 
   static List<String> ids(List<Event> events) {

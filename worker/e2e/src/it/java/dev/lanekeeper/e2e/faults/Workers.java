@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.example.steps.ModelHandler;
 import dev.lanekeeper.core.telemetry.LogEvent;
+import dev.lanekeeper.testing.FaultProxy;
 import dev.lanekeeper.testing.JavaProcess;
+import dev.lanekeeper.testing.LedgerDatabase;
 import dev.lanekeeper.testing.Programs;
 import dev.lanekeeper.testing.RunningProgram;
 import dev.lanekeeper.testing.StepsJar;
@@ -96,11 +98,20 @@ final class Workers implements AutoCloseable {
     }
   }
 
+  /** Starts a further worker that has its own way to a server. */
+  RunningProgram addWith(FaultProxy toBroker, LedgerDatabase database, String... overrides) {
+    RunningProgram worker = start(toBroker, database, List.of(overrides));
+    running.add(worker);
+    return worker;
+  }
+
   private RunningProgram start() {
-    RunningProgram worker =
-        programs
-            .through(servers.toBroker())
-            .worker(servers.databaseOfWorkers(), options(deployedOptions));
+    return start(servers.toBroker(), servers.databaseOfWorkers(), deployedOptions);
+  }
+
+  private RunningProgram start(
+      FaultProxy toBroker, LedgerDatabase database, List<String> overrides) {
+    RunningProgram worker = programs.through(toBroker).worker(database, options(overrides));
     started.add(worker);
     return worker;
   }

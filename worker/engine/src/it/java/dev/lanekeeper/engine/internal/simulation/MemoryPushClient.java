@@ -1,6 +1,5 @@
 package dev.lanekeeper.engine.internal.simulation;
 
-
 import dev.lanekeeper.common.broker.PushClient;
 import dev.lanekeeper.common.broker.ReceiveBudget;
 import dev.lanekeeper.core.config.Mode;
