@@ -49,6 +49,8 @@ final class H2Connector implements Connector {
 
   @Override
   public void configure(HikariConfig pool, DatabaseSettings settings) {
+    // DriverManager searches for drivers only once, which may be with a handler's class loader.
+    pool.setDriverClassName("org.h2.Driver");
     pool.setJdbcUrl(H2Url.withRequiredSettings(settings.url()));
     settings.user().ifPresent(pool::setUsername);
     settings.password().get().ifPresent(pool::setPassword);

@@ -4,9 +4,9 @@ import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.common.jdbc.LazyAutoCommit;
 import java.sql.Connection;
 import java.sql.Driver;
-import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.Properties;
+import java.util.ServiceLoader;
 
 /**
  * Creates connections to MariaDB and MySQL. Thread-safe.
@@ -30,7 +30,8 @@ final class MariaDbDataSource extends SettingsDataSource {
   private Connection connectWithDriver() throws SQLException {
     String url = settings.url();
     if (url.startsWith(MYSQL)) {
-      for (Driver driver : DriverManager.drivers().toList()) {
+      // DriverManager searches for drivers only once, which may be with a handler's class loader.
+      for (Driver driver : ServiceLoader.load(Driver.class, getClass().getClassLoader())) {
         if (driver.acceptsURL(url)) {
           return driver.connect(url, properties());
         }
