@@ -55,6 +55,25 @@ class FailedStatementTest {
     assertNotApplied();
   }
 
+  /** MyBatis closes the connection with its session. */
+  @Test
+  void statementAfterTheHandlerHasClosedItsConnectionGetsTheExplanation() {
+    fixture.handlerDoes(
+        (message, handle) -> {
+          handle.getConnection().close();
+          handle.execute(WRITE);
+          return Optional.empty();
+        });
+
+    fixture.processWithRetries(sequenced("A", 1));
+
+    assertThat(fixture.causes())
+        .isNotEmpty()
+        .allSatisfy(
+            cause -> assertThat(cause).hasMessageStartingWith("the handler closed the connection"));
+    assertThat(fixture.effects("A")).isEmpty();
+  }
+
   /** Third-party libraries use the JDBC connection directly. */
   @Test
   void handlerThatSwallowsAPlainJdbcFailureCommitsNothing() {

@@ -6,6 +6,7 @@ import dev.lanekeeper.core.config.StoredAdvice;
 import dev.lanekeeper.core.message.ErrorText;
 import dev.lanekeeper.core.process.failure.UnusableTablesException;
 import java.sql.SQLException;
+import java.util.Set;
 import org.jdbi.v3.core.statement.StatementException;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +23,9 @@ public final class BrokenTransactionException extends RuntimeException {
    * attaches the original failure as the cause.
    */
   private static final String IN_FAILED_TRANSACTION = "25P02";
+
+  /** The SQL states for the use of a closed connection: the standard's and H2's. Pools set none. */
+  private static final Set<String> CLOSED_CONNECTION = Set.of("08003", "90007");
 
   private BrokenTransactionException(String message, @Nullable Throwable cause) {
     super(message, cause);
@@ -68,6 +72,23 @@ public final class BrokenTransactionException extends RuntimeException {
       }
     }
     return failure;
+  }
+
+  /**
+   * Returns the guard's refusal if a later failure only says that the handler's connection is
+   * closed.
+   */
+  static Exception explainClosed(Exception failure, SQLException first) {
+    boolean isClosed =
+        Causes.of(failure).stream()
+            .anyMatch(
+                cause ->
+                    cause instanceof SQLException sql
+                        && (sql.getSQLState() == null
+                            || CLOSED_CONNECTION.contains(sql.getSQLState())));
+    return isClosed && INVALID_TRANSACTION_TERMINATION.equals(first.getSQLState())
+        ? after(first)
+        : failure;
   }
 
   private static boolean lacksOwnTable(StatementException failure) {

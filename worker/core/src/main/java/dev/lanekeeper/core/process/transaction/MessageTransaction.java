@@ -154,6 +154,11 @@ public final class MessageTransaction {
     guarded.startGuard();
     try {
       handlers.useHandle(handle);
+    } catch (Exception failure) {
+      throw guarded
+          .stopGuard()
+          .map(first -> BrokenTransactionException.explainClosed(failure, first))
+          .orElse(failure);
     } finally {
       caught = guarded.stopGuard();
     }
