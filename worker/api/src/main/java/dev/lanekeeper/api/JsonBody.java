@@ -148,6 +148,11 @@ public final class JsonBody {
           OffsetDateTime::from,
           LocalDateTime::from);
     } catch (DateTimeParseException malformed) {
+      if (isDecimal(root.at(pointer))) {
+        throw rejected(
+            pointer,
+            "is not a timestamp but a number, whose unit is unknown; if it counts milliseconds, read it with Instant.ofEpochMilli(body.integer(pointer))");
+      }
       throw unexpected(pointer, "a timestamp with date and time");
     }
   }

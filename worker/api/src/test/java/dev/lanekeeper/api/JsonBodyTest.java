@@ -102,6 +102,17 @@ class JsonBodyTest {
     assertRejected(order::timestamp, "/items", "is not a timestamp");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"1772962215250", "\"1772962215250\"", "1772962215.250000000"})
+  void unitOfANumericTimeIsNeverGuessed(String number) {
+    JsonBody body = parse("{\"at\": " + number + "}");
+    String advice =
+        "if it counts milliseconds, read it with Instant.ofEpochMilli(body.integer(pointer))";
+
+    assertRejected(body::timestamp, "/at", advice);
+    assertRejected(pointer -> body.timestamp(pointer, ZoneId.of("Asia/Shanghai")), "/at", advice);
+  }
+
   private static JsonBody cell(String text) {
     return parse("{\"cell\": \"" + text + "\"}");
   }
