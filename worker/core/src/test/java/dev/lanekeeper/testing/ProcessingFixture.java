@@ -11,6 +11,7 @@ import dev.lanekeeper.core.config.OnExhausted;
 import dev.lanekeeper.core.config.OnReordered;
 import dev.lanekeeper.core.config.OnUnknownEffect;
 import dev.lanekeeper.core.fault.FaultPoints;
+import dev.lanekeeper.core.message.DecodedMessage;
 import dev.lanekeeper.core.message.Decoder;
 import dev.lanekeeper.core.message.KeyRules;
 import dev.lanekeeper.core.message.RawMessage;
@@ -547,7 +548,7 @@ public final class ProcessingFixture implements AutoCloseable {
     }
 
     @Override
-    public void waitsForLock(RawMessage raw, Throwable cause) {
+    public void waitsForLock(DecodedMessage message, Throwable cause) {
       lockWaits.add(cause);
     }
 

@@ -7,12 +7,18 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.slf4j.event.KeyValuePair;
 
 /**
- * A Logback JSON encoder that writes the MDC and key-value pairs as top-level fields. Thread-safe.
+ * A Logback JSON encoder that writes the MDC and key-value pairs as top-level fields. A handler's
+ * field gets the prefix {@code app_} if it would hide one of the worker's. Thread-safe.
  */
 final class EventJsonEncoder extends JsonEncoder {
+  private static final Set<String> STANDARD_FIELDS =
+      Set.of("timestamp", "level", "threadName", "loggerName", "formattedMessage", "throwable");
+  private static final String HANDLER_PREFIX = "app_";
+
   private final Map<String, String> commonFields;
 
   /**
@@ -35,7 +41,7 @@ final class EventJsonEncoder extends JsonEncoder {
   @Override
   protected void appendCustomFields(StringBuilder line, ILoggingEvent event) {
     Map<String, Object> fields = new LinkedHashMap<>(commonFields);
-    event.getMDCPropertyMap().forEach((name, value) -> fields.put(name, String.valueOf(value)));
+    addMdc(event.getMDCPropertyMap(), fields);
     List<KeyValuePair> pairs = event.getKeyValuePairs();
     if (pairs != null) {
       pairs.forEach(pair -> fields.put(pair.key, String.valueOf(pair.value)));
@@ -45,12 +51,31 @@ final class EventJsonEncoder extends JsonEncoder {
     }
     fields.forEach(
         (name, value) -> {
-          line.append(",\"").append(jsonEscapeString(name)).append("\":");
+          String key = STANDARD_FIELDS.contains(name) ? HANDLER_PREFIX + name : name;
+          line.append(",\"").append(jsonEscapeString(key)).append("\":");
           if (value instanceof Number) {
             line.append(value);
           } else {
             line.append('"').append(jsonEscapeString(value.toString())).append('"');
           }
         });
+  }
+
+  private static void addMdc(Map<String, String> mdc, Map<String, Object> fields) {
+    Map<String, String> others = new LinkedHashMap<>();
+    mdc.forEach(
+        (name, value) -> {
+          if (name.startsWith(MessageLogContext.OWN_PREFIX)) {
+            fields.put(
+                name.substring(MessageLogContext.OWN_PREFIX.length()), String.valueOf(value));
+          } else {
+            others.put(name, String.valueOf(value));
+          }
+        });
+    others.forEach(
+        (name, value) ->
+            fields.put(
+                value.equals(fields.getOrDefault(name, value)) ? name : HANDLER_PREFIX + name,
+                value));
   }
 }

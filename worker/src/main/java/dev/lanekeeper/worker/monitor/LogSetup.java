@@ -52,7 +52,7 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
 
   /** Prints the fields of {@link MessageLogContext} if they are set. */
   private static final String MESSAGE =
-      "%replace( message_group=%X{message_group} event_id=%X{event_id}){'^ message_group= event_id=$', ''}";
+      "%replace( message_group=%X{lanekeeper.message_group} event_id=%X{lanekeeper.event_id}){'^ message_group= event_id=$', ''}";
 
   private static final String PATTERN =
       "%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level %logger{0}: %replace(%msg"

@@ -9,9 +9,12 @@ import org.slf4j.MDC;
 
 /**
  * Adds the current message to the lines that a handler logs, with the fields of the worker's own
- * lines. Stateless.
+ * lines. The handler's own MDC fields end with its call. Stateless.
  */
 public final class MessageLogContext implements BatchInterceptor {
+  /** Starts a second key for each field, which stays if the handler uses the plain name. */
+  static final String OWN_PREFIX = "lanekeeper.";
+
   @Override
   public void intercept(Message message, Invocation next) throws Exception {
     Map<String, String> fields =
@@ -24,12 +27,7 @@ public final class MessageLogContext implements BatchInterceptor {
             message.dedupKey().id(),
             "message_id",
             message.messageId());
-    fields.forEach(MDC::put);
-    try {
-      next.proceed();
-    } finally {
-      fields.keySet().forEach(MDC::remove);
-    }
+    proceedWith(fields, next);
   }
 
   /** Adds nothing for several messages, because a line could be about any of them. */
@@ -38,7 +36,18 @@ public final class MessageLogContext implements BatchInterceptor {
     if (messages.size() == 1) {
       intercept(messages.get(0), next);
     } else {
+      proceedWith(Map.of(), next);
+    }
+  }
+
+  private static void proceedWith(Map<String, String> fields, Invocation next) throws Exception {
+    MDC.clear(); // An after-commit action may have left fields.
+    fields.forEach(MDC::put);
+    fields.forEach((name, value) -> MDC.put(OWN_PREFIX + name, value));
+    try {
       next.proceed();
+    } finally {
+      MDC.clear();
     }
   }
 }

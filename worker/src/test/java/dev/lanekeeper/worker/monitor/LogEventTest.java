@@ -13,9 +13,11 @@ import dev.lanekeeper.api.Message;
 import dev.lanekeeper.api.RejectedMessageException;
 import dev.lanekeeper.core.config.StoredAdvice;
 import dev.lanekeeper.core.gate.Gate;
+import dev.lanekeeper.core.message.DecodedMessage;
 import dev.lanekeeper.core.message.Decoder;
 import dev.lanekeeper.core.message.ErrorText;
 import dev.lanekeeper.core.message.KeyRules;
+import dev.lanekeeper.core.message.RawMessage;
 import dev.lanekeeper.core.process.Listeners;
 import dev.lanekeeper.core.process.Outcome;
 import dev.lanekeeper.core.process.ProcessListener;
@@ -40,6 +42,7 @@ import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.context.Scope;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,7 +50,11 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
+import org.slf4j.MDC;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -76,7 +83,8 @@ class LogEventTest {
   void messageThatWasGivenUpIsDescribedInFields() {
     String trace = "4bf92f3577b34da6a3ce929d0e0e4736";
     log.givenUp(
-        with(sequenced("A \"7\"\n", 3), "traceparent", "00-" + trace + "-00f067aa0ba902b7-01"),
+        decoded(
+            with(sequenced("A \"7\"\n", 3), "traceparent", "00-" + trace + "-00f067aa0ba902b7-01")),
         Fate.HELD,
         Reason.ATTEMPTS,
         3,
@@ -109,7 +117,7 @@ class LogEventTest {
             new Activity(System::nanoTime));
     embedded.groupFull(new GroupKey("tests", "test", "A"));
     embedded.givenUp(
-        sequenced("A", 1),
+        decoded(sequenced("A", 1)),
         Fate.HELD,
         Reason.REJECTED,
         1,
@@ -142,7 +150,7 @@ class LogEventTest {
   void equalStackTracesAreLoggedOnce() {
     for (String group : List.of("A", "B")) {
       String error = ErrorText.of(new IllegalStateException(group, new IOException("disk full")));
-      log.givenUp(sequenced(group, 1), Fate.HELD, Reason.ATTEMPTS, 3, error);
+      log.givenUp(decoded(sequenced(group, 1)), Fate.HELD, Reason.ATTEMPTS, 3, error);
     }
 
     assertThat(written.list)
@@ -183,7 +191,7 @@ class LogEventTest {
   @Test
   void rejectionIsLoggedOnceWithTheHandlersMessage() {
     log.givenUp(
-        sequenced("A", 3),
+        decoded(sequenced("A", 3)),
         Fate.REJECTED,
         Reason.REJECTED,
         1,
@@ -200,8 +208,11 @@ class LogEventTest {
       Span span = traces.process(sequenced("A", 3), DeliveryTrace.NONE);
       try (Scope ignored = span.makeCurrent()) {
         log.givenUp(
-            with(
-                sequenced("A", 3), "traceparent", "00-" + "ab".repeat(16) + "-00f067aa0ba902b7-01"),
+            decoded(
+                with(
+                    sequenced("A", 3),
+                    "traceparent",
+                    "00-" + "ab".repeat(16) + "-00f067aa0ba902b7-01")),
             Fate.HELD,
             Reason.ATTEMPTS,
             3,
@@ -318,6 +329,58 @@ class LogEventTest {
 
     assertThat(onlyLine().path("formattedMessage").asString()).contains("/step", "--dedup-key");
     assertThat(registry.get("lanekeeper.differing.duplicates").counter().count()).isEqualTo(2);
+  }
+
+  @Test
+  void failureLinesHaveTheIdOfAnEventThatIsNoCloudEvent() {
+    DecodedMessage message =
+        new Decoder("tests", ConsumerRules.DEFAULT.with(Rule.DEDUP_KEY, "json:/id").keys())
+            .decode(RecordedStream.plain("A", "{\"id\": \"p-1\"}"));
+    Exception failure = new IllegalStateException("no such article");
+
+    log.givenUp(message, Fate.HELD, Reason.ATTEMPTS, 3, ErrorText.of(failure));
+    log.connectionLost(message, failure);
+    log.waitsForLock(message, failure);
+    log.handlerHangs(message, failure);
+
+    assertThat(written.list)
+        .hasSize(5)
+        .allSatisfy(
+            line -> {
+              assertThat(json(line).path("event_id").asString()).isEqualTo("p-1");
+              assertThat(line.getFormattedMessage()).contains("event_id=p-1");
+            });
+  }
+
+  @ParameterizedTest
+  @CsvSource({"level, WARN", "topic, test", "consumer_group, worker", "event_id, 1"})
+  void fieldOfAHandlerDoesNotHideOurs(String name, String ours) throws Exception {
+    new MessageLogContext()
+        .intercept(
+            decoded(sequenced("A", 1)).message(),
+            () -> {
+              MDC.put(name, "gold");
+              logger.warn("a line of the handler");
+
+              assertThat(onlyLine().path(name).asString()).isEqualTo(ours);
+              assertThat(onlyLine().path("app_" + name).asString()).isEqualTo("gold");
+            });
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void fieldOfAHandlerEndsWithItsMessages(int count) throws Exception {
+    new MessageLogContext()
+        .interceptBatch(
+            Collections.nCopies(count, decoded(sequenced("A", 1)).message()),
+            () -> MDC.put("customer", "c-7"));
+    logger.warn("a later line");
+
+    assertThat(onlyLine().propertyNames()).doesNotContain("customer", "event_id");
+  }
+
+  private static DecodedMessage decoded(RawMessage raw) {
+    return new Decoder("tests", KeyRules.DEFAULT).decode(raw);
   }
 
   private String event(ILoggingEvent line) {

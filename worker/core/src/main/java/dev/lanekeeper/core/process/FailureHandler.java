@@ -168,7 +168,7 @@ final class FailureHandler {
       if (before.waits() >= UNREPORTED_LOCK_FAILURES
           && attempt.hasHandlerStarted()
           && classifier.isCausedBy(EnvironmentFailure.CONTENTION, failure)) {
-        listeners.notifyListeners(it -> it.waitsForLock(attempt.envelope().raw(), failure));
+        listeners.notifyListeners(it -> it.waitsForLock(attempt.message().decoded(), failure));
       }
       release(attempt, thrown);
       return waitFor(attempt, before, timeouts, failure, thrown);
@@ -241,7 +241,7 @@ final class FailureHandler {
 
   private void report(Attempt attempt, FailureClassifier.Kind kind, Throwable failure) {
     if (failure instanceof LostConnectionException) {
-      listeners.notifyListeners(it -> it.connectionLost(attempt.envelope().raw(), failure));
+      listeners.notifyListeners(it -> it.connectionLost(attempt.message().decoded(), failure));
     } else if (failure instanceof GroupFullException) {
       listeners.notifyListeners(it -> it.groupFull(attempt.key()));
     }

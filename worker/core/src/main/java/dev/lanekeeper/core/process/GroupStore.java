@@ -185,7 +185,7 @@ public final class GroupStore {
         error);
     report(
         handle,
-        it -> it.givenUp(message.raw(), decision.outcome().fate(), reason, attempts, error));
+        it -> it.givenUp(message.decoded(), decision.outcome().fate(), reason, attempts, error));
   }
 
   /**

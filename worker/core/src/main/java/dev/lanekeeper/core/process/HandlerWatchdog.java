@@ -100,7 +100,8 @@ public final class HandlerWatchdog {
         && handler.sampleStatement() == LOCK_WAIT_CHECKS) {
       Throwable stack =
           handler.snapshot("a statement has not returned for " + LOCK_WAIT_CHECKS + " s");
-      listeners.notifyListeners(listener -> listener.waitsForLock(handler.message().raw(), stack));
+      listeners.notifyListeners(
+          listener -> listener.waitsForLock(handler.message().decoded(), stack));
     }
     if (handler.exceeds(limits.reportAfter(), now)) {
       report(handler);
@@ -127,7 +128,8 @@ public final class HandlerWatchdog {
               "the handler has been running for "
                   + handler.age(nanoTime.getAsLong()).toSeconds()
                   + " s");
-      listeners.notifyListeners(listener -> listener.handlerHangs(handler.message().raw(), stack));
+      listeners.notifyListeners(
+          listener -> listener.handlerHangs(handler.message().decoded(), stack));
     }
   }
 

@@ -1,6 +1,7 @@
 package dev.lanekeeper.core.process;
 
 import dev.lanekeeper.api.Message;
+import dev.lanekeeper.core.message.DecodedMessage;
 import dev.lanekeeper.core.message.RawMessage;
 import dev.lanekeeper.core.process.effect.EffectOutcome;
 import dev.lanekeeper.core.process.failure.FailureClassifier;
@@ -36,7 +37,8 @@ public interface ProcessListener {
    * @param attempts how often the handler was started
    * @param error the error text, with the handler's exception message in the first line
    */
-  default void givenUp(RawMessage raw, Fate fate, Reason reason, int attempts, String error) {}
+  default void givenUp(
+      DecodedMessage message, Fate fate, Reason reason, int attempts, String error) {}
 
   /** Called when an attempt failed, in the handler or in the transaction around it. */
   default void failed(FailureClassifier.Kind kind, Throwable cause) {}
@@ -48,7 +50,7 @@ public interface ProcessListener {
   default void internalStatementFailed(Throwable cause) {}
 
   /** Called when a message's transaction lost its connection although the database is available. */
-  default void connectionLost(RawMessage raw, Throwable cause) {}
+  default void connectionLost(DecodedMessage message, Throwable cause) {}
 
   /** Called after a change of a group's state was committed. */
   default void groupChanged(
@@ -92,14 +94,14 @@ public interface ProcessListener {
    *
    * @param stack an exception with the handler's stack trace
    */
-  default void handlerHangs(RawMessage raw, Throwable stack) {}
+  default void handlerHangs(DecodedMessage message, Throwable stack) {}
 
   /**
    * Called when a handler keeps waiting for the database, probably for a lock.
    *
    * @param cause the database's error, or an exception with the handler's stack trace
    */
-  default void waitsForLock(RawMessage raw, Throwable cause) {}
+  default void waitsForLock(DecodedMessage message, Throwable cause) {}
 
   /** Called after messages were deferred, with their count. */
   default void deferred(int messages) {}

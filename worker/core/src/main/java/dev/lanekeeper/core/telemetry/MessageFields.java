@@ -1,5 +1,6 @@
 package dev.lanekeeper.core.telemetry;
 
+import dev.lanekeeper.core.message.DecodedMessage;
 import dev.lanekeeper.core.message.RawMessage;
 import io.opentelemetry.api.trace.Span;
 import java.util.Map;
@@ -19,6 +20,18 @@ final class MessageFields {
 
   /** Adds the fields for which the message has a value. */
   static LoggingEventBuilder add(LoggingEventBuilder line, RawMessage raw) {
+    return addWithId(line, raw, raw.properties().get("CE_id"));
+  }
+
+  /** Adds the fields with the id that the dedup rule has read, as a handler's own lines have it. */
+  static LoggingEventBuilder add(LoggingEventBuilder line, DecodedMessage message) {
+    return message.problem().isPresent()
+        ? add(line, message.raw())
+        : addWithId(line, message.raw(), message.message().dedupKey().id());
+  }
+
+  private static LoggingEventBuilder addWithId(
+      LoggingEventBuilder line, RawMessage raw, @Nullable String eventId) {
     LoggingEventBuilder builder =
         line.addKeyValue("topic", raw.topic())
             .addKeyValue("message_group", raw.messageGroup())
@@ -26,7 +39,7 @@ final class MessageFields {
             .addKeyValue("delivery_attempt", raw.deliveryAttempt());
     Map<String, String> properties = raw.properties();
     builder = add(builder, "source", properties.get("CE_source"));
-    builder = add(builder, "event_id", properties.get("CE_id"));
+    builder = add(builder, "event_id", eventId);
     builder = add(builder, "sequence", properties.get("sequence"));
     // If a span is active, LogEvent adds the trace ID, so it must not be added here too.
     boolean hasSpan = Span.current().getSpanContext().isValid();

@@ -5,6 +5,7 @@ import dev.lanekeeper.common.settings.Passwords;
 import dev.lanekeeper.common.settings.Spelling;
 import dev.lanekeeper.core.config.CoreSettings;
 import dev.lanekeeper.core.config.StoredAdvice;
+import dev.lanekeeper.core.message.DecodedMessage;
 import dev.lanekeeper.core.message.ErrorText;
 import dev.lanekeeper.core.message.QueueGroup;
 import dev.lanekeeper.core.message.RawMessage;
@@ -237,20 +238,23 @@ public final class ProcessEvents implements ProcessListener {
   }
 
   @Override
-  public void givenUp(RawMessage raw, Fate fate, Reason reason, int attempts, String error) {
-    MessageFields.add(LogEvent.GIVEN_UP.line(), raw)
+  public void givenUp(
+      DecodedMessage message, Fate fate, Reason reason, int attempts, String error) {
+    RawMessage raw = message.raw();
+    MessageFields.add(LogEvent.GIVEN_UP.line(), message)
         .addKeyValue("fate", fate.label())
         .addKeyValue("attempt", attempts)
         .addKeyValue("error_code", reason.label())
         .log(
-            "{}{}: {}: topic={} message_group={} message_id={}",
+            "{}{}: {}: topic={} message_group={} message_id={} event_id={}",
             fate.label(),
             fate.label().equals(reason.label()) ? "" : " (" + reason.label() + ")",
             StoredAdvice.render(Passwords.masked(ErrorText.brief(error)), spelling),
             raw.topic(),
             raw.messageGroup(),
-            raw.messageId());
-    stackTraces.log(raw, StoredAdvice.render(error, spelling));
+            raw.messageId(),
+            message.message().dedupKey().id());
+    stackTraces.log(message, StoredAdvice.render(error, spelling));
   }
 
   private static LoggingEventBuilder group(LoggingEventBuilder line, GroupKey key) {
@@ -304,10 +308,13 @@ public final class ProcessEvents implements ProcessListener {
   }
 
   @Override
-  public void connectionLost(RawMessage raw, Throwable cause) {
+  public void connectionLost(DecodedMessage message, Throwable cause) {
     if (connectionLostLimiter.isDue()) {
-      MessageFields.add(LogEvent.CONNECTION_LOST.line(), raw)
-          .log("connection lost: {}. The message is tried again", ErrorText.brief(cause));
+      MessageFields.add(LogEvent.CONNECTION_LOST.line(), message)
+          .log(
+              "connection lost: event_id={}: {}. The message is tried again",
+              message.message().dedupKey().id(),
+              ErrorText.brief(cause));
     }
   }
 
@@ -380,11 +387,12 @@ public final class ProcessEvents implements ProcessListener {
     counters.count(Metric.DUPLICATE_CALLBACK_FAILURES);
     message(LogEvent.RESULT_NOT_GIVEN_BACK.line(), message)
         .log(
-            "result not returned: topic={} message_group={} message_id={}: the message was"
+            "result not returned: topic={} message_group={} message_id={} event_id={}: the message was"
                 + " applied before, but the handler failed when it received the stored result: {}",
             message.topic(),
             message.messageGroup(),
             message.messageId(),
+            message.dedupKey().id(),
             ErrorText.brief(cause));
   }
 
@@ -394,24 +402,26 @@ public final class ProcessEvents implements ProcessListener {
     if (outcome == EffectOutcome.CLAIM_LOST) {
       message(LogEvent.EFFECT_CLAIM_LOST.line(), message)
           .log(
-              "effect claim lost: topic={} message_group={} message_id={}: the call took longer"
+              "effect claim lost: topic={} message_group={} message_id={} event_id={}: the call took longer"
                   + " than its handler declared, and another process took over. The call may have"
                   + " been made twice, with the same idempotency key",
               message.topic(),
               message.messageGroup(),
-              message.messageId());
+              message.messageId(),
+              message.dedupKey().id());
     }
     if (outcome == EffectOutcome.TAKEN_OVER) {
       message(LogEvent.EFFECT_TAKEN_OVER.line(), message)
           .log(
               spelling.format(
-                  "effect taken over: topic={} message_group={} message_id={}: its claim ended "
+                  "effect taken over: topic={} message_group={} message_id={} event_id={}: its claim ended "
                       + "without a result. The process that made the call died, or the call takes "
                       + "longer than its handler declared. %s decides what happens",
                   CoreSettings.ON_UNKNOWN_EFFECT),
               message.topic(),
               message.messageGroup(),
-              message.messageId());
+              message.messageId(),
+              message.dedupKey().id());
     }
   }
 
@@ -457,33 +467,37 @@ public final class ProcessEvents implements ProcessListener {
   }
 
   @Override
-  public void waitsForLock(RawMessage raw, Throwable cause) {
+  public void waitsForLock(DecodedMessage message, Throwable cause) {
+    RawMessage raw = message.raw();
     if (lockWaitLimiter.isDue()) {
-      MessageFields.add(LogEvent.LOCK_WAIT.line(), raw)
+      MessageFields.add(LogEvent.LOCK_WAIT.line(), message)
           .log(
-              "lock wait: topic={} message_group={} message_id={}: the handler keeps waiting for the"
+              "lock wait: topic={} message_group={} message_id={} event_id={}: the handler keeps waiting for the"
                   + " database: {}. The likely cause is a second transaction of the handler, such as"
                   + " REQUIRES_NEW, on a row that the first has written. Otherwise, look for another"
                   + " open transaction or a slow statement",
               raw.topic(),
               raw.messageGroup(),
               raw.messageId(),
+              message.message().dedupKey().id(),
               Passwords.masked(ErrorText.brief(cause)));
-      stackTraces.log(raw, ErrorText.of(cause));
+      stackTraces.log(message, ErrorText.of(cause));
     }
   }
 
   @Override
-  public void handlerHangs(RawMessage raw, Throwable stack) {
-    MessageFields.add(LogEvent.HANDLER_HANGS.line(), raw)
+  public void handlerHangs(DecodedMessage message, Throwable stack) {
+    RawMessage raw = message.raw();
+    MessageFields.add(LogEvent.HANDLER_HANGS.line(), message)
         .setCause(stack)
         .log(
             spelling.format(
-                "handler hangs: topic={} message_group={} message_id={}: {}. The attempt fails after %s",
+                "handler hangs: topic={} message_group={} message_id={} event_id={}: {}. The attempt fails after %s",
                 CoreSettings.HANDLER_TIMEOUT),
             raw.topic(),
             raw.messageGroup(),
             raw.messageId(),
+            message.message().dedupKey().id(),
             stack.getMessage());
   }
 }

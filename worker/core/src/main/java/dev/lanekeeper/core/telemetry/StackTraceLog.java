@@ -1,8 +1,8 @@
 package dev.lanekeeper.core.telemetry;
 
 import dev.lanekeeper.common.settings.Passwords;
+import dev.lanekeeper.core.message.DecodedMessage;
 import dev.lanekeeper.core.message.ErrorText;
-import dev.lanekeeper.core.message.RawMessage;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -16,14 +16,18 @@ final class StackTraceLog {
   private final Set<String> logged = new HashSet<>();
 
   /** Logs the causes and the stack trace of a recorded error, if the trace is new. */
-  void log(RawMessage raw, String error) {
+  void log(DecodedMessage message, String error) {
     ErrorText.stackTrace(error)
         .filter(this::isNew)
         .ifPresent(
             trace ->
-                MessageFields.add(LogEvent.STACK_TRACE.line(), raw)
+                MessageFields.add(LogEvent.STACK_TRACE.line(), message)
                     .log(
-                        "stack trace: message_id={}\n{}{}", raw.messageId(), causes(error), trace));
+                        "stack trace: message_id={} event_id={}\n{}{}",
+                        message.raw().messageId(),
+                        message.message().dedupKey().id(),
+                        causes(error),
+                        trace));
   }
 
   /**
