@@ -159,6 +159,7 @@ class EmbeddedOutboxIT {
             topic -> {
               throw new ProgramException(ErrorCategory.UNAVAILABLE, "no such topic");
             },
+            () -> true,
             System::nanoTime)) {
       relay.start();
       await()
@@ -215,6 +216,7 @@ class EmbeddedOutboxIT {
                         Optional.empty(),
                         Optional.empty(),
                         Optional.empty())),
+            () -> true,
             System::nanoTime);
     relay.start();
     return relay;

@@ -10,7 +10,7 @@ import java.util.Set;
  * your jar. The class must be public, with a public constructor without parameters.
  *
  * <p>The provider can load classes from the JDK, its own jar (or all jars of its folder), this API,
- * Jdbi and SLF4J. Pack all other libraries into your jar, in any version.
+ * Jdbi's core, SLF4J and Micrometer's core. Pack all other libraries into your jar, in any version.
  */
 public interface HandlerProvider {
 
@@ -43,6 +43,12 @@ public interface HandlerProvider {
    * the worker does not start.
    */
   default void configure(HandlerSettings settings) {}
+
+  /**
+   * Takes what the handler needs from the worker, such as the outbox. Called once between {@link
+   * #configure} and {@link #create}.
+   */
+  default void initialize(HandlerContext context) {}
 
   /**
    * Creates the handler, once for each process, before any message is received. Open clients here.

@@ -157,6 +157,14 @@ public interface Lanekeeper extends AutoCloseable {
     Builder relay(String... topics);
 
     /**
+     * Returns the outbox of the engine that {@link #build} will create, for the constructor of a
+     * handler. Its messages need a {@link #relay}, in this process or in another.
+     */
+    default Outbox outbox() {
+      throw new UnsupportedOperationException("this builder has no outbox");
+    }
+
+    /**
      * Sets whether {@link Lanekeeper#start} returns although the broker is unavailable; by default
      * it throws. The consumers then connect in the background, and report the reason as their
      * {@link ConsumerHealth#problem}. A wrong set-up or an unavailable database still stops the

@@ -2,6 +2,7 @@ package dev.lanekeeper.outbox;
 
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.StopSignal;
+import dev.lanekeeper.common.broker.ClientFailure;
 import dev.lanekeeper.common.broker.ClientStart;
 import dev.lanekeeper.common.jdbc.SqlDatabase;
 import dev.lanekeeper.common.output.DurationText;
@@ -12,10 +13,12 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jdbi.v3.core.Jdbi;
@@ -39,12 +42,15 @@ public final class EmbeddedRelay implements AutoCloseable {
   private final Jdbi polling;
   private final Set<String> topics;
   private final Function<String, Destination> connect;
+  private final BooleanSupplier mayPoll;
   private final LongSupplier nanoTime;
   private final String holder = UUID.randomUUID().toString();
   private final StopSignal stop = new StopSignal();
   private final Map<String, Semaphore> wakeUps = new HashMap<>();
   private final ExecutorService threads =
       Executors.newCachedThreadPool(task -> new Thread(task, "lanekeeper-relay"));
+  private final Set<String> missingTopics = ConcurrentHashMap.newKeySet();
+  private final OutboxDrain drain;
   private boolean running;
 
   /** A connected message sender and the settings for its topic. The relay closes the sender. */
@@ -56,18 +62,23 @@ public final class EmbeddedRelay implements AutoCloseable {
    *
    * @param topics the topics to relay; empty for every topic that has unsent rows
    * @param connect starts a sender for a topic
+   * @param mayPoll returns false while the database must be left alone. The relay then sends what
+   *     it has, and releases its leases
    * @param nanoTime a monotonic clock
    */
   public EmbeddedRelay(
       SqlDatabase database,
       Set<String> topics,
       Function<String, Destination> connect,
+      BooleanSupplier mayPoll,
       LongSupplier nanoTime) {
     this.database = database;
     this.polling = database.polling();
     this.topics = Set.copyOf(topics);
     this.connect = connect;
+    this.mayPoll = mayPoll;
     this.nanoTime = nanoTime;
+    this.drain = new OutboxDrain(database.jdbi(), missingTopics::contains, nanoTime);
   }
 
   /** Starts relaying, without waiting for the broker. */
@@ -91,6 +102,11 @@ public final class EmbeddedRelay implements AutoCloseable {
         wakeUp.release();
       }
     }
+  }
+
+  /** Returns whether no row that can be sent was seen for the given time. Reads the database. */
+  public boolean isIdleFor(Duration time) {
+    return drain.isIdleFor(time);
   }
 
   /**
@@ -121,16 +137,20 @@ public final class EmbeddedRelay implements AutoCloseable {
               holder,
               stop,
               nanoTime)
-          .run(wakeUp::tryAcquire);
+          .run(wakeUp::tryAcquire, mayPoll);
     }
   }
 
   private Destination connect(String topic) {
+    missingTopics.remove(topic);
     try {
       return connect.apply(topic);
     } catch (ProgramException failure) {
       if (!stop.isRequested()) {
         new FailedSends(() -> database, topic).add(1, failure.getMessage());
+      }
+      if (ClientFailure.of(failure) == ClientFailure.TOPIC_NOT_FOUND) {
+        missingTopics.add(topic);
       }
       throw failure;
     }
@@ -144,7 +164,9 @@ public final class EmbeddedRelay implements AutoCloseable {
     try {
       do {
         try {
-          task.run();
+          if (mayPoll.getAsBoolean()) {
+            task.run();
+          }
         } catch (RuntimeException failure) {
           if (!stop.isRequested()) {
             log.warn(

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -96,7 +97,7 @@ public final class Relay {
    * @throws ProgramException if the broker refuses all messages
    */
   public void run() throws InterruptedException {
-    run(stop::await);
+    run(stop::await, () -> true);
   }
 
   /** Waits while the active relay has nothing to send. A stop request must end the wait. */
@@ -104,10 +105,11 @@ public final class Relay {
     void await(long time, TimeUnit unit) throws InterruptedException;
   }
 
-  void run(IdlePause idlePause) throws InterruptedException {
+  /** Relays, and also ends if there is nothing to send while {@code mayPoll} returns false. */
+  void run(IdlePause idlePause, BooleanSupplier mayPoll) throws InterruptedException {
     try {
       while (!stop.isRequested() && !idle) {
-        relayPageOrWait(idlePause);
+        relayPageOrWait(idlePause, mayPoll);
       }
       maintenance.finish();
     } finally {
@@ -115,10 +117,12 @@ public final class Relay {
     }
   }
 
-  private void relayPageOrWait(IdlePause idlePause) throws InterruptedException {
+  private void relayPageOrWait(IdlePause idlePause, BooleanSupplier mayPoll)
+      throws InterruptedException {
     try {
       boolean busy = relayPage();
       databaseBackoff.reset();
+      idle |= !busy && !mayPoll.getAsBoolean();
       if (!busy && !idle) {
         IdlePause pause = leadership.isActive() ? idlePause : stop::await;
         pause.await(settings.pollInterval().toMillis(), TimeUnit.MILLISECONDS);

@@ -32,6 +32,7 @@ import dev.lanekeeper.worker.config.ReceiveOptions;
 import dev.lanekeeper.worker.config.TopicSettings;
 import dev.lanekeeper.worker.handler.Handlers;
 import dev.lanekeeper.worker.handler.TopicHandlers;
+import dev.lanekeeper.worker.monitor.HandlerMeters;
 import dev.lanekeeper.worker.monitor.Logs;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -120,10 +121,11 @@ final class RunCommand extends ProgramCommand implements ValidatingCommand {
               : Map.of("consumer_group", receive.group()));
     }
     try (Tracing tracing = Tracing.open("lanekeeper-worker", SPAN_EXPORT_TIMEOUT, System.getenv());
-        TopicHandlers handlers = handling.loader(builtIn, source)) {
+        HandlerMeters meters = new HandlerMeters();
+        TopicHandlers handlers = handling.loader(builtIn, source, meters.registry())) {
       topics.forEach(topic -> handlers.load(topic.handlerNames()));
       handlers.warnings().forEach(LoggerFactory.getLogger(RunCommand.class)::warn);
-      return run(topics, handlers, tracing);
+      return run(topics, handlers, meters, tracing);
     }
   }
 
@@ -182,7 +184,8 @@ final class RunCommand extends ProgramCommand implements ValidatingCommand {
     }
   }
 
-  private int run(List<TopicSettings> topics, TopicHandlers handlers, Tracing tracing)
+  private int run(
+      List<TopicSettings> topics, TopicHandlers handlers, HandlerMeters meters, Tracing tracing)
       throws InterruptedException {
     ConsumerSettings settings = TopicSettings.common(spec);
     int connections =
@@ -200,7 +203,8 @@ final class RunCommand extends ProgramCommand implements ValidatingCommand {
       topics.forEach(
           topic -> builds.put(topic.topic(), handlers.load(topic.handlerNames()).build()));
       WorkerProcess host =
-          new WorkerProcess(open, database.flags(), lifecycle, settings.mode(), builds, stopSource);
+          new WorkerProcess(
+              open, database.flags(), lifecycle, settings.mode(), builds, meters, stopSource);
       EngineBuilder builder =
           host.builder().broker(broker.clientConfiguration()).spans(tracing.spans());
       settings.values().forEach((setting, value) -> builder.set(setting.key(), value));
@@ -217,6 +221,9 @@ final class RunCommand extends ProgramCommand implements ValidatingCommand {
                   .values()
                   .forEach((setting, value) -> consumer.set(setting.key(), value));
             });
+      }
+      if (handlers.takesOutbox()) {
+        handlers.sendThrough(builder.relay().outbox());
       }
       WorkerProcess.Result result = host.run(builder.build(), handlers.description());
       summary(result.summary()).print(out(), output.format());

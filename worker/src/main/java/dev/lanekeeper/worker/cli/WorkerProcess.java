@@ -24,6 +24,7 @@ import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.database.EmbeddedServer;
 import dev.lanekeeper.worker.config.LifecycleOptions;
+import dev.lanekeeper.worker.monitor.HandlerMeters;
 import dev.lanekeeper.worker.monitor.HttpEndpoints;
 import dev.lanekeeper.worker.monitor.Registry;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
@@ -53,6 +54,7 @@ final class WorkerProcess implements Host {
   private final LifecycleOptions lifecycle;
   private final Map<String, HandlerBuild> buildsByTopic;
   private final PrometheusMeterRegistry registry;
+  private final HandlerMeters handlerMeters;
 
   /** The exit code and statistics of a worker that has stopped. */
   record Result(ExitCode exitCode, Summary summary) {}
@@ -63,12 +65,14 @@ final class WorkerProcess implements Host {
       LifecycleOptions lifecycle,
       Mode mode,
       Map<String, HandlerBuild> buildsByTopic,
+      HandlerMeters handlerMeters,
       Consumer<StopSignal> stopSource) {
     this.stopSource = stopSource;
     this.database = database;
     this.databaseFlags = databaseFlags;
     this.lifecycle = lifecycle;
     this.buildsByTopic = Map.copyOf(buildsByTopic);
+    this.handlerMeters = handlerMeters;
     this.registry =
         Registry.create(
             database.dataSource(), ProcessInfo.version(), mode.name().toLowerCase(Locale.ROOT));
@@ -117,7 +121,7 @@ final class WorkerProcess implements Host {
         HttpEndpoints.open(
             lifecycle.httpHost(),
             lifecycle.httpPort(),
-            registry::scrape,
+            () -> handlerMeters.appendTo(registry.scrape()),
             workers.stream().map(WorkerRuntime::health).toList(),
             () ->
                 HeadOfLine.longest(
@@ -128,7 +132,7 @@ final class WorkerProcess implements Host {
             .line()
             .log("receiving: {}; metrics at {}/metrics", worker.description(), http.url());
       }
-      awaitEnd(workers);
+      awaitEnd(engine, workers);
 
       if (jar.isOverwritten()) {
         log.error(
@@ -151,13 +155,16 @@ final class WorkerProcess implements Host {
     }
   }
 
-  private void awaitEnd(List<WorkerRuntime> workers) throws InterruptedException {
+  private void awaitEnd(EngineRuntime engine, List<WorkerRuntime> workers)
+      throws InterruptedException {
     Optional<Duration> untilIdle = lifecycle.untilIdle();
     while (!stopSignal.await(StallDetector.CHECK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
       if (jar.isOverwritten() || database.permanentFailure().isPresent()) {
         return; // Only a restart helps.
       }
-      if (untilIdle.isPresent() && areIdleFor(workers, untilIdle.get())) {
+      if (untilIdle.isPresent()
+          && areIdleFor(workers, untilIdle.get())
+          && engine.isRelayIdleFor(untilIdle.get())) {
         LogEvent.STOPPING
             .line()
             .log("no message for {}: stopping", DurationText.of(untilIdle.get()));

@@ -7,6 +7,8 @@ import dev.lanekeeper.program.help.InSection;
 import dev.lanekeeper.program.settings.Settings;
 import dev.lanekeeper.worker.handler.TopicHandlers;
 import dev.lanekeeper.worker.handler.http.HttpProvider;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,12 +46,19 @@ public final class HandlerOptions {
    * @param source the settings file and the environment
    */
   public TopicHandlers loader(List<HandlerProvider> builtIn, Optional<Settings> source) {
+    return loader(builtIn, source, new SimpleMeterRegistry());
+  }
+
+  /** Returns a loader whose handlers get the given registry. */
+  public TopicHandlers loader(
+      List<HandlerProvider> builtIn, Optional<Settings> source, MeterRegistry meters) {
     List<HandlerProvider> all = new ArrayList<>(builtIn);
     all.add(http.provider());
     return new TopicHandlers(
         all,
         List.copyOf(paths),
-        () -> source.map(Settings::forHandler).orElseGet(() -> SettingLookup.of(Map.of())));
+        () -> source.map(Settings::forHandler).orElseGet(() -> SettingLookup.of(Map.of())),
+        meters);
   }
 
   /**

@@ -2,6 +2,7 @@ package dev.lanekeeper.worker.handler;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.lanekeeper.api.HandlerContext;
 import dev.lanekeeper.api.HandlerProvider;
 import dev.lanekeeper.api.HandlerSettings;
 import dev.lanekeeper.api.MessageHandler;
@@ -10,9 +11,11 @@ import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.broker.BoundedClose;
 import dev.lanekeeper.common.output.DurationText;
 import dev.lanekeeper.engine.internal.runtime.ApplicationHandler;
+import dev.lanekeeper.engine.internal.runtime.HandlerScope;
 import dev.lanekeeper.worker.monitor.MessageLogContext;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
@@ -51,13 +54,24 @@ record HandlerCandidate(
     return new HandlerCandidate(name, types, provider, code);
   }
 
-  /** Returns whether the handler's constructor or provider asks for settings. */
-  boolean takesSettings() {
-    if (provider instanceof HandlerClass type) {
-      return type.takesSettings();
-    }
+  /**
+   * Returns whether the handler's constructor or provider asks for any of the {@link
+   * HandlerResources}.
+   */
+  boolean takesResources() {
     try {
-      return provider.getClass().getMethod("configure", HandlerSettings.class).getDeclaringClass()
+      return provider instanceof HandlerClass type
+          ? type.takesResources()
+          : overrides("configure", HandlerSettings.class)
+              || overrides("initialize", HandlerContext.class);
+    } catch (LinkageError failure) {
+      throw cannotBeCreated(failure);
+    }
+  }
+
+  private boolean overrides(String method, Class<?> parameter) {
+    try {
+      return provider.getClass().getMethod(method, parameter).getDeclaringClass()
           != HandlerProvider.class;
     } catch (NoSuchMethodException impossible) {
       throw new IllegalStateException("every provider inherits this method", impossible);
@@ -85,23 +99,34 @@ record HandlerCandidate(
    *
    * @throws ProgramException if its API version is unsupported, or its provider fails
    */
-  MessageHandler create(HandlerSettings settings) {
+  MessageHandler create(HandlerContext context) {
     try {
       int version = provider.apiVersion();
       if (version < MIN_API_VERSION || version > HandlerProvider.API_VERSION) {
         throw new ProgramException(ErrorCategory.CONFIGURATION, versionMismatchMessage(version));
       }
       if (code.isEmpty()) {
-        return requireNonNull(provider.create(), "create() returned null");
+        return callProvider(context);
       }
-      return ApplicationHandler.create(
-          provider, settings, code.get().classLoader(), new MessageLogContext());
+      HandlerScope scope = new HandlerScope(code.get().classLoader(), SharedClassLoader::explain);
+      return ApplicationHandler.of(
+          scope.call(() -> callProvider(context)), scope, List.of(new MessageLogContext()));
     } catch (ProgramException expected) {
       throw expected;
     } catch (Exception | LinkageError failure) {
-      throw new ProgramException(
-          ErrorCategory.CONFIGURATION, this + " cannot be created: " + reason(failure), failure);
+      throw cannotBeCreated(failure);
     }
+  }
+
+  private MessageHandler callProvider(HandlerContext context) throws Exception {
+    provider.configure(context.get(HandlerSettings.class));
+    provider.initialize(context);
+    return requireNonNull(provider.create(), "create() returned null");
+  }
+
+  private ProgramException cannotBeCreated(Throwable failure) {
+    return new ProgramException(
+        ErrorCategory.CONFIGURATION, this + " cannot be created: " + reason(failure), failure);
   }
 
   /** Closes a handler that {@link #create} has returned. A failure is only logged. */
@@ -155,6 +180,9 @@ record HandlerCandidate(
 
   /** Describes a failure in one line. */
   static String reason(Throwable failure) {
+    if (failure instanceof NoClassDefFoundError missing) {
+      return String.valueOf(SharedClassLoader.explain(missing));
+    }
     String text = failure.getMessage();
     String description =
         text == null || failure instanceof LinkageError ? failure.toString() : text;

@@ -1,5 +1,8 @@
 package dev.lanekeeper.worker.handler;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.lanekeeper.api.HandlerContext;
 import dev.lanekeeper.api.HandlerProvider;
 import dev.lanekeeper.api.HandlerSettings;
 import dev.lanekeeper.api.MessageHandler;
@@ -7,7 +10,6 @@ import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Modifier;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -18,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class HandlerClass implements HandlerProvider {
   private final Class<?> type;
-  private HandlerSettings settings = HandlerSettings.of(Map.of());
+  private @Nullable HandlerContext context;
 
   HandlerClass(Class<?> type) {
     this.type = type;
@@ -40,11 +42,30 @@ final class HandlerClass implements HandlerProvider {
     return MessageHandler.class.isAssignableFrom(type) && !Modifier.isAbstract(type.getModifiers());
   }
 
-  boolean takesSettings() {
-    return Stream.of(type.getDeclaredConstructors())
-        .anyMatch(
-            constructor ->
-                List.of(constructor.getParameterTypes()).equals(List.of(HandlerSettings.class)));
+  boolean takesResources() {
+    return bestConstructors().stream().anyMatch(constructor -> constructor.getParameterCount() > 0);
+  }
+
+  /** Returns the usable constructors of the highest rank. */
+  private List<Constructor<?>> bestConstructors() {
+    List<Constructor<?>> usable =
+        Stream.of(type.getDeclaredConstructors())
+            .filter(
+                constructor ->
+                    Stream.of(constructor.getParameterTypes())
+                        .allMatch(CreationContext::recognizes))
+            .toList();
+    int best = usable.stream().mapToInt(HandlerClass::rank).max().orElse(0);
+    return usable.stream().filter(constructor -> rank(constructor) == best).toList();
+  }
+
+  /** Ranks the two constructors that every version calls first, and the others by their length. */
+  private static int rank(Constructor<?> constructor) {
+    List<Class<?>> parameters = List.of(constructor.getParameterTypes());
+    if (parameters.equals(List.of(HandlerSettings.class))) {
+      return Integer.MAX_VALUE;
+    }
+    return parameters.isEmpty() ? Integer.MAX_VALUE - 1 : parameters.size();
   }
 
   HandlerCandidate candidate(LoadedCode code) {
@@ -67,8 +88,8 @@ final class HandlerClass implements HandlerProvider {
   }
 
   @Override
-  public void configure(HandlerSettings settings) {
-    this.settings = settings;
+  public void initialize(HandlerContext context) {
+    this.context = context;
   }
 
   @Override
@@ -76,18 +97,25 @@ final class HandlerClass implements HandlerProvider {
     if (!isHandler()) {
       throw new IllegalStateException("it must be a concrete class that implements MessageHandler");
     }
-    try {
-      Constructor<?> constructor =
-          takesSettings()
-              ? type.getDeclaredConstructor(HandlerSettings.class)
-              : type.getDeclaredConstructor();
-      constructor.setAccessible(true);
-      return (MessageHandler)
-          (takesSettings() ? constructor.newInstance(settings) : constructor.newInstance());
-    } catch (NoSuchMethodException missing) {
+    List<Constructor<?>> constructors = bestConstructors();
+    if (constructors.isEmpty()) {
       throw new IllegalStateException(
-          "it needs a constructor without parameters or with only HandlerSettings, or a HandlerProvider",
-          missing);
+          "it needs a constructor without parameters or with any of "
+              + CreationContext.TYPES
+              + ", or a HandlerProvider");
+    }
+    if (constructors.size() > 1) {
+      throw new IllegalStateException(
+          "several of its constructors fit equally; leave only one of " + constructors);
+    }
+    Constructor<?> constructor = constructors.get(0);
+    constructor.setAccessible(true);
+    Object[] arguments =
+        Stream.of(constructor.getParameterTypes())
+            .<Object>map(requireNonNull(context)::get)
+            .toArray();
+    try {
+      return (MessageHandler) constructor.newInstance(arguments);
     } catch (InvocationTargetException | ExceptionInInitializerError thrown) {
       throw new IllegalStateException(describe(thrown.getCause()), thrown);
     }
@@ -95,7 +123,9 @@ final class HandlerClass implements HandlerProvider {
 
   /** Describes a constructor's failure. The error of a setting is clear without its class. */
   private static String describe(@Nullable Throwable failure) {
-    return failure != null && failure.getClass() == IllegalArgumentException.class
+    return failure != null
+            && (failure.getClass() == IllegalArgumentException.class
+                || failure instanceof LinkageError)
         ? HandlerCandidate.reason(failure)
         : String.valueOf(failure);
   }

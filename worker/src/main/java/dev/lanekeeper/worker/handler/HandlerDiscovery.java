@@ -26,7 +26,6 @@ import org.slf4j.LoggerFactory;
 final class HandlerDiscovery implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(HandlerDiscovery.class);
 
-  private final ClassLoader shared = new SharedClassLoader(HandlerDiscovery.class.getClassLoader());
   private final List<HandlerCandidate> candidates = new ArrayList<>();
   private final Map<JarSet, LoadedCode> jarSets = new LinkedHashMap<>();
   private final List<LoadedCode> opened = new ArrayList<>();
@@ -42,7 +41,7 @@ final class HandlerDiscovery implements AutoCloseable {
    */
   void add(Path path) {
     JarSet jars = JarSet.of(path);
-    LoadedCode code = jars.load(shared);
+    LoadedCode code = jars.load();
     opened.add(code);
     jarSets.put(jars, code);
     try {
@@ -92,7 +91,7 @@ final class HandlerDiscovery implements AutoCloseable {
   HandlerCandidate choose(String name) {
     Optional<HandlerSource> source = HandlerSource.named(name);
     if (source.isPresent()) {
-      HandlerCandidate compiled = source.get().compile(List.copyOf(jarSets.keySet()), shared);
+      HandlerCandidate compiled = source.get().compile(List.copyOf(jarSets.keySet()));
       compiled.code().ifPresent(opened::add);
       return compiled;
     }

@@ -36,7 +36,7 @@ record HandlerSource(Path file) {
    *
    * @throws ProgramException if it cannot be compiled, or has not exactly one handler
    */
-  HandlerCandidate compile(List<JarSet> libraries, ClassLoader shared) {
+  HandlerCandidate compile(List<JarSet> libraries) {
     if (!Files.exists(file)) {
       throw invalid("there is no such file");
     }
@@ -50,7 +50,7 @@ record HandlerSource(Path file) {
               + ShellWord.of(file.toString())
               + " && jar cf handler.jar -C classes . Then run with --handlers-path handler.jar --handler CLASS");
     }
-    SourceCompiler.Result compiled = SourceCompiler.compile(file, libraries, shared);
+    SourceCompiler.Result compiled = SourceCompiler.compile(file, libraries);
     List<HandlerClass> handlers =
         compiled.mainClasses().stream()
             .filter(type -> type.getEnclosingClass() == null)

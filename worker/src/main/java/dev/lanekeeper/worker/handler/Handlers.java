@@ -24,6 +24,7 @@ public final class Handlers implements AutoCloseable {
   private final Map<HandlerCandidate, MessageHandler> selected = new LinkedHashMap<>();
   private final MessageHandler handler;
   private final HandlerBuild build;
+  private final boolean takesOutbox;
 
   /**
    * Discovers, selects and creates the handlers.
@@ -34,15 +35,19 @@ public final class Handlers implements AutoCloseable {
    * @throws dev.lanekeeper.common.ProgramException if a path, name or handler is invalid
    */
   public Handlers(
-      List<HandlerProvider> builtIn, List<Path> paths, List<String> names, SettingLookup settings) {
+      List<HandlerProvider> builtIn,
+      List<Path> paths,
+      List<String> names,
+      HandlerResources resources) {
     this.discovery = new HandlerDiscovery(builtIn);
-    try {
+    try (CreationContext context = new CreationContext(resources)) {
       paths.forEach(discovery::add);
       List<HandlerCandidate> found = names.stream().distinct().map(discovery::choose).toList();
-      found.forEach(candidate -> selected.put(candidate, candidate.create(settings)));
+      found.forEach(candidate -> selected.put(candidate, candidate.create(context)));
+      this.takesOutbox = context.isOutboxTaken();
       this.build =
           new HandlerBuild(
-              recordedNames(names), codeDigest(found), settingsDigest(found, settings));
+              recordedNames(names), codeDigest(found), settingsDigest(found, resources.settings()));
       this.handler = selected.size() == 1 ? singleHandler() : RoutedHandler.of(selected);
     } catch (RuntimeException failure) {
       close();
@@ -92,6 +97,10 @@ public final class Handlers implements AutoCloseable {
    */
   public MessageHandler handler() {
     return handler;
+  }
+
+  boolean takesOutbox() {
+    return takesOutbox;
   }
 
   public HandlerBuild build() {

@@ -59,11 +59,14 @@ record JarSet(Path origin, List<Path> jars) {
     }
   }
 
-  /** Creates a class loader that sees only these jars and the classes of the given parent. */
-  LoadedCode load(ClassLoader shared) {
+  /** Creates a class loader that sees only these jars and the shared classes. */
+  LoadedCode load() {
     return new LoadedCode(
         origin,
-        new URLClassLoader("handlers in " + origin, urls().toArray(URL[]::new), shared),
+        new URLClassLoader(
+            "handlers in " + origin,
+            urls().toArray(URL[]::new),
+            new SharedClassLoader(List.of(this))),
         digest(),
         Optional.of(this));
   }

@@ -1,27 +1,46 @@
 package dev.lanekeeper.worker.handler;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.util.List;
 
 /**
- * The parent class loader of a handler's jars. Exposes only the JDK, the API, Jdbi and SLF4J, so
- * that a handler can use its own versions of all other libraries. Thread-safe.
+ * The parent class loader of a handler's jars. Exposes only the JDK, the API, Jdbi, SLF4J and
+ * Micrometer, so that a handler can use its own versions of all other libraries. A handler that
+ * brings its own Micrometer keeps it. Thread-safe.
  */
 final class SharedClassLoader extends ClassLoader {
   private static final List<String> PREFIXES =
       List.of("dev.lanekeeper.api.", "org.jdbi.v3.", "org.slf4j.");
+  private static final String MICROMETER = "io.micrometer.core.";
 
   /** The API's internal package is hidden, because it depends on Jackson, which is not shared. */
   private static final String NOT_SHARED = "dev.lanekeeper.api.internal.";
+
+  private static final String ADVICE =
+      "; the worker shares only lanekeeper-api, jdbi3-core, slf4j-api and micrometer-core. Pack other libraries into the handler's jar, or put them in one folder with it, and name that folder in --handlers-path";
 
   static {
     registerAsParallelCapable();
   }
 
-  private final ClassLoader worker;
+  private final boolean sharesMicrometer;
 
-  SharedClassLoader(ClassLoader worker) {
+  SharedClassLoader(List<JarSet> jars) {
     super("shared", getPlatformClassLoader());
-    this.worker = worker;
+    this.sharesMicrometer = !bringMicrometer(jars);
+  }
+
+  /** Asks a class loader, which also follows the class paths in manifests. */
+  private static boolean bringMicrometer(List<JarSet> jars) {
+    try (URLClassLoader loader =
+        new URLClassLoader(jars.stream().flatMap(JarSet::urls).toArray(URL[]::new))) {
+      return loader.findResource("io/micrometer/core/instrument/MeterRegistry.class") != null;
+    } catch (IOException failure) {
+      throw new UncheckedIOException(failure);
+    }
   }
 
   /** Loads a shared class. Called only for classes that the JDK does not provide. */
@@ -30,10 +49,28 @@ final class SharedClassLoader extends ClassLoader {
     if (!isShared(name)) {
       throw new ClassNotFoundException(name);
     }
-    return worker.loadClass(name);
+    return SharedClassLoader.class.getClassLoader().loadClass(name);
   }
 
-  static boolean isShared(String name) {
-    return !name.startsWith(NOT_SHARED) && PREFIXES.stream().anyMatch(name::startsWith);
+  boolean isShared(String name) {
+    return name.startsWith(MICROMETER)
+        ? sharesMicrometer
+        : !name.startsWith(NOT_SHARED) && PREFIXES.stream().anyMatch(name::startsWith);
+  }
+
+  /** Adds where libraries belong, unless a class has failed to initialize for another reason. */
+  static NoClassDefFoundError explain(NoClassDefFoundError error) {
+    String message = String.valueOf(error.getMessage());
+    // After a failed static initializer, the JVM keeps only the text of the first error.
+    boolean isMissing =
+        !message.startsWith("Could not initialize")
+            || String.valueOf(error.getCause()).contains("NoClassDefFoundError");
+    if (!isMissing || message.endsWith(ADVICE)) {
+      return error;
+    }
+    NoClassDefFoundError explained = new NoClassDefFoundError(message + ADVICE);
+    explained.initCause(error.getCause());
+    explained.setStackTrace(error.getStackTrace());
+    return explained;
   }
 }

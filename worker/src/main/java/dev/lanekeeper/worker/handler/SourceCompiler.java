@@ -8,6 +8,7 @@ import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.engine.internal.runtime.setup.ShortDigest;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -63,19 +64,24 @@ final class SourceCompiler {
    *
    * @throws ProgramException with the file and line of each error
    */
-  static Result compile(Path file, List<JarSet> libraries, ClassLoader shared) {
+  static Result compile(Path file, List<JarSet> libraries) {
+    SharedClassLoader shared = new SharedClassLoader(libraries);
     JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
     try (StandardJavaFileManager workerJars =
             open(
                 compiler,
-                List.of(jarOf(MessageHandler.class), jarOf(Handle.class), jarOf(Logger.class)));
+                List.of(
+                    jarOf(MessageHandler.class),
+                    jarOf(Handle.class),
+                    jarOf(Logger.class),
+                    jarOf(MeterRegistry.class)));
         StandardJavaFileManager libraryJars =
             open(compiler, libraries.stream().flatMap(set -> set.jars().stream()).toList())) {
       SourceFile main = new SourceFile(file, packageOf(compiler, workerJars, file));
       // A complete file is compiled alone, so that an unrelated Message.java cannot break it.
-      MemoryFiles files = new MemoryFiles(workerJars);
+      MemoryFiles files = new MemoryFiles(workerJars, shared);
       if (!run(compiler, files, main).isEmpty()) {
-        files = new ProjectFiles(workerJars, libraryJars, main);
+        files = new ProjectFiles(workerJars, shared, libraryJars, main);
         List<String> errors = run(compiler, files, main);
         if (!errors.isEmpty()) {
           throw new ProgramException(ErrorCategory.CONFIGURATION, String.join("\n", errors));
@@ -150,17 +156,18 @@ final class SourceCompiler {
   /** Shows the compiler the worker's shared classes, and keeps its output. */
   private static class MemoryFiles extends ForwardingJavaFileManager<JavaFileManager> {
     final Map<String, ClassFile> classes = new HashMap<>();
+    private final SharedClassLoader shared;
 
-    MemoryFiles(JavaFileManager workerJars) {
+    MemoryFiles(JavaFileManager workerJars, SharedClassLoader shared) {
       super(workerJars);
+      this.shared = shared;
     }
 
     @Override
     public Iterable<JavaFileObject> list(
         JavaFileManager.Location location, String packageName, Set<Kind> kinds, boolean recurse)
         throws IOException {
-      return location == StandardLocation.CLASS_PATH
-              && !SharedClassLoader.isShared(packageName + ".")
+      return location == StandardLocation.CLASS_PATH && !shared.isShared(packageName + ".")
           ? List.of()
           : super.list(location, packageName, kinds, recurse);
     }
@@ -184,8 +191,12 @@ final class SourceCompiler {
     private final JavaFileManager libraryJars;
     private final SourceFile main;
 
-    ProjectFiles(JavaFileManager workerJars, JavaFileManager libraryJars, SourceFile main) {
-      super(workerJars);
+    ProjectFiles(
+        JavaFileManager workerJars,
+        SharedClassLoader shared,
+        JavaFileManager libraryJars,
+        SourceFile main) {
+      super(workerJars, shared);
       this.libraryJars = libraryJars;
       this.main = main;
     }

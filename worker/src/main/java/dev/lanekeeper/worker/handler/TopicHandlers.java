@@ -1,8 +1,11 @@
 package dev.lanekeeper.worker.handler;
 
 import dev.lanekeeper.api.HandlerProvider;
+import dev.lanekeeper.api.Outbox;
 import dev.lanekeeper.api.internal.SettingLookup;
 import dev.lanekeeper.common.settings.Problems;
+import dev.lanekeeper.engine.internal.runtime.ForwardingOutbox;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,12 +27,18 @@ public final class TopicHandlers implements AutoCloseable {
   private final Supplier<SettingLookup> settings;
   private final Map<List<String>, Handlers> loaded = new LinkedHashMap<>();
   private final List<SettingLookup> lookups = new ArrayList<>();
+  private final ForwardingOutbox outbox = new ForwardingOutbox();
+  private final MeterRegistry meters;
 
   public TopicHandlers(
-      List<HandlerProvider> builtIn, List<Path> paths, Supplier<SettingLookup> settings) {
+      List<HandlerProvider> builtIn,
+      List<Path> paths,
+      Supplier<SettingLookup> settings,
+      MeterRegistry meters) {
     this.builtIn = builtIn;
     this.paths = paths;
     this.settings = settings;
+    this.meters = meters;
   }
 
   /**
@@ -39,7 +48,20 @@ public final class TopicHandlers implements AutoCloseable {
    */
   public synchronized Handlers load(List<String> names) {
     return loaded.computeIfAbsent(
-        names, missing -> new Handlers(builtIn, paths, missing, newLookup()));
+        names,
+        missing ->
+            new Handlers(
+                builtIn, paths, missing, new HandlerResources(newLookup(), outbox, meters)));
+  }
+
+  /** Returns whether a loaded handler has taken the outbox. */
+  public synchronized boolean takesOutbox() {
+    return loaded.values().stream().anyMatch(Handlers::takesOutbox);
+  }
+
+  /** Connects the handlers' outbox. Until then, it refuses to send. */
+  public void sendThrough(Outbox target) {
+    outbox.forwardTo(() -> target);
   }
 
   /**
@@ -53,8 +75,8 @@ public final class TopicHandlers implements AutoCloseable {
   }
 
   /**
-   * Compiles or finds handlers, and creates those that take settings. Does not require their files
-   * to exist, because settings are often checked on another machine.
+   * Compiles or finds handlers, and creates those that take settings or other resources. Does not
+   * require their files to exist, because settings are often checked on another machine.
    *
    * @param problems collects the invalid handlers and settings
    * @return the warnings
@@ -81,8 +103,9 @@ public final class TopicHandlers implements AutoCloseable {
     try (HandlerDiscovery discovery = new HandlerDiscovery(builtIn)) {
       paths.forEach(discovery::add);
       HandlerCandidate candidate = discovery.choose(name);
-      if (candidate.takesSettings()) {
-        candidate.close(candidate.create(newLookup()));
+      if (candidate.takesResources()) {
+        candidate.close(
+            candidate.create(new CreationContext(HandlerResources.detached(newLookup()))));
       }
       return candidate.duplicateWarning();
     }

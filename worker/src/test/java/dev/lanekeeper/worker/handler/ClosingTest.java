@@ -32,7 +32,7 @@ class ClosingTest {
             List.of(new Provider("first"), new Provider("second"), new Provider("unused")),
             List.of(),
             List.of("first", "second"),
-            SettingLookup.of(Map.of()));
+            HandlerResources.detached(SettingLookup.of(Map.of())));
     assertThat(closed).isEmpty();
     handlers.close();
     assertThat(closed).containsExactly("first", "second");
@@ -44,7 +44,10 @@ class ClosingTest {
     assertThatThrownBy(
             () ->
                 new Handlers(
-                    builtIn, List.of(), List.of("first", "no-such"), SettingLookup.of(Map.of())))
+                    builtIn,
+                    List.of(),
+                    List.of("first", "no-such"),
+                    HandlerResources.detached(SettingLookup.of(Map.of()))))
         .isInstanceOf(ProgramException.class);
     assertThat(closed).isEmpty(); // Names are checked before any handler is created.
 
@@ -55,7 +58,10 @@ class ClosingTest {
     assertThatThrownBy(
             () ->
                 new Handlers(
-                    builtIn, List.of(jar), List.of("first", "clash"), SettingLookup.of(Map.of())))
+                    builtIn,
+                    List.of(jar),
+                    List.of("first", "clash"),
+                    HandlerResources.detached(SettingLookup.of(Map.of()))))
         .isInstanceOf(ProgramException.class);
     assertThat(closed).containsExactly("first");
   }
@@ -88,7 +94,12 @@ class ClosingTest {
                 """
                     .formatted(property))
             .build("closing.jar");
-    new Handlers(List.of(), List.of(jar), List.of("closing"), SettingLookup.of(Map.of())).close();
+    new Handlers(
+            List.of(),
+            List.of(jar),
+            List.of("closing"),
+            HandlerResources.detached(SettingLookup.of(Map.of())))
+        .close();
     assertThat(System.clearProperty(property)).isEqualTo("handlers in " + jar);
   }
 

@@ -323,7 +323,8 @@ class HandlersTest {
   }
 
   private static Handlers open(List<Path> paths, String... names) {
-    return new Handlers(BUILT_IN, paths, List.of(names), SettingLookup.of(Map.of()));
+    return new Handlers(
+        BUILT_IN, paths, List.of(names), HandlerResources.detached(SettingLookup.of(Map.of())));
   }
 
   private Optional<String> handle(Handlers handlers, String type) throws Exception {
@@ -335,7 +336,10 @@ class HandlersTest {
   }
 
   private static void assertRefused(List<Path> paths, List<String> names, String... parts) {
-    assertThatThrownBy(() -> new Handlers(BUILT_IN, paths, names, SettingLookup.of(Map.of())))
+    assertThatThrownBy(
+            () ->
+                new Handlers(
+                    BUILT_IN, paths, names, HandlerResources.detached(SettingLookup.of(Map.of()))))
         .isInstanceOfSatisfying(
             ProgramException.class,
             failure -> assertThat(failure.category()).isEqualTo(ErrorCategory.CONFIGURATION))

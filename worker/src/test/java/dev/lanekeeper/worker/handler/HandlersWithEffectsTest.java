@@ -93,7 +93,10 @@ class HandlersWithEffectsTest {
   private Handlers open(String... names) {
     Path jar = new HandlerJar(folder).provider("shop", SHOP).build("shop.jar");
     return new Handlers(
-        List.of(new Plain()), List.of(jar), List.of(names), SettingLookup.of(Map.of()));
+        List.of(new Plain()),
+        List.of(jar),
+        List.of(names),
+        HandlerResources.detached(SettingLookup.of(Map.of())));
   }
 
   private static Message message(String type) {

@@ -210,7 +210,7 @@ class HandlersWithoutProviderTest {
             List.of(),
             List.of(jar),
             List.of("shop.Shop"),
-            SettingLookup.of(Map.of("fee", fee, "key", key)))) {
+            HandlerResources.detached(SettingLookup.of(Map.of("fee", fee, "key", key))))) {
       return handlers.build().settings();
     }
   }
@@ -245,7 +245,10 @@ class HandlersWithoutProviderTest {
 
   private static Handlers select(List<Path> paths, String name) {
     return new Handlers(
-        List.of(new LedgerProvider()), paths, List.of(name), SettingLookup.of(Map.of()));
+        List.of(new LedgerProvider()),
+        paths,
+        List.of(name),
+        HandlerResources.detached(SettingLookup.of(Map.of())));
   }
 
   private static void assertRefused(Callable<Handlers> load, String reason) {

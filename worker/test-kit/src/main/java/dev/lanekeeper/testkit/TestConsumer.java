@@ -6,6 +6,7 @@ import dev.lanekeeper.api.BatchHandler;
 import dev.lanekeeper.api.EffectHandler;
 import dev.lanekeeper.api.EnvironmentException;
 import dev.lanekeeper.api.MessageHandler;
+import dev.lanekeeper.api.Outbox;
 import dev.lanekeeper.common.jdbc.Proxies;
 import dev.lanekeeper.core.message.RawMessage;
 import dev.lanekeeper.core.process.Envelope;
@@ -80,11 +81,19 @@ public final class TestConsumer {
    * group are {@code test}.
    */
   public static TestConsumer of(DataSource dataSource, MessageHandler handler) {
-    return of(
-        Lanekeeper.builder(dataSource)
-            .consumer(DEFAULT_NAME, DEFAULT_NAME, consumer -> consumer.handler(handler))
-            .build(),
-        DEFAULT_NAME);
+    return withOutbox(dataSource, outbox -> handler);
+  }
+
+  /**
+   * Like {@link #of(DataSource, MessageHandler)}, for a handler that takes the outbox. Read its
+   * messages with {@link #sent}.
+   */
+  public static TestConsumer withOutbox(
+      DataSource dataSource, Function<Outbox, MessageHandler> handler) {
+    Lanekeeper.Builder builder = Lanekeeper.builder(dataSource);
+    builder.consumer(
+        DEFAULT_NAME, DEFAULT_NAME, consumer -> consumer.handler(handler.apply(builder.outbox())));
+    return of(builder.build(), DEFAULT_NAME);
   }
 
   /**

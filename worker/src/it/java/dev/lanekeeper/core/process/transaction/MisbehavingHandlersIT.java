@@ -24,6 +24,7 @@ import dev.lanekeeper.testing.ProcessingFixture;
 import dev.lanekeeper.testing.StepsJar;
 import dev.lanekeeper.testing.TestDatabases;
 import dev.lanekeeper.testing.TestOptions;
+import dev.lanekeeper.worker.handler.HandlerResources;
 import dev.lanekeeper.worker.handler.Handlers;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -125,7 +126,7 @@ class MisbehavingHandlersIT {
                 List.of(),
                 List.of(StepsJar.build(folder)),
                 List.of("steps"),
-                SettingLookup.of(Map.of()));
+                HandlerResources.detached(SettingLookup.of(Map.of())));
         Database application = Database.open(TestDatabases.settings(url));
         ProcessingFixture worker = worker(product, url, ownSchema)) {
       StepsJar.createTables(product, application.jdbi());

@@ -25,6 +25,7 @@ import dev.lanekeeper.core.telemetry.ProcessEvents;
 import dev.lanekeeper.core.trace.MessageTraces;
 import dev.lanekeeper.engine.internal.operate.request.RequestActions;
 import dev.lanekeeper.engine.internal.operate.request.RequestClient;
+import dev.lanekeeper.outbox.JdbcOutbox;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.worker.config.TopicSettings;
 import dev.lanekeeper.worker.handler.Handlers;
@@ -103,6 +104,7 @@ public final class LocalHandler implements AutoCloseable {
     if (!options.areOnCommandLine(command)) {
       confirmation.run();
     }
+    handlers.sendThrough(new JdbcOutbox(database, leftToTheWorkers -> {}));
     MessageHandler handler = loaded.handler();
     ConsumerSettings settings = topic.settings();
     ConsumerRules consumerRules =

@@ -1,11 +1,7 @@
 package dev.lanekeeper.engine.internal.runtime;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.lanekeeper.api.BatchHandler;
 import dev.lanekeeper.api.EffectHandler;
-import dev.lanekeeper.api.HandlerProvider;
-import dev.lanekeeper.api.HandlerSettings;
 import dev.lanekeeper.api.IdempotencyKey;
 import dev.lanekeeper.api.Message;
 import dev.lanekeeper.api.MessageHandler;
@@ -25,8 +21,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Wraps an application's handler. Runs the interceptors, exempts the handler's SQL from the dialect
- * translation that Lanekeeper applies to its own statements, and sets the context class loader, so
- * that libraries find the application's classes. Thread-safe.
+ * translation that Lanekeeper applies to its own statements, and makes each call in the handler's
+ * {@link HandlerScope}. Thread-safe.
  */
 // close() propagates any exception from closing the wrapped handler, even InterruptedException.
 @SuppressWarnings("try")
@@ -34,50 +30,33 @@ public sealed class ApplicationHandler implements EffectHandler, AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger(ApplicationHandler.class);
   private final MessageHandler handler;
-  private final ClassLoader classLoader;
+  private final HandlerScope scope;
   private final List<MessageInterceptor> interceptors;
 
   private ApplicationHandler(
-      MessageHandler handler, ClassLoader classLoader, List<MessageInterceptor> interceptors) {
+      MessageHandler handler, HandlerScope scope, List<MessageInterceptor> interceptors) {
     this.interceptors = interceptors;
     this.handler = handler;
-    this.classLoader = classLoader;
+    this.scope = scope;
   }
 
   /** Wraps a handler. The result takes batches if the handler and all interceptors do. */
-  static ApplicationHandler of(
-      MessageHandler handler, ClassLoader classLoader, List<MessageInterceptor> interceptors) {
+  public static ApplicationHandler of(
+      MessageHandler handler, HandlerScope scope, List<MessageInterceptor> interceptors) {
     if (handler instanceof NonTransactionalHandler) {
-      return new NonTransactional(handler, classLoader, interceptors);
+      return new NonTransactional(handler, scope, interceptors);
     }
     if (handler instanceof BatchHandler) {
       Optional<MessageInterceptor> single =
           interceptors.stream().filter(it -> !(it instanceof BatchInterceptor)).findFirst();
       if (single.isEmpty()) {
-        return new OfBatches(handler, classLoader, interceptors);
+        return new OfBatches(handler, scope, interceptors);
       }
       log.warn(
           "a batch handler gets one message at a time, because the interceptor {} is not a BatchInterceptor",
           single.get().getClass().getName());
     }
-    return new ApplicationHandler(handler, classLoader, interceptors);
-  }
-
-  /** Creates and wraps the handler of a provider that was loaded from a handler jar. */
-  public static ApplicationHandler create(
-      HandlerProvider provider,
-      HandlerSettings settings,
-      ClassLoader classLoader,
-      MessageInterceptor interceptor)
-      throws Exception {
-    MessageHandler handler =
-        withClassLoader(
-            classLoader,
-            () -> {
-              provider.configure(settings);
-              return provider.create();
-            });
-    return of(requireNonNull(handler, "create() returned null"), classLoader, List.of(interceptor));
+    return new ApplicationHandler(handler, scope, interceptors);
   }
 
   @Override
@@ -88,8 +67,7 @@ public sealed class ApplicationHandler implements EffectHandler, AutoCloseable {
 
   @Override
   public boolean hasEffect(Message message) {
-    return handler instanceof EffectHandler effects
-        && withClassLoader(classLoader, () -> effects.hasEffect(message));
+    return handler instanceof EffectHandler effects && scope.call(() -> effects.hasEffect(message));
   }
 
   @Override
@@ -111,12 +89,12 @@ public sealed class ApplicationHandler implements EffectHandler, AutoCloseable {
 
   @Override
   public Duration longestCall(Message message) {
-    return withClassLoader(classLoader, () -> effects().longestCall(message));
+    return scope.call(() -> effects().longestCall(message));
   }
 
   @Override
   public boolean mayCallAgain(Message message) {
-    return withClassLoader(classLoader, () -> effects().mayCallAgain(message));
+    return scope.call(() -> effects().mayCallAgain(message));
   }
 
   private EffectHandler effects() {
@@ -125,22 +103,22 @@ public sealed class ApplicationHandler implements EffectHandler, AutoCloseable {
 
   @Override
   public Optional<String> messageGroupOf(Message message) {
-    return withClassLoader(classLoader, () -> handler.messageGroupOf(message));
+    return scope.call(() -> handler.messageGroupOf(message));
   }
 
   @Override
   public boolean canShareTransactions() {
-    return withClassLoader(classLoader, handler::canShareTransactions);
+    return scope.call(handler::canShareTransactions);
   }
 
   @Override
   public List<String> setUpStatements() {
-    return withClassLoader(classLoader, handler::setUpStatements);
+    return scope.call(handler::setUpStatements);
   }
 
   @Override
   public boolean isIdempotent() {
-    return withClassLoader(classLoader, handler::isIdempotent);
+    return scope.call(handler::isIdempotent);
   }
 
   @Override
@@ -156,8 +134,7 @@ public sealed class ApplicationHandler implements EffectHandler, AutoCloseable {
   @Override
   public void close() throws Exception {
     if (handler instanceof AutoCloseable closeable) {
-      withClassLoader(
-          classLoader,
+      scope.call(
           () -> {
             closeable.close();
             return true;
@@ -170,13 +147,13 @@ public sealed class ApplicationHandler implements EffectHandler, AutoCloseable {
   }
 
   private <T> T intercepted(Interception.Entry entry, Callable<T> code) throws Exception {
-    return withClassLoader(classLoader, () -> Interception.call(interceptors, entry, code));
+    return scope.call(() -> Interception.call(interceptors, entry, code));
   }
 
   private static final class OfBatches extends ApplicationHandler implements BatchHandler {
 
-    OfBatches(MessageHandler handler, ClassLoader loader, List<MessageInterceptor> interceptors) {
-      super(handler, loader, interceptors);
+    OfBatches(MessageHandler handler, HandlerScope scope, List<MessageInterceptor> interceptors) {
+      super(handler, scope, interceptors);
     }
 
     @Override
@@ -196,8 +173,8 @@ public sealed class ApplicationHandler implements EffectHandler, AutoCloseable {
       implements NonTransactionalHandler {
 
     NonTransactional(
-        MessageHandler handler, ClassLoader loader, List<MessageInterceptor> interceptors) {
-      super(handler, loader, interceptors);
+        MessageHandler handler, HandlerScope scope, List<MessageInterceptor> interceptors) {
+      super(handler, scope, interceptors);
     }
 
     @Override
@@ -209,22 +186,6 @@ public sealed class ApplicationHandler implements EffectHandler, AutoCloseable {
     @Override
     public Optional<String> settle(Message message, Optional<String> result, Handle handle) {
       return result;
-    }
-  }
-
-  private interface Call<T, X extends Exception> {
-    T run() throws X;
-  }
-
-  private static <T, X extends Exception> T withClassLoader(
-      ClassLoader classLoader, Call<T, X> call) throws X {
-    Thread thread = Thread.currentThread();
-    ClassLoader before = thread.getContextClassLoader();
-    thread.setContextClassLoader(classLoader);
-    try {
-      return call.run();
-    } finally {
-      thread.setContextClassLoader(before);
     }
   }
 }

@@ -3,6 +3,7 @@ package dev.lanekeeper.engine.internal.runtime;
 import static java.util.Objects.requireNonNull;
 
 import dev.lanekeeper.api.MessageHandler;
+import dev.lanekeeper.api.Outbox;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.broker.BrokerConnection;
 import dev.lanekeeper.common.broker.ClientOverrides;
@@ -58,6 +59,7 @@ public final class EngineBuilder extends ConfigurationScope<Lanekeeper.Builder>
   private static final String NO_BROKER = "local-delivery.invalid:8081";
 
   private final Host host;
+  private final ForwardingOutbox outbox = new ForwardingOutbox();
   private TimeSource time = TimeSource.SYSTEM;
   private Function<ConsumerSettings, Transport> transports;
   private final List<ConsumerScope> consumers = new ArrayList<>();
@@ -108,6 +110,11 @@ public final class EngineBuilder extends ConfigurationScope<Lanekeeper.Builder>
   public EngineBuilder relay(String... topics) {
     relayTopics = Optional.of(Set.copyOf(List.of(topics)));
     return this;
+  }
+
+  @Override
+  public Outbox outbox() {
+    return outbox;
   }
 
   @Override
@@ -165,6 +172,12 @@ public final class EngineBuilder extends ConfigurationScope<Lanekeeper.Builder>
 
   @Override
   public EngineRuntime build() {
+    EngineRuntime engine = createEngine();
+    outbox.forwardTo(engine::outbox);
+    return engine;
+  }
+
+  private EngineRuntime createEngine() {
     Spelling spelling = spelling(entries);
     Optional<BrokerConnection> broker =
         ApiFailures.call(spelling, () -> brokerOrPlaceholder().map(BrokerConnection::of));
@@ -335,9 +348,7 @@ public final class EngineBuilder extends ConfigurationScope<Lanekeeper.Builder>
     if (!host.isDedicated()) {
       handler =
           ApplicationHandler.of(
-              handler,
-              Thread.currentThread().getContextClassLoader(),
-              concat(interceptors, consumer.interceptors));
+              handler, HandlerScope.ofCurrentThread(), concat(interceptors, consumer.interceptors));
     }
     return new ConsumerDefinition(
         consumer.topic,

@@ -90,7 +90,7 @@ public final class EngineRuntime implements Lanekeeper {
       }
     }
     checked.forEach(EngineConsumer::prepare);
-    ApiFailures.run(spelling, () -> outboxRuntime.startRelay(consumers));
+    ApiFailures.run(spelling, () -> outboxRuntime.startRelay(consumers, this::mayUseDatabase));
     checked.forEach(consumer -> attempt(consumer, consumer::start).ifPresent(postponed::add));
     postponed.forEach(BackgroundStart::begin);
     outboxRuntime.startWatch(this::mayUseDatabase);
@@ -171,6 +171,14 @@ public final class EngineRuntime implements Lanekeeper {
   @Override
   public List<OutboxHealth> outboxHealth() {
     return outboxRuntime.health(spelling);
+  }
+
+  /**
+   * Returns whether the relay, if there is one, has had nothing that it can send for the given
+   * time.
+   */
+  public boolean isRelayIdleFor(Duration time) {
+    return outboxRuntime.isRelayIdleFor(time);
   }
 
   @Override

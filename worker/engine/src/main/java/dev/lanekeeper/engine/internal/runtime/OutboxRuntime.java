@@ -118,7 +118,7 @@ final class OutboxRuntime {
   }
 
   /** Starts the relay, if there is one. With local delivery, it sends to the given consumers. */
-  synchronized void startRelay(List<EngineConsumer> consumers) {
+  synchronized void startRelay(List<EngineConsumer> consumers, BooleanSupplier mayPoll) {
     if (relay.isPresent()) {
       return;
     }
@@ -126,7 +126,7 @@ final class OutboxRuntime {
       deliverLocally(consumers);
     } else if (relayTopics.isPresent()) {
       BrokerConnection broker = connection.orElseThrow(ConsumerDefinition::missingBroker);
-      startRelay(relayTopics.get(), topic -> connect(broker, topic));
+      startRelay(relayTopics.get(), topic -> connect(broker, topic), mayPoll);
     }
   }
 
@@ -154,11 +154,15 @@ final class OutboxRuntime {
                 + " then count as sent",
             new TreeSet<>(byTopic.keySet()));
     if (!byTopic.isEmpty()) {
-      startRelay(byTopic.keySet(), topic -> new LocalSender(requireNonNull(byTopic.get(topic))));
+      startRelay(
+          byTopic.keySet(),
+          topic -> new LocalSender(requireNonNull(byTopic.get(topic))),
+          () -> true);
     }
   }
 
-  private void startRelay(Set<String> topics, Function<String, MessageSender> senders) {
+  private void startRelay(
+      Set<String> topics, Function<String, MessageSender> senders, BooleanSupplier mayPoll) {
     BrokerConnection broker = connection.orElseThrow(ConsumerDefinition::missingBroker);
     SqlDatabase database = database();
     Schema schema = new Schema(database);
@@ -177,8 +181,13 @@ final class OutboxRuntime {
                         ClientStart.ofProducer(broker, topic),
                         new OutboxSettings(settings).sendPolicy(),
                         new OutboxSettings(settings).relay(topic)),
+                mayPoll,
                 shared.time()::nanoTime));
     relay.ifPresent(EmbeddedRelay::start);
+  }
+
+  boolean isRelayIdleFor(Duration time) {
+    return relay.map(running -> running.isIdleFor(time)).orElse(true);
   }
 
   synchronized void stopRelay(Duration limit) {
