@@ -323,6 +323,29 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-dependency-plugin</artifactId>
             <executions>
+              <!-- For RecipesIT. -->
+              <execution>
+                <id>recipe-libraries</id>
+                <phase>pre-integration-test</phase>
+                <goals>
+                  <goal>copy</goal>
+                </goals>
+                <configuration>
+                  <outputDirectory>${project.build.directory}/recipe-libraries</outputDirectory>
+                  <artifactItems>
+                    <artifactItem>
+                      <groupId>org.mybatis</groupId>
+                      <artifactId>mybatis</artifactId>
+                      <version>3.5.19</version>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>org.jdbi</groupId>
+                      <artifactId>jdbi3-sqlobject</artifactId>
+                      <version>${jdbi.version}</version>
+                    </artifactItem>
+                  </artifactItems>
+                </configuration>
+              </execution>
               <!-- The version that rocketmq-spring 2.3.0 brings, for OldestClassicClientIT. -->
               <execution>
                 <id>oldest-classic-client</id>

@@ -35,6 +35,12 @@
       <version>2.0.20</version>
       <scope>provided</scope>
     </dependency>
+    <dependency>
+      <groupId>io.micrometer</groupId>
+      <artifactId>micrometer-core</artifactId>
+      <version>1.17.4</version>
+      <scope>provided</scope>
+    </dependency>
     <!-- The jar contains the handler's own libraries. Their versions may differ from the worker's. -->
     <dependency>
       <groupId>tools.jackson.core</groupId>

@@ -10,6 +10,7 @@ import dev.lanekeeper.core.telemetry.LogEvent;
 import dev.lanekeeper.testing.BrokerExtension;
 import dev.lanekeeper.testing.Checkout;
 import dev.lanekeeper.testing.DoctorReport;
+import dev.lanekeeper.testing.HandlerJar;
 import dev.lanekeeper.testing.Jars;
 import dev.lanekeeper.testing.JavaProcess;
 import dev.lanekeeper.testing.LedgerDatabase;
@@ -194,6 +195,24 @@ class OneFileHandlerIT {
         Map.of("LANEKEEPER_APP_FEE", "0"),
         "echo %s | script -qec 'java -XX:TieredStopAtLevel=1 -jar %s groups redrive c-7 --config worker.properties' /dev/null"
             .formatted(answer, Jars.worker()));
+  }
+
+  @Test
+  void workerStartsWithTwoReleasesInOneFolderAndNamesTheOneInUse() throws Exception {
+    Path first =
+        new HandlerJar(folder).source("Shop", Files.readString(SAMPLE)).build("lib/shop-1.jar");
+    Files.copy(first, first.resolveSibling("shop-2.jar"));
+    String path = "--handlers-path=" + first.getParent();
+
+    try (RunningProgram worker = programs.worker(database, path, "--handler=Shop")) {
+      worker.awaitEvent(TIMEOUT, LogEvent.RECEIVING);
+      assertThat(worker.stderr()).contains("shop-2.jar", "shop-1.jar is in use");
+    }
+    assertThat(
+            programs
+                .operate(database, "doctor", "--endpoints=" + endpoints, path, "--handler=Shop")
+                .stdout())
+        .contains("shop-1.jar is in use");
   }
 
   @Test

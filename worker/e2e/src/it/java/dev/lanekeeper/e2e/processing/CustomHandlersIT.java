@@ -35,6 +35,7 @@ class CustomHandlersIT {
   void manualExamplesApplyEventsOnceAndInOrder(TestBroker broker) throws Exception {
     ManualPage page = new ManualPage("worker/docs/sending.md");
     broker.createTopic("shop", 2);
+    broker.createTopic("balances", 2);
     broker.createGroup("points", true);
     LedgerDatabase database = LedgerDatabase.empty(DatabaseProduct.POSTGRESQL, folder);
     database.execute(
@@ -63,10 +64,10 @@ class CustomHandlersIT {
             programs.worker(
                 database,
                 "--handlers-path=" + Jars.pointsHandler(),
-                "--handler=points",
-                "--dedup-key=key"));
-    assertThat(points(database)).containsExactly("c-7 55", "c-8 12");
-    assertThat(result.stderr()).contains("purchases handled");
+                "--config=" + Checkout.ROOT.resolve("worker/samples/points/worker.properties"),
+                "--db-user=postgres"));
+    assertThat(points(database)).containsExactly("c-7 110", "c-8 24");
+    assertThat(result.stderr()).doesNotContain("no handler has read");
     assertThat(database.query("select last_sequence from message_group where name = 'c-8'"))
         .containsExactly("2");
     assertThat(database.query("select id || ' ' || city from customer order by id"))

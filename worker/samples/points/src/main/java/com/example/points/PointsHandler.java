@@ -1,24 +1,26 @@
 package com.example.points;
 
+import dev.lanekeeper.api.HandlerSettings;
 import dev.lanekeeper.api.Message;
 import dev.lanekeeper.api.MessageHandler;
+import dev.lanekeeper.api.Outbox;
 import dev.lanekeeper.api.RejectedMessageException;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.sql.SQLException;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicLong;
 import org.jdbi.v3.core.Handle;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Counts the points of customers: a purchase adds some, a refund removes them. Several threads call
  * this class, but never two for the same customer, because the customer is the message group. It
  * can therefore read a balance and write it without a lock.
  */
-public final class PointsHandler implements MessageHandler, AutoCloseable {
+public final class PointsHandler implements MessageHandler {
   static final String COMPLETED = "shop.purchase.completed.v1";
   static final String REFUNDED = "shop.purchase.refunded.v1";
-
-  private static final Logger log = LoggerFactory.getLogger(PointsHandler.class);
+  static final String CHANGED = "shop.points.changed.v1";
 
   private static final String READ =
       """
@@ -40,7 +42,21 @@ public final class PointsHandler implements MessageHandler, AutoCloseable {
        where consumer_group = :consumer_group and customer = :customer
       """;
 
-  private final AtomicLong handled = new AtomicLong();
+  private final long pointsPerUnit;
+  private final String eventsTopic;
+  private final Outbox outbox;
+  private final Counter changes;
+
+  /** The body of the follow-up event. */
+  record Balance(String customer, long points) {}
+
+  /** Reads all settings here, so that a wrong one stops the start. */
+  public PointsHandler(HandlerSettings settings, Outbox outbox, MeterRegistry meters) {
+    this.pointsPerUnit = settings.has("points-per-unit") ? settings.integer("points-per-unit") : 1;
+    this.eventsTopic = settings.has("events-topic") ? settings.text("events-topic") : "balances";
+    this.outbox = outbox;
+    this.changes = meters.counter("points.changes");
+  }
 
   /**
    * Returns the purchase's customer, so that the worker can reject a purchase that was sent in
@@ -52,11 +68,11 @@ public final class PointsHandler implements MessageHandler, AutoCloseable {
   }
 
   /**
-   * Updates the balance. The change commits together with the worker's record of the message, or
-   * not at all.
+   * Updates the balance, and sends it as an event. Both commit together with the worker's record of
+   * the message, or not at all.
    */
   @Override
-  public Optional<String> handle(Message message, Handle handle) {
+  public Optional<String> handle(Message message, Handle handle) throws SQLException {
     Purchase purchase = Purchase.read(message.body());
     Optional<Long> before =
         handle
@@ -67,8 +83,8 @@ public final class PointsHandler implements MessageHandler, AutoCloseable {
             .findOne();
     long change =
         switch (message.type()) {
-          case COMPLETED -> purchase.points();
-          case REFUNDED -> -purchase.points();
+          case COMPLETED -> purchase.points(pointsPerUnit);
+          case REFUNDED -> -purchase.points(pointsPerUnit);
           default -> throw new RejectedMessageException("unknown type " + message.type());
         };
     long points = before.orElse(0L) + change;
@@ -82,14 +98,10 @@ public final class PointsHandler implements MessageHandler, AutoCloseable {
         .bind("customer", purchase.customer())
         .bind("points", points)
         .execute();
-    handled.incrementAndGet();
+    String event = JsonMapper.shared().writeValueAsString(new Balance(purchase.customer(), points));
+    outbox.send(handle, eventsTopic, purchase.customer(), CHANGED, event);
+    handle.afterCommit(changes::increment); // A counter does not roll back.
     // The worker stores this result, and passes it to repeated() if the message comes again.
     return Optional.of(Long.toString(points));
-  }
-
-  /** Called when the worker stops, after its last message. */
-  @Override
-  public void close() {
-    log.info("points: {} purchases handled", handled.get());
   }
 }

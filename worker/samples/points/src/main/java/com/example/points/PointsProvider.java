@@ -1,11 +1,16 @@
 package com.example.points;
 
+import dev.lanekeeper.api.HandlerContext;
 import dev.lanekeeper.api.HandlerProvider;
+import dev.lanekeeper.api.HandlerSettings;
 import dev.lanekeeper.api.MessageHandler;
+import dev.lanekeeper.api.Outbox;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.util.Set;
 
-/** Lets the worker find the handler. META-INF/services names this class. */
+/** Gives the handler a short name and its types. META-INF/services names this class. */
 public final class PointsProvider implements HandlerProvider {
+  private HandlerContext context;
 
   @Override
   public String name() {
@@ -23,7 +28,15 @@ public final class PointsProvider implements HandlerProvider {
   }
 
   @Override
+  public void initialize(HandlerContext context) {
+    this.context = context;
+  }
+
+  @Override
   public MessageHandler create() {
-    return new PointsHandler(); // Open clients here. For settings, override configure.
+    return new PointsHandler(
+        context.get(HandlerSettings.class),
+        context.get(Outbox.class),
+        context.get(MeterRegistry.class));
   }
 }

@@ -33,8 +33,8 @@ record Purchase(String customer, BigDecimal amount) {
     }
   }
 
-  /** Returns one point for each whole unit of the currency. */
-  long points() {
-    return amount.setScale(0, RoundingMode.DOWN).longValueExact();
+  /** Returns the points for the whole units of the currency. */
+  long points(long perUnit) {
+    return Math.multiplyExact(amount.setScale(0, RoundingMode.DOWN).longValueExact(), perUnit);
   }
 }

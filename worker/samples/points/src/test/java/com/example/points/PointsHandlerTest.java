@@ -3,13 +3,18 @@ package com.example.points;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.api.HandlerProvider;
+import dev.lanekeeper.api.HandlerSettings;
 import dev.lanekeeper.api.RejectedMessageException;
 import dev.lanekeeper.testkit.DeliveryResult;
+import dev.lanekeeper.testkit.SentMessage;
 import dev.lanekeeper.testkit.TestConsumer;
 import dev.lanekeeper.testkit.TestMessage;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.ServiceLoader;
 import java.util.UUID;
 import org.h2.jdbcx.JdbcDataSource;
@@ -23,7 +28,8 @@ import org.junit.jupiter.api.Test;
 class PointsHandlerTest {
   private final JdbcDataSource dataSource = newDatabase();
   private final Handle database = Jdbi.open(dataSource);
-  private final TestConsumer consumer = TestConsumer.of(dataSource, new PointsHandler());
+  private final MeterRegistry meters = new SimpleMeterRegistry();
+  private final TestConsumer consumer = consumerWith(Map.of());
 
   @BeforeEach
   void createTable() throws IOException {
@@ -50,6 +56,16 @@ class PointsHandlerTest {
     consumer.failBeforeCommit(purchase);
     assertThat(consumer.deliver(purchase)).isEqualTo(DeliveryResult.APPLIED);
     assertThat(consumer.deliver(purchase)).isEqualTo(DeliveryResult.DUPLICATE);
+    assertThat(points()).isEqualTo(30);
+    assertThat(meters.counter("points.changes").count()).isEqualTo(1);
+    assertThat(consumer.sent("balances"))
+        .extracting(SentMessage::text)
+        .containsExactly("{\"customer\":\"c-7\",\"points\":30}");
+  }
+
+  @Test
+  void rateIsASetting() {
+    consumerWith(Map.of("points-per-unit", "3")).deliver(message(PointsHandler.COMPLETED, "10"));
     assertThat(points()).isEqualTo(30);
   }
 
@@ -81,6 +97,11 @@ class PointsHandlerTest {
     assertThat(ServiceLoader.load(HandlerProvider.class))
         .extracting(HandlerProvider::name)
         .containsExactly("points");
+  }
+
+  private TestConsumer consumerWith(Map<String, String> settings) {
+    return TestConsumer.withOutbox(
+        dataSource, outbox -> new PointsHandler(HandlerSettings.of(settings), outbox, meters));
   }
 
   private void assertRejected(TestMessage message, String reason) {
