@@ -1032,7 +1032,7 @@
           <groupId>com.github.siom79.japicmp</groupId>
           <artifactId>japicmp-maven-plugin</artifactId>
           <version>0.27.0</version>
-          <!-- Compares each module that declares this plugin with the jars in its folder "released". -->
+          <!-- Compares each module that declares this plugin with its last release, in its folder "released". -->
           <executions>
             <execution>
               <id>compatible-with-what-was-published</id>
@@ -1041,67 +1041,11 @@
                 <goal>cmp</goal>
               </goals>
             </execution>
-            <execution>
-              <id>compatible-with-0.4.0</id>
-              <phase>verify</phase>
-              <goals>
-                <goal>cmp</goal>
-              </goals>
-              <configuration>
-                <oldVersion>
-                  <file>
-                    <path>${project.basedir}/released/${project.artifactId}-b59f7783.jar</path>
-                  </file>
-                </oldVersion>
-              </configuration>
-            </execution>
-            <execution>
-              <id>compatible-with-0.5.0</id>
-              <phase>verify</phase>
-              <goals>
-                <goal>cmp</goal>
-              </goals>
-              <configuration>
-                <oldVersion>
-                  <file>
-                    <path>${project.basedir}/released/${project.artifactId}-05ed42e0.jar</path>
-                  </file>
-                </oldVersion>
-              </configuration>
-            </execution>
-            <execution>
-              <id>compatible-with-0.6.0</id>
-              <phase>verify</phase>
-              <goals>
-                <goal>cmp</goal>
-              </goals>
-              <configuration>
-                <oldVersion>
-                  <file>
-                    <path>${project.basedir}/released/${project.artifactId}-a6df6088.jar</path>
-                  </file>
-                </oldVersion>
-              </configuration>
-            </execution>
-            <execution>
-              <id>compatible-with-0.7.0</id>
-              <phase>verify</phase>
-              <goals>
-                <goal>cmp</goal>
-              </goals>
-              <configuration>
-                <oldVersion>
-                  <file>
-                    <path>${project.basedir}/released/${project.artifactId}-51fe8120.jar</path>
-                  </file>
-                </oldVersion>
-              </configuration>
-            </execution>
           </executions>
           <configuration>
             <oldVersion>
               <file>
-                <path>${project.basedir}/released/${project.artifactId}-6cab21a5.jar</path>
+                <path>${project.basedir}/released/${project.artifactId}-0.8.0.jar</path>
               </file>
             </oldVersion>
             <newVersion>

@@ -118,7 +118,7 @@ class ReleasedReplayTest {
   }
 
   static InputStream released(String name) {
-    String path = "/released/cb8c4cd/" + name;
+    String path = "/released/0.1.0/" + name;
     return requireNonNull(ReleasedReplayTest.class.getResourceAsStream(path), path);
   }
 }

@@ -131,13 +131,8 @@ class ReleasedDatabasesIT {
   }
 
   static Stream<Arguments> pausedDatabases() {
-    return Stream.of(
-            ReleasedDatabase.SCHEMA_14,
-            ReleasedDatabase.SCHEMA_23,
-            ReleasedDatabase.SCHEMA_25,
-            ReleasedDatabase.SCHEMA_28,
-            ReleasedDatabase.SCHEMA_30,
-            ReleasedDatabase.VERSION_0_7)
+    return Stream.of("0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0")
+        .map(ReleasedDatabase::new)
         .flatMap(
             version ->
                 Stream.of(DatabaseProduct.values()).map(product -> Arguments.of(version, product)));

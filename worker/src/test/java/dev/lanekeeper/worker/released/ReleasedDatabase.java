@@ -22,17 +22,11 @@ import org.postgresql.PGConnection;
 /**
  * The databases and files written by a released version.
  *
- * @param commit the name of the version's folder
+ * @param version the name of the version's folder
  */
-record ReleasedDatabase(String commit) {
+record ReleasedDatabase(String version) {
 
-  static final ReleasedDatabase SCHEMA_8 = new ReleasedDatabase("cb8c4cd");
-  static final ReleasedDatabase SCHEMA_14 = new ReleasedDatabase("b63f8a72");
-  static final ReleasedDatabase SCHEMA_23 = new ReleasedDatabase("6cab21a5");
-  static final ReleasedDatabase SCHEMA_25 = new ReleasedDatabase("b59f7783");
-  static final ReleasedDatabase SCHEMA_28 = new ReleasedDatabase("05ed42e0");
-  static final ReleasedDatabase SCHEMA_30 = new ReleasedDatabase("a6df6088");
-  static final ReleasedDatabase VERSION_0_7 = new ReleasedDatabase("51fe8120");
+  static final ReleasedDatabase SCHEMA_8 = new ReleasedDatabase("0.1.0");
 
   /** Returns the URL of a new copy, which no later version has opened yet. */
   String copy(DatabaseProduct product, Path folder) throws IOException, SQLException {
@@ -57,7 +51,7 @@ record ReleasedDatabase(String commit) {
   }
 
   InputStream resource(String name) {
-    String path = "/released/" + commit + "/" + name;
+    String path = "/released/" + version + "/" + name;
     return requireNonNull(ReleasedDatabase.class.getResourceAsStream(path), path);
   }
 

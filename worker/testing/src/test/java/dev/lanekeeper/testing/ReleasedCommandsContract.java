@@ -65,10 +65,10 @@ public abstract class ReleasedCommandsContract {
 
   /** The build checks that today's page is current, so it stands for the program. */
   @ParameterizedTest
-  @ValueSource(strings = {"6cab21a5", "b59f7783", "05ed42e0", "a6df6088", "51fe8120"})
-  protected void everyNameInTheReleasedReferenceIsStillThere(String commit) throws IOException {
+  @ValueSource(strings = {"0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0"})
+  protected void everyNameInTheReleasedReferenceIsStillThere(String version) throws IOException {
     try (InputStream page =
-        requireNonNull(getClass().getResourceAsStream("/released/" + commit + "/reference.txt"))) {
+        requireNonNull(getClass().getResourceAsStream("/released/" + version + "/reference.txt"))) {
       assertThat(names(Files.readString(Path.of("reference.md"))))
           .containsAll(names(new String(page.readAllBytes(), UTF_8)));
     }

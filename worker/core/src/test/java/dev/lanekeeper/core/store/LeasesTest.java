@@ -11,7 +11,7 @@ import java.util.List;
 import org.jdbi.v3.core.Handle;
 import org.junit.jupiter.params.ParameterizedTest;
 
-/** Today's leases and those of version 6cab21a5 exclude each other. */
+/** Today's leases and those of version 0.3.0 exclude each other. */
 class LeasesTest {
   private static final Leases LEASES = new Leases("shop", "new");
 

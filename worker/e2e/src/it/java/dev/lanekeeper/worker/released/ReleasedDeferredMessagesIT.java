@@ -32,21 +32,23 @@ class ReleasedDeferredMessagesIT {
 
   @ParameterizedTest
   @CsvSource({
-    "6cab21a5, POSTGRESQL",
-    "6cab21a5, MARIADB",
-    "b59f7783, POSTGRESQL",
-    "b59f7783, MARIADB",
-    "05ed42e0, POSTGRESQL",
-    "05ed42e0, MARIADB",
-    "a6df6088, POSTGRESQL",
-    "a6df6088, MARIADB",
-    "51fe8120, POSTGRESQL",
-    "51fe8120, MARIADB"
+    "0.3.0, POSTGRESQL",
+    "0.3.0, MARIADB",
+    "0.4.0, POSTGRESQL",
+    "0.4.0, MARIADB",
+    "0.5.0, POSTGRESQL",
+    "0.5.0, MARIADB",
+    "0.6.0, POSTGRESQL",
+    "0.6.0, MARIADB",
+    "0.7.0, POSTGRESQL",
+    "0.7.0, MARIADB",
+    "0.8.0, POSTGRESQL",
+    "0.8.0, MARIADB"
   })
   void newWorkerAppliesThemOnceAndInOrder(
-      String commit, DatabaseProduct product, TestBroker broker, @TempDir Path folder)
+      String version, DatabaseProduct product, TestBroker broker, @TempDir Path folder)
       throws Exception {
-    String url = new ReleasedDatabase(commit).copy(product, folder);
+    String url = new ReleasedDatabase(version).copy(product, folder);
     String group = "slow-" + product.name().toLowerCase(Locale.ROOT);
     broker.createTopic("slow", 1);
     broker.createGroup(group, true);
