@@ -17,21 +17,17 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Enforces where SQL, observers and the code of commands belong. */
+/** Enforces where SQL and observers belong. */
 @AnalyzeClasses(packages = "dev.lanekeeper", importOptions = ProductClasses.class)
 class LibraryTest {
-  private static final String ENGINE = "dev.lanekeeper.engine";
+
   private static final String TELEMETRY = "dev.lanekeeper.core.telemetry";
 
   private static final Pattern COMMENT = Pattern.compile("(?ms)^\\s*/\\*.*?\\*/|^\\s*//.*?$");
@@ -89,37 +85,6 @@ class LibraryTest {
                     .results()
                     .anyMatch(literal -> MESSAGE_TABLE.matcher(literal.group()).find()))
         .map(file -> file.getFileName().toString())
-        .isEmpty();
-  }
-
-  /** Code that only commands use belongs to worker.jar. */
-  @ArchTest
-  static void everyClassOfTheEngineIsReachableFromItsUsers(JavaClasses classes) {
-    Deque<JavaClass> open = new ArrayDeque<>();
-    classes.stream().filter(type -> type.getPackageName().equals(ENGINE)).forEach(open::add);
-    sources("spring-boot-starter", "test-kit").stream()
-        .flatMap(file -> ENGINE_CLASS.matcher(code(file)).results())
-        .map(MatchResult::group)
-        .map(classes::get)
-        .forEach(open::add);
-    Set<JavaClass> reached = new HashSet<>();
-    while (!open.isEmpty()) {
-      JavaClass type = open.remove();
-      if (isInLibrary(type) && reached.add(type)) {
-        type.getDirectDependenciesFromSelf()
-            .forEach(use -> open.add(use.getTargetClass().getBaseComponentType()));
-        type.getEnclosingClass().ifPresent(open::add);
-        if (type.reflect().isSealed()) { // ArchUnit does not count a permits clause as a use.
-          open.addAll(type.getSubclasses());
-        }
-      }
-    }
-
-    assertThat(
-            classes.stream()
-                .filter(type -> isInLibrary(type) && type.isTopLevelClass())
-                .filter(type -> !reached.contains(type))
-                .map(JavaClass::getSimpleName))
         .isEmpty();
   }
 

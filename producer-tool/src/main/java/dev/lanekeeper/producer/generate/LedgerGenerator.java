@@ -19,17 +19,6 @@ public final class LedgerGenerator {
   private LedgerGenerator() {}
 
   /**
-   * Generates a ledger whose records are distributed evenly over the orders.
-   *
-   * @param orders the number of orders, at least one
-   * @param operations the number of records, at least one per order
-   */
-  public static void generate(int orders, int operations, long seed, Receiver receiver)
-      throws IOException {
-    generate(orders, operations, 0, seed, receiver);
-  }
-
-  /**
    * Generates a ledger.
    *
    * @param orders the number of orders, at least one

@@ -76,7 +76,7 @@ class BalancesTest {
   @Test
   void balancesOfAGeneratedLedgerMatchAnIndependentSum() throws IOException {
     List<LedgerRecord> records = new ArrayList<>();
-    LedgerGenerator.generate(40, 2000, 11, records::add);
+    LedgerGenerator.generate(40, 2000, 0, 11, records::add);
     Balances balances = new Balances();
     records.forEach(record -> balances.add("", record, record.sequence().orElseThrow()));
 

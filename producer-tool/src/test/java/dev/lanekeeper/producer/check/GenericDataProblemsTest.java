@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.ledger.FieldMapping;
 import dev.lanekeeper.producer.LedgerFiles;
+import dev.lanekeeper.producer.TestMappings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -20,7 +21,7 @@ class GenericDataProblemsTest {
 
   @Test
   void everyFieldOfAGroupIsChecked() throws IOException {
-    FieldMapping names = FieldMapping.of("x,y", "id", Optional.empty(), "t");
+    FieldMapping names = TestMappings.of("x,y", "id", Optional.empty(), "t");
     String half = "h".repeat(32);
 
     assertThat(problems(names, write("1.csv", "x,id\n1,2\n")))
@@ -134,7 +135,7 @@ class GenericDataProblemsTest {
   /** Read as generic data, lines 3 to 6 repeat the id of line 2. */
   @Test
   void repeatedIdsAreFound() {
-    FieldMapping names = FieldMapping.of("order_id", "txn_id", Optional.of("seq"), "hoard.v1");
+    FieldMapping names = TestMappings.of("order_id", "txn_id", Optional.of("seq"), "hoard.v1");
     List<String> problems = problems(names, LedgerFiles.ofCase("ids/repeated.jsonl"));
 
     assertThat(problems).hasSize(4).allMatch(p -> p.contains("sequence 2 of group 'H-1'"));

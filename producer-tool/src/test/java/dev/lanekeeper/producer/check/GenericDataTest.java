@@ -10,6 +10,7 @@ import dev.lanekeeper.ledger.FieldMapping;
 import dev.lanekeeper.ledger.KeyFields;
 import dev.lanekeeper.ledger.NumberFormat;
 import dev.lanekeeper.producer.LedgerFiles;
+import dev.lanekeeper.producer.TestMappings;
 import dev.lanekeeper.producer.message.RecordMessages;
 import dev.lanekeeper.producer.read.LedgerFile;
 import dev.lanekeeper.producer.read.ReadingRules;
@@ -26,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 class GenericDataTest {
 
   static final FieldMapping STOCK =
-      FieldMapping.of("warehouse", "move", Optional.of("n"), "com.example.stock.v1");
+      TestMappings.of("warehouse", "move", Optional.of("n"), "com.example.stock.v1");
 
   @TempDir private Path folder = Path.of("");
 
@@ -87,7 +88,7 @@ class GenericDataTest {
 
   @Test
   void fileOrderAppliesWithoutASequence() throws IOException {
-    FieldMapping names = FieldMapping.of("warehouse", "move", Optional.empty(), "t");
+    FieldMapping names = TestMappings.of("warehouse", "move", Optional.empty(), "t");
     Path first = write("1.csv", "warehouse,move\nA,1\nB,2\n");
     Path second = write("2.jsonl", "{\"warehouse\":\"A\",\"move\":\"3\"}\n");
 
@@ -98,7 +99,7 @@ class GenericDataTest {
 
   @Test
   void severalFieldsMakeOneGroup() throws IOException {
-    FieldMapping names = FieldMapping.of("warehouse,article", "move", Optional.empty(), "t");
+    FieldMapping names = TestMappings.of("warehouse,article", "move", Optional.empty(), "t");
     Path csv = write("1.csv", "move,article,warehouse\n1,4711,Süd 1\n2,4711,N\n3,4711,N\n");
     Path json = write("2.jsonl", "{\"move\":4,\"article\":4711,\"warehouse\":\"N\"}\n");
 
@@ -116,21 +117,21 @@ class GenericDataTest {
 
     assertThat(
             messages(
-                FieldMapping.of("x,y", "id", Optional.empty(), "t"),
+                TestMappings.of("x,y", "id", Optional.empty(), "t"),
                 write("l.csv", rows.toString())))
         .extracting(EventMessage::messageGroup)
         .hasSize(100)
         .doesNotHaveDuplicates();
     assertThat(
             messages(
-                FieldMapping.of("x", "id", Optional.empty(), "t"), write("l.csv", rows.toString())))
+                TestMappings.of("x", "id", Optional.empty(), "t"), write("l.csv", rows.toString())))
         .extracting(EventMessage::messageGroup)
         .hasSameElementsAs(values);
   }
 
   @Test
   void fieldWithCommasInItsNameIsOneField() throws IOException {
-    FieldMapping names = FieldMapping.of("a,b", "id", Optional.empty(), "t");
+    FieldMapping names = TestMappings.of("a,b", "id", Optional.empty(), "t");
 
     assertThat(
             messages(

@@ -191,7 +191,7 @@ class LedgerGeneratorTest {
   private static List<LedgerRecord> records(int orders, int operations, long seed)
       throws IOException {
     List<LedgerRecord> records = new ArrayList<>();
-    LedgerGenerator.generate(orders, operations, seed, records::add);
+    LedgerGenerator.generate(orders, operations, 0, seed, records::add);
     return records;
   }
 
@@ -199,7 +199,7 @@ class LedgerGeneratorTest {
       throws IOException {
     StringWriter out = new StringWriter();
     LedgerWriter writer = format.writeTo(out);
-    LedgerGenerator.generate(orders, operations, seed, writer::write);
+    LedgerGenerator.generate(orders, operations, 0, seed, writer::write);
     writer.flush();
     return out.toString();
   }

@@ -10,6 +10,7 @@ import dev.lanekeeper.ledger.FieldMapping;
 import dev.lanekeeper.ledger.KeyFields;
 import dev.lanekeeper.ledger.NumberFormat;
 import dev.lanekeeper.producer.LedgerFiles;
+import dev.lanekeeper.producer.TestMappings;
 import dev.lanekeeper.producer.check.CheckResult;
 import dev.lanekeeper.producer.check.LedgerCheck;
 import dev.lanekeeper.producer.read.InputFormat;
@@ -158,7 +159,7 @@ class CheckpointSettingsTest {
   }
 
   private CheckResult other(String group, String id, Optional<String> sequence, String type) {
-    return other(FieldMapping.of(group, id, sequence, type));
+    return other(TestMappings.of(group, id, sequence, type));
   }
 
   private CheckResult other(FieldMapping names) {

@@ -1,5 +1,6 @@
 package dev.lanekeeper.testing;
 
+import com.zaxxer.hikari.HikariDataSource;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.common.jdbc.SessionTimeZone;
 import dev.lanekeeper.core.schema.Schema;
@@ -8,6 +9,7 @@ import dev.lanekeeper.program.database.DatabaseOptions;
 import dev.lanekeeper.program.database.DatabaseSettings;
 import dev.lanekeeper.program.database.SessionSharing;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.ZoneId;
@@ -114,6 +116,11 @@ public final class TestDatabases {
   /** Returns settings with the given lock timeout, for tests that wait on a locked row. */
   public static DatabaseSettings settings(String url, Duration lockTimeout) {
     return settings(url, 8, lockTimeout);
+  }
+
+  /** Opens a connection outside the pool, which may lack the session settings. */
+  public static Connection besidePool(Database database) throws SQLException {
+    return database.dataSource().unwrap(HikariDataSource.class).getDataSource().getConnection();
   }
 
   private static DatabaseSettings settings(String url, int connections, Duration lockTimeout) {

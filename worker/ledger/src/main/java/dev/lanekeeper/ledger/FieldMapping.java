@@ -29,17 +29,6 @@ public record FieldMapping(
 
   private static final String SOURCE = "/records";
 
-  /** Creates a mapping for numbered records of one type. */
-  public static FieldMapping of(String group, String id, Optional<String> sequence, String type) {
-    return new FieldMapping(
-        new KeyFields(group),
-        new KeyFields(id),
-        true,
-        sequence,
-        Optional.of(type),
-        Optional.empty());
-  }
-
   /**
    * Returns the names of all required fields.
    *

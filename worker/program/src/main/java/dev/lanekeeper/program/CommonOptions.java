@@ -33,6 +33,7 @@ public final class CommonOptions {
       paramLabel = "FILE",
       description =
           "Read settings from a .properties file with one 'option-name=value' per line. Flags override environment variables (LANEKEEPER_OPTION_NAME), and these override the file.")
+  @SuppressWarnings("UnusedVariable") // Settings reads the file before the options are set.
   private @Nullable Path config;
 
   @Option(
@@ -49,12 +50,5 @@ public final class CommonOptions {
 
   public boolean verbose() {
     return verbose;
-  }
-
-  /**
-   * Returns the file named with {@code --config}, which has been read by the time a command runs.
-   */
-  public @Nullable Path config() {
-    return config;
   }
 }

@@ -2,8 +2,11 @@ package dev.lanekeeper.pull;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lanekeeper.common.broker.Endpoints;
 import dev.lanekeeper.common.broker.NameServers;
+import dev.lanekeeper.common.broker.Tls;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
@@ -15,7 +18,10 @@ class ResponseWatchTest {
   private final AtomicLong now = new AtomicLong();
   private final ResponseWatch watch =
       new ResponseWatch(
-          new RequestSigner(NameServers.parse("127.0.0.1:1")), Duration.ofSeconds(3), now::get);
+          new RequestSigner(
+              new NameServers(Endpoints.parseHosts("127.0.0.1:1"), Optional.empty(), Tls.OFF, "")),
+          Duration.ofSeconds(3),
+          now::get);
 
   @Test
   void emptyPullIsNoProblem() {

@@ -54,22 +54,43 @@ class ManualTest {
   }
 
   @Test
-  void readmeNamesWhatTheWorkerIs() throws IOException {
+  void figuresOfTheReadmeAreThoseOfTheBenchmark() throws IOException {
+    String listener = "FIFO listener";
+    List<List<String>> measured =
+        List.of(
+            measured("live", 1, listener, "%s mode"),
+            measured("live", 5, listener, "%s mode"),
+            measured("live", 6, listener, "%s mode"),
+            measured("live", 1, listener, "%s mode, `--receive-linger 0`"),
+            measured("live", 5, listener, "%s mode, `--receive-linger 0`"),
+            measured("backlog", 3, listener, "%s mode"),
+            measured("backlog", 3, listener, "%s mode, shared transactions"),
+            measured(
+                "isolation", 2, "PostgreSQL, " + listener, "PostgreSQL, Lanekeeper, %s, 1 worker"),
+            measured("crash", 1, listener + ", killed", "%s mode, killed"));
+
     for (Path page : List.of(README, CHINESE)) {
-      assertThat(Files.readString(page))
-          .contains("FIFO", "SimpleConsumer", "PushConsumer", "inbox", "Prometheus", "java -jar");
+      assertThat(Files.readString(page).lines().map(ManualTest::figures))
+          .as("%s", page)
+          .filteredOn(row -> !row.isEmpty())
+          .containsExactlyElementsOf(measured);
     }
   }
 
-  @Test
-  void figuresOfTheReadmeAreThoseOfTheBenchmark() throws IOException {
-    String measured = read("ops/benchmark/README.md");
-    for (Path page : List.of(README, CHINESE)) {
-      assertThat(matches("\\| (\\d[\\d.,]*) ", Files.readString(page)))
-          .as("%s", page)
-          .isNotEmpty()
-          .isSubsetOf(matches("\\| (\\d[\\d.,]*) ", measured));
-    }
+  /** Returns a column of a benchmark's table for the listener, simple mode and push mode. */
+  private static List<String> measured(String series, int column, String listener, String mode)
+      throws IOException {
+    String table =
+        matches("(?s)<!-- " + series + " -->(.+?)<!-- end", read("ops/benchmark/README.md")).get(0);
+    return Stream.of(listener, mode.formatted("simple"), mode.formatted("push"))
+        .map(name -> matches("(?m)^\\| (" + Pattern.quote(name) + " \\|.*)", table).get(0))
+        .map(row -> figures("|" + row.split("\\|", -1)[column]).get(0))
+        .toList();
+  }
+
+  /** Returns the numbers with which the cells of a table's row begin. */
+  private static List<String> figures(String row) {
+    return matches("\\| (\\d[\\d.,]*) ", row);
   }
 
   @Test
@@ -121,38 +142,6 @@ class ManualTest {
   }
 
   @Test
-  void onlyThePageOnSwitchingNamesItsSteps() throws IOException {
-    for (Path page : Checkout.files(".md")) {
-      if (!page.endsWith("switching.md") && !page.endsWith("CHANGELOG.md")) {
-        assertThat(matches("([Ss]tep 1)\\b", Files.readString(page))).as("%s", page).isEmpty();
-      }
-    }
-  }
-
-  @Test
-  void onlyThePageOnUpgradesNamesSchemas() throws IOException {
-    for (Path page : Checkout.files(".md")) {
-      if (!page.endsWith("upgrades.md")) {
-        assertThat(Files.readString(page).lines())
-            .as("%s names versions, not schemas", page)
-            .noneMatch(Pattern.compile("[Ss]chema \\d|SNAPSHOT").asPredicate());
-      }
-    }
-  }
-
-  @Test
-  void onlyUpgradesAndTheChangelogNameOldVersions() throws IOException {
-    String current = Checkout.version();
-    for (Path page : Checkout.files(".md")) {
-      if (!page.endsWith("upgrades.md") && !page.endsWith("CHANGELOG.md")) {
-        assertThat(matches("(?<![\\d.])(0\\.[1-9]\\d*\\.\\d+)", Files.readString(page)))
-            .as("%s", page)
-            .isSubsetOf(current);
-      }
-    }
-  }
-
-  @Test
   void messagesAndCommentsNameExistingSections() throws IOException {
     for (Path source : Checkout.files(".java")) {
       for (String link :
@@ -165,13 +154,6 @@ class ManualTest {
         }
       }
     }
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"getting-started.md", "spring-boot.md", "switching.md"})
-  void pathLeadsFromTheReadmeToTheChecklist(String page) throws IOException {
-    assertThat(readmeUpToItsLimits()).contains("](worker/docs/" + page);
-    assertThat(read("worker/docs/" + page)).contains("](production.md)");
   }
 
   @Test

@@ -39,11 +39,6 @@ public record NameServers(
     this(endpoints, credentials, tls, namespace, "");
   }
 
-  /** Parses the addresses of a cluster without access control; see {@link Endpoints#parseHosts}. */
-  public static NameServers parse(String addresses) {
-    return new NameServers(Endpoints.parseHosts(addresses), Optional.empty(), Tls.OFF, "");
-  }
-
   public NameServers withNamespace(String name) {
     return new NameServers(endpoints, credentials, tls, name, namespaceV2);
   }

@@ -232,14 +232,6 @@ public class SqlDatabase {
     return dataSource.getConnection();
   }
 
-  /**
-   * Opens a connection that may lack the session settings. The connection bypasses Lanekeeper's own
-   * pool, but not an application's pool.
-   */
-  public Connection unpooledConnection() throws SQLException {
-    return dataSource.getConnection();
-  }
-
   /** Closes idle connections while processing is paused. An application's pool is left alone. */
   public void closeIdleConnections() {}
 

@@ -78,7 +78,7 @@ class SessionMarkIT {
     String url = TestDatabases.newUrl(DatabaseProduct.MARIADB);
     List<String> answeredByProxy = new ArrayList<>();
     try (Database database = Database.open(TestDatabases.settings(url));
-        Connection frozen = database.unpooledConnection();
+        Connection frozen = TestDatabases.besidePool(database);
         DruidDataSource proxy = new DruidDataSource()) {
       proxy.setUrl(url);
       proxy.setProxyFilters(List.of(new ProxySqlKills(answeredByProxy)));

@@ -23,6 +23,7 @@ import dev.lanekeeper.testing.Sender;
 import dev.lanekeeper.testing.TestBroker;
 import dev.lanekeeper.testing.TestEvents;
 import dev.lanekeeper.testing.TestLedger;
+import dev.lanekeeper.testing.TestNameServers;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -64,7 +65,7 @@ class BacklogIT {
             .add("add", "A", "t2", 2, 1, "")
             .add("add", "A", "t3", 3, 1, ""));
     BacklogReader reader =
-        new BacklogReader(NameServers.parse(broker.nameServer()), NAME, NAME, false);
+        new BacklogReader(TestNameServers.at(broker.nameServer()), NAME, NAME, false);
     BlockedQueues queues =
         new BlockedQueues(
             INVISIBLE,
@@ -127,7 +128,7 @@ class BacklogIT {
       sender.send("A", 2, "test.v1", "{}");
     }
     broker.createGroup(name, true);
-    NameServers nameServer = NameServers.parse(broker.nameServer());
+    NameServers nameServer = TestNameServers.at(broker.nameServer());
     Brokers brokers = new Brokers(nameServer, name);
     Offsets offsets = new Offsets(name, name);
     Brokers.BrokerQuery<OptionalLong> stored =
@@ -173,7 +174,7 @@ class BacklogIT {
   }
 
   private static BacklogReader reader(String nameServer) {
-    return new BacklogReader(NameServers.parse(nameServer), NAME, NAME, false);
+    return new BacklogReader(TestNameServers.at(nameServer), NAME, NAME, false);
   }
 
   private static long backlog(BacklogReader reader) throws IOException {

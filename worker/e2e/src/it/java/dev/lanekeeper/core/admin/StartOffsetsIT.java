@@ -3,10 +3,10 @@ package dev.lanekeeper.core.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.lanekeeper.common.broker.NameServers;
 import dev.lanekeeper.core.config.StartFrom;
 import dev.lanekeeper.testing.LocalTestBroker;
 import dev.lanekeeper.testing.Sender;
+import dev.lanekeeper.testing.TestNameServers;
 import dev.lanekeeper.testing.WireSender;
 import java.time.Duration;
 import java.util.Map;
@@ -39,10 +39,10 @@ class StartOffsetsIT {
       }
       broker.createGroup("without", true);
       broker.createGroup("with", true);
-      new StartOffsets(NameServers.parse(broker.nameServer()), TOPIC, "with")
+      new StartOffsets(TestNameServers.at(broker.nameServer()), TOPIC, "with")
           .ensureStored(StartFrom.FIRST, () -> false);
       broker.createGroup("known", true);
-      new StartOffsets(NameServers.parse(broker.nameServer()), TOPIC, "known")
+      new StartOffsets(TestNameServers.at(broker.nameServer()), TOPIC, "known")
           .ensureStored(StartFrom.END, () -> true);
 
       assertThat(firstReceived(broker, "without")).as("RocketMQ's own start offset").isEqualTo("3");

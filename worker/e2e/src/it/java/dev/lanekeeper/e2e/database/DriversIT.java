@@ -120,7 +120,7 @@ class DriversIT {
 
   private static void markedSessionIsEnded(String url) throws SQLException {
     try (Database database = Database.open(TestDatabases.settings(url));
-        Connection frozen = database.unpooledConnection();
+        Connection frozen = TestDatabases.besidePool(database);
         Connection other = DriverManager.getConnection(url)) {
       String sessions =
           "select count(*) from information_schema.processlist where id = "

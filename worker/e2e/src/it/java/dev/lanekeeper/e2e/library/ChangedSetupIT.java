@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.api.DedupKey;
 import dev.lanekeeper.api.MessageHandler;
-import dev.lanekeeper.common.broker.NameServers;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.common.settings.Spelling;
 import dev.lanekeeper.core.admin.Brokers;
@@ -24,6 +23,7 @@ import dev.lanekeeper.testing.Messages;
 import dev.lanekeeper.testing.ProgramResult;
 import dev.lanekeeper.testing.RecordedStream;
 import dev.lanekeeper.testing.TestBroker;
+import dev.lanekeeper.testing.TestNameServers;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -162,7 +162,7 @@ class ChangedSetupIT {
             "SINGLE_TAG",
             "order",
             "false");
-    new Brokers(NameServers.parse(broker.nameServer()), name)
+    new Brokers(TestNameServers.at(broker.nameServer()), name)
         .request(
             (master, queues, connection) ->
                 List.of(Brokers.requireSuccess(connection.request(UPDATE_TOPIC, topic))));

@@ -21,6 +21,7 @@ import dev.lanekeeper.engine.internal.simulation.BrokerContract;
 import dev.lanekeeper.testing.BrokerExtension;
 import dev.lanekeeper.testing.Sender;
 import dev.lanekeeper.testing.TestBroker;
+import dev.lanekeeper.testing.TestNameServers;
 import dev.lanekeeper.testing.WireSender;
 import java.io.IOException;
 import java.time.Duration;
@@ -62,7 +63,7 @@ class RealBrokerContractIT extends BrokerContract {
   private int sent;
 
   RealBrokerContractIT(TestBroker broker) throws ClientException {
-    nameServers = NameServers.parse(broker.nameServer());
+    nameServers = TestNameServers.at(broker.nameServer());
     broker.createTopic(name, QUEUES);
     broker.createGroup(name, RETRIES);
     configuration = WireSender.configuration(broker);

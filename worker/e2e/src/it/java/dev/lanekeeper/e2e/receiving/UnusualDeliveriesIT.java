@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.lanekeeper.common.broker.NameServers;
 import dev.lanekeeper.common.broker.ReceiveBudget;
 import dev.lanekeeper.common.broker.ReceiveLinger;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
@@ -22,6 +21,7 @@ import dev.lanekeeper.testing.ProgramResult;
 import dev.lanekeeper.testing.Programs;
 import dev.lanekeeper.testing.RunningProgram;
 import dev.lanekeeper.testing.TestBroker;
+import dev.lanekeeper.testing.TestNameServers;
 import dev.lanekeeper.testing.TestOptions;
 import dev.lanekeeper.testing.WireSender;
 import java.io.IOException;
@@ -137,7 +137,7 @@ class UnusualDeliveriesIT {
     String nameServer = ((LocalTestBroker) broker).nameServer();
     String admin = "--name-server=" + nameServer;
     String retryTopic = "%RETRY%" + name + "_" + name;
-    RetryTopicReader reader = new RetryTopicReader(NameServers.parse(nameServer), name, name);
+    RetryTopicReader reader = new RetryTopicReader(TestNameServers.at(nameServer), name, name);
     Instant before = Instant.now().minusSeconds(60);
     returnAnUnorderedDelivery("lost");
     await().atMost(TIMEOUT).until(() -> count(reader) == 1);

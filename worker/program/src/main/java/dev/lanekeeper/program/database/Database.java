@@ -11,8 +11,6 @@ import dev.lanekeeper.common.jdbc.SqlDatabase;
 import dev.lanekeeper.common.settings.Passwords;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.Connection;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Optional;
 import org.jdbi.v3.core.ConnectionFactory;
@@ -175,12 +173,6 @@ public final class Database extends SqlDatabase implements AutoCloseable {
    */
   public HikariDataSource dataSource() {
     return pool;
-  }
-
-  /** Opens a connection to the database server outside the pool. */
-  @Override
-  public Connection unpooledConnection() throws SQLException {
-    return pool.getDataSource().getConnection();
   }
 
   /**

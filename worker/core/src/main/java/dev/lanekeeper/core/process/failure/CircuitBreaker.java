@@ -110,10 +110,6 @@ public final class CircuitBreaker {
     return new TaskReporter();
   }
 
-  public Side side() {
-    return side;
-  }
-
   public boolean isOpen() {
     return gate.has(side.outage());
   }

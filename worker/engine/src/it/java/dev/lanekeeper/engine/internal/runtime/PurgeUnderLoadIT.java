@@ -51,7 +51,7 @@ class PurgeUnderLoadIT {
             new ProcessingFixture(DatabaseProduct.POSTGRESQL, server.newUrl());
         Database ofPurge = Database.open(TestDatabases.settings(fixture.url()))) {
       fill(ofPurge, rows);
-      String before = size(fixture);
+      long before = size(fixture);
       Runnable purge = purge(ofPurge);
       List<Pace> alone = new ArrayList<>();
       List<Pace> beside = new ArrayList<>();
@@ -70,13 +70,20 @@ class PurgeUnderLoadIT {
         }
       }
       System.out.printf(
-          "without purge %s%nwith purge    %s%ninbox %s before, %s after%n",
-          Pace.median(alone), Pace.median(beside), before, size(fixture));
+          "without purge %s%nwith purge    %s%n", Pace.median(alone), Pace.median(beside));
       assertThat(Pace.median(beside).slowest()).isLessThan(NO_LOCK_WAIT);
       assertThat(
               fixture.query(
                   "select count(*) from inbox where settled_at < now() - interval '8 days'"))
           .containsExactly("0");
+
+      // Autovacuum would free the space of the deleted rows too, but only after a minute.
+      ofPurge.jdbi().useHandle(handle -> handle.execute("vacuum inbox"));
+      long emptied = size(fixture);
+      fill(ofPurge, rows / 2);
+      assertThat(size(fixture) - emptied)
+          .as("bytes by which new rows grow the purged inbox")
+          .isLessThan(before / 10);
     }
   }
 
@@ -116,11 +123,8 @@ class PurgeUnderLoadIT {
             });
   }
 
-  private static String size(ProcessingFixture fixture) {
-    return fixture
-        .query(
-            "select pg_size_pretty(pg_table_size('inbox')) || ' and '"
-                + " || pg_size_pretty(pg_indexes_size('inbox')) || ' of indexes'")
-        .get(0);
+  /** Returns the bytes of the inbox with its indexes. */
+  private static long size(ProcessingFixture fixture) {
+    return Long.parseLong(fixture.query("select pg_total_relation_size('inbox')").get(0));
   }
 }

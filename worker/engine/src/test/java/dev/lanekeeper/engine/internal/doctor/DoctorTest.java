@@ -6,7 +6,6 @@ import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.broker.BrokerConnection;
 import dev.lanekeeper.common.broker.ClientFailure;
-import dev.lanekeeper.common.broker.NameServers;
 import dev.lanekeeper.common.broker.Tls;
 import dev.lanekeeper.core.admin.GroupSettings;
 import dev.lanekeeper.core.admin.ProbeResult;
@@ -15,6 +14,7 @@ import dev.lanekeeper.core.admin.TopicRoute;
 import dev.lanekeeper.core.config.Mode;
 import dev.lanekeeper.core.settings.ConsumerSettings;
 import dev.lanekeeper.core.store.consumer.KnownBroker;
+import dev.lanekeeper.testing.TestNameServers;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -264,7 +264,7 @@ class DoctorTest {
   @Test
   void messagesThatAGroupWouldSkipAreReported() {
     SkippedMessagesCheck check =
-        new SkippedMessagesCheck(NameServers.parse("127.0.0.1:9876"), NEEDS);
+        new SkippedMessagesCheck(TestNameServers.at("127.0.0.1:9876"), NEEDS);
     assertThat(check.evaluate(0).severity()).isEqualTo(Severity.OK);
     Finding found = check.evaluate(7);
     assertThat(found.severity()).isEqualTo(Severity.NOTE);
