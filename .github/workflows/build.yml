@@ -4,12 +4,15 @@ on:
   push:
     branches: [main]
   pull_request:
+  schedule:
+    - cron: "17 2 * * 0"
+  workflow_dispatch:
 
 permissions:
   contents: read
 
 concurrency:
-  group: ${{ github.workflow }}-${{ github.ref }}
+  group: ${{ github.workflow }}-${{ github.event_name }}-${{ github.ref }}
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 jobs:
@@ -42,3 +45,48 @@ jobs:
         with:
           name: test-logs-jdk-${{ matrix.java }}
           path: "**/target/*-reports/"
+
+  ci:
+    runs-on: ubuntu-latest
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+      - uses: mamba-org/setup-micromamba@v2
+      - run: .ci/run
+      - uses: actions/upload-artifact@v6
+        if: failure()
+        with:
+          name: test-logs-ci
+          path: "**/target/*-reports*/"
+
+  long:
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    runs-on: ubuntu-latest
+    timeout-minutes: 360
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+          fetch-depth: 0 # SideBySideIT builds the last release.
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+      - uses: mamba-org/setup-micromamba@v2
+      - run: .ci/install "$RUNNER_TEMP/tools"
+      - run: sudo apt-get install -qy faketime
+      # Ubuntu restricts the user namespaces that ClusterIT needs.
+      - run: PATH="$PATH:$RUNNER_TEMP/tools/bin" mvn -B verify -Pci,long -Dcluster.skip
+      - uses: actions/upload-artifact@v6
+        if: failure()
+        with:
+          name: test-logs-long
+          path: "**/target/*-reports*/"
