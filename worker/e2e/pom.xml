@@ -404,7 +404,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- Repeats the integration tests on RocketMQ's official image, if Docker is available, and runs ClusterIT. -->
+    <!-- Repeats the tests with the tag "proxy" on RocketMQ's image, if Docker has it, and runs ClusterIT. -->
     <profile>
       <id>long</id>
       <build>
@@ -438,7 +438,7 @@
                   <goal>verify</goal>
                 </goals>
                 <configuration>
-                  <excludedGroups>no-container</excludedGroups>
+                  <groups>proxy</groups>
                   <systemPropertyVariables>
                     <lanekeeper.broker>testcontainers</lanekeeper.broker>
                   </systemPropertyVariables>

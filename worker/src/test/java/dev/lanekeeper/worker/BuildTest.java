@@ -23,8 +23,7 @@ class BuildTest {
           .as("%s", file)
           .map(String::strip)
           .filteredOn(line -> line.startsWith("@Tag("))
-          .allMatch(
-              line -> line.matches(isIn("it", file) ? ".*(long|no-container).*" : ".*databases.*"));
+          .allMatch(line -> line.matches(isIn("it", file) ? ".*(long|proxy).*" : ".*databases.*"));
     }
   }
 

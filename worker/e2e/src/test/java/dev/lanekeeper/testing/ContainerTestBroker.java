@@ -2,23 +2,16 @@ package dev.lanekeeper.testing;
 
 import static java.util.Objects.requireNonNull;
 
-import com.github.dockerjava.api.exception.DockerClientException;
-import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.model.ExposedPort;
 import com.github.dockerjava.api.model.PortBinding;
 import com.github.dockerjava.api.model.Ports;
-import dev.lanekeeper.common.Causes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
-import org.testcontainers.DockerClientFactory;
 import org.testcontainers.containers.Container;
-import org.testcontainers.containers.ContainerFetchException;
 import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.containers.wait.strategy.Wait;
-import org.testcontainers.images.RemoteDockerImage;
 import org.testcontainers.images.builder.Transferable;
 import org.testcontainers.utility.DockerImageName;
 
@@ -63,25 +56,7 @@ public final class ContainerTestBroker implements TestBroker {
   }
 
   private static final class Pull {
-    static final Optional<String> PROBLEM = pull();
-
-    private static Optional<String> pull() {
-      try {
-        // This can pull too, because Testcontainers has an image of its own.
-        if (!DockerClientFactory.instance().isDockerAvailable()) {
-          return Optional.of("no Docker engine");
-        }
-        new RemoteDockerImage(image()).get();
-        return Optional.empty();
-      } catch (ContainerFetchException | DockerException | DockerClientException failure) {
-        List<Throwable> causes = Causes.of(failure);
-        return Optional.of(
-            "Docker cannot pull the images for "
-                + image()
-                + ": "
-                + causes.get(causes.size() - 1).getMessage());
-      }
-    }
+    static final Optional<String> PROBLEM = DockerImages.reasonToSkip(image().toString());
   }
 
   private static DockerImageName image() {
@@ -118,6 +93,24 @@ public final class ContainerTestBroker implements TestBroker {
   @Override
   public String endpoints() {
     return "127.0.0.1:" + port;
+  }
+
+  /** Returns the address of the proxy for other containers. */
+  public String endpointsInDocker() {
+    return addressOf(container) + ":" + port;
+  }
+
+  /** Returns a container's IP address in Docker's default network. */
+  public static String addressOf(GenericContainer<?> container) {
+    return requireNonNull(
+        container
+            .getContainerInfo()
+            .getNetworkSettings()
+            .getNetworks()
+            .values()
+            .iterator()
+            .next()
+            .getIpAddress());
   }
 
   @Override

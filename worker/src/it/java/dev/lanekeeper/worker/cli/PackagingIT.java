@@ -59,33 +59,6 @@ class PackagingIT {
     assertValidSettings(environment, Files.createFile(folder.resolve("empty.properties")));
   }
 
-  /** RocketMQ's image runs as uid 3000, and its brokers here create no consumer group. */
-  @Test
-  void brokerOfTheComposeFileOwnsItsVolumeAndHasTheProxysGroup() {
-    JsonNode services = yaml.readTree(OPS.resolve("compose.yaml").toFile()).path("services");
-    JsonNode owner = services.path("broker-store");
-    assertThat(owner.path("command"))
-        .extracting(JsonNode::asString)
-        .containsExactly("chown", "3000:3000", "/home/rocketmq/store");
-    assertThat(services.path("broker").path("volumes"))
-        .extracting(JsonNode::asString)
-        .contains(owner.path("volumes").path(0).asString());
-    assertThat(startsAfter(services, "broker", "broker-store")).isTrue();
-    assertThat(services.path("topics").path("command").path(2).asString())
-        .contains("updateSubGroup -g CID_DefaultHeartBeatSyncerTopic -d true");
-    assertThat(startsAfter(services, "proxy", "topics")).isTrue();
-  }
-
-  private static boolean startsAfter(JsonNode services, String service, String other) {
-    return services
-        .path(service)
-        .path("depends_on")
-        .path(other)
-        .path("condition")
-        .asString("")
-        .equals("service_completed_successfully");
-  }
-
   @Test
   void kubernetesSettingsAreValid() throws IOException {
     Map<String, String> environment = new HashMap<>();
@@ -211,30 +184,6 @@ class PackagingIT {
     assertThat(container.path("securityContext")).isEqualTo(container().path("securityContext"));
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"worker", "producer-tool"})
-  void imageRunsTheJvmAsProcessOneAndNotAsRoot(String program) throws IOException {
-    List<String> lines = instructions(program);
-    assertThat(lines).contains("USER 10001:10001", "STOPSIGNAL SIGTERM");
-    JsonNode command =
-        yaml.readTree(lineStartingWith(lines, "ENTRYPOINT ").substring("ENTRYPOINT ".length()));
-    assertThat(command.isArray()).isTrue();
-    assertThat(command.path(0).asString()).isEqualTo("java");
-    assertThat(command.path(command.size() - 1).asString())
-        .isEqualTo("/opt/lanekeeper/" + program + ".jar");
-  }
-
-  /** COPY gives its mode to the folders that it creates; see moby/moby#49851. */
-  @ParameterizedTest
-  @ValueSource(strings = {"worker", "producer-tool"})
-  void userOfTheImageCanEnterTheFolderOfTheJar(String program) throws IOException {
-    List<String> lines = instructions(program);
-
-    assertThat(lines)
-        .containsSubsequence(
-            "RUN mkdir -m 0755 /opt/lanekeeper", lineStartingWith(lines, "COPY --chmod"));
-  }
-
   /** Without the -Xlog options, the JVM prints a warning if the CDS archive does not match. */
   @ParameterizedTest
   @ValueSource(strings = {"worker", "producer-tool"})
@@ -281,10 +230,20 @@ class PackagingIT {
   }
 
   @Test
+  void ciNamesTheProgramsThatItCannotInstall() throws Exception {
+    String withoutPrograms = "! PATH=/nowhere \"$BASH\" .ci/install " + folder;
+
+    assertThat(Tool.onThePath("bash", "bash").run(Checkout.ROOT, "-c", withoutPrograms))
+        .contains("shellcheck", "sudo", "actionlint", "micromamba");
+  }
+
+  @Test
   void scriptsAreLinted() throws Exception {
     Tool.onThePath("shellcheck", "shellcheck")
         .run(
             OPS,
+            "../.ci/run",
+            "../.ci/install",
             "demo",
             "reproducible",
             "benchmark/run",
@@ -306,9 +265,10 @@ class PackagingIT {
     return container().path(name).path("httpGet").path("path").asString();
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"worker", "producer-tool"})
-  void imageLoadsZstdFromOutsideTheTemporaryFolder(String program) throws IOException {
+  /** {@code ImagesIT} sends a ZSTD body only to the worker. */
+  @Test
+  void imageOfTheToolLoadsZstdFromOutsideTheTemporaryFolder() throws IOException {
+    String program = "producer-tool";
     String library = "/opt/lanekeeper/libzstd-jni.so";
 
     assertThat(lineStartingWith(instructions(program), "COPY --from=zstd")).endsWith(library);
@@ -353,6 +313,9 @@ class PackagingIT {
         .contains(
             "java: [17, 25]",
             "run: mvn -B verify -Plint",
+            "run: .ci/run",
+            "verify -Pci,long",
+            "schedule:",
             "worker.Dockerfile",
             "producer-tool.Dockerfile");
   }

@@ -14,15 +14,10 @@ import org.apache.rocketmq.client.apis.ClientServiceProvider;
 import org.apache.rocketmq.client.apis.consumer.FilterExpression;
 import org.apache.rocketmq.client.apis.consumer.SimpleConsumer;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * Uses a dedicated broker, since its setting would make new groups of other tests skip messages.
  */
-@EnabledIfSystemProperty(
-    named = "lanekeeper.broker",
-    matches = "local",
-    disabledReason = "only the local broker's own port can be reached")
 class StartOffsetsIT {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final String TOPIC = "sent-before";

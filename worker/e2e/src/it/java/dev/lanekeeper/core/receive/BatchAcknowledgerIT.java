@@ -25,11 +25,13 @@ import org.apache.rocketmq.client.apis.producer.Producer;
 import org.apache.rocketmq.client.java.impl.ClientImpl;
 import org.apache.rocketmq.client.java.impl.consumer.OrderedSimpleConsumer;
 import org.apache.rocketmq.client.java.message.MessageViewImpl;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Tests how the broker handles one request that acknowledges several messages. */
 @ExtendWith(BrokerExtension.class)
+@Tag("proxy")
 class BatchAcknowledgerIT {
   private static final String NAME = "batch-acknowledge";
 

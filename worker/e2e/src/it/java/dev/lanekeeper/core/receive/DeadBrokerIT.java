@@ -16,17 +16,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests a responsive proxy whose broker is unreachable. Uses a dedicated broker, because a proxy
  * sends the first acknowledgement after an address change to the broker's old address.
  */
-@EnabledIfSystemProperty(
-    named = "lanekeeper.broker",
-    matches = "local",
-    disabledReason = "only the local broker lets a fault proxy stand between proxy and broker")
 class DeadBrokerIT {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 

@@ -25,11 +25,13 @@ import org.apache.rocketmq.client.java.impl.ClientImpl;
 import org.apache.rocketmq.client.java.impl.consumer.OrderedPushConsumer;
 import org.apache.rocketmq.client.java.impl.consumer.OrderedSimpleConsumer;
 import org.apache.rocketmq.client.java.route.Endpoints;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The settings that both consumers send to the proxy. */
 @ExtendWith(BrokerExtension.class)
+@Tag("proxy")
 class OrderedConsumersIT {
   private static final String NAME = "ordered-consumers";
   private static final Duration TIMEOUT = Duration.ofSeconds(40);

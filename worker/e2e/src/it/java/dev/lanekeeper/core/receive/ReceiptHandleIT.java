@@ -20,11 +20,13 @@ import org.apache.rocketmq.client.apis.consumer.FilterExpression;
 import org.apache.rocketmq.client.apis.consumer.SimpleConsumer;
 import org.apache.rocketmq.client.apis.message.MessageView;
 import org.apache.rocketmq.client.apis.producer.Producer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** What the real client does to a receipt handle when an extension fails (rocketmq#9515). */
 @ExtendWith(BrokerExtension.class)
+@Tag("proxy")
 class ReceiptHandleIT {
   private static final String NAME = "receipt-handle";
   private static final Duration LONG_POLL = Duration.ofSeconds(5);

@@ -34,7 +34,6 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * Incidents on stock RocketMQ clusters. Start it with {@code ops/cluster/run} or {@code -Plong}.
  */
 @EnabledIfSystemProperty(named = "cluster.folder", matches = ".+")
-@EnabledIfSystemProperty(named = "lanekeeper.broker", matches = "local")
 @Tag("long")
 @Execution(ExecutionMode.SAME_THREAD)
 class ClusterIT {

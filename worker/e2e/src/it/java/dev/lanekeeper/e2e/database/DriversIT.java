@@ -34,16 +34,11 @@ import java.util.function.UnaryOperator;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * Tests the decisions that compare times, with each driver on each server of the MySQL family.
  * MySQL's driver sends no fractions of seconds to a server that announces an old version.
  */
-@EnabledIfSystemProperty(
-    named = "lanekeeper.broker",
-    matches = "local",
-    disabledReason = "it does not depend on the broker")
 class DriversIT {
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
 

@@ -21,16 +21,11 @@ import java.util.List;
 import java.util.Optional;
 import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * Tests the areas in which MySQL differs from MariaDB. The full conformance suite runs on MariaDB,
  * or on MySQL with {@code -Dtest.database=mysql}.
  */
-@EnabledIfSystemProperty(
-    named = "lanekeeper.broker",
-    matches = "local",
-    disabledReason = "it needs no broker, so it runs only once")
 class MySqlIT {
   @Test
   void guaranteesHoldOnMySqlWithTheMariaDbAndMySqlDrivers() throws Exception {

@@ -18,7 +18,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -30,10 +29,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Runs workers through faults, and compares the handler's table with a simple {@link Model}. CI has
  * each fault, mode and database at least once, and the long tier has all combinations.
  */
-@EnabledIfSystemProperty(
-    named = "lanekeeper.broker",
-    matches = "local",
-    disabledReason = "it kills its broker and starts it again, which only the local one can do")
 @ExtendWith(BrokerExtension.class)
 @Execution(ExecutionMode.CONCURRENT)
 @Order(1)

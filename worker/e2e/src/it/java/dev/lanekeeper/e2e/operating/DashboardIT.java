@@ -20,7 +20,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -35,10 +34,6 @@ class DashboardIT {
   @TempDir Path folder = Path.of("");
 
   @Test
-  @EnabledIfSystemProperty(
-      named = "lanekeeper.broker",
-      matches = "local",
-      disabledReason = "the backlog is asked of the local broker's NameServer")
   void everyPanelQueryHasDataWhenPrometheusScrapesAWorker(TestBroker shared) throws Exception {
     Tool program = Tool.onThePath("prometheus", "prometheus");
     LocalTestBroker broker = (LocalTestBroker) shared;

@@ -21,14 +21,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A running worker exports exactly the metrics of {@link Metric}. */
 @ExtendWith(BrokerExtension.class)
-@Tag("no-container")
 class MetricsIT {
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
   private static final Pattern TYPE = Pattern.compile("# TYPE (lanekeeper_\\S+) (\\S+)");

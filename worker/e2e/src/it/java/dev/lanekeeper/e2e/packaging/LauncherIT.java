@@ -15,11 +15,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that {@code ops/lanekeeper} runs the jar and speeds up later runs with a class archive. */
-@EnabledIfSystemProperty(named = "lanekeeper.broker", matches = "local")
 class LauncherIT {
   @TempDir private Path folder = Path.of("");
 

@@ -7,11 +7,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.jar.JarFile;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** MariaDB's driver sets its keep-alive options only in its classes for Java 11 and later. */
-@Tag("no-container")
 class MultiReleaseIT {
   private static final String SOCKET_OPTIONS = "org/mariadb/jdbc/client/SocketHelper.class";
 

@@ -29,7 +29,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Stages a copy of the checkout, and runs projects that get Lanekeeper only from the result. */
 @Tag("long")
-@Tag("no-container")
 class ReleaseIT {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final List<String> JARS =

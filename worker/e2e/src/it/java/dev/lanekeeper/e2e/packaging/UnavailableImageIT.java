@@ -15,12 +15,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The README's test command survives a Docker engine that cannot pull images. */
-@Tag("no-container")
 class UnavailableImageIT {
   private static final String ENGINE =
       """

@@ -28,7 +28,6 @@ import org.junit.jupiter.api.io.TempDir;
  * Pastes the commands of the manual's walkthroughs into shells, and compares the output of the
  * packaged jars with what the pages show. Only the ports differ from the pages.
  */
-@Tag("no-container")
 class WalkthroughIT {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final Pattern STEP =

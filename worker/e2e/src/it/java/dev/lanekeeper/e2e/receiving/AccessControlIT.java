@@ -28,7 +28,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -40,7 +39,6 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * accepts an untrusted certificate.
  */
 @ExtendWith(BrokerExtension.class)
-@EnabledIfSystemProperty(named = "lanekeeper.broker", matches = "local")
 @Execution(ExecutionMode.CONCURRENT)
 class AccessControlIT {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);

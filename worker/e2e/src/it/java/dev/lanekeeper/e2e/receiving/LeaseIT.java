@@ -10,6 +10,7 @@ import dev.lanekeeper.testing.Programs;
 import dev.lanekeeper.testing.TestBroker;
 import dev.lanekeeper.testing.TestLedger;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -22,6 +23,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** Workers extend their own leases. */
 @Execution(ExecutionMode.CONCURRENT)
 @ExtendWith(BrokerExtension.class)
+@Tag("proxy")
 class LeaseIT {
   @TempDir Path folder = Path.of("");
 

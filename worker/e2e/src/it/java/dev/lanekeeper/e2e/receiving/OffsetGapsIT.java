@@ -19,14 +19,9 @@ import java.util.stream.IntStream;
 import org.apache.rocketmq.client.apis.ClientException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The offsets of a real broker jump, although the database has lost nothing. */
-@EnabledIfSystemProperty(
-    named = "lanekeeper.broker",
-    matches = "local",
-    disabledReason = "it deletes the messages of a broker of its own")
 class OffsetGapsIT {
 
   private static final Duration TIMEOUT = Duration.ofMinutes(2);

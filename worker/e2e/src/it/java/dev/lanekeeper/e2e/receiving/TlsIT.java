@@ -16,7 +16,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -26,7 +25,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs both programs against servers that all refuse connections without TLS. */
 @Execution(ExecutionMode.CONCURRENT)
-@Tag("no-container")
 class TlsIT {
   private static final String OTHER_AUTHORITY = "--tls-ca=src/test/resources/other-authority.crt";
   private static final TestLedger LEDGER = TestLedger.interleaved(2, 3, 1);

@@ -25,16 +25,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A broker loses its last messages, and gives their offsets to new ones. All cases share one crash.
  */
-@EnabledIfSystemProperty(
-    named = "lanekeeper.broker",
-    matches = "local",
-    disabledReason = "it kills a broker of its own")
 class TruncatedQueuesIT {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final String PULL = "--mode=pull";

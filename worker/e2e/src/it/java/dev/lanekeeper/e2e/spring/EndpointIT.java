@@ -31,7 +31,6 @@ import tools.jackson.databind.json.JsonMapper;
  * The actuator endpoint of the packaged services, which run with local delivery. The service on
  * Spring Boot 4 has Spring Security, and the one on Spring Boot 3 does not.
  */
-@Tag("no-container")
 class EndpointIT {
   private static final String ACTIONS = "--management.endpoint.lanekeeper.access=unrestricted";
 

@@ -25,7 +25,6 @@ import org.apache.rocketmq.common.message.MessageExt;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -35,7 +34,6 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Step 1 in the set-ups of public services, judged by the service's own table. */
 @Execution(ExecutionMode.CONCURRENT)
-@EnabledIfSystemProperty(named = "lanekeeper.broker", matches = "local")
 class StepOneIT {
   private static final String PAID = "result where shape = 'paid'";
   private static final String BY_CUSTOMER = "--group-key=json:/customer";

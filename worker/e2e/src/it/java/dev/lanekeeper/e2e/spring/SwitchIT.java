@@ -21,7 +21,6 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.apache.rocketmq.common.message.Message;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,7 +29,6 @@ import org.junit.jupiter.api.io.TempDir;
  * compares the service's own tables. The service has the oldest supported Spring Boot.
  */
 @ExtendWith(BrokerExtension.class)
-@EnabledIfSystemProperty(named = "lanekeeper.broker", matches = "local")
 class SwitchIT {
 
   private static final int CUSTOMERS = 20;

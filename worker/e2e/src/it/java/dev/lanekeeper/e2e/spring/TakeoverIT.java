@@ -34,7 +34,6 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -42,7 +41,6 @@ import org.junit.jupiter.api.io.TempDir;
  * time and under load. The cluster has no proxy, and they have only the properties of
  * rocketmq-spring, with a namespace and credentials.
  */
-@EnabledIfSystemProperty(named = "lanekeeper.broker", matches = "local")
 @Tag("long")
 class TakeoverIT {
 

@@ -29,7 +29,6 @@ import org.junit.jupiter.api.parallel.Isolated;
  */
 @Tag("long")
 @Isolated("it measures times")
-@Tag("no-container")
 class LargeConsoleIT {
   private static final Duration LIMIT = Duration.ofMillis(200);
   private static final Duration FIRST_LIMIT = Duration.ofSeconds(1);
