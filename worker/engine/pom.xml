@@ -194,6 +194,93 @@
         </plugins>
       </build>
     </profile>
+    <!-- Continues the core's matrix of pools with the tests of processing that need the engine. -->
+    <profile>
+      <id>long</id>
+      <properties>
+        <tests.of-pools>FailedCommitTest, HeldEffectsTest, ListenerTurnsTest, OperatorsAndEffectsTest, TwoProcessesTest</tests.of-pools>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>shared-sessions</id>
+                <goals>
+                  <goal>test</goal>
+                </goals>
+                <configuration>
+                  <includes>
+                    <include>${tests.of-pools}</include>
+                  </includes>
+                  <systemPropertyVariables>
+                    <session.shared>true</session.shared>
+                  </systemPropertyVariables>
+                </configuration>
+              </execution>
+              <execution>
+                <id>druid</id>
+                <goals>
+                  <goal>test</goal>
+                </goals>
+                <configuration>
+                  <includes>
+                    <include>${tests.of-pools}</include>
+                  </includes>
+                  <systemPropertyVariables>
+                    <application.pool>DRUID</application.pool>
+                  </systemPropertyVariables>
+                </configuration>
+              </execution>
+              <execution>
+                <id>druid-with-wall</id>
+                <goals>
+                  <goal>test</goal>
+                </goals>
+                <configuration>
+                  <includes>
+                    <include>${tests.of-pools}</include>
+                  </includes>
+                  <systemPropertyVariables>
+                    <application.pool>DRUID_WITH_WALL</application.pool>
+                  </systemPropertyVariables>
+                </configuration>
+              </execution>
+              <execution>
+                <id>hikari</id>
+                <goals>
+                  <goal>test</goal>
+                </goals>
+                <configuration>
+                  <includes>
+                    <include>${tests.of-pools}</include>
+                  </includes>
+                  <systemPropertyVariables>
+                    <application.pool>HIKARI</application.pool>
+                  </systemPropertyVariables>
+                </configuration>
+              </execution>
+              <execution>
+                <id>hikari-without-auto-commit</id>
+                <goals>
+                  <goal>test</goal>
+                </goals>
+                <configuration>
+                  <includes>
+                    <include>${tests.of-pools}</include>
+                  </includes>
+                  <systemPropertyVariables>
+                    <application.pool>HIKARI_WITHOUT_AUTO_COMMIT</application.pool>
+                  </systemPropertyVariables>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <id>lint</id>
       <build>
