@@ -12,6 +12,7 @@ import dev.lanekeeper.producer.send.Confirmations;
 import dev.lanekeeper.producer.send.LedgerSender;
 import dev.lanekeeper.producer.send.PendingMessage;
 import dev.lanekeeper.producer.send.Progress;
+import dev.lanekeeper.testing.RecordingSender;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,8 +3,8 @@ package dev.lanekeeper.producer.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.common.StopSignal;
-import dev.lanekeeper.producer.RecordingSender;
 import dev.lanekeeper.testing.ClosedPort;
+import dev.lanekeeper.testing.RecordingSender;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

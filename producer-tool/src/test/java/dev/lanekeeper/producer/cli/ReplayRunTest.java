@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.lanekeeper.common.StopSignal;
 import dev.lanekeeper.producer.LedgerFiles;
-import dev.lanekeeper.producer.RecordingSender;
 import dev.lanekeeper.producer.check.CheckResult;
+import dev.lanekeeper.testing.RecordingSender;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;

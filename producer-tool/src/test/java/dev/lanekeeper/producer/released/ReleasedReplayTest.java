@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.common.send.SendPolicy;
 import dev.lanekeeper.producer.LedgerFiles;
-import dev.lanekeeper.producer.RecordingSender;
 import dev.lanekeeper.producer.check.CheckResult;
 import dev.lanekeeper.producer.cli.ToolRun;
 import dev.lanekeeper.producer.journal.SendJournal;
@@ -13,6 +12,7 @@ import dev.lanekeeper.producer.journal.SendSettings;
 import dev.lanekeeper.producer.send.LedgerSender;
 import dev.lanekeeper.producer.send.Progress;
 import dev.lanekeeper.producer.send.SendResult;
+import dev.lanekeeper.testing.RecordingSender;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

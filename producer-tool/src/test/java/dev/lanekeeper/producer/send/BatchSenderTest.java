@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.producer.LedgerFiles;
-import dev.lanekeeper.producer.RecordingSender;
 import dev.lanekeeper.producer.check.CheckResult;
+import dev.lanekeeper.testing.RecordingSender;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lanekeeper.api.Receipt;
 import dev.lanekeeper.producer.LedgerFiles;
-import dev.lanekeeper.producer.RecordingSender;
+import dev.lanekeeper.testing.RecordingSender;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;

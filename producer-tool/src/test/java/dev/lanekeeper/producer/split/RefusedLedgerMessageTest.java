@@ -9,7 +9,7 @@ import static dev.lanekeeper.producer.split.SplitFixture.json;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.producer.RecordingSender;
+import dev.lanekeeper.testing.RecordingSender;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;

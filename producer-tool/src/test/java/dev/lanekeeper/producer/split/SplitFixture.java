@@ -6,7 +6,7 @@ import dev.lanekeeper.common.StopSignal;
 import dev.lanekeeper.common.send.Backoff;
 import dev.lanekeeper.common.send.MessageLimits;
 import dev.lanekeeper.common.send.SendPolicy;
-import dev.lanekeeper.producer.RecordingSender;
+import dev.lanekeeper.testing.RecordingSender;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -25,7 +25,8 @@ public final class RocketMqSender implements MessageSender {
   private final String topic;
   private final SendTracer tracer;
 
-  RocketMqSender(
+  /** Creates a sender on a started producer. */
+  public RocketMqSender(
       ClientServiceProvider client, Producer producer, String topic, MessageSpans spans) {
     this.client = client;
     this.producer = producer;

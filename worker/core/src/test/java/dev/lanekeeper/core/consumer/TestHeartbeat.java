@@ -20,22 +20,24 @@ import java.util.UUID;
 import org.jdbi.v3.core.Jdbi;
 
 /** The heartbeat of a worker without threads. Each {@link #beat} is five seconds after the last. */
-final class TestHeartbeat implements ConsumerListener {
+public final class TestHeartbeat implements ConsumerListener {
 
   final String id = UUID.randomUUID().toString();
   final Set<String> disconnected = new HashSet<>();
-  final Gate gate = new Gate();
+  public final Gate gate = new Gate();
   final Member member;
   final Heartbeat heartbeat;
   final PeerWatch peers;
   final Admission admission;
-  final List<String> events = new ArrayList<>();
+  public final List<String> events = new ArrayList<>();
   boolean paused;
   int running = 3;
-  WorkerHealth health = WorkerHealth.GOOD;
+  public WorkerHealth health = WorkerHealth.GOOD;
+  private final Jdbi jdbi;
   private long now;
 
-  TestHeartbeat(Jdbi jdbi, String topic, ConsumerRules rules) {
+  public TestHeartbeat(Jdbi jdbi, String topic, ConsumerRules rules) {
+    this.jdbi = jdbi;
     WorkerRow.Identity identity =
         new WorkerRow.Identity("shop", topic, "host", 17, "1.0", "simple", List.of());
     admission =
@@ -57,7 +59,15 @@ final class TestHeartbeat implements ConsumerListener {
     return new Heartbeat.Status(paused, running, health);
   }
 
-  void beat() {
+  public void start() {
+    heartbeat.start(status());
+  }
+
+  public void end() {
+    heartbeat.end();
+  }
+
+  public void beat() {
     now += Duration.ofSeconds(5).toNanos();
     heartbeat.run(status());
   }
@@ -74,6 +84,31 @@ final class TestHeartbeat implements ConsumerListener {
   boolean mayHaveCrashed() {
     peers.check(disconnected::contains);
     return !peers.crashed().isEmpty();
+  }
+
+  /** Lets two hours pass, in which only the worker with this id reports. */
+  public void hoursPass(String reporting) {
+    execute(
+        "update worker set started_at = started_at - interval '2' hour,"
+            + " heartbeat_at = case when id = '"
+            + reporting
+            + "' then heartbeat_at else heartbeat_at - interval '2' hour end");
+  }
+
+  public void addAnother(String id, String state, String heartbeatSeconds) {
+    execute(
+        "insert into worker (consumer_group, id, topic, host, process_id, version, mode, state,"
+            + " running, started_at, heartbeats, heartbeat_at) values ('shop', '"
+            + id
+            + "', 'orders', 'host', 2, '1.0', 'simple', '"
+            + state
+            + "', 0, current_timestamp, 100, current_timestamp + interval '"
+            + heartbeatSeconds
+            + "' second)");
+  }
+
+  private void execute(String sql) {
+    jdbi.useHandle(handle -> handle.execute(sql));
   }
 
   @Override

@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** The lanes of one worker process, on the database of a fixture. */
-final class LaneWorker implements AutoCloseable {
+public final class LaneWorker implements AutoCloseable {
 
   static final Duration TIMEOUT = Duration.ofSeconds(30);
   static final int MAX_DEFERRED = 4;
@@ -30,10 +30,10 @@ final class LaneWorker implements AutoCloseable {
   private final ThreadPoolExecutor threads;
   private final ScheduledExecutorService timer = Executors.newScheduledThreadPool(1);
   private final List<Throwable> fatal = new CopyOnWriteArrayList<>();
-  final Processing processing;
-  final LaneScheduler lanes;
+  public final Processing processing;
+  public final LaneScheduler lanes;
 
-  LaneWorker(ProcessingFixture fixture, int concurrency) {
+  public LaneWorker(ProcessingFixture fixture, int concurrency) {
     this(
         fixture,
         concurrency,
@@ -41,7 +41,8 @@ final class LaneWorker implements AutoCloseable {
         OptionalDouble.empty());
   }
 
-  LaneWorker(ProcessingFixture fixture, int concurrency, int connections, OptionalDouble maxRate) {
+  public LaneWorker(
+      ProcessingFixture fixture, int concurrency, int connections, OptionalDouble maxRate) {
     threads =
         new ThreadPoolExecutor(
             concurrency, concurrency, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>());
@@ -60,20 +61,20 @@ final class LaneWorker implements AutoCloseable {
     processing.deferrals().refresh();
   }
 
-  Submission submit(RawMessage... messages) {
+  public Submission submit(RawMessage... messages) {
     return lanes.submit(
         Stream.of(messages).map(raw -> new DeliveredMessage(raw, () -> true)).toList());
   }
 
   /** Submits a batch, and waits until all of it may be acknowledged. */
-  List<Outcome> receive(RawMessage... messages) throws InterruptedException {
+  public List<Outcome> receive(RawMessage... messages) throws InterruptedException {
     Submission submission = submit(messages);
     assertThat(submission.awaitOrDefer(TIMEOUT)).isTrue();
     assertThat(submission.durableCount()).isEqualTo(messages.length);
     return submission.outcomes().stream().map(CompletableFuture::join).toList();
   }
 
-  void awaitIdle() {
+  public void awaitIdle() {
     await().pollInterval(Duration.ofMillis(5)).atMost(TIMEOUT).until(() -> lanes.lanes() == 0);
   }
 

@@ -17,12 +17,12 @@ import java.util.List;
  * Processes messages with external effects on a pool of one connection, so that a test fails if the
  * code borrows a second connection while it holds one.
  */
-final class EffectFixture implements AutoCloseable {
+public final class EffectFixture implements AutoCloseable {
   private final ProcessingFixture fixture;
   private final Connection keptOpen;
   private final ScriptedEffectHandler caller = new ScriptedEffectHandler();
 
-  EffectFixture(DatabaseProduct product) throws SQLException {
+  public EffectFixture(DatabaseProduct product) throws SQLException {
     fixture = new ProcessingFixture(product, OnExhausted.PARK, FirstSequence.ONE);
     var pool = fixture.database().dataSource();
     keptOpen =
@@ -34,11 +34,11 @@ final class EffectFixture implements AutoCloseable {
     policy(OnUnknownEffect.AUTO);
   }
 
-  ProcessingFixture processing() {
+  public ProcessingFixture processing() {
     return fixture;
   }
 
-  ScriptedEffectHandler caller() {
+  public ScriptedEffectHandler caller() {
     return caller;
   }
 
@@ -49,7 +49,7 @@ final class EffectFixture implements AutoCloseable {
   }
 
   /** Simulates a restart long after the last attempt began, and runs {@code "update " + change}. */
-  void restartAndUpdate(String change) {
+  public void restartAndUpdate(String change) {
     fixture.simulateCrash();
     fixture.database().jdbi().useHandle(handle -> handle.execute("update " + change));
   }
@@ -59,7 +59,7 @@ final class EffectFixture implements AutoCloseable {
   }
 
   /** Simulates SIGKILL during the call: nothing is written after the call is made. */
-  void crashDuringCall() {
+  public void crashDuringCall() {
     caller.during = ScriptedEffectHandler::die;
     assertThatThrownBy(() -> fixture.process(sequenced("A", 1)))
         .isInstanceOf(ScriptedEffectHandler.Killed.class);
@@ -67,7 +67,7 @@ final class EffectFixture implements AutoCloseable {
     fixture.simulateCrash();
   }
 
-  void expireClaims() {
+  public void expireClaims() {
     fixture
         .database()
         .jdbi()
@@ -77,7 +77,7 @@ final class EffectFixture implements AutoCloseable {
                     "update effect set claimed_until = timestamp '2020-01-01 00:00:00'"));
   }
 
-  List<String> states() {
+  public List<String> states() {
     return fixture.query("select state || ' ' || epoch from effect order by event_id");
   }
 }

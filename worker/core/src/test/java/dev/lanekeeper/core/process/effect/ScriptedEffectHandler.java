@@ -13,28 +13,28 @@ import java.util.Optional;
 import org.jdbi.v3.core.Handle;
 
 /** An effect handler whose behaviour is scripted by the test. Not thread-safe. */
-final class ScriptedEffectHandler implements EffectHandler {
+public final class ScriptedEffectHandler implements EffectHandler {
   /** Simulates SIGKILL: the worker writes nothing after this error. */
-  static final class Killed extends VirtualMachineError {
+  public static final class Killed extends VirtualMachineError {
     private static final long serialVersionUID = 1L;
   }
 
-  final List<String> calls = new ArrayList<>();
-  Runnable during = () -> {};
-  Runnable duringReconcile = () -> {};
-  Optional<RuntimeException> failure = Optional.empty();
+  public final List<String> calls = new ArrayList<>();
+  public Runnable during = () -> {};
+  public Runnable duringReconcile = () -> {};
+  public Optional<RuntimeException> failure = Optional.empty();
   Optional<String> owner = Optional.empty();
-  Reconciliation reconciliation = Reconciliation.unknown();
+  public Reconciliation reconciliation = Reconciliation.unknown();
   Duration longestCall = Duration.ofMinutes(1);
   String result = "";
   boolean mayCallAgain;
   boolean isInterrupted;
   boolean brokenClass;
-  int settleFailures;
+  public int settleFailures;
   int reconcileCalls;
 
   @SuppressWarnings("DoNotCallSuggester")
-  static void die() {
+  public static void die() {
     throw new Killed();
   }
 

@@ -6,7 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import org.jdbi.v3.core.Handle;
 
 /** Creates rows that are older than the retention period. */
-final class OldRows {
+public final class OldRows {
   private OldRows() {}
 
   /**
@@ -43,7 +43,7 @@ final class OldRows {
   }
 
   /** Moves the stored timestamps into the past by the given number of days. */
-  static void daysPass(Handle handle, int days) {
+  public static void daysPass(Handle handle, int days) {
     for (String column :
         new String[] {
           "inbox.settled_at",
