@@ -5,11 +5,11 @@ import dev.lanekeeper.benchmark.throughput.Contender;
 /** The cases of the crash series, in the order in which they happen: the longest waits first. */
 enum Crash {
   LISTENER_FROZEN(Contender.LISTENER, Fault.FREEZE),
-  PUSH_FROZEN(Contender.PUSH, Fault.FREEZE),
   FIFO_KILLED(Contender.FIFO, Fault.KILL),
   LISTENER_KILLED(Contender.LISTENER, Fault.KILL),
-  PUSH_KILLED(Contender.PUSH, Fault.KILL, 20),
   PULL_FROZEN(Contender.PULL_SINGLE, Fault.FREEZE, 15),
+  PUSH_FROZEN(Contender.PUSH, Fault.FREEZE, 12),
+  PUSH_KILLED(Contender.PUSH, Fault.KILL, 12),
   SIMPLE_FROZEN(Contender.SINGLE, Fault.FREEZE, 12),
   SIMPLE_KILLED(Contender.SINGLE, Fault.KILL, 12),
   PULL_KILLED(Contender.PULL_SINGLE, Fault.KILL, 5),

@@ -19,11 +19,11 @@ final class QueueBatch {
   private final List<Delivery> accepted = new ArrayList<>();
   private final Deque<Delivery> refused = new ArrayDeque<>();
   private final ReceiveBudget budget;
-  private final List<Delivery> received;
+  private volatile List<Delivery> snapshot;
   private boolean isNext = true;
 
   QueueBatch(List<Delivery> messages, ReceiveBudget budget) {
-    this.received = List.copyOf(messages);
+    this.snapshot = List.copyOf(messages);
     this.budget = budget;
     messages.forEach(
         message -> (budget.isRefused(message.view()) ? refused : accepted).add(message));
@@ -35,7 +35,7 @@ final class QueueBatch {
 
   /** Returns the messages whose leases are still extended. */
   List<Delivery> leased() {
-    return received.stream().filter(message -> message.lease().isHeld()).toList();
+    return snapshot.stream().filter(message -> message.lease().isHeld()).toList();
   }
 
   /** Returns the leading messages that have a body. */
@@ -105,6 +105,7 @@ final class QueueBatch {
     while (removed.size() < count) {
       removed.add(accepted.isEmpty() ? refused.removeFirst() : accepted.remove(0));
     }
+    snapshot = messages().toList();
     return removed;
   }
 

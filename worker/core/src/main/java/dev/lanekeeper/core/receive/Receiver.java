@@ -47,9 +47,9 @@ public interface Receiver {
   }
 
   /**
-   * Returns the unfinished messages to the broker, although their handlers may be running. The lock
-   * on a group's row and the inbox keep such a handler from applying its message twice. Does not
-   * block.
+   * Returns the unfinished messages to the broker, although their handlers may be running. The
+   * inbox keeps such a handler from applying its message twice. The claim on an effect stays until
+   * it expires. Does not block.
    */
   default void giveUpLeases() {}
 
