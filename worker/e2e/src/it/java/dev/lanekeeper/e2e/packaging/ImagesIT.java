@@ -76,6 +76,7 @@ class ImagesIT {
             Map.of(
                 "POSTGRES_DB", "shop", "POSTGRES_USER", "shop", "POSTGRES_PASSWORD_FILE", SECRET))
         .withFileSystemBind(secret.toString(), SECRET, BindMode.READ_ONLY)
+        .waitingFor(Wait.forSuccessfulCommand("pg_isready -h 127.0.0.1"))
         .start();
     this.database =
         new LedgerDatabase(
@@ -147,7 +148,7 @@ class ImagesIT {
         .withEnv("LANEKEEPER_DB_USER", "shop")
         .withEnv("LANEKEEPER_DB_PASSWORD_FILE", SECRET)
         .withFileSystemBind(secret.toString(), SECRET, BindMode.READ_ONLY)
-        .waitingFor(Wait.forHttp("/readyz").withStartupTimeout(TIMEOUT));
+        .waitingFor(Wait.forLogMessage(".*metrics at.*", 1).withStartupTimeout(TIMEOUT));
   }
 
   private void replay(Path file, String options) throws IOException {
