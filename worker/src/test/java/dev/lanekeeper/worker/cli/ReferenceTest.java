@@ -28,7 +28,7 @@ import picocli.CommandLine.Model.OptionSpec;
 class ReferenceTest {
   private static final String INTRODUCTION =
       """
-      [README.md](README.md) explains how to run a worker. Every command also takes
+      [Getting started](docs/getting-started.md) explains how to run a worker. Every command also takes
       `--help`, `--version`, `--verbose` (stack traces) and `--config FILE`.
 
       - [Commands](#commands)
