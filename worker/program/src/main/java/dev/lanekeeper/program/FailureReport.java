@@ -66,6 +66,8 @@ final class FailureReport {
   }
 
   private static String firstLine(@Nullable String message) {
-    return message == null ? "no message" : message.lines().findFirst().orElse("no message");
+    return message == null
+        ? "no message"
+        : message.stripLeading().lines().findFirst().orElse("no message");
   }
 }

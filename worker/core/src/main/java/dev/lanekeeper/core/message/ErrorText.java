@@ -27,6 +27,9 @@ public final class ErrorText {
   private static final Pattern CLASS_NAME =
       Pattern.compile("^(?:[a-z][a-z0-9_]*\\.)+[A-Z][\\w$]*(?:: |$)");
 
+  /** Matches what MyBatis writes in front of the class and the message of an error's cause. */
+  private static final Pattern MYBATIS_PREFIX = Pattern.compile("^### Error .*? Cause: ");
+
   /** Matches the body of a response in the errors of the HTTP handler. */
   private static final Pattern RESPONSE = Pattern.compile("(?s)(?<= answered \\d{3}): .*");
 
@@ -44,7 +47,7 @@ public final class ErrorText {
     for (Throwable cause : Causes.of(error)) {
       String message = messageOf(cause);
       if (!message.isBlank()) {
-        messages.add(message);
+        messages.add(message.stripLeading());
       }
     }
     String text = messages.isEmpty() ? NO_MESSAGE : String.join("\ncaused by ", messages);
@@ -63,6 +66,13 @@ public final class ErrorText {
   /** Returns the class of a recorded exception and the handler's line, if they were recorded. */
   public static Optional<String> origin(String recorded) {
     return stackTrace(recorded).map(StackTraceText::origin);
+  }
+
+  /** Returns whether a recorded error is an {@link UnexpectedBodyException}. */
+  public static boolean isUnexpectedBody(String recorded) {
+    return stackTrace(recorded)
+        .filter(trace -> trace.startsWith(UnexpectedBodyException.class.getName()))
+        .isPresent();
   }
 
   /** Returns the stack trace of a recorded error, if it has one. */
@@ -87,10 +97,11 @@ public final class ErrorText {
     return RESPONSE.matcher(text).replaceFirst("");
   }
 
-  /** Returns the first line of a recorded error. */
+  /** Returns the first line of a recorded error that is not blank. */
   public static String brief(String recorded) {
-    String line = recorded.lines().findFirst().orElse("");
-    String words = CLASS_NAME.matcher(line).replaceFirst("");
+    String line = recorded.stripLeading().lines().findFirst().orElse("");
+    String cause = MYBATIS_PREFIX.matcher(line).replaceFirst("");
+    String words = CLASS_NAME.matcher(cause).replaceFirst("");
     return words.isBlank() ? NO_MESSAGE : words;
   }
 

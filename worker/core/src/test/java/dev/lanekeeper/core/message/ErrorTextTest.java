@@ -3,9 +3,13 @@ package dev.lanekeeper.core.message;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.api.RejectedMessageException;
+import dev.lanekeeper.core.store.blocked.ErrorPattern;
 import java.io.IOException;
+import java.sql.SQLException;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ErrorTextTest {
 
@@ -55,6 +59,31 @@ class ErrorTextTest {
         .isEqualTo("the handler failed without a message");
     assertThat(ErrorText.brief(new NoClassDefFoundError("com/example/Points")))
         .isEqualTo("a class is missing or does not fit: com/example/Points");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"\n", "\r\n"})
+  void errorOfMyBatisShowsItsCause(String lineBreak) {
+    SQLException cause = new SQLException("Data too long for column 'sku'");
+    String message =
+        String.join(
+            lineBreak,
+            "",
+            "### Error updating database.  Cause: " + cause,
+            "### The error may involve Stock.add-Inline",
+            "### Cause: " + cause);
+
+    assertThat(ErrorText.brief(new IllegalStateException(message, cause)))
+        .isEqualTo(cause.getMessage());
+    assertThat(ErrorPattern.of(message, "A").text())
+        .as("as earlier versions stored it")
+        .isEqualTo("Data too long for column *");
+  }
+
+  @Test
+  void leadingLineBreakDoesNotHideAMessage() {
+    assertThat(ErrorText.brief(new IllegalStateException("\n  no stock\nin Berlin")))
+        .isEqualTo("no stock");
   }
 
   @Test
