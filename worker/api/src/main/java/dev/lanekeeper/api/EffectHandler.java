@@ -27,7 +27,9 @@ public interface EffectHandler extends MessageHandler {
    * Makes the call. Calls for messages of one group happen one at a time and in order.
    *
    * <p>The type of the exception shows the worker whether the effect happened. Throw {@link
-   * RejectedMessageException} or {@link TryAgainException} only if you are sure that it did not.
+   * RejectedMessageException} or {@link TryAgainException} only if you are sure that it did not. A
+   * rejection by {@link JsonBody} or {@link Message} leaves the outcome unknown, unless another
+   * call is allowed.
    *
    * @param key the idempotency key, which is the same on every attempt. Send it along, so that the
    *     called service can recognize repeats

@@ -13,12 +13,14 @@ import dev.lanekeeper.core.config.OnUnknownEffect;
 import dev.lanekeeper.core.config.StoredAdvice;
 import dev.lanekeeper.core.fault.FaultPoints;
 import dev.lanekeeper.core.fault.Step;
+import dev.lanekeeper.core.message.ErrorText;
 import dev.lanekeeper.core.process.effect.ClaimRenewals;
 import dev.lanekeeper.core.process.effect.ClaimedEffectException;
 import dev.lanekeeper.core.process.effect.EffectOutcome;
 import dev.lanekeeper.core.process.effect.EffectResult;
 import dev.lanekeeper.core.process.effect.HandlerResults;
 import dev.lanekeeper.core.process.effect.UnknownEffectException;
+import dev.lanekeeper.core.process.failure.FailureClassifier;
 import dev.lanekeeper.core.process.transaction.MessageTransaction;
 import dev.lanekeeper.core.store.GroupKey;
 import dev.lanekeeper.core.store.MessageQueries;
@@ -26,6 +28,7 @@ import dev.lanekeeper.core.store.effect.CallClaims;
 import dev.lanekeeper.core.store.effect.ClaimResult;
 import dev.lanekeeper.core.store.effect.EffectKey;
 import dev.lanekeeper.core.store.effect.Effects;
+import dev.lanekeeper.core.store.held.Reason;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,6 +65,7 @@ record EffectCalls(
   static final Duration MARGIN = Duration.ofSeconds(5);
 
   private static final Effects EFFECTS = new Effects();
+  private static final FailureClassifier CLASSIFIER = new FailureClassifier();
 
   /** The result of claiming, and a moment before the claim began, by {@link System#nanoTime}. */
   private record Claim(ClaimResult result, long at) {}
@@ -113,12 +117,16 @@ record EffectCalls(
       throws Exception {
     MisroutedMessageException.requireOwnGroup(handler, message);
     Duration duration = claimDuration(message);
+    boolean isFailureInDoubt = wasParkedForItsBody(attempt) && !isSurelyRepeatable(message);
     List<Claim> claimed = new ArrayList<>();
     Optional<Outcome> settled =
         order.ifNext(
             attempt,
             next -> {
               attempt.requireLease();
+              if (isFailureInDoubt) {
+                EFFECTS.markFailureUnknown(next.handle(), EffectKey.of(message));
+              }
               long at = nanoTime.getAsLong();
               claimed.add(new Claim(EFFECTS.tryClaim(next.handle(), message, owner, duration), at));
               return Optional.empty();
@@ -132,6 +140,17 @@ record EffectCalls(
       }
     }
     return settled;
+  }
+
+  /**
+   * Returns whether a held message was rejected because the handler could not read its body.
+   * Version 0.8.0 recorded every such call as failed, although it may have had its effect.
+   */
+  private static boolean wasParkedForItsBody(Attempt attempt) {
+    return attempt.envelope().source() instanceof Source.Stored stored
+        && !(stored instanceof Source.DeadLetter)
+        && stored.row().message().reason() == Reason.REJECTED
+        && stored.row().message().lastError().filter(ErrorText::isUnexpectedBody).isPresent();
   }
 
   /** Makes a call that {@link CallClaims} has claimed. */
@@ -180,8 +199,7 @@ record EffectCalls(
     if (onUnknown == OnUnknownEffect.PARK) {
       throw unknown(message, StoredAdvice.OPERATOR_DECIDES.toString());
     }
-    if (onUnknown == OnUnknownEffect.AGAIN
-        || (onUnknown == OnUnknownEffect.AUTO && effectHandler().mayCallAgain(message))) {
+    if (mayCallAgain(message)) {
       return callAgain(attempt, epoch, true);
     }
     Reconciliation answer =
@@ -196,6 +214,23 @@ record EffectCalls(
       case DID_NOT_HAPPEN -> callAgain(attempt, epoch, false);
       case UNKNOWN -> throw unknown(message, "the handler could not determine the outcome");
     };
+  }
+
+  private boolean mayCallAgain(Message message) {
+    return switch (onUnknown) {
+      case AGAIN -> true;
+      case AUTO -> effectHandler().mayCallAgain(message);
+      case RECONCILE, PARK -> false;
+    };
+  }
+
+  /** Returns whether another call is allowed, and false if the handler fails to answer. */
+  private boolean isSurelyRepeatable(Message message) {
+    try {
+      return handler instanceof ListenerHandler || HandlerCode.guarded(() -> mayCallAgain(message));
+    } catch (Exception failure) {
+      return false;
+    }
   }
 
   private static UnknownEffectException unknown(Message message, String why) {
@@ -256,8 +291,13 @@ record EffectCalls(
     } catch (Error error) {
       failure = HandlerCode.asFailure(error);
     } catch (Exception thrown) {
-      failure = thrown;
-      didNotHappen = !mayHaveHappened && hadNoEffect(thrown);
+      if (CLASSIFIER.isUnexpectedBody(thrown) && !isSurelyRepeatable(message)) {
+        // This rejection is not the handler's own, and may have come after the effect.
+        failure = unknown(message, "the call failed: " + ErrorText.brief(thrown));
+      } else {
+        failure = thrown;
+        didNotHappen = !mayHaveHappened && hadNoEffect(thrown);
+      }
     }
     // A handler with its own transactions has rolled back what it must not keep.
     didNotHappen |= handler instanceof ListenerHandler;

@@ -121,7 +121,9 @@ final class GroupOrder {
       if (outcome instanceof Outcome.Parked) {
         if (mayRecover && group.isActive()) {
           failureRun.parked(handle, attempt.key());
-        } else if (!mayRecover && reason == Reason.REJECTED && !group.isActive()) {
+        } else if (!mayRecover
+            && !group.isActive()
+            && (reason == Reason.REJECTED || cause == Reason.UNKNOWN_EFFECT)) {
           new RedriveSchedule().endRecovery(handle, attempt.key());
         }
       }

@@ -114,6 +114,11 @@ public final class FailureClassifier {
         .anyMatch(rejection -> !(rejection instanceof UnexpectedBodyException));
   }
 
+  /** Returns whether the message is rejected because the handler could not read its body. */
+  public boolean isUnexpectedBody(Throwable failure) {
+    return classify(failure) == Kind.REJECTED && !isDeliberateRejection(failure);
+  }
+
   /** Returns the retry delay that the handler requested, if any. */
   public Optional<Duration> requestedDelay(Throwable failure) {
     for (Throwable cause : Causes.of(failure)) {

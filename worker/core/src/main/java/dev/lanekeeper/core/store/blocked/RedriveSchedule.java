@@ -149,7 +149,7 @@ public final class RedriveSchedule {
       update held_message
          set recoveries = :recoveries
        where consumer_group = :consumer_group and topic = :topic and message_group = :message_group
-         and status = 'held' and why = 'rejected'
+         and status = 'held' and why in ('rejected', 'unknown effect')
       """;
 
   private static final String COUNT_REDRIVE =
@@ -238,7 +238,7 @@ public final class RedriveSchedule {
 
   /**
    * Prevents recoveries of a locked group's message that the handler has deliberately rejected in a
-   * redrive.
+   * redrive, or whose effect an operator must resolve.
    */
   public void endRecovery(Handle handle, GroupKey key) {
     Columns.bindGroup(handle.createUpdate(END_RECOVERY), key)

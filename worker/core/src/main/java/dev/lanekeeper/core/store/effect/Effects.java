@@ -222,6 +222,18 @@ public final class Effects {
         : Optional.empty();
   }
 
+  /**
+   * Makes the outcome of an effect unknown, if its last call is recorded as having had no effect.
+   */
+  public void markFailureUnknown(Handle handle, EffectKey key) {
+    find(handle, key)
+        .map(Effect::epoch)
+        .ifPresent(
+            epoch ->
+                change(
+                    handle, key, EffectState.FAILED, epoch, EffectState.UNKNOWN, epoch + 1, null));
+  }
+
   /** Returns the epoch of the new claim, or empty if the effect has another state or epoch. */
   private static OptionalLong claim(
       Handle handle, EffectKey key, EffectState from, long epoch, String owner, Duration claim) {

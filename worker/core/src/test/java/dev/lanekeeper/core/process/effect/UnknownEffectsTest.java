@@ -9,6 +9,7 @@ import dev.lanekeeper.api.EnvironmentException;
 import dev.lanekeeper.api.Reconciliation;
 import dev.lanekeeper.api.RejectedMessageException;
 import dev.lanekeeper.api.UnknownOutcomeException;
+import dev.lanekeeper.api.internal.UnexpectedBodyException;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.core.config.OnUnknownEffect;
 import dev.lanekeeper.core.process.Outcome;
@@ -24,6 +25,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests effects whose outcome is unknown. */
 @ParameterizedClass
@@ -91,6 +94,39 @@ class UnknownEffectsTest {
         .contains("it is unknown whether the effect")
         .contains(caller.calls.get(0));
     assertThat(effects.states()).containsExactly("unknown 2");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"PARK, true", "RECONCILE, true", "AUTO, false"})
+  void wrongPointerInACallThatMayNotBeRepeatedLeavesTheEffectUnknown(
+      OnUnknownEffect policy, boolean isIdempotent) {
+    effects.policy(policy);
+    caller.mayCallAgain = isIdempotent;
+    caller.failure = Optional.of(new UnexpectedBodyException("/total is missing"));
+
+    assertThat(fixture.processWithRetries(sequenced("A", 1))).isEqualTo(UNKNOWN);
+
+    assertThat(effects.states()).containsExactly("unknown 2");
+    assertThat(fixture.query("select last_error from held_message").get(0))
+        .contains("it is unknown whether the effect", "/total is missing");
+    assertThat(fixture.redrive("A")).containsExactly(UNKNOWN);
+    assertThat(caller.calls).hasSize(1);
+  }
+
+  @Test
+  void handlersOwnRejectionMeansNoEffectWhateverItsCause() {
+    effects.policy(OnUnknownEffect.PARK);
+    caller.failure =
+        Optional.of(
+            new RejectedMessageException(
+                "not charged", new UnexpectedBodyException("/total is missing")));
+
+    assertThat(fixture.processWithRetries(sequenced("A", 1)))
+        .isEqualTo(new Outcome.Parked(Fate.REJECTED, Reason.REJECTED));
+
+    assertThat(effects.states()).containsExactly("failed 1");
+    caller.failure = Optional.empty();
+    assertThat(fixture.redrive("A")).first().isInstanceOf(Outcome.Applied.class);
   }
 
   @Test

@@ -2,8 +2,12 @@ package dev.lanekeeper.engine.internal.operate.request;
 
 import static dev.lanekeeper.testing.Messages.sequenced;
 import static dev.lanekeeper.testing.ProcessingFixture.CONSUMER_GROUP;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lanekeeper.api.EffectHandler;
+import dev.lanekeeper.api.IdempotencyKey;
+import dev.lanekeeper.api.Message;
 import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.api.RejectedMessageException;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
@@ -13,8 +17,11 @@ import dev.lanekeeper.core.consumer.WorkerSettings;
 import dev.lanekeeper.core.process.FailureRun;
 import dev.lanekeeper.core.store.group.FirstSequence;
 import dev.lanekeeper.core.store.group.GroupQueries;
+import dev.lanekeeper.engine.internal.operate.ExpectedHead;
 import dev.lanekeeper.engine.internal.operate.GroupOperations;
 import dev.lanekeeper.engine.internal.operate.Operator;
+import dev.lanekeeper.engine.internal.operate.Payload;
+import dev.lanekeeper.engine.internal.operate.ReplaceHeadAction;
 import dev.lanekeeper.engine.internal.operate.StateAction;
 import dev.lanekeeper.testing.EachDatabase;
 import dev.lanekeeper.testing.ProcessingFixture;
@@ -24,10 +31,14 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Groups that were parked while every message failed continue by themselves. */
 @ParameterizedClass
@@ -45,6 +56,7 @@ class RecoveryRedrivesIT {
 
   private final AtomicLong now = new AtomicLong();
   private final List<RequestWorker> workers = new ArrayList<>();
+  private final List<String> charges = new CopyOnWriteArrayList<>();
   private final ProcessingFixture fixture;
 
   RecoveryRedrivesIT(DatabaseProduct product) {
@@ -166,6 +178,55 @@ class RecoveryRedrivesIT {
     assertThat(fixture.effects("G0")).containsExactly("1", "2");
   }
 
+  @ParameterizedTest
+  @EnumSource(names = {"PARK", "AUTO"})
+  void callBeforeAWrongPointerIsNotRepeated(OnUnknownEffect policy) {
+    runRelease(charge("/total", policy, false));
+    charge("/group", policy, false);
+
+    recoverAll();
+
+    assertThat(charges).hasSize(GROUPS);
+    assertThat(fixture.query("select reason from message_group")).containsOnly("unknown effect");
+  }
+
+  /** Version 0.8.0 left the same rows with every policy as this version does with "again". */
+  @ParameterizedTest
+  @EnumSource(names = {"PARK", "AUTO"})
+  void callThatAnEarlierVersionTookForFailedWaitsForAnOperator(OnUnknownEffect policy) {
+    runRelease(charge("/total", OnUnknownEffect.AGAIN, false));
+    charge("/group", policy, false);
+
+    recoverAll();
+
+    assertThat(charges).hasSize(GROUPS);
+    assertThat(fixture.query("select state from effect")).containsOnly("unknown");
+    assertThat(recoverable()).isZero();
+
+    execute("update effect set state = 'failed' where message_group = 'G0'"); // It did not happen.
+    fixture.redrive("G0");
+    assertThat(parked()).hasSize(GROUPS - 1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"AGAIN, false", "AUTO, true"})
+  void callThatMayBeRepeatedRecoversAndCanBeCorrected(
+      OnUnknownEffect policy, boolean isIdempotent) {
+    runRelease(charge("/total", policy, isIdempotent));
+    charge("/group", policy, isIdempotent);
+    new GroupOperations(fixture.database().jdbi())
+        .execute(
+            ProcessingFixture.key("G0"),
+            new ReplaceHeadAction(
+                ExpectedHead.ANY, new Payload("{\"group\":\"corrected\"}".getBytes(UTF_8))),
+            new Operator("operator", "test"));
+
+    recoverAll();
+
+    assertThat(parked()).isEmpty();
+    assertThat(fixture.query("select result from inbox")).contains("corrected");
+  }
+
   @Test
   void deliberateRejectionsAreLeftToAnOperator() {
     runRelease(REJECTS);
@@ -183,6 +244,40 @@ class RecoveryRedrivesIT {
     backdateRedrives();
     repeat(3, newWorker());
     assertThat(parked()).hasSize(RecoveryRedrives.CANARIES);
+  }
+
+  /** Installs a handler that charges a customer, and then reads the body. */
+  private EffectHandler charge(String pointer, OnUnknownEffect policy, boolean isIdempotent) {
+    EffectHandler handler =
+        new EffectHandler() {
+          @Override
+          public Optional<String> call(Message message, IdempotencyKey key) {
+            charges.add(message.messageGroup());
+            return Optional.of(message.json().text(pointer));
+          }
+
+          @Override
+          public boolean isIdempotent() {
+            return isIdempotent;
+          }
+        };
+    fixture.useEffectHandler(handler, policy);
+    new WorkerSettings(fixture.database().jdbi(), CONSUMER_GROUP).record(List.of("test"), policy);
+    return handler;
+  }
+
+  private void recoverAll() {
+    Runnable wave = newWorker();
+    repeat(
+        6,
+        () -> {
+          now.addAndGet(Duration.ofHours(1).toNanos());
+          wave.run();
+        });
+  }
+
+  private long recoverable() {
+    return new GroupQueries(fixture.database().reading(), CONSUMER_GROUP).counts().recoverable();
   }
 
   private void runBadRelease() {
@@ -223,8 +318,7 @@ class RecoveryRedrivesIT {
         new RecoveryRedrives(
             CONSUMER_GROUP, worker.automaticRedrives(), worker.processing().failureRun(), now::get);
     return () -> {
-      recoveries.run(
-          new GroupQueries(fixture.database().reading(), CONSUMER_GROUP).counts().recoverable());
+      recoveries.run(recoverable());
       worker.awaitIdle();
     };
   }
