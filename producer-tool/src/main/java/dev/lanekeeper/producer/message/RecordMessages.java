@@ -58,7 +58,7 @@ public final class RecordMessages {
         record.orderId(),
         sequence,
         record.operation().tag(),
-        source.substring(source.lastIndexOf('/') + 1) + ":" + sequence,
+        ExportKey.ofLedger(record.orderId(), sequence),
         record.body(sequence));
   }
 

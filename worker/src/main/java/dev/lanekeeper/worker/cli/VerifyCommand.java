@@ -30,7 +30,8 @@ import picocli.CommandLine.Option;
     },
     exitCodeList = {
       "0:Every message was applied once and in order.",
-      "65:At least one message was not."
+      "65:At least one message was not.",
+      "78:The receipts lack the workers' --dedup-key, or a setting is wrong."
     },
     footer = {
       "  java -jar worker.jar verify --receipts sent.jsonl",

@@ -23,6 +23,11 @@ public record MessageRecord(
     @Nested Optional<Group> group,
     boolean isDeferred) {
 
+  /** Returns whether no table has the message. */
+  public boolean isMissing() {
+    return inbox.isEmpty() && held.isEmpty() && !isDeferred;
+  }
+
   /**
    * A row of the inbox.
    *

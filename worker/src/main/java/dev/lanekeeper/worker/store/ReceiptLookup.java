@@ -1,9 +1,11 @@
 package dev.lanekeeper.worker.store;
 
+import dev.lanekeeper.api.DedupKey;
 import dev.lanekeeper.api.Receipt;
 import dev.lanekeeper.common.jdbc.Rows;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jdbi.v3.core.Jdbi;
@@ -95,8 +97,10 @@ public record ReceiptLookup(Jdbi jdbi, String consumerGroup, String topic) {
   /**
    * Returns the lookup results in the order of the receipts. A receipt has one result, or several
    * if several held messages or dead letters share its dedup key.
+   *
+   * @param keyOf returns the dedup key under which to look for the message of a receipt
    */
-  public List<MessageRecord> find(List<Receipt> receipts) {
+  public List<MessageRecord> find(List<Receipt> receipts, Function<Receipt, DedupKey> keyOf) {
     String rows =
         IntStream.range(0, receipts.size())
             .mapToObj(
@@ -111,9 +115,10 @@ public record ReceiptLookup(Jdbi jdbi, String consumerGroup, String topic) {
           Query query = handle.createQuery(String.format(Locale.ROOT, FIND, rows));
           for (int i = 0; i < receipts.size(); i++) {
             Receipt receipt = receipts.get(i);
+            DedupKey key = keyOf.apply(receipt);
             query.bind("number" + i, i);
-            query.bind("source" + i, receipt.dedupKey().source());
-            query.bind("id" + i, receipt.dedupKey().id());
+            query.bind("source" + i, key.source());
+            query.bind("id" + i, key.id());
             query.bind("group" + i, receipt.messageGroup());
           }
           query.bind("consumer_group", consumerGroup).bind("topic", topic);

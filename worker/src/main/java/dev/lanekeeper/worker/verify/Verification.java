@@ -1,13 +1,21 @@
 package dev.lanekeeper.worker.verify;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.lanekeeper.api.Receipt;
+import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.core.store.consumer.RecordedRules;
 import dev.lanekeeper.program.sort.SortedRows;
 import dev.lanekeeper.program.sort.TextDigest;
 import dev.lanekeeper.worker.store.MessageRecord;
 import dev.lanekeeper.worker.store.ReceiptLookup;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jdbi.v3.core.Jdbi;
 
 /**
@@ -26,6 +34,7 @@ public final class Verification {
   private static final int ROW_WIDTH = 3;
 
   private final ReceiptLookup lookup;
+  private final ReceiptKeys keys;
   private final FindingListener findings;
   private final TextDigest digest = new TextDigest();
   private final List<Receipt> batch = new ArrayList<>(BATCH_SIZE);
@@ -43,10 +52,19 @@ public final class Verification {
   /** Creates a verification of the messages that were sent to a topic. */
   public Verification(Jdbi jdbi, String consumerGroup, String topic, FindingListener findings) {
     this.lookup = new ReceiptLookup(jdbi, consumerGroup, topic);
+    this.keys =
+        new ReceiptKeys(
+            consumerGroup,
+            topic,
+            jdbi.withHandle(handle -> new RecordedRules().read(handle, consumerGroup)));
     this.findings = findings;
   }
 
-  /** Compares all receipts. A message with several receipts counts once. */
+  /**
+   * Compares all receipts. A message with several receipts counts once.
+   *
+   * @throws ProgramException if the receipts lack the dedup key that the workers use
+   */
   public VerificationTotals compare(Source source) {
     try (SortedRows messages = new SortedRows(ROW_WIDTH)) {
       Optional<Receipt> next = source.next();
@@ -63,19 +81,43 @@ public final class Verification {
   }
 
   private void compareBatch(SortedRows messages) {
-    List<List<MessageRecord>> records = new ArrayList<>();
-    for (MessageRecord record : lookup.find(batch)) {
-      if (record.number() == records.size()) {
-        records.add(new ArrayList<>());
+    Map<Receipt, List<MessageRecord>> records = findBatch();
+    for (Receipt receipt : batch) {
+      List<MessageRecord> rows = requireNonNull(records.get(receipt));
+      if (rows.get(0).isMissing()) {
+        keys.requireComplete(receipt);
       }
-      records.get(record.number()).add(record);
-    }
-    for (int i = 0; i < batch.size(); i++) {
-      Receipt receipt = batch.get(i);
-      List<Finding> found = Comparison.of(receipt, records.get(i));
+      List<Finding> found = Comparison.of(receipt, rows);
       found.forEach(findings::onFinding);
-      long[] key = digest.of(receipt.dedupKey().source(), receipt.dedupKey().id());
+      // Copies of an event are different messages if the workers tell them apart by message id.
+      long[] key =
+          digest.of(
+              receipt.dedupKey().source(), receipt.dedupKey().id(), keys.of(receipt).get(0).id());
       messages.add(key[0], key[1], VerificationTotals.bits(found));
     }
+  }
+
+  /** Looks up each receipt under one key after the other, until its message is found. */
+  private Map<Receipt, List<MessageRecord>> findBatch() {
+    Map<Receipt, List<MessageRecord>> records = new HashMap<>();
+    List<Receipt> open = batch;
+    for (int choice = 0; !open.isEmpty(); choice++) {
+      List<Receipt> missing = new ArrayList<>();
+      for (List<MessageRecord> rows : find(open, choice)) {
+        Receipt receipt = open.get(rows.get(0).number());
+        records.put(receipt, rows);
+        if (rows.get(0).isMissing() && choice + 1 < keys.of(receipt).size()) {
+          missing.add(receipt);
+        }
+      }
+      open = missing;
+    }
+    return records;
+  }
+
+  private Collection<List<MessageRecord>> find(List<Receipt> receipts, int choice) {
+    return lookup.find(receipts, receipt -> keys.of(receipt).get(choice)).stream()
+        .collect(Collectors.groupingBy(MessageRecord::number))
+        .values();
   }
 }

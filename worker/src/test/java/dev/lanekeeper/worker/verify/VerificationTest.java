@@ -5,12 +5,16 @@ import static dev.lanekeeper.testing.Messages.sequenced;
 import static dev.lanekeeper.testing.Messages.unsequenced;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lanekeeper.api.Receipt;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.core.config.OnExhausted;
 import dev.lanekeeper.core.message.RawMessage;
 import dev.lanekeeper.core.process.HandlerSlot;
+import dev.lanekeeper.core.store.consumer.ConsumerRules;
+import dev.lanekeeper.core.store.consumer.RecordedRules;
+import dev.lanekeeper.core.store.consumer.Rule;
 import dev.lanekeeper.core.store.group.FirstSequence;
 import dev.lanekeeper.engine.internal.operate.DeadLetters;
 import dev.lanekeeper.engine.internal.operate.DiscardAction;
@@ -35,6 +39,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the findings of {@code verify}, on every database. */
 @ParameterizedClass
@@ -290,6 +296,73 @@ class VerificationTest {
 
     assertThat(verify(ignored).isSuccessful()).isTrue();
     assertThat(verify(stale).of(Finding.Kind.STALE)).isOne();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"key", "message-id", "property:CE_subject,key"})
+  void messagesAreFoundByTheWorkersDedupKey(String rule) {
+    useDedupKey(rule);
+    RawMessage plain = withKey("e-1", unsequenced("A", "e-1"));
+    RawMessage encoded = withKey("pay%3A2", unsequenced("A", "pay:2"));
+    RawMessage ledger =
+        withKey("B%2F1:1", Messages.with(sequenced("B/1", 1), "CE_source", "/ledger/orders/B%2F1"));
+    List.of(plain, encoded, ledger).forEach(fixture::process);
+
+    assertThat(verify(plain, encoded, ledger, unsequenced("A", "lost")))
+        .isEqualTo(new VerificationTotals(4, 4, 3, Map.of(Kind.MISSING, 1L)));
+    assertThat(findings).singleElement().asString().startsWith("A id 'lost': missing");
+  }
+
+  @Test
+  void exportedEventIsFoundUnderTheKeyThatAnApplicationSent() {
+    useDedupKey("key");
+    fixture.process(withKey("pay:1", unsequenced("A", "pay:1")));
+
+    assertThat(verify(unsequenced("A", "pay:1")).isSuccessful()).isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"key", "json:/id"})
+  void messageFromBeforeAChangeOfTheDedupKeyIsFound(String rule) {
+    fixture.process(sequenced("A", 1));
+    useDedupKey(rule);
+
+    assertThat(verify(sequenced("A", 1)).isSuccessful()).isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"json:/id", "key,tag"})
+  void dedupKeyThatReceiptsLackIsNamedInsteadOfLostMessages(String rule) {
+    useDedupKey(rule);
+    fixture.process(unsequenced("A", "x"));
+
+    assertThatThrownBy(() -> verify(unsequenced("A", "x")))
+        .hasMessageContainingAll("cannot be verified", "--dedup-key " + rule);
+    assertThat(findings).isEmpty();
+  }
+
+  private void useDedupKey(String rule) {
+    ConsumerRules rules = ConsumerRules.DEFAULT.with(Rule.DEDUP_KEY, rule);
+    fixture.uses(rules);
+    fixture
+        .database()
+        .jdbi()
+        .useTransaction(
+            handle -> new RecordedRules().write(handle, ProcessingFixture.CONSUMER_GROUP, rules));
+  }
+
+  /** Returns a message with a RocketMQ key and a subject, as the producer tool sends it. */
+  private static RawMessage withKey(String key, RawMessage message) {
+    return new RawMessage(
+        message.topic(),
+        message.messageGroup(),
+        message.tag(),
+        key,
+        Messages.with(message, "CE_subject", message.messageGroup()).properties(),
+        message.body(),
+        message.messageId(),
+        1,
+        message.bornAt());
   }
 
   private VerificationTotals verify(RawMessage... sent) {

@@ -2,6 +2,7 @@ package dev.lanekeeper.common.send;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.lanekeeper.api.ledger.OrderSource;
 import java.net.URLEncoder;
 import java.util.regex.Pattern;
 
@@ -16,6 +17,12 @@ public final class ExportKey {
 
   public static String of(String id) {
     return URLEncoder.encode(id, UTF_8);
+  }
+
+  /** Returns the key of a ledger record: its encoded order id and its sequence number. */
+  public static String ofLedger(String orderId, long sequence) {
+    String source = OrderSource.of(orderId);
+    return source.substring(source.lastIndexOf('/') + 1) + ":" + sequence;
   }
 
   /**
