@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param invalidOrders the orders with problems; empty if some problem belongs to no known order
  * @param notes the remarks to show to the user: unread files, values in a nonstandard notation and
  *     warnings
- * @param ambiguousIds the note about ids by which a worker may not recognize a repeated event
+ * @param urgentWarnings the notes to show before sending, about the order and ambiguous ids
  * @param hasExportSpellings whether the files use a notation of database exports, such as {@code
  *     NULL} for a missing value, that early versions of this tool rejected; see {@link
  *     dev.lanekeeper.ledger.Notes#addExportSpelling}
@@ -42,12 +42,13 @@ public record CheckResult(
     long problemCount,
     Optional<InvalidOrders> invalidOrders,
     List<String> notes,
-    Optional<String> ambiguousIds,
+    List<String> urgentWarnings,
     List<UnreadFile> unreadFiles,
     boolean hasExportSpellings,
     Set<String> changedReadings) {
   public CheckResult {
     notes = List.copyOf(notes);
+    urgentWarnings = List.copyOf(urgentWarnings);
     unreadFiles = List.copyOf(unreadFiles);
     files = List.copyOf(files);
     problems = List.copyOf(problems);
@@ -82,7 +83,7 @@ public record CheckResult(
         problemCount,
         invalidOrders,
         notes,
-        ambiguousIds,
+        urgentWarnings,
         unreadFiles,
         hasExportSpellings,
         changedReadings);

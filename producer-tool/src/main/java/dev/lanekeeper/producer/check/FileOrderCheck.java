@@ -72,7 +72,7 @@ final class FileOrderCheck {
     // If one field confirms the order, the others may be due dates, for example.
     if (fields.values().stream().noneMatch(LateRecords::confirmsOrder)) {
       boolean continues = fields.values().stream().anyMatch(LateRecords::continuesEarlierFiles);
-      firstLate(field -> !continues && field.isFileOutOfPlace())
+      firstLate(field -> field.isLateInManyGroups() || (!continues && field.isFileOutOfPlace()))
           .ifPresentOrElse(
               late -> problems.add(late.position() + ": " + late.describe()),
               () -> firstLate(anyField -> true).ifPresent(this::warn));
@@ -88,7 +88,7 @@ final class FileOrderCheck {
   }
 
   private void warn(LateRecord late) {
-    notes.addWarning(late.position(), "file order", late::describe);
+    notes.addUrgentWarning(late.position(), "file order", late::describe);
   }
 
   /** Returns an error for each file that is out of place. */

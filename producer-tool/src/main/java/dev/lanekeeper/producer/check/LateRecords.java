@@ -4,6 +4,7 @@ import dev.lanekeeper.ledger.Position;
 import dev.lanekeeper.producer.read.EarlierRuns.LatestTime;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class LateRecords {
   private static final int MAX_OLDER_PER_NEWER = 2;
+  private static final int MANY_GROUPS = 10;
 
   private final GroupTimes latestTimes = new GroupTimes();
 
@@ -42,9 +44,11 @@ final class LateRecords {
   /** How the current file relates to all earlier ones, under one order of day and month. */
   private static final class Comparison {
     private final DateOrder order;
+    private final BitSet lateGroups = new BitSet();
     private boolean isRuledOut;
     private long earlierEnd = GroupTimes.NONE;
     private long end = GroupTimes.NONE;
+    private long compared;
     private long older;
     private long newer;
     private @Nullable LateRecord firstOlder;
@@ -56,6 +60,8 @@ final class LateRecords {
     void endFile() {
       earlierEnd = Math.max(earlierEnd, end);
       end = GroupTimes.NONE;
+      lateGroups.clear();
+      compared = 0;
       older = 0;
       newer = 0;
       firstOlder = null;
@@ -81,10 +87,14 @@ final class LateRecords {
       comparison.end = Math.max(comparison.end, current);
       if (latestFile != null && !latestFile.equals(position.file())) {
         long latest = latestTimes.get(number, comparison.order);
+        comparison.compared++;
         if (current > latest) {
           comparison.newer++;
-        } else if (current < latest && comparison.older++ == 0) {
-          comparison.firstOlder = new LateRecord(position, group.id(), time, latestFile);
+        } else if (current < latest) {
+          comparison.lateGroups.set(number);
+          if (comparison.older++ == 0) {
+            comparison.firstOlder = new LateRecord(position, group.id(), time, latestFile);
+          }
         }
       }
     }
@@ -118,6 +128,13 @@ final class LateRecords {
     return possible()
         .allMatch(
             each -> each.older > MAX_OLDER_PER_NEWER * each.newer && each.end < each.earlierEnd);
+  }
+
+  /** Returns whether most compared records are late, in too many groups for that to be chance. */
+  boolean isLateInManyGroups() {
+    return possible()
+        .allMatch(
+            each -> 2 * each.older > each.compared && each.lateGroups.cardinality() >= MANY_GROUPS);
   }
 
   /** Returns whether the file has no late record, and ends after the earlier ones. */

@@ -30,7 +30,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LedgerCheck {
   private static final int MAX_REPORTED_PROBLEMS = 20;
-  private static final String AMBIGUOUS_IDS = "ambiguous ids";
 
   private final ReadingRules rules;
   private final Sequencer sequencer;
@@ -123,7 +122,7 @@ public final class LedgerCheck {
         Stream.concat(
                 check.unreadFiles.stream().map(UnreadFile::toString), check.notes.lines().stream())
             .toList(),
-        check.notes.line(AMBIGUOUS_IDS),
+        check.notes.urgentWarnings(),
         check.unreadFiles,
         check.notes.hasExportSpellings(),
         check.notes.changedReadings());
@@ -318,9 +317,9 @@ public final class LedgerCheck {
 
   private void warnIfAmbiguous(Position position, String id) {
     if (ExportKey.isAmbiguous(id)) {
-      notes.addWarning(
+      notes.addUrgentWarning(
           position,
-          AMBIGUOUS_IDS,
+          "ambiguous ids",
           () ->
               "id '"
                   + id

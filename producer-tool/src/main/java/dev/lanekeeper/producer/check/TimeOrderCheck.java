@@ -95,7 +95,7 @@ final class TimeOrderCheck {
         if (trend.isTimestampField()) {
           return Optional.of(start + ": " + describe(trend));
         }
-        notes.addWarning(
+        notes.addUrgentWarning(
             start, "time order " + start, () -> "if these numbers are times, " + describe(trend));
       } else if (trend.isTimestampField()) {
         trend.frequentDecreases().ifPresent(this::warnOfDecreases);
@@ -109,7 +109,7 @@ final class TimeOrderCheck {
         reversed
             ? "if the oldest record is first, leave out --newest-first"
             : "if the newest record is first, add --newest-first, otherwise --no-newest-first";
-    notes.addWarning(start, "time order " + start, () -> decreases + "; " + advice);
+    notes.addUrgentWarning(start, "time order " + start, () -> decreases + "; " + advice);
   }
 
   private boolean provesRightOrder(TimeTrend trend) {

@@ -77,6 +77,8 @@ final class BatchCommand extends ProgramCommand {
     // The topic of the records is unknown, because split chooses it.
     CheckResult check =
         files.check(new Destination(broker.destination(), "", /* isDryRun= */ false), err());
+    check.urgentWarnings().forEach(note -> err().println("warning: " + note));
+    err().flush();
     ClientStart start = ClientStart.ofProducer(broker, topic);
     SendResult result;
     try (MessageSender sender = TracedSender.start(broker, start)) {

@@ -122,7 +122,7 @@ final class ReplayCommand extends ProgramCommand implements ValidatingCommand {
       print(ReplaySummary.ofDryRun(check));
       return (check.isClean() ? ExitCode.OK : ExitCode.DATA).code();
     }
-    check.ambiguousIds().ifPresent(note -> err().println("warning: " + note));
+    check.urgentWarnings().forEach(note -> err().println("warning: " + note));
     err().flush();
     ClientStart start = ClientStart.ofProducer(broker, sendOptions.topic());
     SendSettings settings =

@@ -88,6 +88,42 @@ class FileOrderTest {
     assertThat(accepted(folder, "")).contains("2.csv: line 2", "older");
   }
 
+  @ParameterizedTest
+  @CsvSource({"50, 0", "10, 9"})
+  void salesAfterTheirRefundsAreRefusedAlthoughOneSaleIsTheNewest(int late, int others)
+      throws IOException {
+    writeRefundsAndSales(late, others, "12:00");
+
+    assertThat(refused(folder, FIELDS + " --no-sequence"))
+        .contains("sales.csv: line 2", "refunds.csv", "--keep-file-order");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"--keep-file-order", "--sequence-field=n"})
+  void lateSalesPassIfTheOrderIsGiven(String option) throws IOException {
+    writeRefundsAndSales(50, 0, "12:00");
+
+    assertThat(accepted(folder, FIELDS + " " + option)).doesNotContain("older");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"9, 0, 12:00", "10, 10, 12:00", "10, 10, 11:00"})
+  void fewLateSalesOnlyCauseANote(int late, int others, String timeOfOthers) throws IOException {
+    writeRefundsAndSales(late, others, timeOfOthers);
+
+    assertThat(accepted(folder, FIELDS)).contains("older");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"replay", "batch"})
+  void lateRecordIsReportedBeforeTheToolConnects(String command) throws IOException {
+    ledgers.write("1.csv", CREATE, JANUARY, CREATE.replace("W-5", "X"));
+    ledgers.write("2.csv", DECEMBER, JANUARY.replace("W-5", "X"));
+
+    assertThat(DailyLedgers.runWithoutBroker(command, folder).err())
+        .containsSubsequence("warning: ", "2.csv: line 2", "older");
+  }
+
   @Test
   void timeThatStandsForUnknownIsNotCompared() throws IOException {
     String unknown = "add,W-5,p2,1.00,EUR,0001-01-01T00:00:00Z";
@@ -131,6 +167,20 @@ class FileOrderTest {
 
     assertThat(accepted(folder, FIELDS)).contains("older");
     assertThat(accepted(folder, FIELDS + " --date-format=MM/dd/yyyy")).doesNotContain("older");
+  }
+
+  /** Writes a refund at 11:00 and a sale for each group, and one more sale after all of them. */
+  private void writeRefundsAndSales(int late, int others, String timeOfOthers) throws IOException {
+    List<String> refunds = new ArrayList<>(List.of("g,id,time,n"));
+    List<String> sales = new ArrayList<>(refunds);
+    for (int i = 0; i < late + others; i++) {
+      refunds.add("o" + i + ",r" + i + ",2026-03-02T11:00:00Z,1");
+      sales.add(
+          "o" + i + ",s" + i + ",2026-03-02T" + (i < late ? "10:00" : timeOfOthers) + ":00Z,2");
+    }
+    sales.add("new,s,2026-03-02T13:00:00Z,1");
+    Files.write(folder.resolve("refunds.csv"), refunds);
+    Files.write(folder.resolve("sales.csv"), sales);
   }
 
   private Path write(String name, List<String> rows) throws IOException {

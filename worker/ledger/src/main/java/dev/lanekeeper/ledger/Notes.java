@@ -4,7 +4,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
@@ -19,16 +18,22 @@ public final class Notes {
   private final Set<String> changedReadings = new TreeSet<>();
   private boolean hasExportSpellings;
 
+  private enum Category {
+    SPELLING,
+    WARNING,
+    URGENT_WARNING
+  }
+
   private static final class Note {
     private final Position first;
     private final String text;
-    private final boolean spelling;
+    private final Category category;
     private long count;
 
-    Note(Position first, String text, boolean spelling) {
+    Note(Position first, String text, Category category) {
       this.first = first;
       this.text = text;
-      this.spelling = spelling;
+      this.category = category;
     }
 
     String line() {
@@ -46,7 +51,7 @@ public final class Notes {
    * @param text supplies the note for the first occurrence
    */
   public void addSpelling(Position position, String kind, Supplier<String> text) {
-    add(position, kind, text, true);
+    add(position, kind, text, Category.SPELLING);
   }
 
   /**
@@ -78,11 +83,16 @@ public final class Notes {
 
   /** Adds a warning about content that is valid but may be unintended. */
   public void addWarning(Position position, String kind, Supplier<String> text) {
-    add(position, kind, text, false);
+    add(position, kind, text, Category.WARNING);
   }
 
-  private void add(Position position, String kind, Supplier<String> text, boolean spelling) {
-    notesByKind.computeIfAbsent(kind, first -> new Note(position, text.get(), spelling)).count++;
+  /** Adds a warning that would come too late after sending, such as one about the order. */
+  public void addUrgentWarning(Position position, String kind, Supplier<String> text) {
+    add(position, kind, text, Category.URGENT_WARNING);
+  }
+
+  private void add(Position position, String kind, Supplier<String> text, Category category) {
+    notesByKind.computeIfAbsent(kind, first -> new Note(position, text.get(), category)).count++;
   }
 
   /** Returns all notes, each with its file and line. */
@@ -90,13 +100,20 @@ public final class Notes {
     return notesByKind.values().stream().map(Note::line).toList();
   }
 
-  /** Returns the note of one kind, with its file and line. */
-  public Optional<String> line(String kind) {
-    return Optional.ofNullable(notesByKind.get(kind)).map(Note::line);
+  /** Returns only the warnings that a command shows before it sends. */
+  public List<String> urgentWarnings() {
+    return linesOf(Category.URGENT_WARNING);
   }
 
   /** Returns only the notes about unusual spellings. */
   public List<String> spellings() {
-    return notesByKind.values().stream().filter(note -> note.spelling).map(Note::line).toList();
+    return linesOf(Category.SPELLING);
+  }
+
+  private List<String> linesOf(Category category) {
+    return notesByKind.values().stream()
+        .filter(note -> note.category == category)
+        .map(Note::line)
+        .toList();
   }
 }
