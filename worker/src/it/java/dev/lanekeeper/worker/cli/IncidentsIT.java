@@ -1,26 +1,34 @@
 package dev.lanekeeper.worker.cli;
 
 import static dev.lanekeeper.testing.Messages.sequenced;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lanekeeper.api.internal.JsonTrees;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.core.config.OnExhausted;
 import dev.lanekeeper.core.config.OnReordered;
+import dev.lanekeeper.core.message.RawMessage;
 import dev.lanekeeper.core.process.Outcome;
 import dev.lanekeeper.core.store.group.FirstSequence;
 import dev.lanekeeper.core.store.group.GroupQueries;
 import dev.lanekeeper.testing.Incident;
 import dev.lanekeeper.testing.Messages;
 import dev.lanekeeper.testing.ProcessingFixture;
+import dev.lanekeeper.testing.RecordedStream;
 import dev.lanekeeper.testing.TestEvents;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
+import java.time.Instant;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** Resolves incidents by running the exact commands of the runbooks. */
 class IncidentsIT {
@@ -143,6 +151,46 @@ class IncidentsIT {
     assertThat(groups("parked")).isZero();
   }
 
+  @Incident("the-dedup-key-is-not-unique")
+  @Test
+  void runbookBooksEachEventOnceAfterTheOrdersNumberWasTheKey() throws IOException {
+    fixture
+        .database()
+        .jdbi()
+        .useHandle(handle -> handle.execute("create table sale (amount decimal(19, 2))"));
+    fixture.handlerDoes(
+        (message, handle) -> {
+          handle.execute("insert into sale (amount) values (?)", message.json().decimal("/amount"));
+          return Optional.empty();
+        });
+    fixture.uses(RecordedStream.rules("--dedup-key key"));
+    for (int amount : List.of(1, 10, 100)) {
+      for (String order : List.of("A", "B", "C")) {
+        String body = "{\"eventId\":\"" + order + amount + "\",\"amount\":" + amount + "}";
+        sendWithOrderAsKey(order, "step-" + amount, body.getBytes(UTF_8));
+      }
+    }
+    Runbook runbook = Runbook.of("the-dedup-key-is-not-unique");
+    assertThat(follow(runbook, "groups explain"))
+        .contains("The earlier message was applied", "--dedup-key", "The dedup key is not unique")
+        .doesNotContain("Neither", "accept-head");
+
+    follow(runbook, "groups skip-head");
+    fixture.uses(RecordedStream.rules("--dedup-key json:/eventId"));
+    for (String line : follow(runbook, "dead-letters export").lines().toList()) {
+      JsonNode letter = JsonTrees.STANDARD.read(line);
+      sendWithOrderAsKey(
+          letter.path("message_group").asString(),
+          letter.path("tag").asString(),
+          Base64.getDecoder().decode(letter.path("body_base64").asString()));
+      run(runbook.command("dead-letters discard", Map.of("NAME", letter.path("name").asString())));
+    }
+
+    assertThat(fixture.query("select sum(amount) from sale")).containsExactly("333.00");
+    assertThat(fixture.effects("B")).containsExactly("B", "B10", "B100");
+    assertThat(follow(runbook, "dead-letters export")).isEmpty();
+  }
+
   @Incident("messages-were-reordered")
   @Test
   void runbookSkipsOrRedrivesReorderedMessages() throws IOException {
@@ -160,6 +208,20 @@ class IncidentsIT {
     follow(runbook, "groups redrive");
 
     assertThat(fixture.effects("A")).containsExactly("3", "2");
+  }
+
+  private void sendWithOrderAsKey(String order, String tag, byte[] body) {
+    fixture.process(
+        new RawMessage(
+            "test",
+            order,
+            tag,
+            order,
+            Map.of(),
+            body,
+            UUID.randomUUID().toString(),
+            1,
+            Instant.now()));
   }
 
   private void park(String group) {

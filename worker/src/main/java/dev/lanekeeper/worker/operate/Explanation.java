@@ -9,6 +9,7 @@ import dev.lanekeeper.core.message.QueueGroup;
 import dev.lanekeeper.core.store.GroupKey;
 import dev.lanekeeper.core.store.blocked.BlockedGroup;
 import dev.lanekeeper.core.store.held.Reason;
+import dev.lanekeeper.core.store.inbox.Fate;
 import dev.lanekeeper.engine.internal.operate.Action;
 import dev.lanekeeper.engine.internal.operate.NextStep;
 import dev.lanekeeper.engine.internal.operate.NextStep.Kind;
@@ -273,17 +274,26 @@ public final class Explanation {
 
   private Advice conflict(String name, String error) {
     String situation = name + " conflicts with an earlier message: " + sentence(error);
-    if (detail.hasOtherContent()) {
+    boolean isNumberUsed =
+        detail
+            .head()
+            .flatMap(HeldSummary::sequence)
+            .filter(number -> number <= group.lastSequence())
+            .isPresent();
+    // Held messages can also conflict with each other, but none can replace a settled one.
+    if (detail.hasOtherContent() && detail.contradicted().isEmpty() && !isNumberUsed) {
       return new Advice(situation + "Neither of them was applied. " + heldMessages())
           .option("To continue with the new content:", detail.onHead(Kind.ACCEPT_HEAD))
           .option("Or, to keep the old content:", detail.onHead(Kind.SKIP_HEAD));
     }
-    Advice advice = new Advice(situation + "Nothing was overwritten. " + heldMessages());
-    if (detail
-        .head()
-        .flatMap(HeldSummary::sequence)
-        .filter(number -> number <= group.lastSequence())
-        .isPresent()) {
+    String applied =
+        detail.contradicted().filter(earlier -> earlier.fate() == Fate.APPLIED).isPresent()
+            ? "The earlier message was applied, and this one was not. "
+            : "";
+    Advice advice =
+        withSharedKey(
+            new Advice(situation + applied + "Nothing was overwritten. " + heldMessages()));
+    if (isNumberUsed) {
       advice.option(
           "If the group's numbers have started again, to apply the held messages:",
           suggest(Kind.RESTART));
@@ -292,6 +302,14 @@ public final class Explanation {
         "Find out which one is right. If the old one is wrong, send the correction as a new"
             + " message. To continue without this one:",
         detail.onHead(Kind.SKIP_HEAD));
+  }
+
+  private Advice withSharedKey(Advice advice) {
+    return detail.sharesKeyWithSettled()
+        ? advice.option(
+            "If they are different events, --dedup-key is not unique for each event, and skipping alone loses this one."
+                + " Follow \"The dedup key is not unique\" in ops/README.md instead of the next step.")
+        : advice;
   }
 
   private Advice withOtherContent(Advice advice) {

@@ -85,6 +85,18 @@ public final class GroupReport {
           .or(() -> waiting.stream().findFirst());
     }
 
+    /**
+     * Returns whether the head has the dedup key of a settled message, and no used sequence number.
+     */
+    boolean sharesKeyWithSettled() {
+      return head()
+          .filter(
+              head -> head.sequence().stream().allMatch(number -> number > group.lastSequence()))
+          .flatMap(
+              head -> contradicted.filter(earlier -> earlier.dedupKey().equals(head.dedupKey())))
+          .isPresent();
+    }
+
     /** Returns whether another held message has the head's dedup key or sequence. */
     boolean hasOtherContent() {
       return head().stream()

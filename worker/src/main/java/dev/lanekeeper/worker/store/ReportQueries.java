@@ -6,6 +6,7 @@ import dev.lanekeeper.core.store.Columns;
 import dev.lanekeeper.core.store.GroupKey;
 import dev.lanekeeper.core.store.group.GroupState;
 import dev.lanekeeper.core.store.held.HeldMessage;
+import dev.lanekeeper.core.store.inbox.Fate;
 import dev.lanekeeper.engine.internal.operate.OperatorActions;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -115,11 +116,11 @@ public record ReportQueries(Jdbi jdbi, String consumerGroup) {
 
   private static final String CONTENT =
       """
-      select fingerprint, body
+      select fingerprint, body, fate, source, event_id as id
         from inbox
        where consumer_group = :consumer_group and source = :source and event_id = :event_id
       union all
-      select fingerprint, body
+      select fingerprint, body, fate, source, event_id as id
         from inbox
        where consumer_group = :consumer_group
          and topic = :topic
@@ -176,7 +177,8 @@ public record ReportQueries(Jdbi jdbi, String consumerGroup) {
    *
    * @param body empty if only a hash of the content is stored
    */
-  public record SettledContent(String fingerprint, Optional<byte[]> body) {
+  public record SettledContent(
+      String fingerprint, Optional<byte[]> body, Fate fate, @Nested DedupKey dedupKey) {
     public Optional<String> text() {
       return body.map(bytes -> new String(bytes, StandardCharsets.UTF_8));
     }

@@ -60,6 +60,10 @@ class RunbookTest {
     if (command.startsWith("groups accept-head")) {
       fixture.process(sequenced("A", 1, "{\"corrected\":true}"));
     }
+    if (command.contains("--all-conflicts")) {
+      run("groups redrive A --reason fixed");
+      fixture.process(sequenced("A", 1, "{\"other\":true}"));
+    }
     if (command.startsWith("groups restart")) {
       run("groups redrive A --reason fixed");
       fixture.process(Messages.with(sequenced("A", 1), "CE_id", "reused"));

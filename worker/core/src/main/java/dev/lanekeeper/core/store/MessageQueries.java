@@ -50,7 +50,7 @@ public record MessageQueries(Jdbi jdbi, String consumerGroup) {
       select *
         from held_message
        where consumer_group = :consumer_group and status = 'dead' and why <> 'replaced'
-       order by held_at
+       order by held_at, position
        fetch first 10000 rows only
       """;
 
