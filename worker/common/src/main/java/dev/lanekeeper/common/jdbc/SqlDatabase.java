@@ -222,6 +222,11 @@ public class SqlDatabase {
     return new ReservedConnection(this, dataSource, nanoTime);
   }
 
+  /** Returns whether the connections are Lanekeeper's own, and not those of an application. */
+  public boolean ownsPool() {
+    return false;
+  }
+
   /** Returns the maximum number of connections. */
   public int poolSize() {
     return PoolSizeProbe.of(dataSource);

@@ -51,6 +51,14 @@ public final class Schema {
    *     application uses one of the table names or the user may not create tables
    */
   public int migrate() {
+    try {
+      return applyPending();
+    } catch (ProgramException refused) {
+      throw failure.ofMigration(refused);
+    }
+  }
+
+  private int applyPending() {
     SchemaHistory history = history();
     List<Migration> pending = pendingIn(history);
     if (pending.isEmpty() && !history.hasFailures()) {

@@ -35,6 +35,28 @@ final class SchemaFailure {
         ErrorCategory.CONFIGURATION, summary + ": " + firstLine(failure.getMessage()), failure);
   }
 
+  /** Returns the failure of any step of a migration, which needs more rights than a worker does. */
+  ProgramException ofMigration(ProgramException failure) {
+    for (Throwable cause : Causes.of(failure)) {
+      if (cause instanceof SQLException sql && dialect.isPermissionDenied(sql)) {
+        return database
+            .reading()
+            .withHandle(handle -> dialect.migrationGrant(handle, schema()))
+            .map(
+                grant ->
+                    new ProgramException(
+                        ErrorCategory.CONFIGURATION,
+                        "the database user may not create or change Lanekeeper's tables ("
+                            + firstLine(sql.getMessage())
+                            + "); as an administrator of the database, run: "
+                            + grant,
+                        sql))
+            .orElse(failure);
+      }
+    }
+    return failure;
+  }
+
   private ProgramException explain(String summary, SQLException sql, Exception failure) {
     Phrase reason = Phrase.format("%s: %s", summary, firstLine(sql.getMessage()));
     Optional<String> grants = dialect.isPermissionDenied(sql) ? grants() : Optional.empty();
@@ -61,8 +83,11 @@ final class SchemaFailure {
   }
 
   private Optional<String> grants() {
-    String schema = database.schema().map(SchemaName::name).orElse(null);
-    return database.reading().withHandle(handle -> dialect.grants(handle, schema));
+    return database.reading().withHandle(handle -> dialect.grants(handle, schema()));
+  }
+
+  private @Nullable String schema() {
+    return database.schema().map(SchemaName::name).orElse(null);
   }
 
   private static String firstLine(@Nullable String message) {

@@ -124,6 +124,11 @@ public final class Database extends SqlDatabase implements AutoCloseable {
     }
   }
 
+  @Override
+  public boolean ownsPool() {
+    return true;
+  }
+
   private static HikariConfig pool(DatabaseProduct product, DatabaseSettings settings) {
     HikariConfig config = new HikariConfig();
     config.setPoolName("lanekeeper");

@@ -41,14 +41,16 @@ public final class DatabaseFailure {
     return unavailable(settings, SqlFailures.reason(refusal).orElse(null), refusal);
   }
 
-  static ProgramException unknownTimeZone(DatabaseSettings settings, SQLException refusal) {
+  static ProgramException unknownTimeZone(
+      DatabaseSettings settings, SQLException refusal, String remedy) {
     return new ProgramException(
         ErrorCategory.CONFIGURATION,
         "the database "
             + settings
             + " does not know the --session-time-zone ("
             + SqlFailures.firstLine(refusal.getMessage())
-            + "); use an offset such as +08:00, or keep",
+            + "); use an offset such as +08:00 if the zone has no daylight saving time. Otherwise "
+            + remedy,
         refusal);
   }
 

@@ -1,6 +1,7 @@
 package dev.lanekeeper.program.database;
 
 import com.zaxxer.hikari.HikariConfig;
+import dev.lanekeeper.common.Causes;
 import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.settings.Passwords;
@@ -21,6 +22,12 @@ final class MariaDbConnector implements Connector {
 
   /** MariaDB 10 announces itself with the prefix 5.5.5, which a proxy may repeat. */
   private static final Pattern VERSION = Pattern.compile("(?:5\\.5\\.5-)?(\\d+)\\.(\\d+)\\.(\\d+)");
+
+  /**
+   * Matches the errors of both drivers for a login that needs the server's key. They have no code.
+   */
+  private static final Pattern MISSING_PUBLIC_KEY =
+      Pattern.compile("RSA public key is not available|Public Key Retrieval is not allowed");
 
   private static final int UNKNOWN_DATABASE = 1049;
   private static final int UNKNOWN_TIME_ZONE = 1298;
@@ -91,7 +98,24 @@ final class MariaDbConnector implements Connector {
   @Override
   public Optional<ProgramException> explain(DatabaseSettings settings, SQLException refusal) {
     if (refusal.getErrorCode() == UNKNOWN_TIME_ZONE) {
-      return Optional.of(DatabaseFailure.unknownTimeZone(settings, refusal));
+      return Optional.of(
+          DatabaseFailure.unknownTimeZone(
+              settings,
+              refusal,
+              "load the server's time zone tables, with mysql_tzinfo_to_sql or mariadb-tzinfo-to-sql"));
+    }
+    if (Causes.of(refusal).stream()
+        .anyMatch(cause -> MISSING_PUBLIC_KEY.matcher(String.valueOf(cause.getMessage())).find())) {
+      return Optional.of(
+          new ProgramException(
+              ErrorCategory.UNAVAILABLE,
+              "the database "
+                  + settings
+                  + " accepts the password only over TLS, or encrypted with its RSA public key."
+                  + " For TLS, add ?sslMode=VERIFY_CA&serverSslCert=ca.pem to the URL of --db, with the certificate of the server's"
+                  + " authority; MySQL creates that file in its data folder. On a network that you trust, add"
+                  + " ?allowPublicKeyRetrieval=true instead. Write & for ? after another option",
+              refusal));
     }
     return refusal.getErrorCode() == UNKNOWN_DATABASE
         ? Optional.of(

@@ -44,7 +44,8 @@ final class PostgresConnector implements Connector {
   @Override
   public Optional<ProgramException> explain(DatabaseSettings settings, SQLException refusal) {
     if (MachineTimeZone.isUnknownTimeZone(refusal) && !settings.timeZone().isDefault()) {
-      return Optional.of(DatabaseFailure.unknownTimeZone(settings, refusal));
+      return Optional.of(
+          DatabaseFailure.unknownTimeZone(settings, refusal, "use its name in pg_timezone_names"));
     }
     return INVALID_CATALOG_NAME.equals(refusal.getSQLState())
         ? Optional.of(

@@ -148,6 +148,11 @@ public interface Dialect {
     return false;
   }
 
+  /** Returns one statement that gives the user all rights for migrations, if there is one. */
+  default Optional<String> migrationGrant(Handle handle, @Nullable String configuredSchema) {
+    return Optional.empty();
+  }
+
   /** Returns the statements that give the user access to tables of another owner. */
   default Optional<String> grants(Handle handle, @Nullable String configuredSchema) {
     return Optional.empty();
@@ -187,9 +192,18 @@ public interface Dialect {
     return List.of();
   }
 
-  /** Returns a problem if the server's default time zone for applications is not UTC. */
-  default Optional<Problem> timeZoneProblem(Handle handle) {
+  /**
+   * Returns the server's time zone; empty if there is no server. The caller provides a transaction.
+   */
+  default Optional<ServerZone> serverZone(Handle handle) {
     return Optional.empty();
+  }
+
+  /**
+   * Returns whether a session whose zone is left to the driver stores a handler's times shifted.
+   */
+  default boolean shiftsTimes(Handle handle, ServerZone zone) {
+    return false;
   }
 
   /** Describes the durability of a commit, for the output of the {@code doctor} command. */

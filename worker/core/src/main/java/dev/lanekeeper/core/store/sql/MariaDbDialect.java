@@ -2,13 +2,15 @@ package dev.lanekeeper.core.store.sql;
 
 import static java.util.stream.Collectors.joining;
 
+import dev.lanekeeper.common.jdbc.ApplicationSql;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.common.settings.CommandOption;
-import dev.lanekeeper.common.settings.ConnectionSettings;
 import dev.lanekeeper.common.settings.Phrase;
 import dev.lanekeeper.core.config.CoreSettings;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +47,7 @@ final class MariaDbDialect implements Dialect {
 
   private static final String GRANTS =
       """
-      select concat('grant select, insert, update, delete on `', coalesce(:schema, database()),
+      select concat('grant ', :rights, ' on `', coalesce(:schema, database()),
                     '`.* to ''', replace(current_user(), '@', '''@'''), '''')
       """;
 
@@ -70,17 +72,17 @@ final class MariaDbDialect implements Dialect {
   private static final String STATEMENT_LOG =
       "show variables where variable_name = 'binlog_format' and value = 'STATEMENT'";
 
-  /**
-   * Selects the server's time zone unless it is UTC. Also checks a date six months ahead, to detect
-   * zones that equal UTC only in winter.
-   */
-  private static final String SERVER_ZONE_UNLESS_UTC =
+  /** The system's zone has only an abbreviation, which can stand for several zones. */
+  private static final String SERVER_ZONE =
       """
-      select if(@@global.time_zone = 'SYSTEM', @@system_time_zone, @@global.time_zone)
-        from (select utc_timestamp() as today, utc_timestamp() + interval 6 month as later) moments
-       where convert_tz(today, '+00:00', @@global.time_zone) <> today
-          or convert_tz(later, '+00:00', @@global.time_zone) <> later
+      select if(@@global.time_zone = 'SYSTEM', concat('SYSTEM (', @@system_time_zone, ')'),
+                @@global.time_zone)
       """;
+
+  private static final String SERVER_OFFSET =
+      "select timestampdiff(second, :moment, convert_tz(:moment, '+00:00', @@global.time_zone))";
+
+  private static final String EPOCH_SECOND = "select floor(unix_timestamp(?))";
 
   /**
    * The SQL states with which the server reports failures of the environment. A routine can signal
@@ -210,8 +212,19 @@ final class MariaDbDialect implements Dialect {
 
   @Override
   public Optional<String> grants(Handle handle, @Nullable String configuredSchema) {
+    return grant(handle, "select, insert, update, delete", configuredSchema);
+  }
+
+  @Override
+  public Optional<String> migrationGrant(Handle handle, @Nullable String configuredSchema) {
+    return grant(handle, "all", configuredSchema);
+  }
+
+  private static Optional<String> grant(
+      Handle handle, String rights, @Nullable String configuredSchema) {
     return handle
         .createQuery(GRANTS)
+        .bind("rights", rights)
         .bind("schema", configuredSchema)
         .mapTo(String.class)
         .findOne();
@@ -282,20 +295,30 @@ final class MariaDbDialect implements Dialect {
   }
 
   @Override
-  public Optional<Problem> timeZoneProblem(Handle handle) {
-    return handle
-        .createQuery(SERVER_ZONE_UNLESS_UTC)
-        .mapTo(String.class)
-        .findFirst()
-        .map(
-            zone ->
-                new Problem(
-                    "handlers run in UTC, but the server's time zone is " + zone,
-                    "now() in a handler differs from now() in your application",
-                    Phrase.format(
-                        "add %s keep, or confirm UTC with %s UTC",
-                        ConnectionSettings.SESSION_TIME_ZONE,
-                        ConnectionSettings.SESSION_TIME_ZONE)));
+  public Optional<ServerZone> serverZone(Handle handle) {
+    String name = handle.createQuery(SERVER_ZONE).mapTo(String.class).one();
+    Map<Instant, ZoneOffset> offsets =
+        ServerZone.offsetsOfAYear(
+            now(handle),
+            moment ->
+                handle.createQuery(SERVER_OFFSET).bind("moment", moment).mapTo(int.class).one());
+    return Optional.of(new ServerZone(name, offsets, Optional.empty()));
+  }
+
+  /** Sends times as a handler does, because the URL can set the zones of driver and session. */
+  @Override
+  public boolean shiftsTimes(Handle handle, ServerZone zone) {
+    return ApplicationSql.run(
+        handle,
+        () ->
+            zone.offsets().keySet().stream()
+                .anyMatch(
+                    moment ->
+                        handle
+                                .select(EPOCH_SECOND, moment.atOffset(ZoneOffset.UTC))
+                                .mapTo(long.class)
+                                .one()
+                            != moment.getEpochSecond()));
   }
 
   @Override

@@ -8,6 +8,7 @@ import dev.lanekeeper.common.settings.CommandOption;
 import dev.lanekeeper.common.settings.Phrase;
 import dev.lanekeeper.core.config.CoreSettings;
 import java.sql.SQLException;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -293,6 +294,17 @@ final class PostgresDialect implements Dialect {
               Phrase.format("behind a pooler, add %s shared", CommandOption.DB_SESSIONS)));
     }
     return problems;
+  }
+
+  @Override
+  public Optional<ServerZone> serverZone(Handle handle) {
+    return Optional.of(PostgresServerZone.read(handle, now(handle)));
+  }
+
+  /** The driver gives each session the zone of the JVM. */
+  @Override
+  public boolean shiftsTimes(Handle handle, ServerZone zone) {
+    return !zone.agreesWith(ZoneId.systemDefault());
   }
 
   @Override

@@ -2,6 +2,7 @@ package dev.lanekeeper.engine.internal.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.jdbc.ApplicationSql;
@@ -9,6 +10,7 @@ import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.core.schema.Schema;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.testing.EachDatabase;
+import dev.lanekeeper.testing.RestartablePostgres;
 import dev.lanekeeper.testing.TestDatabases;
 import java.time.Duration;
 import java.time.Instant;
@@ -53,37 +55,6 @@ class ServerSettingsIT {
     }
   }
 
-  @Test
-  void doctorWarnsAboutTheServersZoneUntilOneIsChosen() {
-    String url = TestDatabases.newUrl(DatabaseProduct.MARIADB);
-    try (Handle administrator = Jdbi.open(url)) {
-      administrator.execute("set global time_zone = '+08:00'");
-      try (Database standard = Database.open(TestDatabases.withOptions(url));
-          Database kept =
-              Database.open(TestDatabases.withOptions(url, "--session-time-zone", "keep"))) {
-        assertThat(handlerOffsetHours(standard)).isZero();
-        Finding finding = new SessionCheck(standard).examine().get(0);
-        assertThat(finding.severity()).isEqualTo(Severity.WARNING);
-        assertThat(finding.toString()).contains("+08:00", "--session-time-zone keep");
-
-        assertThat(handlerOffsetHours(kept)).isEqualTo(8);
-        assertThat(new SessionCheck(kept).examine())
-            .extracting(Finding::severity)
-            .containsExactly(Severity.OK);
-        assertThat(new ClockCheck(kept).examine())
-            .extracting(Finding::severity)
-            .containsExactly(Severity.OK);
-
-        administrator.execute("set global time_zone = '+00:00'");
-        assertThat(new SessionCheck(standard).examine())
-            .extracting(Finding::severity)
-            .containsExactly(Severity.OK);
-      } finally {
-        administrator.execute("set global time_zone = default");
-      }
-    }
-  }
-
   @ParameterizedTest
   @CsvSource({
     "Beijing,auto,is not a time zone",
@@ -102,6 +73,41 @@ class ServerSettingsIT {
   }
 
   @Test
+  void zoneOfAWholePostgresServerIsReadOrInferred() {
+    try (RestartablePostgres server = RestartablePostgres.start()) {
+      String url = server.newUrl();
+      try (Handle administrator = Jdbi.open(url)) {
+        administrator.execute("create user shop");
+        administrator.execute("alter system set timezone = 'Asia/Tokyo'");
+        administrator.execute("alter system set log_timezone = 'Asia/Shanghai'");
+        administrator.execute("select pg_reload_conf()");
+      }
+
+      assertThat(sessionFindings(url))
+          .contains("--session-time-zone Asia/Tokyo")
+          .doesNotContain("log_timezone");
+      await()
+          .untilAsserted(
+              () ->
+                  assertThat(sessionFindings(url.replace("user=postgres", "user=shop")))
+                      .contains("--session-time-zone Asia/Shanghai", "judging by log_timezone"));
+    }
+  }
+
+  /** The shared server runs with {@code -c timezone=UTC}. */
+  @Test
+  void zoneOnTheCommandLineOfPostgresOverridesItsFiles() {
+    String url = TestDatabases.newUrl(DatabaseProduct.POSTGRESQL);
+    try (Handle administrator = Jdbi.open(url)) {
+      administrator.execute("alter system set timezone = 'Asia/Tokyo'");
+      String findings = sessionFindings(url);
+      administrator.execute("alter system reset timezone");
+
+      assertThat(findings).doesNotContain("time zone");
+    }
+  }
+
+  @Test
   void tablesAreFoundWithoutBackslashEscapes() {
     String url =
         TestDatabases.newUrl(DatabaseProduct.MARIADB)
@@ -113,6 +119,12 @@ class ServerSettingsIT {
 
       database.jdbi().useHandle(handle -> handle.execute("rename table purge_turn to purgexturn"));
       assertThat(new Schema(database).missing()).hasToString("[table purge_turn]");
+    }
+  }
+
+  private static String sessionFindings(String url) {
+    try (Database database = Database.open(TestDatabases.withOptions(url))) {
+      return new SessionCheck(database).examine().toString();
     }
   }
 

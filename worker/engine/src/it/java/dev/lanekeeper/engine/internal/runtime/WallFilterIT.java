@@ -211,6 +211,8 @@ class WallFilterIT {
         if (Modifier.isStatic(field.getModifiers())
             && field.getType() == String.class
             && !type.getSimpleName().matches(otherDialects)
+            // The time zone is not checked on an application's pool.
+            && !type.getSimpleName().equals("PostgresServerZone")
             && field.trySetAccessible()
             && field.get(null) instanceof String sql
             && STATEMENT.matcher(sql).matches()) {

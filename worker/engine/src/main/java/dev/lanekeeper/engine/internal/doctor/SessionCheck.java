@@ -48,7 +48,12 @@ final class SessionCheck implements Check {
               "timeouts, time zone and schema of a session are lost, or come from another client",
               Phrase.format("add %s shared", CommandOption.DB_SESSIONS)));
     }
-    return database.reading().inTransaction(this::examine);
+    List<Finding> findings = database.reading().inTransaction(this::examine);
+    findings.addAll(new TimeZoneCheck(name(), database).examine());
+    String sharing = database.sharesSessions() ? "; shared with other clients" : "";
+    return findings.isEmpty()
+        ? List.of(ok("read committed, writable, bounded in time" + sharing))
+        : findings;
   }
 
   /**
@@ -104,14 +109,7 @@ final class SessionCheck implements Check {
     dialect.sessionProblems(handle).stream()
         .map(problem -> Finding.error(name(), problem))
         .forEach(findings::add);
-    if (database.sessionSettings().timeZone().isDefault()) {
-      dialect
-          .timeZoneProblem(handle)
-          .ifPresent(problem -> findings.add(Finding.warning(name(), problem)));
-    }
-    String sharing = database.sharesSessions() ? "; shared with other clients" : "";
-    return findings.isEmpty()
-        ? List.of(ok("read committed, writable, bounded in time" + sharing))
-        : findings;
+
+    return findings;
   }
 }
