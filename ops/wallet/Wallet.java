@@ -26,7 +26,9 @@ public class Wallet implements MessageHandler {
       case "payment" -> amount.add(fee).negate();
       default -> throw new RejectedMessageException("unknown type " + message.type());
     };
-    handle.execute("insert into wallet values (?, 0) on conflict do nothing", customer);
+    if (handle.select("select 1 from wallet where customer = ?", customer).mapTo(int.class).findOne().isEmpty()) {
+      handle.execute("insert into wallet values (?, 0)", customer);
+    }
     String book = "update wallet set balance = balance + ? where customer = ? and balance + ? >= 0";
     if (handle.execute(book, change, customer, change) == 0) {
       log.info("declined a payment of {}", amount);
