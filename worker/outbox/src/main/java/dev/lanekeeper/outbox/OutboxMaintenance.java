@@ -9,7 +9,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The periodic tasks of the outbox relay: purging old rows, and counting the message groups that
- * wait for a missing sequence number. Not thread-safe.
+ * wait for a missing sequence number. The relay purges between two pages of messages, so it cannot
+ * send faster than it deletes. Not thread-safe.
  */
 final class OutboxMaintenance {
   private static final Logger log = LoggerFactory.getLogger(Relay.class);

@@ -13,7 +13,9 @@ import org.apache.rocketmq.common.message.MessageExt;
 
 /**
  * Reads a queue, and verifies that each response continues the messages before it. The broker gives
- * no signal if it has lost messages, and has already used their offsets again (ops/adr/0015).
+ * no signal if it has lost messages, and has already used their offsets again (ops/adr/0015). The
+ * check reads one message again for each pull from a quiet queue, and every 15 to 20 s in an idle
+ * one.
  *
  * @param topic the topic's name without a namespace
  */

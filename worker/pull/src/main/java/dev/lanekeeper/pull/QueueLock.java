@@ -11,6 +11,10 @@ import java.util.function.LongSupplier;
  * One period in which this worker has locked a queue at its broker, with the reader of that period.
  * The lock only avoids duplicate work among workers, but it keeps ordered listeners out.
  * Thread-safe.
+ *
+ * <p>A frozen worker can outlive its locks. When it wakes up, it starts no message of a queue whose
+ * lock is older than 30 s. If two workers still have the same message, the database lets only one
+ * apply it.
  */
 final class QueueLock {
   /** How long a queue that another consumer should get waits for a running handler. */

@@ -13,6 +13,9 @@ import org.slf4j.LoggerFactory;
  * Lets one thread use the same borrowed connection for consecutive transactions, so that its
  * session is set up and restored only once. Another thread may close a lent connection, which then
  * returns to the pool.
+ *
+ * <p>A thread gives its connection up early if another consumer needs one. None is kept behind
+ * PgBouncer, for effects, or with a transaction provider such as Spring's.
  */
 public final class ConnectionKeeper implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(ConnectionKeeper.class);

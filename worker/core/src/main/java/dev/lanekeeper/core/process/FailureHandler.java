@@ -26,7 +26,8 @@ import org.slf4j.event.Level;
 
 /**
  * Chooses and records what follows a failure: a batch is split, and a single message waits, is
- * retried or is given up (worker/design.md, "Failures"). Thread-safe.
+ * retried or is given up (worker/design.md, "Failures"). After a timeout or an outage, each message
+ * of a batch runs alone at once. Thread-safe.
  */
 final class FailureHandler {
 
