@@ -183,7 +183,8 @@ class RelayFailuresIT {
                 fixture.write("A", 2);
               }
               fixture.skip(idleTime);
-            });
+            },
+            () -> true);
 
     assertThat(sender.sequences()).isEqualTo(Map.of("A", List.of(1L, 2L)));
   }
