@@ -132,6 +132,11 @@ public record HandlerSetUp(SqlDatabase database, String consumerGroup) {
         return 1;
       }
       if (isRepeat && failure.isLocked()) {
+        if (failure.index() > 0) {
+          // The rollback has undone earlier statements, which may have created something that is
+          // missing.
+          return commitFirst(unit, /* isRepeat= */ false);
+        }
         log.info(
             "a set-up statement that has succeeded before is left out, because its table is in use: {}",
             Passwords.masked(failed.firstLine()));

@@ -217,6 +217,63 @@ class HandlerSetUpTest {
     }
   }
 
+  @Test
+  void busyTableDoesNotUndoEarlierStatementsOfItsTransaction() {
+    String[] statements = {
+      CREATE,
+      "drop view if exists old",
+      "create table if not exists totals (id int)",
+      "alter table sales add column if not exists note text"
+    };
+    try (Database database = TestDatabases.create(DatabaseProduct.POSTGRESQL);
+        Handle writer = database.jdbi().open()) {
+      setUp(database, statements);
+      writer.useTransaction(handle -> handle.execute("drop table totals"));
+      writer.begin().execute("insert into sales values (1)");
+
+      var start = CompletableFuture.runAsync(() -> setUp(database, statements));
+      await().until(() -> start.isDone() || waitingSessions(database) == 1);
+      writer.commit();
+
+      assertThat(start).succeedsWithin(Duration.ofMinutes(1));
+      assertThat(TestDatabases.query(database.reading(), "select count(*) from totals"))
+          .containsExactly("0");
+    }
+  }
+
+  @ParameterizedTest
+  @EachDatabase
+  void triggerOfTheManualSurvivesFurtherStarts(DatabaseProduct product) {
+    assumeThat(product).as("H2's triggers are Java classes").isNotEqualTo(DatabaseProduct.H2);
+    try (Database database = TestDatabases.create(product)) {
+      String booking = "insert into booking values (new.id)";
+      setUp(database, CREATE, "create table booking (id int)");
+      if (product == DatabaseProduct.POSTGRESQL) {
+        setUp(
+            database,
+            "create function book() returns trigger language plpgsql as 'begin "
+                + booking
+                + "; return new; end'");
+      }
+      boolean isMySql =
+          product == DatabaseProduct.MARIADB
+              && !TestDatabases.query(database.reading(), "select version()")
+                  .get(0)
+                  .contains("MariaDB");
+      String trigger =
+          "%s book after insert on sales for each row %s"
+              .formatted(
+                  isMySql ? "create trigger if not exists" : "create or replace trigger",
+                  product == DatabaseProduct.POSTGRESQL ? "execute function book()" : booking);
+
+      setUp(database, trigger);
+      setUp(database, trigger, "insert into sales values (7)");
+
+      assertThat(TestDatabases.query(database.reading(), "select id from booking"))
+          .containsExactly("7");
+    }
+  }
+
   private static void assertRunsBesideAWriter(Database database, String... statements) {
     database
         .jdbi()
