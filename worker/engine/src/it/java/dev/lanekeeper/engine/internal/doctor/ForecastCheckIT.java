@@ -2,6 +2,7 @@ package dev.lanekeeper.engine.internal.doctor;
 
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.common.broker.BrokerConnection;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
@@ -16,6 +17,7 @@ import dev.lanekeeper.testing.Messages;
 import dev.lanekeeper.testing.ProcessingFixture;
 import dev.lanekeeper.testing.TestDatabase;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
@@ -42,6 +44,10 @@ class ForecastCheckIT {
   void ordersThatNeverEndCostMostUntilTheyHaveARetention() throws SQLException {
     applyOrders(Messages::sequenced);
 
+    withStatistics(this::assertSequencesCostMost);
+  }
+
+  private void assertSequencesCostMost() {
     SizeForecast forecast = check(Map.of()).read().orElseThrow();
 
     assertThat(forecast.daily().messages()).isBetween(3950.0, 4000.0);
@@ -65,6 +71,10 @@ class ForecastCheckIT {
   void ordersWithoutSequenceNumbersExpire() throws SQLException {
     applyOrders((order, step) -> Messages.unsequenced(order, "step-" + step));
 
+    withStatistics(this::assertGroupsExpire);
+  }
+
+  private void assertGroupsExpire() {
     assertThat(check(Map.of()).read().orElseThrow().daily().expiringGroups())
         .isBetween(980.0, 1000.0);
     assertThat(finding(Map.of())).contains("--group-retention 7d saves most");
@@ -90,7 +100,23 @@ class ForecastCheckIT {
               handle.execute("update outbox set sent_at = current_timestamp");
               handle.execute("update inbox set settled_at = settled_at - interval '12' hour");
             });
-    fixture.database().jdbi().useHandle(TestDatabase.of(fixture.database().product())::analyze);
+  }
+
+  /**
+   * A session of PostgreSQL reports its inserts some seconds later. If an analysis has counted them
+   * in between, they count twice until the next one.
+   */
+  private void withStatistics(Runnable assertions) {
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .untilAsserted(
+            () -> {
+              fixture
+                  .database()
+                  .jdbi()
+                  .useHandle(TestDatabase.of(fixture.database().product())::analyze);
+              assertions.run();
+            });
   }
 
   private String finding(Map<Setting<?>, String> settings) {
