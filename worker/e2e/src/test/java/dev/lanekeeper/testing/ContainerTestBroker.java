@@ -167,7 +167,8 @@ public final class ContainerTestBroker implements TestBroker {
         Integer.toString(retryMaxTimes));
   }
 
-  private void admin(String command, String... arguments) {
+  /** Runs one command at a time, because several new JVMs exceed the timeout of mqadmin. */
+  private synchronized void admin(String command, String... arguments) {
     String[] line = new String[arguments.length + 5];
     line[0] = "sh";
     line[1] = "mqadmin";
