@@ -18,6 +18,11 @@ import java.util.function.Predicate;
  * Detects files without sequence numbers that would be sent in the wrong order, such as those whose
  * names begin with the day. Each file is compared with all earlier files and receipts together, so
  * their division does not matter. Memory grows with the number of groups. Not thread-safe.
+ *
+ * <p>A file is refused if more than half of its compared records are late, in ten groups or more,
+ * unless another field of times rises within the groups and never falls. It is also refused if more
+ * than two thirds are late, it ends before the earlier files do, and no other field of times runs
+ * only forward.
  */
 final class FileOrderCheck {
   private final TimeRules timeRules;

@@ -7,6 +7,10 @@ package dev.lanekeeper.ledger;
  * <p>By default, a marker is kept if the record is valid with it. The record may already have been
  * sent with the marker. Removing the marker from an id would change the dedup key, and the worker
  * would apply the record again. Not thread-safe.
+ *
+ * <p>A ledger record needs no option if the marker cannot be data. If its operation begins with a
+ * backtick, the backticks of the whole record are removed. If a number, currency, time or boolean
+ * is {@code NULL}, each {@code NULL} of that record is a missing value, except in the order id.
  */
 public final class ExportMarkers {
   private final ValueRules rules;

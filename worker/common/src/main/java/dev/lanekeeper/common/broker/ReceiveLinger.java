@@ -22,6 +22,9 @@ import java.util.function.LongSupplier;
  * mostly takes longer than the usual interval. Longer waits then free saturated processors.
  * Saturation alone is no reason for them: a JIT compiler can fill a core while the consumer keeps
  * up.
+ *
+ * <p>The queues of a receive that finish within 15 ms share one acknowledgement. A queue that was
+ * still locked at a receive gets an extra call, if the worker has time for it.
  */
 public final class ReceiveLinger {
   /**

@@ -16,6 +16,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The statements and error codes that differ between databases, with one implementation for each. A
  * dialect does not open connections. Stateless and thread-safe.
+ *
+ * <p>To add a database, add it to {@code DatabaseProduct}, and implement {@code Connector}, {@code
+ * SessionSetup} and this interface. Put its migrations into {@code sql/NAME/}. Add it to {@code
+ * TestDatabase}, so that the tests with {@code EachDatabase} include it.
  */
 public interface Dialect {
 

@@ -9,6 +9,9 @@ import org.jdbi.v3.core.Handle;
 /**
  * Finds the default time zone of a PostgreSQL database. The driver replaces it with the JVM's at
  * login, so no session shows it, and it must be read from where it is configured. Stateless.
+ *
+ * <p>Every user can read a zone that is set for the role or the database. Only a superuser can read
+ * that of the whole server; for others, this class assumes {@code log_timezone}.
  */
 final class PostgresServerZone {
   private static final String OF_ROLE_OR_DATABASE =

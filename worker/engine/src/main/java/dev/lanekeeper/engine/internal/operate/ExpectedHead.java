@@ -8,6 +8,10 @@ import java.util.Locale;
 /**
  * What an operator saw of a group's head. An action is refused if the head differs, so that a
  * repeated script or an old page does not change another message. Immutable.
+ *
+ * <p>Commands, the library and the actuator expect the head by its event id, and the console by
+ * event and payload. Actions on many groups compare the position, payload and attempts that the
+ * head had when its group was selected.
  */
 @FunctionalInterface
 public interface ExpectedHead {
