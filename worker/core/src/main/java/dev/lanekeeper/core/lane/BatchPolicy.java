@@ -20,6 +20,9 @@ import org.slf4j.event.Level;
  * have a batch of that size. After a batch has run out of time, the next ones are small enough to
  * finish.
  *
+ * <p>For example, at 200 ms for each message, a batch of 32 would hold its locks for over 6 s. It
+ * runs out of time after 3 s, but a running call of the handler is never interrupted for this.
+ *
  * <p>A slow handler delays all groups in its transaction, and suspends sharing for a while.
  * Handlers that lock the same rows make batches deadlock. A {@link Contest} then finds out what is
  * faster: one batch at a time, or none.
