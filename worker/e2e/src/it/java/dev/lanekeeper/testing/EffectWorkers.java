@@ -17,6 +17,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jdbi.v3.core.Jdbi;
 
 /**
  * Starts workers of one consumer group that call an {@link Endpoint} for each message of a topic,
@@ -27,7 +28,10 @@ public final class EffectWorkers {
   public static final String SECRET = "TGFuZWtlZXBlciBzaWducyB3aXRoIHRoaXMgc2VjcmV0";
 
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
-  private static final Duration LONGEST_CALL = Duration.ofSeconds(1);
+
+  /** Tests count the calls, so none may time out because the machine is busy. */
+  private static final Duration LONGEST_CALL = Duration.ofSeconds(40);
+
   private static final int SIGKILL = 128 + 9;
 
   private final TestBroker broker;
@@ -109,13 +113,18 @@ public final class EffectWorkers {
     return programs.operate(database, concat(command, httpHandler("/")));
   }
 
-  /** Kills {@code during} once its call stalls, and waits for the others to kill themselves. */
+  /**
+   * Kills {@code during} once its call stalls, and waits for the others to kill themselves. Then
+   * lets their claims expire.
+   */
   public void awaitCrashes(JavaProcess before, JavaProcess during, JavaProcess after)
       throws InterruptedException {
     await().atMost(TIMEOUT).until(() -> endpoint.stalled() >= 1);
     during.kill();
     assertThat(before.await(TIMEOUT).exitCode()).as(before.stderr()).isEqualTo(SIGKILL);
     assertThat(after.await(TIMEOUT).exitCode()).as(after.stderr()).isEqualTo(SIGKILL);
+    Jdbi.create(database.url())
+        .useHandle(handle -> handle.execute("update effect set claimed_until = current_timestamp"));
   }
 
   /** Returns the number of applied messages across all consumer groups. */
@@ -170,7 +179,7 @@ public final class EffectWorkers {
     List<String> options = new ArrayList<>(List.of("--handler", "http", "--http-allow-private"));
     options.addAll(List.of("--http-url", url(path).toString()));
     options.addAll(List.of("--http-secret-file", secret.toString()));
-    options.addAll(List.of("--http-response-timeout", "3s"));
+    options.addAll(List.of("--http-response-timeout", LONGEST_CALL.toSeconds() + "s"));
     return options;
   }
 

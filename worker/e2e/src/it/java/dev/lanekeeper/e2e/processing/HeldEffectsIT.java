@@ -28,12 +28,9 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 class HeldEffectsIT {
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
-  /** Selects the messages that have an unexpired claim or a recently started attempt. */
+  /** Selects the messages that have a recently started attempt. */
   private static final String IN_PROGRESS =
       """
-      select event_id from effect
-       where state = 'in_progress' and claimed_until > current_timestamp
-       union all
       select event_id from held_message
        where started_at > current_timestamp - interval '10' second
       """;
@@ -107,7 +104,6 @@ class HeldEffectsIT {
   }
 
   private LedgerDatabase database() {
-    LedgerDatabase database = new LedgerDatabase(DatabaseProduct.POSTGRESQL, folder);
-    return database;
+    return new LedgerDatabase(DatabaseProduct.POSTGRESQL, folder);
   }
 }
