@@ -9,7 +9,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** The options that every command has; a picocli mixin. Not modified after parsing. */
-@SuppressWarnings("UnusedVariable") // Picocli itself handles --help and --version.
+@SuppressWarnings("UnusedVariable") // These options are read from the parsed command.
 @Command(
     abbreviateSynopsis = true,
     sortOptions = false,
@@ -47,8 +47,4 @@ public final class CommonOptions {
       versionHelp = true,
       description = "Show the version.")
   private boolean version;
-
-  public boolean verbose() {
-    return verbose;
-  }
 }

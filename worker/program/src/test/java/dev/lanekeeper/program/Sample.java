@@ -50,9 +50,10 @@ final class Sample {
         throw new ProgramException(
             ErrorCategory.valueOf(expect), "it is " + expect, new RuntimeException("because"));
       }
+      boolean verbose = FailureReport.isVerbose(spec.commandLine().getParseResult());
       spec.commandLine()
           .getOut()
-          .println(maxAttempts + " " + wait + " " + tags + " " + check + " " + common.verbose());
+          .println(maxAttempts + " " + wait + " " + tags + " " + check + " " + verbose);
       return ExitCode.OK.code();
     }
   }
