@@ -99,6 +99,7 @@ record CrashSeries(
 
   /** Checks the goal of a case, and returns the cells of its row. */
   private synchronized Object[] judge(String database, Crash crash, Waits waits) {
+    requireBlockedQueue(crash, waits);
     double longest = Collections.max(waits.longest());
     goals.atMost(
         crash.maxWaitSeconds, longest, database + ", " + crash.label() + ": the longest wait");
@@ -110,6 +111,17 @@ record CrashSeries(
     };
     environment.report("%s: %s, %s, %s", cells);
     return cells;
+  }
+
+  /**
+   * Rejects a fault that came after the worker had deferred its message and released the queue,
+   * because only that message's group waits then. Classic clients always hold their queues.
+   */
+  static void requireBlockedQueue(Crash crash, Waits waits) {
+    if (crash.contender.usesProxy() && waits.delayedGroups() < GROUPS / QUEUES / 2) {
+      throw new IllegalStateException(
+          crash.label() + ": the consumer held no queue at its fault; run this series again");
+    }
   }
 
   private String throughput(DatabaseProduct product, Backlog backlog) throws Exception {

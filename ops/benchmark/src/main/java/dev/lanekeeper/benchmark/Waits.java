@@ -53,6 +53,11 @@ final class Waits {
     return List.copyOf(longestOfGroup.values());
   }
 
+  /** Returns the number of groups that had a message in the backlog. */
+  long delayedGroups() {
+    return longestOfGroup.values().stream().filter(wait -> wait > NORMAL_WAIT).count();
+  }
+
   double untilBacklogIsGone() {
     return backlogGoneAt - origin;
   }
