@@ -131,11 +131,7 @@ class ReleasedDatabasesIT {
   }
 
   static Stream<Arguments> pausedDatabases() {
-    return Stream.of("0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0")
-        .map(ReleasedDatabase::new)
-        .flatMap(
-            version ->
-                Stream.of(DatabaseProduct.values()).map(product -> Arguments.of(version, product)));
+    return ReleasedDatabase.since("0.2.0", DatabaseProduct.values());
   }
 
   private List<String> rowCounts() {

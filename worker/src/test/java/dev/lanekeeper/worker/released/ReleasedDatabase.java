@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.testing.TestDatabases;
+import dev.lanekeeper.testing.TestOptions;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -16,7 +17,10 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.util.List;
+import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.params.provider.Arguments;
 import org.postgresql.PGConnection;
 
 /**
@@ -27,6 +31,25 @@ import org.postgresql.PGConnection;
 record ReleasedDatabase(String version) {
 
   static final ReleasedDatabase SCHEMA_8 = new ReleasedDatabase("0.1.0");
+
+  private static final List<String> VERSIONS =
+      List.of("0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0");
+
+  /**
+   * Returns each version from the given one on, with each product. CI opens all versions on
+   * PostgreSQL. On other products it opens the last one, and the first, which passes through all
+   * later migrations.
+   */
+  static Stream<Arguments> since(String first, DatabaseProduct... products) {
+    List<String> all = VERSIONS.subList(VERSIONS.indexOf(first), VERSIONS.size());
+    List<String> selected =
+        TestOptions.tier() == TestOptions.Tier.CI ? List.of(first, all.get(all.size() - 1)) : all;
+    return Stream.of(products)
+        .flatMap(
+            product ->
+                (product == DatabaseProduct.POSTGRESQL ? all : selected)
+                    .stream().map(version -> Arguments.of(new ReleasedDatabase(version), product)));
+  }
 
   /** Returns the URL of a new copy, which no later version has opened yet. */
   String copy(DatabaseProduct product, Path folder) throws IOException, SQLException {

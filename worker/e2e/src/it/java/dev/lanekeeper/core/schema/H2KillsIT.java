@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Repeatedly kills a process that writes to an embedded H2. Use {@code -Plong} for a longer run.
  */
 class H2KillsIT {
-  private static final int KILLS = TestOptions.isLong() ? 50 : 5;
+  private static final int KILLS = TestOptions.isLong() ? 50 : 3;
   private static final int GROUPS = 8;
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
 

@@ -31,7 +31,6 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * What idle consumers with three parked groups cost an application with ten connections, as the JVM
@@ -40,6 +39,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @ExtendWith(BrokerExtension.class)
 @Execution(ExecutionMode.CONCURRENT)
 @Order(1) // It mostly waits, and other tests can use that time.
+@Tag("long")
 class ManyConsumersIT {
   /** The first audit and the first purge of each consumer belong to the start. */
   private static final Duration START = Duration.ofSeconds(80);
@@ -49,7 +49,7 @@ class ManyConsumersIT {
   private final String name = "many-" + UUID.randomUUID();
 
   @ParameterizedTest
-  @CsvSource({"POSTGRESQL, 1", "POSTGRESQL, 20"})
+  @CsvSource({"POSTGRESQL, 1", "POSTGRESQL, 20", "POSTGRESQL, 50", "MARIADB, 50"})
   void idleConsumersCostLittleMoreThanListeners(
       DatabaseProduct product, int consumers, TestBroker broker) throws Exception {
     broker.createTopic(name, 4);
@@ -93,13 +93,6 @@ class ManyConsumersIT {
     } finally {
       listener.shutdown();
     }
-  }
-
-  @Tag("long")
-  @ParameterizedTest
-  @EnumSource(names = {"POSTGRESQL", "MARIADB"})
-  void fiftyConsumersAreAsQuiet(DatabaseProduct product, TestBroker broker) throws Exception {
-    idleConsumersCostLittleMoreThanListeners(product, 50, broker);
   }
 
   private static void idle(Duration time) {

@@ -14,11 +14,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** A worker of a released version was killed while it had three deferred messages of one group. */
 @ExtendWith(BrokerExtension.class)
@@ -30,25 +32,16 @@ class ReleasedDeferredMessagesIT {
       return java.util.Optional.empty();
       """;
 
+  static Stream<Arguments> databases() {
+    return ReleasedDatabase.since("0.3.0", DatabaseProduct.POSTGRESQL, DatabaseProduct.MARIADB);
+  }
+
   @ParameterizedTest
-  @CsvSource({
-    "0.3.0, POSTGRESQL",
-    "0.3.0, MARIADB",
-    "0.4.0, POSTGRESQL",
-    "0.4.0, MARIADB",
-    "0.5.0, POSTGRESQL",
-    "0.5.0, MARIADB",
-    "0.6.0, POSTGRESQL",
-    "0.6.0, MARIADB",
-    "0.7.0, POSTGRESQL",
-    "0.7.0, MARIADB",
-    "0.8.0, POSTGRESQL",
-    "0.8.0, MARIADB"
-  })
+  @MethodSource("databases")
   void newWorkerAppliesThemOnceAndInOrder(
-      String version, DatabaseProduct product, TestBroker broker, @TempDir Path folder)
+      ReleasedDatabase version, DatabaseProduct product, TestBroker broker, @TempDir Path folder)
       throws Exception {
-    String url = new ReleasedDatabase(version).copy(product, folder);
+    String url = version.copy(product, folder);
     String group = "slow-" + product.name().toLowerCase(Locale.ROOT);
     broker.createTopic("slow", 1);
     broker.createGroup(group, true);
