@@ -11,6 +11,9 @@ import dev.lanekeeper.core.process.failure.FailureClassifier;
 import dev.lanekeeper.core.store.sql.Dialect;
 import dev.lanekeeper.core.store.sql.EnvironmentFailure;
 import java.sql.SQLException;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Deque;
 import java.util.List;
 import java.util.ListIterator;
 import java.util.Optional;
@@ -118,8 +121,9 @@ public record HandlerSetUp(SqlDatabase database, String consumerGroup) {
   private int commitFirst(List<SetUpStatement> unit, boolean isRepeat) {
     boolean isPostgres = database.product() == DatabaseProduct.POSTGRESQL;
     List<SetUpStatement> statements = isPostgres ? unit : unit.subList(0, 1);
+    Deque<SetUpStatement.TableName> lockedFirst = new ArrayDeque<>();
     for (int attempts = 1; ; attempts++) {
-      Failure failure = attempt(statements, isRepeat).orElse(null);
+      Failure failure = attempt(lockedFirst, statements, isRepeat).orElse(null);
       if (failure == null) {
         return statements.size();
       }
@@ -145,33 +149,45 @@ public record HandlerSetUp(SqlDatabase database, String consumerGroup) {
       if (attempts >= (failure.isDeadlock() ? MAX_DEADLOCKS : MAX_ATTEMPTS)) {
         throw refusal(failed, failure.cause());
       }
+      if (failure.index() > 0 && (failure.isDeadlock() || failure.isLocked())) {
+        // Writers take this table before the earlier ones, so the next attempt does too.
+        // "drop index" names no table, but its replacement does.
+        statements.stream()
+            .skip(failure.index())
+            .flatMap(statement -> statement.changedTable().stream())
+            .findFirst()
+            .ifPresent(lockedFirst::push);
+      }
     }
   }
 
-  private Optional<Failure> attempt(List<SetUpStatement> statements, boolean isRepeat) {
+  private Optional<Failure> attempt(
+      Collection<SetUpStatement.TableName> lockedFirst,
+      List<SetUpStatement> statements,
+      boolean isRepeat) {
     ListIterator<SetUpStatement> remaining = statements.listIterator();
     try {
       database
           .jdbi()
           .useTransaction(
               handle -> {
+                for (SetUpStatement.TableName table : lockedFirst) {
+                  session(handle).lock(table);
+                }
                 while (remaining.hasNext()) {
                   session(handle).run(remaining.next(), isRepeat);
                 }
               });
       return Optional.empty();
     } catch (SQLException failure) {
-      return Optional.of(new Failure(remaining.previousIndex(), failure));
+      return Optional.of(new Failure(Math.max(0, remaining.previousIndex()), failure));
     }
   }
 
-  /**
-   * Makes only one attempt, because a second would accept the invalid index that the first has
-   * left.
-   */
+  /** Makes only one attempt, because a failed one can leave an invalid index. */
   private void executeWithAutoCommit(SetUpStatement statement) {
     try {
-      database.jdbi().useHandle(handle -> session(handle).executeWithAutoCommit(statement.sql()));
+      database.jdbi().useHandle(handle -> session(handle).executeWithAutoCommit(statement));
     } catch (SQLException failure) {
       throw refusal(statement, failure);
     }

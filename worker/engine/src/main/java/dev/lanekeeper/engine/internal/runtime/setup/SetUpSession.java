@@ -7,6 +7,7 @@ import dev.lanekeeper.common.jdbc.SqlDatabase;
 import dev.lanekeeper.core.schema.Schema;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Locale;
@@ -28,7 +29,7 @@ record SetUpSession(SqlDatabase database, Connection connection) {
   /** Runs a statement in the current transaction. A repeat does not wait for a table. */
   void run(SetUpStatement statement, boolean isRepeat) throws SQLException {
     Optional<SetUpStatement.Index> index = statement.createdIndex();
-    if (index.isPresent() && exists(index.get())) {
+    if (index.isPresent() && exists(index.get()) && !isInvalid(index.get())) {
       return; // The database would lock the table before it looks for the index.
     }
     if (isRepeat) {
@@ -38,13 +39,46 @@ record SetUpSession(SqlDatabase database, Connection connection) {
     }
   }
 
-  void executeWithAutoCommit(String sql) throws SQLException {
+  /** Locks a table of PostgreSQL until the end of the transaction, if there is such a table. */
+  void lock(SetUpStatement.TableName table) throws SQLException {
+    if (hasRow(
+        "select 1 from pg_class where oid = to_regclass(?) and relkind in ('r', 'p')",
+        table.sql())) {
+      PlainStatements.execute(connection, "lock table " + table.sql());
+    }
+  }
+
+  void executeWithAutoCommit(SetUpStatement statement) throws SQLException {
     boolean before = connection.getAutoCommit();
     connection.setAutoCommit(true);
     try {
-      PlainStatements.execute(connection, sql);
+      PlainStatements.execute(connection, statement.sql());
+      Optional<SetUpStatement.Index> index = statement.createdIndex();
+      if (index.isPresent() && isInvalid(index.get())) {
+        throw new SQLException(
+            "the index "
+                + index.get().name()
+                + " is invalid, because its creation has failed; drop it, and start again");
+      }
     } finally {
       connection.setAutoCommit(before);
+    }
+  }
+
+  /** Returns whether PostgreSQL has not finished an index, which "if not exists" overlooks. */
+  private boolean isInvalid(SetUpStatement.Index index) throws SQLException {
+    return database.product() == DatabaseProduct.POSTGRESQL
+        && hasRow(
+            "select 1 from pg_index where indexrelid = to_regclass(?) and not indisvalid",
+            new SetUpStatement.TableName(index.table().schema(), index.name()).sql());
+  }
+
+  private boolean hasRow(String query, String parameter) throws SQLException {
+    try (PreparedStatement statement = connection.prepareStatement(query)) {
+      statement.setString(1, parameter);
+      try (ResultSet rows = statement.executeQuery()) {
+        return rows.next();
+      }
     }
   }
 

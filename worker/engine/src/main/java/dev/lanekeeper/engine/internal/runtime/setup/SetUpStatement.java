@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * One of a handler's set-up statements. Recognizes the usual forms of DDL without parsing it.
@@ -17,21 +18,28 @@ record SetUpStatement(String sql) {
       Pattern.compile("(?i)\\bcreate (?:or replace |unlogged )?table (?:if not exists )?" + TABLE);
   private static final Pattern CREATE_INDEX =
       Pattern.compile(
-          "(?i)create (?:unique )?index if not exists " + NAME + " on " + TABLE + "[^;]*;?");
+          "(?i)create (?:unique )?index (?:concurrently )?if not exists "
+              + NAME
+              + " on "
+              + TABLE
+              + "[^;]*;?");
+  private static final Pattern CHANGED_TABLE =
+      Pattern.compile(
+          "(?i)\\b(?:on|(?:alter|drop) table|truncate) (?:table |if exists |only )*" + TABLE);
   private static final Pattern REMOVAL =
       Pattern.compile("(?i)\\b(drop(?! not null| default)|truncate|delete from|disable|revoke)\\b");
 
   /** A table's name as it is written, with any quotes. */
-  record TableName(Optional<String> schema, String name) {}
+  record TableName(Optional<String> schema, String name) {
+    String sql() {
+      return schema.map(qualifier -> qualifier + "." + name).orElse(name);
+    }
+  }
 
   record Index(String name, TableName table) {}
 
   List<TableName> createdTables() {
-    return CREATE_TABLE
-        .matcher(code())
-        .results()
-        .map(match -> new TableName(Optional.ofNullable(match.group(1)), match.group(2)))
-        .toList();
+    return tables(CREATE_TABLE).toList();
   }
 
   /** Returns the index if the statement is a single {@code create index if not exists}. */
@@ -42,6 +50,11 @@ record SetUpStatement(String sql) {
             new Index(
                 match.group(1), new TableName(Optional.ofNullable(match.group(2)), match.group(3))))
         : Optional.empty();
+  }
+
+  /** Returns the table that the statement seems to change, or whose trigger or index it changes. */
+  Optional<TableName> changedTable() {
+    return tables(CHANGED_TABLE).findFirst();
   }
 
   /** Returns whether the statement removes something, which a later one may have to restore. */
@@ -55,6 +68,13 @@ record SetUpStatement(String sql) {
 
   String firstLine() {
     return sql.strip().lines().findFirst().orElse("");
+  }
+
+  private Stream<TableName> tables(Pattern pattern) {
+    return pattern
+        .matcher(code())
+        .results()
+        .map(match -> new TableName(Optional.ofNullable(match.group(1)), match.group(2)));
   }
 
   private String code() {

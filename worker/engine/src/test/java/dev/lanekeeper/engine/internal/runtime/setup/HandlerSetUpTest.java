@@ -174,6 +174,52 @@ class HandlerSetUpTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "drop trigger if exists old on sales|drop trigger if exists old on stock",
+        "alter table sales drop if exists old|alter table if exists public.stock drop if exists old",
+        "truncate sales|drop index by_id|create index by_id on stock (id)"
+      })
+  void startTakesItsLocksInTheOrderOfTheWritersAfterADeadlock(String statements) {
+    try (Database database = TestDatabases.create(DatabaseProduct.POSTGRESQL);
+        Handle writer = database.jdbi().open()) {
+      setUp(database, CREATE, "create table stock (id int)", "create index by_id on stock (id)");
+      for (String table : List.of("sales", "stock")) {
+        setUp(
+            database,
+            "create trigger old before update on "
+                + table
+                + " for each row execute function suppress_redundant_updates_trigger()");
+      }
+      writer.begin().execute("set local deadlock_timeout = '1min'");
+      writer.execute("insert into stock values (1)");
+      var start = CompletableFuture.runAsync(() -> setUp(database, statements.split("\\|", -1)));
+      await().until(() -> waitingSessions(database) == 1);
+
+      writer.savepoint("sale").execute("insert into sales values (1)"); // Ends the first attempt.
+      writer.rollbackToSavepoint("sale");
+      await().until(() -> waitingSessions(database) == 1);
+      writer.execute("lock table sales in row exclusive mode nowait");
+      writer.commit();
+
+      assertThat(start).succeedsWithin(Duration.ofMinutes(1));
+    }
+  }
+
+  @Test
+  void indexThatAFailedStartLeftInvalidIsNotAccepted() {
+    String index = "create unique index concurrently if not exists once on paid (id)";
+    try (Database database = TestDatabases.create(DatabaseProduct.POSTGRESQL)) {
+      setUp(database, "create table paid (id int)", "insert into paid values (1), (1)");
+      assertThatThrownBy(() -> setUp(database, index)).hasMessageContaining("could not create");
+
+      assertThatThrownBy(() -> setUp(database, index))
+          .hasMessageContainingAll("once is invalid", "drop it");
+      setUp(database, "truncate paid", "drop index once", index);
+    }
+  }
+
   @Test
   void failingReplacementUndoesTheRemoval() {
     try (Database database = TestDatabases.create(DatabaseProduct.POSTGRESQL)) {
