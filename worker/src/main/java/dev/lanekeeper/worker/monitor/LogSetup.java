@@ -2,10 +2,12 @@ package dev.lanekeeper.worker.monitor;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
-import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
+import ch.qos.logback.classic.PatternLayout;
 import ch.qos.logback.classic.spi.Configurator;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.ConsoleAppender;
+import ch.qos.logback.core.encoder.Encoder;
+import ch.qos.logback.core.encoder.LayoutWrappingEncoder;
 import ch.qos.logback.core.spi.ContextAwareBase;
 import ch.qos.logback.core.status.NopStatusListener;
 import java.util.List;
@@ -50,14 +52,8 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
           "org.postgresql",
           "sun");
 
-  /** Prints the fields of {@link MessageLogContext} if they are set. */
-  private static final String MESSAGE =
-      "%replace( message_group=%X{lanekeeper.message_group} event_id=%X{lanekeeper.event_id}){'^ message_group= event_id=$', ''}";
-
   private static final String PATTERN =
-      "%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level %logger{0}: %replace(%msg"
-          + MESSAGE
-          + "){'[\\r\\n]+', ' '}%n";
+      "%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level %logger{0}: %replace(%msg%ids){'[\\r\\n]+', ' '}%n";
 
   @Override
   public ExecutionStatus configure(LoggerContext context) {
@@ -65,15 +61,12 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
       return ExecutionStatus.INVOKE_NEXT_IF_ANY;
     }
     context.getStatusManager().add(new NopStatusListener());
-    PatternLayoutEncoder encoder = new PatternLayoutEncoder();
-    encoder.setContext(context);
-    encoder.setPattern(PATTERN);
-    encoder.start();
+
     ConsoleAppender<ILoggingEvent> stderr = new ConsoleAppender<>();
     stderr.setContext(context);
     stderr.setName(APPENDER);
     stderr.setTarget("System.err");
-    stderr.setEncoder(encoder);
+    stderr.setEncoder(plainEncoder(context));
     stderr.start();
     context.getLogger(Logger.ROOT_LOGGER_NAME).addAppender(stderr);
     setDefaultLevel(context, Level.INFO);
@@ -81,6 +74,19 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
     // outage once, without passwords.
     context.getLogger("com.zaxxer.hikari").setLevel(Level.OFF);
     return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
+  }
+
+  private static Encoder<ILoggingEvent> plainEncoder(LoggerContext context) {
+    PatternLayout layout = new PatternLayout();
+    layout.setContext(context);
+    layout.getInstanceConverterMap().put("ids", MessageIdsConverter::new);
+    layout.setPattern(PATTERN);
+    layout.start();
+    LayoutWrappingEncoder<ILoggingEvent> encoder = new LayoutWrappingEncoder<>();
+    encoder.setContext(context);
+    encoder.setLayout(layout);
+    encoder.start();
+    return encoder;
   }
 
   static void setDefaultLevel(LoggerContext context, Level level) {

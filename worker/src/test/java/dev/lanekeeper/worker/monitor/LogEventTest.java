@@ -7,7 +7,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.OutputStreamAppender;
 import ch.qos.logback.core.read.ListAppender;
 import dev.lanekeeper.api.Message;
 import dev.lanekeeper.api.RejectedMessageException;
@@ -349,6 +351,41 @@ class LogEventTest {
             line -> {
               assertThat(json(line).path("event_id").asString()).isEqualTo("p-1");
               assertThat(line.getFormattedMessage()).contains("event_id=p-1");
+            });
+  }
+
+  @Test
+  void failureLineKeepsTheIdOfACloudEventWithAnyDedupKey() {
+    DecodedMessage message =
+        new Decoder("tests", ConsumerRules.DEFAULT.with(Rule.DEDUP_KEY, "message-id").keys())
+            .decode(sequenced("A", 3));
+
+    log.givenUp(message, Fate.HELD, Reason.ATTEMPTS, 3, "no such article");
+
+    assertThat(onlyLine().path("event_id").asString()).isEqualTo("3");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, message_group=A event_id=1", "2, message_group=c-7 event_id=p-1"})
+  void plainLineHasTheIdsOfABatchHandlerUnlessTheWorkerKnowsThem(int count, String ids)
+      throws Exception {
+    LoggerContext context = new LoggerContext();
+    new LogSetup().configure(context);
+    var stderr =
+        (OutputStreamAppender<ILoggingEvent>)
+            context.getLogger(Logger.ROOT_LOGGER_NAME).iteratorForAppenders().next();
+
+    new MessageLogContext()
+        .interceptBatch(
+            Collections.nCopies(count, decoded(sequenced("A", 1)).message()),
+            () -> {
+              MDC.put("message_group", "c-7");
+              MDC.put("event_id", "p-1");
+              logger.warn("booked");
+
+              assertThat(stderr.getEncoder().encode(written.list.get(0)))
+                  .asString(UTF_8)
+                  .contains("booked " + ids);
             });
   }
 

@@ -23,9 +23,9 @@ final class MessageFields {
     return addWithId(line, raw, raw.properties().get("CE_id"));
   }
 
-  /** Adds the fields with the id that the dedup rule has read, as a handler's own lines have it. */
+  /** Adds the fields. An event that is no CloudEvent gets the id that the dedup rule has read. */
   static LoggingEventBuilder add(LoggingEventBuilder line, DecodedMessage message) {
-    return message.problem().isPresent()
+    return message.problem().isPresent() || message.raw().properties().containsKey("CE_id")
         ? add(line, message.raw())
         : addWithId(line, message.raw(), message.message().dedupKey().id());
   }
