@@ -137,6 +137,13 @@ final class LateRecords {
             each -> 2 * each.older > each.compared && each.lateGroups.cardinality() >= MANY_GROUPS);
   }
 
+  /** Returns whether most compared records are newer, and few groups have a late one. */
+  boolean isMostlyNewer() {
+    return possible()
+        .anyMatch(
+            each -> 2 * each.newer > each.compared && each.lateGroups.cardinality() < MANY_GROUPS);
+  }
+
   /** Returns whether the file has no late record, and ends after the earlier ones. */
   boolean continuesEarlierFiles() {
     return first().isEmpty()

@@ -114,6 +114,25 @@ class FileOrderTest {
     assertThat(accepted(folder, FIELDS)).contains("older");
   }
 
+  @Test
+  void oneLateBookingDoesNotLetDueDatesDecide() throws IOException {
+    List<String> first = new ArrayList<>(List.of("g,id,booked_at,due_date"));
+    List<String> second = new ArrayList<>(first);
+    for (int i = 0; i < 20; i++) {
+      first.add("o" + i + ",a" + i + ",2026-03-02T11:00:00Z,2026-05-01");
+      second.add(
+          "o"
+              + i
+              + ",b"
+              + i
+              + (i == 0 ? ",2026-03-02T10:59:59Z,2026-06-01" : ",2026-03-03T11:00:00Z,2026-04-01"));
+    }
+    Files.write(folder.resolve("1.csv"), first);
+    Files.write(folder.resolve("2.csv"), second);
+
+    assertThat(accepted(folder, FIELDS + " --no-sequence")).contains("older");
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"replay", "batch"})
   void lateRecordIsReportedBeforeTheToolConnects(String command) throws IOException {
