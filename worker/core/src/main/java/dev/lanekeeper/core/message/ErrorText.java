@@ -58,7 +58,8 @@ public final class ErrorText {
 
   private static boolean needsStackTrace(Throwable error) {
     if (error instanceof RejectedMessageException) {
-      return error instanceof UnexpectedBodyException || StackTraceText.isFromApplication(error);
+      return Causes.of(error).stream().anyMatch(UnexpectedBodyException.class::isInstance)
+          || StackTraceText.isFromApplication(error);
     }
     return !(error instanceof TryAgainException);
   }

@@ -294,6 +294,7 @@ record EffectCalls(
       if (CLASSIFIER.isUnexpectedBody(thrown) && !isSurelyRepeatable(message)) {
         // This rejection is not the handler's own, and may have come after the effect.
         failure = unknown(message, "the call failed: " + ErrorText.brief(thrown));
+        failure.initCause(thrown);
       } else {
         failure = thrown;
         didNotHappen = !mayHaveHappened && hadNoEffect(thrown);
