@@ -16,26 +16,13 @@ import org.junit.jupiter.api.Test;
 class ReconnectingOutboxTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-  @AutoClose
-  private final ReconnectingOutbox database =
-      new ReconnectingOutbox(
-          new DatabaseSettings(
-              "jdbc:h2:mem:no-outbox",
-              Optional.empty(),
-              Optional.empty(),
-              Optional::empty,
-              1,
-              TIMEOUT,
-              TIMEOUT,
-              TIMEOUT,
-              SessionTimeZone.DEFAULT,
-              SessionSharing.AUTO));
+  private static final String URL = "jdbc:h2:mem:no-outbox";
+
+  @AutoClose private final ReconnectingOutbox database = connect(URL);
 
   @Test
   void databaseWithoutAnOutboxIsNamed() {
-    assertThatThrownBy(database::requireOutbox)
-        .isInstanceOf(ProgramException.class)
-        .hasMessageContaining("has no outbox; create it: java -jar worker.jar migrate --db ");
+    assertMissingOutboxIsNamed(URL);
   }
 
   @Test
@@ -46,5 +33,28 @@ class ReconnectingOutboxTest {
     database.invalidate();
 
     assertThat(database.open()).isNotSameAs(first);
+  }
+
+  static void assertMissingOutboxIsNamed(String url) {
+    try (ReconnectingOutbox empty = connect(url)) {
+      assertThatThrownBy(empty::requireOutbox)
+          .isInstanceOf(ProgramException.class)
+          .hasMessageContaining("has no outbox; create it: java -jar worker.jar migrate --db ");
+    }
+  }
+
+  private static ReconnectingOutbox connect(String url) {
+    return new ReconnectingOutbox(
+        new DatabaseSettings(
+            url,
+            Optional.empty(),
+            Optional.empty(),
+            Optional::empty,
+            1,
+            TIMEOUT,
+            TIMEOUT,
+            TIMEOUT,
+            SessionTimeZone.DEFAULT,
+            SessionSharing.AUTO));
   }
 }
