@@ -55,7 +55,7 @@ class HandlerSetUpTest {
     try (Database database = TestDatabases.create(DatabaseProduct.POSTGRESQL);
         Handle first = database.jdbi().open()) {
       first.begin().execute(CREATE);
-      var second = CompletableFuture.runAsync(() -> setUp(database, CREATE));
+      var second = inNewThread(() -> setUp(database, CREATE));
       await().until(() -> waitingSessions(database) > 0);
       first.commit();
       assertThat(second).succeedsWithin(Duration.ofMinutes(1));
@@ -151,7 +151,7 @@ class HandlerSetUpTest {
       setUp(database, CREATE, "create table booking (id int)", function, trigger);
       latch.begin().execute("select pg_advisory_xact_lock(7)");
       var start =
-          CompletableFuture.runAsync(
+          inNewThread(
               () ->
                   setUp(
                       database,
@@ -160,7 +160,7 @@ class HandlerSetUpTest {
                       trigger));
       await().until(() -> waitingSessions(database) == 1);
       var sale =
-          CompletableFuture.runAsync(
+          inNewThread(
               () ->
                   database
                       .jdbi()
@@ -194,7 +194,7 @@ class HandlerSetUpTest {
       }
       writer.begin().execute("set local deadlock_timeout = '1min'");
       writer.execute("insert into stock values (1)");
-      var start = CompletableFuture.runAsync(() -> setUp(database, statements.split("\\|", -1)));
+      var start = inNewThread(() -> setUp(database, statements.split("\\|", -1)));
       await().until(() -> waitingSessions(database) == 1);
 
       writer.savepoint("sale").execute("insert into sales values (1)"); // Ends the first attempt.
@@ -277,7 +277,7 @@ class HandlerSetUpTest {
       writer.useTransaction(handle -> handle.execute("drop table totals"));
       writer.begin().execute("insert into sales values (1)");
 
-      var start = CompletableFuture.runAsync(() -> setUp(database, statements));
+      var start = inNewThread(() -> setUp(database, statements));
       await().until(() -> start.isDone() || waitingSessions(database) == 1);
       writer.commit();
 
@@ -326,9 +326,14 @@ class HandlerSetUpTest {
         .useTransaction(
             writer -> {
               writer.execute("insert into sales values (1)");
-              assertThat(CompletableFuture.runAsync(() -> setUp(database, statements)))
+              assertThat(inNewThread(() -> setUp(database, statements)))
                   .succeedsWithin(database.sessionSettings().lockTimeout());
             });
+  }
+
+  /** Avoids the common pool, which has only one thread on two cores. */
+  private static CompletableFuture<?> inNewThread(Runnable task) {
+    return CompletableFuture.runAsync(task, command -> new Thread(command).start());
   }
 
   private static int waitingSessions(Database database) {
