@@ -29,7 +29,9 @@ record SetUpSession(SqlDatabase database, Connection connection) {
   /** Runs a statement in the current transaction. A repeat does not wait for a table. */
   void run(SetUpStatement statement, boolean isRepeat) throws SQLException {
     Optional<SetUpStatement.Index> index = statement.createdIndex();
-    if (index.isPresent() && exists(index.get()) && !isInvalid(index.get())) {
+    if (index.isPresent()
+        && exists(index.get())
+        && !(index.get().isConcurrent() && isInvalid(index.get()))) {
       return; // The database would lock the table before it looks for the index.
     }
     if (isRepeat) {

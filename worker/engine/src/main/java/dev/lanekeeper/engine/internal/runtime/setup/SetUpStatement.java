@@ -18,7 +18,7 @@ record SetUpStatement(String sql) {
       Pattern.compile("(?i)\\bcreate (?:or replace |unlogged )?table (?:if not exists )?" + TABLE);
   private static final Pattern CREATE_INDEX =
       Pattern.compile(
-          "(?i)create (?:unique )?index (?:concurrently )?if not exists "
+          "(?i)create (?:unique )?index (concurrently )?if not exists "
               + NAME
               + " on "
               + TABLE
@@ -36,7 +36,7 @@ record SetUpStatement(String sql) {
     }
   }
 
-  record Index(String name, TableName table) {}
+  record Index(String name, TableName table, boolean isConcurrent) {}
 
   List<TableName> createdTables() {
     return tables(CREATE_TABLE).toList();
@@ -48,7 +48,9 @@ record SetUpStatement(String sql) {
     return match.matches()
         ? Optional.of(
             new Index(
-                match.group(1), new TableName(Optional.ofNullable(match.group(2)), match.group(3))))
+                match.group(2),
+                new TableName(Optional.ofNullable(match.group(3)), match.group(4)),
+                match.group(1) != null))
         : Optional.empty();
   }
 

@@ -107,11 +107,19 @@ class HandlerSetUpTest {
     }
   }
 
-  @Test
-  void existingIndexTakesNoLock() {
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void existingIndexTakesNoLock(boolean isFinished) {
     String index = "create index if not exists by_id on sales (id)";
     try (Database database = TestDatabases.create(DatabaseProduct.POSTGRESQL)) {
       database.jdbi().useHandle(handle -> List.of(CREATE, index).forEach(handle::execute));
+      database
+          .jdbi()
+          .useHandle(
+              handle ->
+                  handle.execute(
+                      "update pg_index set indisvalid = ? where indexrelid = to_regclass('by_id')",
+                      isFinished));
       assertRunsBesideAWriter(database, CREATE, index);
     }
   }
