@@ -12,6 +12,7 @@ import org.apache.rocketmq.client.apis.message.MessageBuilder;
 import org.apache.rocketmq.client.apis.producer.Producer;
 import org.apache.rocketmq.client.apis.producer.SendReceipt;
 import org.apache.rocketmq.client.java.impl.ClientImpl;
+import org.apache.rocketmq.client.java.impl.ClientServiceProviderImpl;
 import org.apache.rocketmq.client.java.impl.producer.OrderedProducer;
 import org.apache.rocketmq.client.java.impl.producer.PublishingSettings;
 import org.apache.rocketmq.client.java.impl.producer.SendReceiptImpl;
@@ -41,7 +42,8 @@ public final class RocketMqSender implements MessageSender {
    */
   public static RocketMqSender start(
       ClientConfiguration configuration, ClientStart start, MessageSpans spans) {
-    ClientServiceProvider client = ClientServiceProvider.loadService();
+    // Not loadService(): a relay inherits the context class loader of whichever thread wakes it.
+    ClientServiceProvider client = new ClientServiceProviderImpl();
     Producer producer = start.start(() -> OrderedProducer.start(configuration, start.topic()));
     return new RocketMqSender(client, producer, start.topic(), spans);
   }
