@@ -13,8 +13,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 
 /**
@@ -47,7 +49,12 @@ public final class FaultProxy implements AutoCloseable {
   private static final Pattern COMMIT = Pattern.compile("COMMIT(?!TED)");
 
   private volatile InetSocketAddress target;
+  private final InetAddress address;
   private final int port;
+  private final AtomicInteger connections = new AtomicInteger();
+  private final AtomicLong responseBytes = new AtomicLong();
+  private final AtomicLong linkFreeAt = new AtomicLong(System.nanoTime());
+  private volatile long nanosPerByte;
   private final Set<Closeable> open = ConcurrentHashMap.newKeySet();
   private final Set<Closeable> mute = ConcurrentHashMap.newKeySet();
   private final AtomicInteger commits = new AtomicInteger();
@@ -60,8 +67,13 @@ public final class FaultProxy implements AutoCloseable {
 
   /** Listens on a free port. */
   public FaultProxy(String targetHost, int targetPort) {
-    this.target = new InetSocketAddress(targetHost, targetPort);
-    this.listening = listen(0);
+    this(new InetSocketAddress(targetHost, targetPort), InetAddress.getLoopbackAddress(), 0);
+  }
+
+  private FaultProxy(InetSocketAddress target, InetAddress address, int port) {
+    this.target = target;
+    this.address = address;
+    this.listening = listen(port);
     this.port = listening.getLocalPort();
   }
 
@@ -70,6 +82,11 @@ public final class FaultProxy implements AutoCloseable {
     int colon = endpoints.lastIndexOf(':');
     return new FaultProxy(
         endpoints.substring(0, colon), Integer.parseInt(endpoints.substring(colon + 1)));
+  }
+
+  /** Starts a second proxy with the same target and port, at another loopback address. */
+  public FaultProxy alsoAt(String loopbackAddress) throws IOException {
+    return new FaultProxy(target, InetAddress.getByName(loopbackAddress), port);
   }
 
   public int port() {
@@ -82,7 +99,7 @@ public final class FaultProxy implements AutoCloseable {
   }
 
   public String endpoints() {
-    return "127.0.0.1:" + port;
+    return address.getHostAddress() + ":" + port;
   }
 
   /** Replaces the current fault. */
@@ -99,6 +116,20 @@ public final class FaultProxy implements AutoCloseable {
       cut();
     }
     notifyAll();
+  }
+
+  /** Lets the responses of all connections share a link of this speed. */
+  public void limitResponses(long bitsPerSecond) {
+    nanosPerByte = TimeUnit.SECONDS.toNanos(Byte.SIZE) / bitsPerSecond;
+  }
+
+  public long responseBytes() {
+    return responseBytes.get();
+  }
+
+  /** Returns how many connections were accepted, including those that were cut. */
+  public int connections() {
+    return connections.get();
   }
 
   /** Cuts the connections that are open. */
@@ -148,7 +179,7 @@ public final class FaultProxy implements AutoCloseable {
     try {
       ServerSocket socket = new ServerSocket();
       socket.setReuseAddress(true);
-      socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), localPort));
+      socket.bind(new InetSocketAddress(address, localPort));
       daemon(() -> accept(socket));
       return socket;
     } catch (IOException failure) {
@@ -167,6 +198,7 @@ public final class FaultProxy implements AutoCloseable {
   }
 
   private void connect(Socket client) {
+    connections.incrementAndGet();
     Socket server = new Socket();
     try {
       if (isCutting()) {
@@ -214,6 +246,9 @@ public final class FaultProxy implements AutoCloseable {
         if (isMute) {
           mute.add(to);
         } else {
+          if (isResponse) {
+            awaitLink(length);
+          }
           out.write(buffer, 0, length);
         }
       }
@@ -227,6 +262,15 @@ public final class FaultProxy implements AutoCloseable {
     open.remove(from);
     open.remove(to);
     mute.remove(to);
+  }
+
+  private void awaitLink(int bytes) throws InterruptedException {
+    responseBytes.addAndGet(bytes);
+    if (nanosPerByte > 0) {
+      long now = System.nanoTime();
+      long arrival = linkFreeAt.updateAndGet(free -> Math.max(free, now) + bytes * nanosPerByte);
+      TimeUnit.NANOSECONDS.sleep(arrival - now);
+    }
   }
 
   private boolean hasTextToLose(byte[] buffer, int length) {

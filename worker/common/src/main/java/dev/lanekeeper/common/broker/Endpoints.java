@@ -1,8 +1,10 @@
 package dev.lanekeeper.common.broker;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -98,9 +100,16 @@ public record Endpoints(List<Address> addresses) {
     }
 
     boolean isListening() {
+      try {
+        return Arrays.stream(InetAddress.getAllByName(host)).anyMatch(this::isListeningAt);
+      } catch (UnknownHostException unknown) {
+        return false;
+      }
+    }
+
+    private boolean isListeningAt(InetAddress address) {
       try (Socket socket = new Socket()) {
-        String bare = host.replaceAll("[\\[\\]]", "");
-        socket.connect(new InetSocketAddress(bare, port), (int) CONNECT_TIMEOUT.toMillis());
+        socket.connect(new InetSocketAddress(address, port), (int) CONNECT_TIMEOUT.toMillis());
         return true;
       } catch (IOException unreachable) {
         return false;

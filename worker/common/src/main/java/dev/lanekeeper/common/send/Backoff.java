@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 public final class Backoff {
   private static final Logger log = LoggerFactory.getLogger("dev.lanekeeper.events");
   private static final long FIRST_PAUSE_MILLIS = 250;
-  private static final long MAX_PAUSE_MILLIS = 10_000;
+  private static final long MAX_PAUSE_MILLIS = 5_000;
 
   private final String activity;
   private final StopSignal stop;

@@ -47,6 +47,7 @@ public final class BrokerProbe {
 
   private final ClientConfiguration configuration;
   private final Duration timeout;
+  private final Duration retryTimeout;
   private final ClientId clientId = new ClientId();
 
   /**
@@ -56,8 +57,18 @@ public final class BrokerProbe {
    * @param timeout the timeout for each response
    */
   public BrokerProbe(ClientConfiguration configuration, Duration timeout) {
+    this(configuration, timeout, RETRY_TIMEOUT);
+  }
+
+  private BrokerProbe(ClientConfiguration configuration, Duration timeout, Duration retryTimeout) {
     this.configuration = configuration;
     this.timeout = timeout;
+    this.retryTimeout = retryTimeout;
+  }
+
+  /** Returns a probe that retries a request for another time after its first failure. */
+  public BrokerProbe retryingFor(Duration time) {
+    return new BrokerProbe(configuration, timeout, time);
   }
 
   public ProbeResult<TopicRoute> route(String address, String topic) {
@@ -143,7 +154,7 @@ public final class BrokerProbe {
           if (retries == null) {
             // The time limit for retries starts after the first attempt, because that attempt also
             // loads the client's classes, which is slow on a throttled CPU.
-            retries = new ConnectRetries(Endpoints.parse(address), RETRY_TIMEOUT, false);
+            retries = new ConnectRetries(Endpoints.parse(address), retryTimeout, false);
           }
           if (!retries.awaitNextTry(failure)) {
             return new ProbeResult.Failed<>(ClientFailure.of(failure), reason(failure));

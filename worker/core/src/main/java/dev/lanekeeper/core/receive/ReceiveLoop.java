@@ -20,7 +20,7 @@ final class ReceiveLoop implements Runnable {
 
   private static final IntervalFunction BACKOFF =
       IntervalFunction.ofExponentialRandomBackoff(
-          Duration.ofMillis(200), 2, 0.5, Duration.ofSeconds(10));
+          Duration.ofMillis(200), 2, 0.5, Duration.ofSeconds(5));
 
   /** How often an inactive loop checks whether queues were added to the topic. */
   private static final Duration INACTIVE_INTERVAL = Duration.ofSeconds(1);
@@ -92,6 +92,7 @@ final class ReceiveLoop implements Runnable {
   private List<MessageView> receive() throws InterruptedException {
     events.receiveStarted();
     int size = receiveSize.next(dispatcher.demand() / activeLoops.getAsInt());
+    long start = nanoTime.getAsLong();
     List<MessageView> batch;
     try {
       batch =
@@ -101,6 +102,7 @@ final class ReceiveLoop implements Runnable {
               dispatcher::handBackLate);
     } catch (ClientException | RuntimeException failure) {
       consecutiveFailures++;
+      receiveSize.settled(0, Duration.ofNanos(nanoTime.getAsLong() - start));
       events.receiveFailed(failure);
       receiving.sleep(Duration.ofMillis(BACKOFF.apply(consecutiveFailures)));
       return List.of();

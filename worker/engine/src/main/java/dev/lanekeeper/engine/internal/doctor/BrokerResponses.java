@@ -33,6 +33,8 @@ record BrokerResponses(
   /** How long a proxy may need to reload a cache entry from a NameServer or broker. */
   private static final Duration RELOAD_TIME = Duration.ofMillis(500);
 
+  private static final Duration SHORT_RETRY_TIME = Duration.ofSeconds(1);
+
   BrokerResponses {
     routes = List.copyOf(routes);
   }
@@ -95,10 +97,7 @@ record BrokerResponses(
   static BrokerResponses ask(BrokerConnection broker, CheckContext checkContext) {
     String topic = checkContext.topic();
     BrokerProbe probe = new BrokerProbe(broker.clientConfiguration(), broker.requestTimeout());
-    List<ProxyResponse> routes = new ArrayList<>();
-    for (Endpoints.Address address : broker.endpoints().addresses()) {
-      routes.add(new ProxyResponse(address.toString(), probe.route(address.toString(), topic)));
-    }
+    List<ProxyResponse> routes = askForRoutes(probe, broker.endpoints(), topic);
     ProxyResponse best = best(routes);
     if (best.route() instanceof ProbeResult.Failed<TopicRoute> failed && failed.isInconclusive()) {
       return new BrokerResponses(routes, new ProbeResult.Failed<>(failed.kind(), failed.reason()));
@@ -114,6 +113,25 @@ record BrokerResponses(
             .flatMap(BrokerResponses::incompleteGroup)
             .orElseGet(() -> probe.settings(proxyAddress, topic, checkContext.consumerGroup()));
     return new BrokerResponses(routes, settings, cluster);
+  }
+
+  /** Waits long for a silent proxy only if no other one answers. */
+  private static List<ProxyResponse> askForRoutes(
+      BrokerProbe probe, Endpoints proxies, String topic) {
+    if (proxies.addresses().size() > 1) {
+      List<ProxyResponse> routes = askEach(probe.retryingFor(SHORT_RETRY_TIME), proxies, topic);
+      if (routes.stream().anyMatch(response -> response.route() instanceof ProbeResult.Success)) {
+        return routes;
+      }
+    }
+    return askEach(probe, proxies, topic);
+  }
+
+  private static List<ProxyResponse> askEach(BrokerProbe probe, Endpoints proxies, String topic) {
+    return proxies.addresses().stream()
+        .map(Endpoints.Address::toString)
+        .map(address -> new ProxyResponse(address, probe.route(address, topic)))
+        .toList();
   }
 
   private static ProbeResult<List<Member>> readCluster(
