@@ -56,7 +56,8 @@ public final class PlainStream implements AutoCloseable {
     return programs.with(variables).workerProcess(database, withHandler(options));
   }
 
-  private String[] withHandler(String... options) {
+  /** Adds the options that select the handler. */
+  public String[] withHandler(String... options) {
     Stream<String> handler =
         Stream.of("--handlers-path=" + handlerJar, "--handler=steps", "--dedup-key=key");
     return Stream.concat(handler, Stream.of(options)).toArray(String[]::new);

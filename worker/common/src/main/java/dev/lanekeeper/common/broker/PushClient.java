@@ -1,6 +1,7 @@
 package dev.lanekeeper.common.broker;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.rocketmq.client.apis.message.MessageView;
 
@@ -9,18 +10,29 @@ import org.apache.rocketmq.client.apis.message.MessageView;
  * of any queue. The listener must extend their leases. Thread-safe.
  */
 public interface PushClient extends DeliveryCalls, AutoCloseable {
-  /** Accepts the received batches, and observes the calls to the RocketMQ proxy. */
-  interface Listener {
-    /** Returns whether a receive call may start. If not, the client asks again shortly. */
-    boolean startReceive();
-
-    void receiveFailed(Throwable cause);
+  /** One receive call, which ends with one of {@link #received} and {@link #failed}. */
+  interface Call {
+    /** Returns the most messages that the call may request. */
+    int size();
 
     /**
      * Accepts a received batch, and must not block. The next receive call for the same queue starts
      * after the returned future has completed.
      */
     CompletableFuture<Void> received(List<MessageView> batch);
+
+    void failed(Throwable cause);
+  }
+
+  /** Controls the calls to the RocketMQ proxy. */
+  interface Listener {
+    /**
+     * Returns the next receive call, or empty if none may start. The client then asks again
+     * shortly.
+     *
+     * @param queue a key that is equal for all calls of one queue
+     */
+    Optional<Call> startReceive(Object queue);
 
     /**
      * Waits until all received messages have been acknowledged or returned to the broker. A client

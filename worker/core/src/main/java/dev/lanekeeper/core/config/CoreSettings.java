@@ -107,7 +107,7 @@ public final class CoreSettings {
           RECEIVING,
           Setting.of("receive-batch", ValueType.COUNT)
               .defaultInWords(
-                  "as many as the worker can soon process; 32 in push mode; 256 in pull mode")
+                  "as many as the worker can soon process; in push mode, as many as arrive within a second; 256 in pull mode")
               .help(
                   Section.CONSUMER_GROUP,
                   "How many messages to receive at once in simple and push mode, from 1 to 32. Use 1 for messages of several megabytes, because the worker keeps that many of each queue in memory. In pull mode, how many messages of a queue are processed at once, from 1 to 1024."));

@@ -5,7 +5,10 @@ import dev.lanekeeper.common.broker.PushClient;
 import dev.lanekeeper.common.broker.ReceiveBudget;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
@@ -39,6 +42,7 @@ public final class PushReceiver implements Receiver {
   private final class Connection implements PushClient.Listener, AutoCloseable {
     private final PushClient client;
     private final Dispatcher dispatcher;
+    private final Map<Object, ReceiveSize> sizes = new ConcurrentHashMap<>();
 
     Connection() {
       client = clients.apply(budget, this);
@@ -47,30 +51,13 @@ public final class PushReceiver implements Receiver {
     }
 
     @Override
-    public boolean startReceive() {
-      boolean starts = receiving.startCall();
-      if (starts) {
-        events.receiveStarted();
+    public Optional<PushClient.Call> startReceive(Object queue) {
+      if (!receiving.startCall()) {
+        return Optional.empty();
       }
-      return starts;
-    }
-
-    @Override
-    public CompletableFuture<Void> received(List<MessageView> batch) {
-      receiving.callAnswered();
-      if (receiving.isStopped()) {
-        dispatcher.handBackLate(batch);
-        return CompletableFuture.completedFuture(null);
-      }
-      events.received(batch.size());
-      return dispatcher.dispatchAsync(batch);
-    }
-
-    @Override
-    public void receiveFailed(Throwable cause) {
-      if (receiving.isRunning()) {
-        events.receiveFailed(cause);
-      }
+      events.receiveStarted();
+      return Optional.of(
+          new Call(sizes.computeIfAbsent(queue, added -> new ReceiveSize(settings.batch()))));
     }
 
     @Override
@@ -82,6 +69,44 @@ public final class PushReceiver implements Receiver {
     public void close() {
       client.close();
       dispatcher.close(Duration.ZERO);
+    }
+
+    private final class Call implements PushClient.Call {
+      private final long startedAt = nanoTime.getAsLong();
+      private final ReceiveSize size;
+
+      Call(ReceiveSize size) {
+        this.size = size;
+      }
+
+      @Override
+      public int size() {
+        return size.next(dispatcher.demand() / sizes.size());
+      }
+
+      @Override
+      public CompletableFuture<Void> received(List<MessageView> batch) {
+        size.settled(batch.size(), elapsed());
+        receiving.callAnswered();
+        if (receiving.isStopped()) {
+          dispatcher.handBackLate(batch);
+          return CompletableFuture.completedFuture(null);
+        }
+        events.received(batch.size());
+        return dispatcher.dispatchAsync(batch);
+      }
+
+      @Override
+      public void failed(Throwable cause) {
+        size.settled(0, elapsed());
+        if (receiving.isRunning()) {
+          events.receiveFailed(cause);
+        }
+      }
+
+      private Duration elapsed() {
+        return Duration.ofNanos(nanoTime.getAsLong() - startedAt);
+      }
     }
   }
 

@@ -5,10 +5,13 @@ import java.time.Duration;
 import java.util.OptionalInt;
 
 /**
- * The number of messages that a receive loop requests. Unless it is fixed, it starts at one,
- * doubles after a full receive that was processed within a second, and halves after a slower
- * receive. A worker with slow handlers thus leaves messages to other workers (ops/adr/0011). Not
- * thread-safe.
+ * The number of messages that a series of receive calls requests. Unless it is fixed, it starts at
+ * one, doubles after a full receive that took at most a second, and halves after a slower receive
+ * (ops/adr/0011). Thread-safe.
+ *
+ * <p>Simple mode measures the processing, so that a worker with slow handlers leaves messages to
+ * other workers. Push mode measures the call, so that the responses of all queues fit through a
+ * slow link before their deadline. Both measure a call that fails.
  */
 final class ReceiveSize {
 
@@ -27,13 +30,13 @@ final class ReceiveSize {
     this.size = minSize;
   }
 
-  /** Returns the size of the next request, given this loop's share of the handlers' demand. */
-  int next(int demand) {
+  /** Returns the size of the next request, given its share of the handlers' demand. */
+  synchronized int next(int demand) {
     return Math.min(maxSize, Math.max(size, demand));
   }
 
   /** Adapts the size to the messages and the duration of the last receive. */
-  void settled(int messages, Duration duration) {
+  synchronized void settled(int messages, Duration duration) {
     if (duration.compareTo(SLOW_RECEIVE_TIME) > 0) {
       size = Math.max(minSize, size / 2);
     } else if (messages >= size) {

@@ -8,11 +8,13 @@ import apache.rocketmq.v2.Settings;
 import dev.lanekeeper.common.broker.PushClient;
 import dev.lanekeeper.common.broker.ReceiveBudget;
 import dev.lanekeeper.common.broker.ReceiveLinger;
+import dev.lanekeeper.core.config.Mode;
 import dev.lanekeeper.testing.BrokerExtension;
 import dev.lanekeeper.testing.TestBroker;
 import dev.lanekeeper.testing.WireSender;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -175,18 +177,23 @@ class OrderedConsumersIT {
         .get();
   }
 
-  private static final class CountingListener implements PushClient.Listener {
+  private static final class CountingListener implements PushClient.Listener, PushClient.Call {
     final AtomicInteger batches = new AtomicInteger();
     final List<MessageView> messages = new CopyOnWriteArrayList<>();
     final AtomicInteger failures = new AtomicInteger();
 
     @Override
-    public boolean startReceive() {
-      return true;
+    public Optional<PushClient.Call> startReceive(Object queue) {
+      return Optional.of(this);
     }
 
     @Override
-    public void receiveFailed(Throwable cause) {
+    public int size() {
+      return Mode.PUSH.maxBatch();
+    }
+
+    @Override
+    public void failed(Throwable cause) {
       failures.incrementAndGet();
     }
 

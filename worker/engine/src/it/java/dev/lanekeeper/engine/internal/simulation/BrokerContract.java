@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lanekeeper.common.broker.PushClient;
 import dev.lanekeeper.common.broker.ReceiptHandle;
+import dev.lanekeeper.core.config.Mode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -171,7 +173,7 @@ public abstract class BrokerContract {
   }
 
   /** Allows one call for each queue, and settles nothing. */
-  private static final class PushListener implements PushClient.Listener {
+  private static final class PushListener implements PushClient.Listener, PushClient.Call {
     final CompletableFuture<Boolean> allCallsOpen = new CompletableFuture<>();
     private final Map<Integer, CompletableFuture<MessageView>> deliveries =
         new ConcurrentHashMap<>();
@@ -182,12 +184,17 @@ public abstract class BrokerContract {
     }
 
     @Override
-    public boolean startReceive() {
+    public Optional<PushClient.Call> startReceive(Object queue) {
       int call = calls.incrementAndGet();
       if (call == QUEUES) {
         allCallsOpen.complete(true);
       }
-      return call <= QUEUES;
+      return call <= QUEUES ? Optional.of(this) : Optional.empty();
+    }
+
+    @Override
+    public int size() {
+      return Mode.PUSH.maxBatch();
     }
 
     @Override
@@ -197,7 +204,7 @@ public abstract class BrokerContract {
     }
 
     @Override
-    public void receiveFailed(Throwable cause) {}
+    public void failed(Throwable cause) {}
 
     @Override
     public void awaitAnswers() {}

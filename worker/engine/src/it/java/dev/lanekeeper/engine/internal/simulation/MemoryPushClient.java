@@ -2,15 +2,18 @@ package dev.lanekeeper.engine.internal.simulation;
 
 import dev.lanekeeper.common.broker.PushClient;
 import dev.lanekeeper.common.broker.ReceiveBudget;
-import dev.lanekeeper.core.config.Mode;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Semaphore;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.stream.IntStream;
 import org.apache.rocketmq.client.apis.message.MessageView;
+import org.apache.rocketmq.shaded.com.google.common.util.concurrent.Uninterruptibles;
 
 /** A PushConsumer of the {@link MemoryBroker}, with the default invisible time. Thread-safe. */
 final class MemoryPushClient implements PushClient {
-  private final Semaphore idleQueues = new Semaphore(0);
+  private final BlockingQueue<Integer> idleQueues = new LinkedBlockingQueue<>();
   private final MemoryBroker broker;
   private final MemoryClient connection;
   private final ReceiveBudget budget;
@@ -27,25 +30,31 @@ final class MemoryPushClient implements PushClient {
 
   @Override
   public void connect() {
-    idleQueues.release(broker.queues());
+    IntStream.range(0, broker.queues()).forEach(idleQueues::add);
   }
 
   /** Starts a call for each queue that has none. */
   synchronized void step() {
-    while (!isClosing && idleQueues.availablePermits() > 0 && listener.startReceive()) {
-      idleQueues.acquireUninterruptibly();
-      var unused =
-          connection
-              .receive(budget, Mode.PUSH.maxBatch(), BrokerContract.LEASE)
-              .whenComplete(
-                  (batch, failure) -> {
-                    if (failure != null) {
-                      listener.receiveFailed(failure);
-                    }
-                  })
-              .thenCompose(listener::received)
-              .whenComplete((done, failure) -> idleQueues.release());
+    if (!isClosing) {
+      for (Integer queue : List.copyOf(idleQueues)) {
+        listener.startReceive(queue).ifPresent(call -> receive(queue, call));
+      }
     }
+  }
+
+  private void receive(Integer queue, Call call) {
+    idleQueues.remove(queue);
+    var unused =
+        connection
+            .receive(budget, call.size(), BrokerContract.LEASE)
+            .whenComplete(
+                (batch, failure) -> {
+                  if (failure != null) {
+                    call.failed(failure);
+                  }
+                })
+            .thenCompose(call::received)
+            .whenComplete((done, failure) -> idleQueues.add(queue));
   }
 
   @Override
@@ -68,7 +77,9 @@ final class MemoryPushClient implements PushClient {
     synchronized (this) {
       isClosing = true;
     }
-    idleQueues.acquireUninterruptibly(broker.queues());
+    for (int i = 0; i < broker.queues(); i++) {
+      Uninterruptibles.takeUninterruptibly(idleQueues);
+    }
     listener.awaitAnswers();
   }
 }

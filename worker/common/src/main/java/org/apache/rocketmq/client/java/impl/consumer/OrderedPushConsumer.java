@@ -14,6 +14,7 @@ import dev.lanekeeper.common.broker.ReceiveLinger;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -66,7 +67,7 @@ public final class OrderedPushConsumer extends PushConsumerImpl implements PushC
    *
    * @param longPoll how long the proxy waits for a message before it answers a receive call
    * @param invisibleTime the lease of a received message, until the listener changes it
-   * @param batchSize how many messages to request at once; empty for the proxy's choice
+   * @param batchSize the most messages to request at once; empty for the proxy's choice
    * @param linger how long messages gather before a receive call
    * @param budget limits the received bytes; the listener must release each received message
    */
@@ -154,11 +155,13 @@ public final class OrderedPushConsumer extends PushConsumerImpl implements PushC
   @Override
   protected ListenableFuture<ReceiveMessageResult> receiveMessage(
       ReceiveMessageRequest request, MessageQueueImpl queue, Duration longPoll) {
-    if (!listener.startReceive()) {
+    Optional<Call> allowed = listener.startReceive(queue);
+    if (allowed.isEmpty()) {
       return Futures.submit(
           () -> new ReceiveMessageResult(queue.getBroker().getEndpoints(), List.of()),
           PAUSE_EXECUTOR);
     }
+    Call call = allowed.get();
     // The broker treats a receive call with a known attempt id as a retry, and returns the previous
     // batch again. The client changes its attempt id only after a non-empty result, which it never
     // sees, because dispatch() passes all messages to the listener instead. Append the batch count,
@@ -167,32 +170,32 @@ public final class OrderedPushConsumer extends PushConsumerImpl implements PushC
     ReceiveMessageRequest leasing =
         request.toBuilder()
             .setAttemptId(attemptId)
+            .setBatchSize(Math.min(request.getBatchSize(), call.size()))
             .setAutoRenew(false)
             .setInvisibleDuration(Durations.fromNanos(invisibleTime.toNanos()))
             .build();
-    ListenableFuture<ReceiveMessageResult> call = receive.receive(leasing, queue, longPoll);
+    ListenableFuture<ReceiveMessageResult> response = receive.receive(leasing, queue, longPoll);
     // Use Guava's futures, because a CompletableFuture would wrap a failure in a
     // CompletionException. The client chooses its backoff by the type of the exception.
     return Futures.transformAsync(
         Futures.catchingAsync(
-            call,
+            response,
             Throwable.class,
             failure -> {
-              listener.receiveFailed(failure);
-              return call;
+              call.failed(failure);
+              return response;
             },
             Runnable::run),
-        result -> FutureConverter.toListenableFuture(dispatch(queue, result)),
+        result -> FutureConverter.toListenableFuture(dispatch(call, queue, result)),
         Runnable::run);
   }
 
   private CompletableFuture<ReceiveMessageResult> dispatch(
-      MessageQueueImpl queue, ReceiveMessageResult result) {
+      Call call, MessageQueueImpl queue, ReceiveMessageResult result) {
     if (!result.getMessageViews().isEmpty()) {
       batchCounts.merge(queue, 1L, Long::sum);
     }
-    return listener
-        .received(result.getMessageViews())
+    return call.received(result.getMessageViews())
         .thenApply(taken -> new ReceiveMessageResult(result.getEndpoints(), List.of()));
   }
 
