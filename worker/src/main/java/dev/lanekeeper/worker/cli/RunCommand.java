@@ -194,7 +194,8 @@ final class RunCommand extends ProgramCommand implements ValidatingCommand {
             .orElse(topics.stream().map(TopicSettings::settings).mapToInt(PoolSizes::of).sum());
     DatabaseSettings access = database.settings(connections, System.getenv());
     boolean isNew = Database.isMissingEmbeddedFile(access.url());
-    try (Database open = Database.open(access)) {
+    try (Database open =
+        settings.poolSize().isPresent() ? Database.open(access) : Database.openElastic(access)) {
       if (open.isEmbedded()) {
         LoggerFactory.getLogger(RunCommand.class)
             .info("{}embedded database: {}", isNew ? "new " : "", Database.nameOf(access.url()));

@@ -61,10 +61,13 @@ public final class SqlFailures {
   }
 
   private static String advice(SQLException failure) {
+    return isConnectionLimit(failure) ? ConnectionAdvice.LOWER_POOL_SIZE.toString() : "";
+  }
+
+  /** Returns whether the server has refused a login because it has too many connections. */
+  public static boolean isConnectionLimit(SQLException failure) {
     return TOO_MANY_CONNECTIONS.equals(failure.getSQLState())
-            || CONNECTION_LIMIT_CODES.contains(failure.getErrorCode())
-        ? ConnectionAdvice.LOWER_POOL_SIZE.toString()
-        : "";
+        || CONNECTION_LIMIT_CODES.contains(failure.getErrorCode());
   }
 
   /**

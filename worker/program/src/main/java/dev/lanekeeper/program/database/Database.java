@@ -24,12 +24,17 @@ import org.jdbi.v3.core.JdbiException;
 public final class Database extends SqlDatabase implements AutoCloseable {
   private static final Duration CONNECTION_TIMEOUT = Duration.ofSeconds(5);
 
-  private final HikariDataSource pool;
+  /** HikariCP looks for idle connections every 30 s, so they can stay that much longer. */
+  private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(30);
+
+  private static final int MIN_IDLE_CONNECTIONS = 2;
+
+  private final ConnectionPool pool;
   private final Optional<ConnectionFactory> transactions;
 
   private Database(
       DatabaseProduct product,
-      HikariDataSource pool,
+      ConnectionPool pool,
       SessionSettings settings,
       Optional<ConnectionFactory> transactions) {
     super(
@@ -74,15 +79,19 @@ public final class Database extends SqlDatabase implements AutoCloseable {
   }
 
   /**
-   * Opens the database. An embedded database is opened exclusively.
+   * Opens the database with a pool of a fixed size. An embedded database is opened exclusively.
    *
    * @throws ProgramException if the database cannot be reached
    */
   public static Database open(DatabaseSettings settings) {
+    return open(settings, settings.poolSize());
+  }
+
+  private static Database open(DatabaseSettings settings, int minimumIdle) {
     DatabaseProduct product = product(settings.url());
     Connector.of(product).check(settings);
     boolean isNew = isMissingEmbeddedFile(settings.url());
-    Database database = connect(product, settings);
+    Database database = connect(product, settings, minimumIdle);
     try {
       if (!isNew) {
         Connector.of(product).requireUsable(settings, database.jdbi());
@@ -95,6 +104,18 @@ public final class Database extends SqlDatabase implements AutoCloseable {
       throw refusal;
     }
     return database;
+  }
+
+  /**
+   * Opens the database with a pool that connects when it needs to, and closes unused connections.
+   * The pool of an embedded database stays fixed.
+   *
+   * @throws ProgramException if the database cannot be reached
+   */
+  public static Database openElastic(DatabaseSettings settings) {
+    return product(settings.url()) == DatabaseProduct.H2
+        ? open(settings)
+        : open(settings, MIN_IDLE_CONNECTIONS);
   }
 
   private static DatabaseProduct product(String url) {
@@ -110,9 +131,10 @@ public final class Database extends SqlDatabase implements AutoCloseable {
                         + " jdbc:mariadb://HOST/DATABASE"));
   }
 
-  private static Database connect(DatabaseProduct product, DatabaseSettings settings) {
+  private static Database connect(
+      DatabaseProduct product, DatabaseSettings settings, int minimumIdle) {
     try {
-      HikariDataSource pool = new HikariDataSource(pool(product, settings));
+      ConnectionPool pool = new ConnectionPool(pool(product, settings, minimumIdle));
       return new Database(
           product, pool, settings.session(), Connector.of(product).transactions(pool, settings));
     } catch (HikariPool.PoolInitializationException failure) {
@@ -129,10 +151,15 @@ public final class Database extends SqlDatabase implements AutoCloseable {
     return true;
   }
 
-  private static HikariConfig pool(DatabaseProduct product, DatabaseSettings settings) {
+  private static HikariConfig pool(
+      DatabaseProduct product, DatabaseSettings settings, int minimumIdle) {
     HikariConfig config = new HikariConfig();
     config.setPoolName("lanekeeper");
     config.setMaximumPoolSize(settings.poolSize());
+    if (minimumIdle < settings.poolSize()) {
+      config.setMinimumIdle(minimumIdle);
+      config.setIdleTimeout(IDLE_TIMEOUT.toMillis());
+    }
     config.setConnectionTimeout(CONNECTION_TIMEOUT.toMillis());
 
     Connector.of(product).configure(config, settings);
@@ -187,15 +214,13 @@ public final class Database extends SqlDatabase implements AutoCloseable {
   @Override
   public void closeIdleConnections() {
     if (!isEmbedded()) {
-      pool.getHikariConfigMXBean().setMinimumIdle(0);
-      pool.getHikariPoolMXBean().softEvictConnections();
+      pool.drain();
     }
   }
 
-  /** Keeps the pool filled again after {@link #closeIdleConnections}. */
   @Override
   public void keepConnections() {
-    pool.getHikariConfigMXBean().setMinimumIdle(pool.getMaximumPoolSize());
+    pool.refill();
   }
 
   /**

@@ -13,6 +13,28 @@ import org.postgresql.PGConnection;
  * password. Thread-safe.
  */
 final class PostgresDataSource extends SettingsDataSource {
+  /**
+   * Ends a session two minutes after the last packet of its client. Keep-alive probes cover an idle
+   * connection, and the user timeout one with unacknowledged data. Changes nothing if the URL has
+   * such a setting, and keeps the server's shorter values. The join omits what an older server
+   * lacks.
+   */
+  private static final String ENABLE_KEEP_ALIVE =
+      """
+      with tcp as (
+        select name, setting, source, wanted
+          from pg_settings
+          join (values ('tcp_keepalives_idle', 60),
+                       ('tcp_keepalives_interval', 10),
+                       ('tcp_keepalives_count', 6),
+                       ('tcp_user_timeout', 120000)) as ours (name, wanted) using (name)
+         where context = 'user')
+      select set_config(name, cast(wanted as text), false)
+        from tcp
+       where cast(setting as integer) not between 1 and wanted
+         and not exists (select 1 from tcp where source = 'client')
+      """;
+
   private final Driver driver = new Driver();
 
   PostgresDataSource(DatabaseSettings settings) {
@@ -45,6 +67,11 @@ final class PostgresDataSource extends SettingsDataSource {
     if (!settings.url().contains("prepareThreshold=")) {
       connection.unwrap(PGConnection.class).setPrepareThreshold(0);
     }
+  }
+
+  @Override
+  void enableServerKeepAlive(Connection connection) throws SQLException {
+    PlainStatements.execute(connection, ENABLE_KEEP_ALIVE);
   }
 
   /**

@@ -52,6 +52,9 @@ abstract class SettingsDataSource implements DataSource {
    */
   void prepareForSharing(Connection connection) throws SQLException {}
 
+  /** Lets the server end a session of this program alone, if its connection dies silently. */
+  void enableServerKeepAlive(Connection connection) throws SQLException {}
+
   /**
    * Returns whether sessions may be shared with other clients, either as configured or because a
    * pooler has been detected.
@@ -74,6 +77,7 @@ abstract class SettingsDataSource implements DataSource {
         prepareForSharing(connection);
       } else {
         setup.initialize(connection);
+        enableServerKeepAlive(connection);
       }
       return connection;
     } catch (SQLException | RuntimeException failure) {

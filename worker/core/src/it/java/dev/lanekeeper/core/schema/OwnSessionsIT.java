@@ -1,0 +1,103 @@
+package dev.lanekeeper.core.schema;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.common.jdbc.SqlDatabase;
+import dev.lanekeeper.program.database.Database;
+import dev.lanekeeper.testing.PgBouncer;
+import dev.lanekeeper.testing.TestDatabases;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.Jdbi;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A program must not use up the sessions of its database server. */
+class OwnSessionsIT {
+  private static final String KEEP_ALIVE =
+      """
+      select name || '=' || setting from pg_settings
+       where name like 'tcp%' and source in ('session', 'client', 'database')
+      """;
+
+  private final String url = TestDatabases.newUrl(DatabaseProduct.POSTGRESQL);
+
+  @Test
+  void serverEndsASilentSessionAfterTwoMinutes() throws SQLException {
+    try (Database database = Database.open(TestDatabases.withOptions(url));
+        Connection forHeartbeats = TestDatabases.besidePool(database)) {
+      assertThat(TestDatabases.query(database.jdbi(), KEEP_ALIVE))
+          .containsExactlyInAnyOrder(
+              "tcp_keepalives_idle=60",
+              "tcp_keepalives_interval=10",
+              "tcp_keepalives_count=6",
+              "tcp_user_timeout=120000")
+          .isEqualTo(TestDatabases.query(Jdbi.create(forHeartbeats), KEEP_ALIVE));
+    }
+  }
+
+  @Test
+  void keepAliveInTheUrlStays() {
+    assertThat(keepAlive(url + "&options=-c%20tcp_keepalives_idle=600"))
+        .containsExactly("tcp_keepalives_idle=600");
+  }
+
+  @Test
+  void onlyShorterTimesOfTheServerStay() {
+    try (Handle admin = Jdbi.open(url)) {
+      String name = admin.select("select current_database()").mapTo(String.class).one();
+      admin.execute("alter database " + name + " set tcp_keepalives_idle = 300");
+      admin.execute("alter database " + name + " set tcp_keepalives_interval = 5");
+    }
+
+    assertThat(keepAlive(url)).contains("tcp_keepalives_idle=60", "tcp_keepalives_interval=5");
+  }
+
+  @Test
+  void sessionsOfAPoolerStayUnchanged(@TempDir Path folder) throws Exception {
+    try (PgBouncer pooler = PgBouncer.start(folder, url, "transaction", 1)) {
+      assertThat(keepAlive(pooler.url())).isEmpty();
+    }
+  }
+
+  @Test
+  void sessionsOfAnApplicationStayUnchanged() throws SQLException {
+    try (HikariDataSource pool = new HikariDataSource()) {
+      pool.setJdbcUrl(url);
+      pool.setMaximumPoolSize(1);
+      SqlDatabase database = SqlDatabase.borrowing(pool, TestDatabases.settings(url).session());
+
+      assertThat(TestDatabases.query(database.jdbi(), KEEP_ALIVE)).isEmpty();
+    }
+  }
+
+  @Test
+  void poolStaysElasticAfterAPause() {
+    try (Database database = Database.openElastic(TestDatabases.settings(url))) {
+      database.closeIdleConnections();
+      database.keepConnections();
+
+      assertThat(database.dataSource().getMinimumIdle()).isEqualTo(2);
+      assertThat(database.dataSource().getIdleTimeout()).isBetween(10_000L, 60_000L);
+    }
+  }
+
+  @Test
+  void poolOfH2StaysFixed() {
+    try (Database database =
+        Database.openElastic(TestDatabases.settings(TestDatabases.newUrl(DatabaseProduct.H2)))) {
+      assertThat(database.dataSource().getMinimumIdle()).isEqualTo(database.poolSize());
+    }
+  }
+
+  private static List<String> keepAlive(String url) {
+    try (Database database = Database.open(TestDatabases.withOptions(url))) {
+      return TestDatabases.query(database.jdbi(), KEEP_ALIVE);
+    }
+  }
+}

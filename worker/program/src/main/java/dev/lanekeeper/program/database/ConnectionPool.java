@@ -1,0 +1,60 @@
+package dev.lanekeeper.program.database;
+
+import com.zaxxer.hikari.HikariConfig;
+import com.zaxxer.hikari.HikariDataSource;
+import dev.lanekeeper.common.jdbc.SqlFailures;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.SQLTransientConnectionException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The program's own pool. If the server refuses a further connection, the pool counts as exhausted
+ * instead of the database as unavailable, so that work continues on the open ones. Thread-safe.
+ */
+final class ConnectionPool extends HikariDataSource {
+  private static final Logger log = LoggerFactory.getLogger(ConnectionPool.class);
+
+  private final int minimumIdle;
+  private final AtomicBoolean hasWarned = new AtomicBoolean();
+
+  ConnectionPool(HikariConfig config) {
+    super(config);
+    this.minimumIdle = config.getMinimumIdle();
+  }
+
+  @Override
+  public Connection getConnection() throws SQLException {
+    try {
+      return super.getConnection();
+    } catch (SQLTransientConnectionException timeout) {
+      int open = getHikariPoolMXBean().getTotalConnections();
+      if (open == 0
+          || !(timeout.getCause() instanceof SQLException refusal
+              && SqlFailures.isConnectionLimit(refusal))) {
+        throw timeout;
+      }
+      String reason = SqlFailures.reason(timeout).orElseThrow();
+      if (!hasWarned.getAndSet(true)) {
+        log.warn(
+            "continuing with {} connections, because the database refuses more: {}", open, reason);
+      }
+      // Without a state and a cause, as SqlFailures.isExhaustedPool expects.
+      throw new SQLTransientConnectionException(
+          "all " + open + " connections are in use, and the database refuses more: " + reason);
+    }
+  }
+
+  /** Closes idle connections, and opens new ones only on demand. */
+  void drain() {
+    setMinimumIdle(0);
+    getHikariPoolMXBean().softEvictConnections();
+  }
+
+  /** Ends the effect of {@link #drain}. */
+  void refill() {
+    setMinimumIdle(minimumIdle);
+  }
+}
