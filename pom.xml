@@ -1045,7 +1045,7 @@
           <configuration>
             <oldVersion>
               <file>
-                <path>${project.basedir}/released/${project.artifactId}-0.8.0.jar</path>
+                <path>${project.basedir}/released/${project.artifactId}-0.9.0.jar</path>
               </file>
             </oldVersion>
             <newVersion>

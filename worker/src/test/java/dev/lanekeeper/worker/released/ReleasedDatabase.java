@@ -33,7 +33,7 @@ record ReleasedDatabase(String version) {
   static final ReleasedDatabase SCHEMA_8 = new ReleasedDatabase("0.1.0");
 
   private static final List<String> VERSIONS =
-      List.of("0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0");
+      List.of("0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0");
 
   /**
    * Returns each version from the given one on, with each product. CI opens all versions on
@@ -55,7 +55,7 @@ record ReleasedDatabase(String version) {
   String copy(DatabaseProduct product, Path folder) throws IOException, SQLException {
     return switch (product) {
       case H2 -> {
-        try (InputStream file = resource("h2.mv.db")) {
+        try (InputStream file = new GZIPInputStream(resource("h2.mv.db.gz"))) {
           Files.copy(file, folder.resolve("released.mv.db"));
         }
         yield "jdbc:h2:file:" + folder.resolve("released");

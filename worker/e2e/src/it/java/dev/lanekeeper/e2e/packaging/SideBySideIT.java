@@ -35,7 +35,7 @@ import tools.jackson.databind.json.JsonMapper;
 @ExtendWith(BrokerExtension.class)
 @Tag("long")
 class SideBySideIT {
-  private static final String LAST_RELEASE = "f17ff032";
+  private static final String LAST_RELEASE = "ac6d4371";
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
   @TempDir static Path source = Path.of("");
