@@ -1,11 +1,16 @@
 package dev.lanekeeper.e2e;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.testing.BrokerExtension;
 import dev.lanekeeper.testing.ContainerTestBroker;
+import dev.lanekeeper.testing.LedgerDatabase;
+import dev.lanekeeper.testing.Programs;
+import dev.lanekeeper.testing.RunningProgram;
 import dev.lanekeeper.testing.TestBroker;
+import dev.lanekeeper.testing.TestLedger;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.PrintStream;
@@ -35,6 +40,31 @@ class MainJobIT {
       String mode, DatabaseProduct product, String variable, String locale, TestBroker broker)
       throws InterruptedException {
     MainJob.applyTwice(folder, mode, product, Map.of(variable, locale), broker);
+  }
+
+  @Test
+  @Execution(ExecutionMode.CONCURRENT)
+  void workerRelaysTheEventsOfItsHandlerBeforeItIsIdle(TestBroker broker)
+      throws InterruptedException {
+    String name = "main-relay";
+    broker.createTopic(name, 1);
+    broker.createTopic(name + "-out", 1);
+    broker.createGroup(name, true);
+    Programs programs = new Programs(folder, broker, name, name);
+    LedgerDatabase database = new LedgerDatabase(DatabaseProduct.POSTGRESQL, folder);
+    database.execute("create table done (id text)");
+    TestLedger ledger = TestLedger.interleaved(2, 3, 1);
+    programs.replay(ledger);
+
+    try (RunningProgram worker =
+        programs.worker(
+            database, "--handler=src/test/resources/handlers/Forward.java", "--until-idle=5s")) {
+      programs.drain(worker);
+    }
+
+    assertThat(database.query("select sent_at from outbox"))
+        .hasSize(ledger.size())
+        .doesNotContainNull();
   }
 
   @Test

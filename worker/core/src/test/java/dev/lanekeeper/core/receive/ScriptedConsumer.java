@@ -1,5 +1,6 @@
 package dev.lanekeeper.core.receive;
 
+import dev.lanekeeper.common.broker.PushClient;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -37,6 +38,32 @@ final class ScriptedConsumer implements SimpleConsumer {
   /** Returns this consumer as the client of a topic, in a consumer group with stock retries. */
   SimpleReceiver.Connection connection(IntSupplier queues) {
     return new SimpleReceiver.Connection(this, 1, queues, () -> DeliveryBudget.STOCK_LIMIT);
+  }
+
+  /** Returns this consumer as a push client, whose receive calls the test makes itself. */
+  PushClient pushClient() {
+    return new PushClient() {
+      @Override
+      public CompletableFuture<Void> acknowledgeAsync(MessageView message) {
+        return ackAsync(message);
+      }
+
+      @Override
+      public CompletableFuture<Void> changeInvisibleTime(MessageView message, Duration time) {
+        return changeInvisibleDurationAsync(message, time);
+      }
+
+      @Override
+      public int maxDeliveries() {
+        return DeliveryBudget.STOCK_LIMIT;
+      }
+
+      @Override
+      public void connect() {}
+
+      @Override
+      public void close() {}
+    };
   }
 
   /** Queues the result of the next receive call. */

@@ -1,5 +1,8 @@
 package dev.lanekeeper.core.receive;
 
+import dev.lanekeeper.common.broker.ClientStart;
+import dev.lanekeeper.common.broker.Endpoints;
+import dev.lanekeeper.common.broker.PushClient;
 import dev.lanekeeper.common.broker.ReceiveBudget;
 import dev.lanekeeper.common.broker.ReceiveLinger;
 import dev.lanekeeper.core.fault.FaultPoints;
@@ -10,11 +13,13 @@ import dev.lanekeeper.core.process.failure.CircuitBreaker;
 import dev.lanekeeper.core.telemetry.OutageLog;
 import dev.lanekeeper.core.trace.MessageTraces;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.apache.rocketmq.client.apis.consumer.FilterExpression;
 
-/** A simple receiver with one loop, on a {@link ScriptedConsumer}. */
+/** Creates a simple receiver with one loop, or a push receiver, for a {@link ScriptedConsumer}. */
 final class ScriptedReceiver {
 
   static final Duration LEASE = Duration.ofSeconds(30);
@@ -43,27 +48,58 @@ final class ScriptedReceiver {
         },
         ReceiveBudget.unlimited(),
         timer,
-        new ReceiveSettings(
-            "test",
-            "test",
-            FilterExpression.SUB_ALL,
-            1,
-            OptionalInt.of(2),
-            LEASE,
-            LEASE,
-            ReceiveLinger.Intervals.DEFAULT),
-        new DispatcherFactory(
-            Duration.ZERO,
-            LEASE,
-            timer,
-            (batch, unused) -> batch,
-            lanes,
-            new Gate(),
-            events,
-            traces,
-            timer::nanoTime,
-            onFatal),
+        settings(OptionalInt.of(2)),
+        dispatchers(lanes, timer, events, traces, onFatal),
         events,
+        timer::nanoTime,
+        onFatal);
+  }
+
+  static PushReceiver push(
+      Function<PushClient.Listener, PushClient> client,
+      LaneScheduler lanes,
+      ManualTimer timer,
+      Consumer<Throwable> onFatal) {
+    ReceiveEvents events = events(Listeners.of());
+    return new PushReceiver(
+        (budget, listener) -> client.apply(listener),
+        timer,
+        new ClientStart(
+            Endpoints.parse("127.0.0.1:1"), false, false, "test", Optional.empty(), LEASE),
+        ReceiveBudget.unlimited(),
+        settings(OptionalInt.empty()),
+        dispatchers(lanes, timer, events, MessageTraces.OFF, onFatal),
+        events,
+        timer::nanoTime);
+  }
+
+  private static ReceiveSettings settings(OptionalInt batch) {
+    return new ReceiveSettings(
+        "test",
+        "test",
+        FilterExpression.SUB_ALL,
+        1,
+        batch,
+        LEASE,
+        LEASE,
+        ReceiveLinger.Intervals.DEFAULT);
+  }
+
+  private static DispatcherFactory dispatchers(
+      LaneScheduler lanes,
+      ManualTimer timer,
+      ReceiveEvents events,
+      MessageTraces traces,
+      Consumer<Throwable> onFatal) {
+    return new DispatcherFactory(
+        Duration.ZERO,
+        LEASE,
+        timer,
+        (batch, unused) -> batch,
+        lanes,
+        new Gate(),
+        events,
+        traces,
         timer::nanoTime,
         onFatal);
   }

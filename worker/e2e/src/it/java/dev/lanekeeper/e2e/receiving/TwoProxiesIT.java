@@ -13,8 +13,6 @@ import dev.lanekeeper.testing.RunningProgram;
 import dev.lanekeeper.testing.Sender;
 import dev.lanekeeper.testing.TestBroker;
 import dev.lanekeeper.testing.TestOptions;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -48,19 +46,6 @@ class TwoProxiesIT {
   private static final Duration FAILOVER_TIME = Duration.ofSeconds(TestOptions.isLong() ? 35 : 60);
 
   private static final AtomicInteger TOPICS = new AtomicInteger();
-  private static final String HANDLER =
-      """
-      import dev.lanekeeper.api.*;
-      import java.util.Optional;
-
-      public record Forward(Outbox outbox) implements MessageHandler {
-        public Optional<String> handle(Message message, org.jdbi.v3.core.Handle handle) throws Exception {
-          handle.execute("insert into done (id) values (?)", message.dedupKey().id());
-          outbox.send(handle, message.topic() + "-out", message.messageGroup(), "done", "{}");
-          return Optional.empty();
-        }
-      }
-      """;
 
   private final String name = "two-proxies-" + TOPICS.incrementAndGet();
   private final List<String> sent = new ArrayList<>();
@@ -124,10 +109,13 @@ class TwoProxiesIT {
     }
   }
 
-  private RunningProgram worker(String mode) throws IOException {
-    Path handler = Files.writeString(folder.resolve("Forward.java"), HANDLER);
+  private RunningProgram worker(String mode) {
     return new Programs(folder, first.endpoints() + ";" + second.endpoints(), name, name, Map.of())
-        .worker(database, "--mode=" + mode, "--handler=" + handler, "--dedup-key=key");
+        .worker(
+            database,
+            "--mode=" + mode,
+            "--handler=src/test/resources/handlers/Forward.java",
+            "--dedup-key=key");
   }
 
   private void send() {

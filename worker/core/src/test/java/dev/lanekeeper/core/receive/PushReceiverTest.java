@@ -1,0 +1,150 @@
+package dev.lanekeeper.core.receive;
+
+import static dev.lanekeeper.testing.Messages.sequenced;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lanekeeper.common.broker.PushClient;
+import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.core.config.OnExhausted;
+import dev.lanekeeper.core.lane.LaneScheduler;
+import dev.lanekeeper.core.store.group.FirstSequence;
+import dev.lanekeeper.testing.ProcessingFixture;
+import dev.lanekeeper.testing.TestParts;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.rocketmq.client.apis.message.MessageView;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Tests the leases and the receive sizes of push mode, with one handler and a manual clock. */
+class PushReceiverTest {
+  private static final Duration LEASE = ScriptedReceiver.LEASE;
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+  private final ProcessingFixture fixture =
+      new ProcessingFixture(DatabaseProduct.POSTGRESQL, OnExhausted.PARK, FirstSequence.ONE);
+  private final ThreadPoolExecutor threads =
+      new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>());
+  private final ManualTimer timer = new ManualTimer();
+  private final List<Throwable> fatal = new CopyOnWriteArrayList<>();
+  private final LaneScheduler lanes =
+      new LaneScheduler(
+          ProcessingFixture.CONSUMER_GROUP,
+          TestParts.STRICT_LANES,
+          fixture.processing(),
+          TestParts.withoutCrashes(System::nanoTime),
+          threads,
+          timer,
+          System::nanoTime,
+          fatal::add);
+  private final ScriptedConsumer consumer = new ScriptedConsumer();
+  private final CompletableFuture<PushClient.Listener> listener = new CompletableFuture<>();
+  private final CountDownLatch releaseHandler = new CountDownLatch(1);
+  private final PushReceiver receiver =
+      ScriptedReceiver.push(this::connect, lanes, timer, fatal::add);
+  private int sequence;
+
+  private PushClient connect(PushClient.Listener connection) {
+    listener.complete(connection);
+    return consumer.pushClient();
+  }
+
+  @BeforeEach
+  void start() {
+    receiver.start();
+  }
+
+  @AfterEach
+  void close() throws InterruptedException {
+    releaseHandler.countDown();
+    receiver.stopReceiving();
+    receiver.close(TIMEOUT, TIMEOUT);
+    assertThat(lanes.awaitIdle(TIMEOUT)).isTrue();
+    threads.shutdownNow();
+    timer.shutdownNow();
+    fixture.close();
+    assertThat(fatal).isEmpty();
+  }
+
+  @Test
+  void leaseIsExtendedWhileItsHandlerRuns() throws InterruptedException {
+    receiveAndBlock();
+
+    timer.advance(LEASE.multipliedBy(2));
+
+    assertThat(consumer.calls()).hasSize(6).allMatch(call -> call.matches("change .* " + LEASE));
+  }
+
+  @Test
+  void leaseThatIsGivenUpIsShortenedAndNotExtended() throws InterruptedException {
+    receiveAndBlock();
+
+    receiver.giveUpLeases();
+    timer.advance(LEASE);
+
+    assertThat(consumer.calls())
+        .singleElement()
+        .asString()
+        .startsWith("change ")
+        .doesNotEndWith(LEASE.toString());
+  }
+
+  @Test
+  void sizeGrowsOnlyWhileResponsesArriveQuickly() {
+    assertThat(IntStream.of(0, 0, 0, 2, 2, 0).map(this::receiveFullBatchAfter))
+        .containsExactly(1, 2, 4, 8, 4, 2);
+  }
+
+  @Test
+  void callThatMissesItsDeadlineIsRepeatedWithHalfTheSize() {
+    IntStream.of(0, 0, 0).forEach(this::receiveFullBatchAfter);
+    PushClient.Call late = nextCall();
+
+    timer.advanceWithoutRunningTasks(Duration.ofSeconds(8));
+    late.failed(new TimeoutException());
+
+    assertThat(nextCall().size()).isEqualTo(4);
+  }
+
+  /** Returns the size of the call. */
+  private int receiveFullBatchAfter(int seconds) {
+    PushClient.Call call = nextCall();
+    int size = call.size();
+    timer.advanceWithoutRunningTasks(Duration.ofSeconds(seconds));
+    assertThat(call.received(messages(size))).succeedsWithin(TIMEOUT);
+    return size;
+  }
+
+  private void receiveAndBlock() throws InterruptedException {
+    CountDownLatch started = new CountDownLatch(1);
+    fixture.handlerDoes(
+        (message, handle) -> {
+          started.countDown();
+          releaseHandler.await();
+          return Optional.empty();
+        });
+    var unused = nextCall().received(messages(1));
+    assertThat(started.await(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();
+  }
+
+  private PushClient.Call nextCall() {
+    return listener.join().startReceive("queue").orElseThrow();
+  }
+
+  private List<MessageView> messages(int count) {
+    return Stream.<MessageView>generate(() -> TestViews.view(sequenced("A", ++sequence)))
+        .limit(count)
+        .toList();
+  }
+}
