@@ -30,6 +30,11 @@ final class SimulatedWorker {
   final ShiftedDatabase.Pool pool;
   final MemoryClient client;
   volatile boolean isServiceDown;
+  volatile boolean isBrokerDown;
+
+  /** How much longer than other workers this one needs for a message. */
+  volatile Duration extraTime = Duration.ZERO;
+
   private final Simulation simulation;
   private final SteppedTime time;
   private final boolean isBadRelease;
@@ -46,7 +51,9 @@ final class SimulatedWorker {
     this.time = new SteppedTime(simulation::nanoTime);
     this.client =
         new MemoryClient(
-            simulation.broker, () -> !simulation.isBrokerDown && !isKilled, simulation::nanoTime);
+            simulation.broker,
+            () -> !simulation.isBrokerDown && !isBrokerDown && !isKilled,
+            simulation::nanoTime);
     this.pool = simulation.database.pool();
     Mode mode = simulation.setup.mode();
     Lanekeeper.Builder builder =
@@ -79,7 +86,7 @@ final class SimulatedWorker {
     if (isBadRelease || message.messageGroup().startsWith(BROKEN)) {
       throw new IllegalStateException("the handler fails");
     }
-    work(Duration.ofSeconds(message.json().decimal("/seconds").longValue()));
+    work(extraTime.plusSeconds(message.json().decimal("/seconds").longValue()));
     return Optional.empty();
   }
 
@@ -89,6 +96,14 @@ final class SimulatedWorker {
       slowHandlers.put(done, simulation.nanoTime() + duration.toNanos());
       done.await();
     }
+  }
+
+  boolean isHandlerRunning() {
+    return !slowHandlers.isEmpty();
+  }
+
+  void finishHandlers() {
+    slowHandlers.keySet().forEach(CountDownLatch::countDown);
   }
 
   /** Cuts the worker off, so that its stop has no effect on database and broker. */
