@@ -70,6 +70,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * messages belong to one group. The stale statistics know neither expired nor unsent rows.
  */
 @Timeout(600)
+@Tag("long")
 class StatementCostIT {
   private static final int ROWS = 1000;
 
@@ -112,7 +113,6 @@ class StatementCostIT {
   }
 
   @Test
-  @Tag("long")
   void costDoesNotGrowOnMySql() throws Exception {
     try (MySqlServer server = MySqlServer.start("--cte-max-recursion-depth=100000")) {
       assertConstantCost(server.url("mysql", "cost") + "&createDatabaseIfNotExist=true");

@@ -16,9 +16,11 @@ import org.assertj.core.api.SoftAssertions;
 import org.h2.store.fs.rec.FilePathRec;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("long")
 class H2CompactionIT {
   @TempDir Path folder = Path.of("");
   private int committed;

@@ -25,12 +25,14 @@ import org.jdbi.v3.core.Jdbi;
 import org.jdbi.v3.core.statement.SqlLogger;
 import org.jdbi.v3.core.statement.StatementContext;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The background work of a whole consumer, on PostgreSQL and with default settings. */
 @ExtendWith(BrokerExtension.class)
 @Order(1) // It mostly waits, and other tests can use that time.
+@Tag("long")
 class IdleConsumerIT {
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
 

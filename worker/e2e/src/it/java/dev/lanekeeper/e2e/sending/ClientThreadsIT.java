@@ -14,10 +14,12 @@ import org.apache.rocketmq.client.apis.ClientConfiguration;
 import org.apache.rocketmq.client.java.impl.ClientImpl;
 import org.apache.rocketmq.client.java.impl.ClientManagerImpl;
 import org.apache.rocketmq.client.java.impl.producer.OrderedProducer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.platform.commons.support.ReflectionSupport;
 
 /** The thread pools of RocketMQ's gRPC client do not grow with the host's cores. */
+@Tag("long")
 class ClientThreadsIT {
   private static final int CORES = 192;
 

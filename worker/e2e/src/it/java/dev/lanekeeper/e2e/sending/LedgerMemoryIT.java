@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the jar with a small heap to show that memory does not grow with the number of records. */
+@Tag("long")
 class LedgerMemoryIT {
   private static final String HEADER =
       "op,order_id,txn_id,seq,amount,currency,occurred_at,note,last\n";
@@ -53,7 +54,6 @@ class LedgerMemoryIT {
   }
 
   @Test
-  @Tag("long")
   void tenTimesAsManyGroupsNeedAsLittleForEach() throws Exception {
     validateTwoDays(400_000, "-Xmx140m");
   }
@@ -85,7 +85,6 @@ class LedgerMemoryIT {
 
   /** Takes a minute or more for each gigabyte. */
   @Test
-  @Tag("long")
   void gigabytesAreCheckedIn256Megabytes() throws Exception {
     long bytes = 2 * GIGABYTE;
     Path file = folder.resolve("huge.csv");

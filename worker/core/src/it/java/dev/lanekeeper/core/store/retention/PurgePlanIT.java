@@ -11,12 +11,14 @@ import dev.lanekeeper.testing.EachDatabase;
 import dev.lanekeeper.testing.TestDatabase;
 import dev.lanekeeper.testing.TestDatabases;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 
 /** The purge queries use indexes. The tables are large enough for the planner to prefer them. */
 @ParameterizedClass
 @EachDatabase
+@Tag("long")
 class PurgePlanIT {
   private static final int ROWS = 20_000;
 
