@@ -50,6 +50,7 @@
     <test.tier>basic</test.tier>
     <test.tags />
     <it.tags>!long</it.tags>
+    <unit-tests.skip>false</unit-tests.skip>
     <linted>false</linted>
     <!-- Each test JVM warms up by itself. A second one pays off only for many tests, or if no other module builds. -->
     <forkCount>1</forkCount>
@@ -541,10 +542,29 @@
         </property>
       </activation>
       <properties>
+        <unit-tests.skip>true</unit-tests.skip>
         <skipITs>true</skipITs>
         <cluster.skip>true</cluster.skip>
       </properties>
     </profile>
+    <!-- Runs an explicitly named integration test, without the unit tests. -->
+    <profile>
+      <id>named-integration-test</id>
+      <activation>
+        <property>
+          <name>it.test</name>
+        </property>
+      </activation>
+      <properties>
+        <skipITs>false</skipITs>
+        <unit-tests.skip>true</unit-tests.skip>
+        <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
+        <cluster.skip>true</cluster.skip>
+        <test.tier>named</test.tier>
+        <it.tags />
+      </properties>
+    </profile>
+    <!-- Comes second, so that -Dtest and -Dit.test together run both. -->
     <profile>
       <id>named-test</id>
       <activation>
@@ -555,21 +575,8 @@
       <properties>
         <test.tier>named</test.tier>
         <test.tags />
-      </properties>
-    </profile>
-    <!-- Runs an explicitly named integration test even if the unit tests are skipped. -->
-    <profile>
-      <id>named-integration-test</id>
-      <activation>
-        <property>
-          <name>it.test</name>
-        </property>
-      </activation>
-      <properties>
-        <skipITs>false</skipITs>
-        <cluster.skip>true</cluster.skip>
-        <test.tier>named</test.tier>
-        <it.tags />
+        <unit-tests.skip>false</unit-tests.skip>
+        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
       </properties>
     </profile>
     <!-- Together with "ci", runs every test. -->
@@ -848,6 +855,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
+            <skipTests>${unit-tests.skip}</skipTests>
             <groups>${test.tags}</groups>
             <argLine>${jvm.of-short-life} ${jvm.without-warnings}</argLine>
             <trimStackTrace>false</trimStackTrace>

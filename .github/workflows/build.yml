@@ -49,6 +49,10 @@ jobs:
   ci:
     runs-on: ubuntu-latest
     timeout-minutes: 90
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [main, rest]
     steps:
       - uses: actions/checkout@v5
         with:
@@ -59,11 +63,11 @@ jobs:
           java-version: 17
           cache: maven
       - uses: mamba-org/setup-micromamba@v2
-      - run: .ci/run
+      - run: .ci/run ${{ matrix.part }}
       - uses: actions/upload-artifact@v6
         if: failure()
         with:
-          name: test-logs-ci
+          name: test-logs-${{ matrix.part }}
           path: "**/target/*-reports*/"
 
   long:

@@ -33,7 +33,7 @@ class TierDatabases implements ArgumentsProvider {
     return switch (TestOptions.tier()) {
       case BASIC -> product == DatabaseProduct.POSTGRESQL;
       case CI -> product != DatabaseProduct.POSTGRESQL || isOnlyInCi;
-      case LONG, NAMED -> true;
+      case LONG, RELEASE, NAMED -> true;
     };
   }
 }

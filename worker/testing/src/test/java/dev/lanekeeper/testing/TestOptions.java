@@ -19,15 +19,17 @@ public final class TestOptions {
     BASIC,
     CI,
     LONG,
+    /** The long tier, but with each fault only once in simple and once in push mode. */
+    RELEASE,
     /** Tests that were selected by name, or in an IDE. */
     NAMED
   }
 
   private TestOptions() {}
 
-  /** Returns whether {@code -Plong} is active, which adds the slow variants of tests. */
+  /** Returns whether the slow variants of tests run too. */
   public static boolean isLong() {
-    return tier() == Tier.LONG;
+    return tier() != Tier.BASIC && tier() != Tier.CI;
   }
 
   public static Tier tier() {
@@ -51,7 +53,7 @@ public final class TestOptions {
    * else the given one.
    */
   public static long seed(long fixed) {
-    long seed = Long.getLong("test.seed", isLong() ? NEW_SEED : fixed);
+    long seed = Long.getLong("test.seed", isLong() && tier() != Tier.NAMED ? NEW_SEED : fixed);
     if (seed != fixed) {
       System.out.println("repeat with -Dtest.seed=" + seed);
     }

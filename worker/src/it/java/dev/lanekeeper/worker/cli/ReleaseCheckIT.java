@@ -1,0 +1,72 @@
+package dev.lanekeeper.worker.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lanekeeper.testing.Checkout;
+import dev.lanekeeper.testing.Tool;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs {@code ops/release-check} in a small repository, with recorded lines in place of Maven. */
+class ReleaseCheckIT {
+  private final Path folder;
+
+  ReleaseCheckIT(@TempDir Path folder) throws Exception {
+    this.folder = folder;
+    Files.copy(
+        Checkout.ROOT.resolve("ops/release-check"),
+        Files.createDirectory(folder.resolve("ops")).resolve("release-check"));
+    Files.writeString(folder.resolve("SlowIT.java"), "@Tag(\"long\")");
+    Files.writeString(folder.resolve("LeaseIT.java"), "@Tag(\"proxy\")");
+    Files.writeString(folder.resolve("QuickIT.java"), "");
+    Files.writeString(folder.resolve("mvn"), "#!/bin/sh\necho \"$*\" >>calls; cat lines");
+    bash(
+        "chmod +x mvn; git init -q; git add .; git -c user.name=test -c user.email=test@example.com commit -qm test");
+  }
+
+  @Test
+  void continuesWithTheClassesThatHaveNotPassed() throws Exception {
+    assertThat(check("", result("SlowIT", 0, 0), result("LeaseIT", 1, 0)))
+        .containsPattern("SlowIT +local +passed +" + bash("git rev-parse --short HEAD").strip())
+        .contains("1 passed, 1 failed, 0 skipped, 1 pending", "exit 1");
+
+    assertThat(check("", result("MainJobIT", 0, 0), result("LeaseIT", 0, 0)))
+        .contains("3 passed", "exit 0");
+    assertThat(folder.resolve("calls"))
+        .content()
+        .contains("MainJobIT", "LeaseIT")
+        .doesNotContain("SlowIT", "QuickIT");
+  }
+
+  @Test
+  void classWithASkippedTestIsNoPass() throws Exception {
+    assertThat(
+            check("", result("SlowIT", 0, 0), result("LeaseIT", 0, 0), result("MainJobIT", 0, 1)))
+        .contains("2 passed, 0 failed, 1 skipped", "exit 1");
+  }
+
+  @Test
+  void repeatedClassLosesItsEarlierPass() throws Exception {
+    check("", result("SlowIT", 0, 0));
+
+    assertThat(check("SlowIT")).containsPattern("SlowIT +local +pending");
+  }
+
+  private static String result(String name, int failures, int skipped) {
+    return "[INFO] Tests run: 2, Failures: %d, Errors: 0, Skipped: %d, Time elapsed: 1.5 s -- in dev.lanekeeper.%s"
+        .formatted(failures, skipped, name);
+  }
+
+  private String check(String arguments, String... results) throws Exception {
+    Files.write(folder.resolve("lines"), List.of(results));
+    return bash(
+        "rm -f calls; PATH=$PWD:$PATH bash ops/release-check " + arguments + "; echo exit $?");
+  }
+
+  private String bash(String script) throws Exception {
+    return Tool.onThePath("bash", "bash").run(folder, "-c", script);
+  }
+}
