@@ -71,7 +71,7 @@ final class RelayOptions {
   @Option(
       names = "--lease",
       paramLabel = "DURATION",
-      defaultValue = RelaySettings.DEFAULT_LEASE,
+      defaultValue = "30s",
       description =
           "How long the active relay may be silent before another relay takes over, at least 2s. A relay that is stopped in order hands over at once. Default: ${DEFAULT-VALUE}.")
   private Duration lease = Duration.ZERO;
@@ -137,7 +137,9 @@ final class RelayOptions {
           selector(),
           batch,
           poll,
-          Settings.isGiven(spec.findOption("--lease")) ? lease : RelaySettings.defaultLease(poll),
+          Settings.isGiven(spec.findOption("--lease"))
+              ? lease
+              : RelaySettings.defaultLease(lease, poll),
           retention,
           Optional.ofNullable(groupRetention),
           Optional.ofNullable(untilIdle));

@@ -6,10 +6,12 @@ import static java.util.Objects.requireNonNull;
 import dev.lanekeeper.api.BatchHandler;
 import dev.lanekeeper.api.EffectHandler;
 import dev.lanekeeper.api.EnvironmentException;
+import dev.lanekeeper.api.HandlerContext;
 import dev.lanekeeper.api.HandlerProvider;
 import dev.lanekeeper.api.IdempotencyKey;
 import dev.lanekeeper.api.Message;
 import dev.lanekeeper.api.MessageHandler;
+import dev.lanekeeper.api.Outbox;
 import dev.lanekeeper.api.RejectedMessageException;
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -17,6 +19,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -41,6 +44,7 @@ public class ModelHandler implements HandlerProvider, EffectHandler {
   public static final List<String> TABLES =
       List.of(
           "create table done (number serial, message_group varchar(99), id varchar(99))",
+          "create table follow_up (number serial, id varchar(99))",
           "create table fixed_event (id varchar(99))",
           "create table blocked_group (name varchar(99))");
 
@@ -113,6 +117,42 @@ public class ModelHandler implements HandlerProvider, EffectHandler {
 
   private static void arriveAt(Path latch) throws IOException {
     Files.writeString(arrivals(latch), "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+  }
+
+  /**
+   * A release that sends follow-up events to its own topic, and writes them into {@code follow_up}.
+   */
+  public static final class Sending extends ModelHandler {
+    /** The prefix of the groups whose messages have a follow-up event. */
+    public static final String GROUPS = "neighbour-sending-";
+
+    private static final String TYPE = "follow-up";
+
+    private @Nullable Outbox outbox;
+
+    @Override
+    public void initialize(HandlerContext context) {
+      outbox = context.get(Outbox.class);
+    }
+
+    @Override
+    public Optional<String> handle(Message message, Handle handle)
+        throws IOException, InterruptedException {
+      if (message.type().equals(TYPE)) {
+        handle.execute("insert into follow_up (id) values (?)", message.json().text("/id"));
+        return Optional.empty();
+      }
+      if (message.messageGroup().startsWith(GROUPS)) {
+        String body = "{\"id\":\"" + message.dedupKey().id() + "\"}";
+        try {
+          requireNonNull(outbox)
+              .send(handle, message.topic(), "after-" + message.messageGroup(), TYPE, body);
+        } catch (SQLException failure) {
+          throw new IllegalStateException(failure);
+        }
+      }
+      return super.handle(message, handle);
+    }
   }
 
   /** A release in which every message fails on a missing column. */

@@ -21,6 +21,8 @@ final class Leadership {
   private final IdleTimer idleTimer;
   private OptionalLong epoch = OptionalLong.empty();
   private boolean loggedStandby;
+  private boolean loggedActive;
+  private boolean isInOutage;
   private long takeovers;
 
   /**
@@ -54,16 +56,22 @@ final class Leadership {
 
   private void becomeActive(long newEpoch) {
     if (epoch.isEmpty() || epoch.getAsLong() != newEpoch) {
-      log.info("relaying topic {}, epoch {}", settings.topic(), newEpoch);
+      loggedActive = false;
       takeovers++;
       idleTimer.restart();
       loggedStandby = false;
     }
     epoch = OptionalLong.of(newEpoch);
+    if (!loggedActive && !isInOutage) {
+      log.info("relaying topic {}, epoch {}", settings.topic(), newEpoch);
+      loggedActive = true;
+    }
   }
 
   private void standBy() {
-    if (epoch.isPresent()) {
+    if (isInOutage) {
+      epoch = OptionalLong.empty();
+    } else if (epoch.isPresent()) {
       onLeaseLost();
     } else if (!loggedStandby) {
       log.info("another relay of topic {} is active; waiting", settings.topic());
@@ -89,6 +97,19 @@ final class Leadership {
   /** Returns how often this relay has become active. */
   long takeovers() {
     return takeovers;
+  }
+
+  /**
+   * Releases the lease after a failed send. Changes are not logged until {@link #endOutage},
+   * because the relays take turns while the broker is down for all.
+   */
+  void handOver() {
+    isInOutage = true;
+    release();
+  }
+
+  void endOutage() {
+    isInOutage = false;
   }
 
   /** Releases the lease, so that another relay can take over at once. */

@@ -38,6 +38,15 @@ public record PageSender(
   /** A row that was not confirmed. */
   record FailedRow(OutboxRow row, Throwable cause) {}
 
+  /** Returns a sender that also begins no further attempt once the condition holds. */
+  PageSender until(BooleanSupplier condition) {
+    return new PageSender(
+        sender,
+        policy,
+        maxBodyBytes,
+        () -> stopRequested.getAsBoolean() || condition.getAsBoolean());
+  }
+
   /** Sends one row, without retries. */
   Result sendOnce(OutboxRow row) {
     SendPolicy once = new SendPolicy(1, 0, 1, 1, Duration.ZERO, Duration.ZERO);

@@ -18,11 +18,16 @@ import org.jdbi.v3.core.JdbiException;
 /**
  * Sends the rows of the outbox table to RocketMQ. The relay repeatedly reads a page of rows, sends
  * those that are next in their groups, and marks those that the broker confirms. It sends only
- * while it holds the topic's lease, a database row that allows one active relay per topic. After a
- * crash, at most one page is sent again, with the same dedup keys. No transaction is open while it
- * sends or waits. Not thread-safe.
+ * while it holds the topic's lease, a database row that allows one active relay per topic. A relay
+ * that cannot send leaves the lease to the others. After a crash, at most one page is sent again,
+ * with the same dedup keys. No transaction is open while it sends or waits. Not thread-safe.
  */
 public final class Relay {
+  /** A page gets a third of the lease. The rest is for its last responses, and for marking it. */
+  private static final int PAGES_PER_LEASE = 3;
+
+  /** Limits the pause for other relays, because there may be none. */
+  private static final long MAX_HANDOVER_MILLIS = 1000;
 
   private final OutboxDatabase database;
   private final PageSender pageSender;
@@ -38,7 +43,9 @@ public final class Relay {
   private final FailedSends failedSends;
   private final BlockedGroups blocked;
   private final OutboxMaintenance maintenance;
+  private final LongSupplier nanoTime;
   private Set<String> groupsNotDurable = Set.of();
+  private Optional<OutboxRow> handedOver = Optional.empty();
   private long sent;
   private boolean idle;
 
@@ -81,6 +88,7 @@ public final class Relay {
     this.marks = new SentRowMarker(settings.topic());
     this.failedSends = new FailedSends(database, settings.topic());
     this.blocked = blocked;
+    this.nanoTime = nanoTime;
     this.maintenance = new OutboxMaintenance(database, rows, blocked, settings, nanoTime);
   }
 
@@ -142,7 +150,11 @@ public final class Relay {
 
   /** Relays one page, and returns whether to continue without a pause. */
   private boolean relayPage() throws InterruptedException, UnreachableException {
-    if (!leadership.acquire()) {
+    boolean isActive = leadership.acquire();
+    if (handedOver.isPresent() && !isUnsent(handedOver.get())) {
+      endOutage();
+    }
+    if (!isActive) {
       return false;
     }
     // Checked before the read, so that the relay cannot exit on an outdated result.
@@ -161,24 +173,51 @@ public final class Relay {
         });
     reportFailures(result);
     record(result); // If the lease was lost meanwhile, the next renewal detects it.
-    Optional<Throwable> cause = transientFailure(result);
-    // Renew the lease before backing off. The failed send attempts have used up part of the lease,
-    // so it could otherwise expire during the backoff.
-    if (cause.isPresent() && leadership.acquire()) {
-      brokerBackoff.awaitRetry(cause.get());
-    }
     maintenance.purge();
+    Optional<PageSender.FailedRow> failed = transientFailure(result);
+    if (failed.isPresent()) {
+      backOff(failed.get(), !result.confirmed().isEmpty() || !groupsNotDurable.isEmpty());
+    }
     return true;
+  }
+
+  /** Waits after a failed send. Unless the broker has stored something, another relay may try. */
+  private void backOff(PageSender.FailedRow failed, boolean hasReachedBroker)
+      throws InterruptedException, UnreachableException {
+    if (!hasReachedBroker) {
+      handedOver = Optional.of(failed.row());
+      leadership.handOver();
+      brokerBackoff.awaitRetry(failed.cause());
+      // The first pauses of the backoff can fall between two polls of a standby relay.
+      stop.await(
+          Math.min(2 * settings.pollInterval().toMillis(), MAX_HANDOVER_MILLIS),
+          TimeUnit.MILLISECONDS);
+    } else if (leadership.acquire()) { // The lease could otherwise expire during the backoff.
+      brokerBackoff.awaitRetry(failed.cause());
+    }
+  }
+
+  private boolean isUnsent(OutboxRow row) throws UnreachableException {
+    return database.execute(handle -> rows.isUnsent(handle, row.messageGroup(), row.sequence()));
+  }
+
+  /** Records that this relay or another one can send. */
+  private void endOutage() {
+    handedOver = Optional.empty();
+    leadership.endOutage();
+    brokerBackoff.reset();
   }
 
   /** Sends a page, or only one of its rows while each attempt leaves a copy at the broker. */
   private PageSender.Result send(List<OutboxRow> readyRows) {
+    long deadline = nanoTime.getAsLong() + settings.lease().toNanos() / PAGES_PER_LEASE;
+    PageSender withinLease = pageSender.until(() -> nanoTime.getAsLong() - deadline > 0);
     PageSender.Result result =
         readyRows.stream()
             .filter(row -> groupsNotDurable.contains(row.messageGroup()))
             .findFirst()
             .map(pageSender::sendOnce)
-            .orElseGet(() -> pageSender.send(readyRows));
+            .orElseGet(() -> withinLease.send(readyRows));
     groupsNotDurable =
         result.failures().stream()
             .filter(failed -> ClientFailure.of(failed.cause()) == ClientFailure.NOT_DURABLE)
@@ -221,7 +260,7 @@ public final class Relay {
     result.unsendable().forEach(row -> blocked.block(row.row(), row.problem()));
     if (!result.confirmed().isEmpty()) {
       idleTimer.restart();
-      brokerBackoff.reset();
+      endOutage();
     }
     for (PageSender.FailedRow failed : result.failures()) {
       ClientFailure kind = ClientFailure.of(failed.cause());
@@ -233,10 +272,9 @@ public final class Relay {
     }
   }
 
-  private static Optional<Throwable> transientFailure(PageSender.Result result) {
+  private static Optional<PageSender.FailedRow> transientFailure(PageSender.Result result) {
     return result.failures().stream()
-        .map(PageSender.FailedRow::cause)
-        .filter(cause -> ClientFailure.of(cause).isTransient())
+        .filter(failed -> ClientFailure.of(failed.cause()).isTransient())
         .findFirst();
   }
 }

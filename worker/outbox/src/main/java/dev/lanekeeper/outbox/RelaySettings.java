@@ -3,7 +3,6 @@ package dev.lanekeeper.outbox;
 import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.send.QueueSelector;
-import dev.lanekeeper.common.settings.Durations;
 import dev.lanekeeper.common.settings.Phrase;
 import dev.lanekeeper.common.settings.Range;
 import dev.lanekeeper.common.settings.Section;
@@ -34,7 +33,7 @@ public record RelaySettings(
     Optional<Duration> untilIdle) {
 
   public static final String DEFAULT_POLL = "500ms";
-  public static final String DEFAULT_LEASE = "30s";
+
   public static final String DEFAULT_BATCH = "100";
   public static final String DEFAULT_IN_FLIGHT = "16";
   public static final String DEFAULT_RETENTION = "7d";
@@ -51,7 +50,7 @@ public record RelaySettings(
 
   public static final Setting<Duration> RELAY_LEASE =
       Setting.of("relay-lease", ValueType.DURATION)
-          .byDefault(DEFAULT_LEASE)
+          .byDefault("10s")
           .range(from(Duration.ofSeconds(2), "at least 2s"))
           .help(
               Section.RARE,
@@ -142,9 +141,8 @@ public record RelaySettings(
         untilIdle);
   }
 
-  /** Returns the default lease, or three poll intervals if that would be too short. */
-  public static Duration defaultLease(Duration poll) {
-    Duration usual = Durations.parse(DEFAULT_LEASE);
+  /** Returns a program's usual lease, or three poll intervals if that would be too short. */
+  public static Duration defaultLease(Duration usual, Duration poll) {
     return usual.compareTo(poll.multipliedBy(2)) > 0 ? usual : poll.multipliedBy(3);
   }
 

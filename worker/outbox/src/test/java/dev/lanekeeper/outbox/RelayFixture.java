@@ -7,6 +7,7 @@ import dev.lanekeeper.common.broker.ClientStart;
 import dev.lanekeeper.common.broker.Endpoints;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.common.send.MessageLimits;
+import dev.lanekeeper.common.send.MessageSender;
 import dev.lanekeeper.common.send.QueueSelector;
 import dev.lanekeeper.common.send.SendPolicy;
 import dev.lanekeeper.program.database.Database;
@@ -77,15 +78,21 @@ final class RelayFixture implements AutoCloseable {
   }
 
   Relay relay(String holder, int page, BlockedGroups blocked) {
-    return relay(holder, page, blocked, QUIET);
+    return relay(holder, page, blocked, QUIET, sender);
   }
 
   /** Returns a relay that ends when it has had nothing to do for the given time. */
   Relay relayUntilIdle(Duration idleTime) {
-    return relay("r", 10, new BlockedGroups(System::nanoTime), idleTime);
+    return relay("r", 10, new BlockedGroups(System::nanoTime), idleTime, sender);
   }
 
-  private Relay relay(String holder, int page, BlockedGroups blocked, Duration idleTime) {
+  /** Returns a relay that has its own way to the broker, and runs until the test ends. */
+  Relay relayThrough(String holder, MessageSender own) {
+    return relay(holder, 10, new BlockedGroups(System::nanoTime), Duration.ofDays(1), own);
+  }
+
+  private Relay relay(
+      String holder, int page, BlockedGroups blocked, Duration idleTime, MessageSender sender) {
     RelaySettings settings =
         new RelaySettings(
             TOPIC,

@@ -115,6 +115,15 @@ class BoundsTest {
   }
 
   @Test
+  void configuredLeaseOfTheRelayReplacesTheDefault() {
+    ConsumerSettings configured = new ConsumerSettings(Map.of(RelaySettings.RELAY_LEASE, "1m"));
+
+    assertThat(new OutboxSettings(new ConsumerSettings(Map.of())).relay("orders").lease())
+        .hasSeconds(10);
+    assertThat(new OutboxSettings(configured).relay("orders").lease()).hasMinutes(1);
+  }
+
+  @Test
   void defaultLeaseOfTheRelayFollowsItsPollInterval() {
     assertThat(
             new OutboxSettings(new ConsumerSettings(Map.of(RelaySettings.RELAY_POLL, "1m")))

@@ -182,6 +182,53 @@ final class Crashes {
     }
   }
 
+  void killRelay(Scenario.Round round) throws InterruptedException {
+    stopWorkers();
+    JavaProcess victim = workers.addProcess(workers.sendingRelease());
+    addStandbyRelay(round);
+    workers.kill(victim);
+    assertRelayedWithin(15, round);
+    stopWorkers();
+    workers.fillUp();
+  }
+
+  void silenceProxyForRelay(Scenario.Round round) throws InterruptedException {
+    stopWorkers();
+    try (FaultProxy toBroker = FaultProxy.forwardingTo(bed.servers.broker.endpoints())) {
+      workers.addWith(toBroker, database, workers.sendingRelease());
+      addStandbyRelay(round);
+      toBroker.set(FaultProxy.Fault.STALLED);
+      assertRelayedWithin(30, round);
+      toBroker.set(FaultProxy.Fault.NONE); // The victim's sends arrive now, as late repeats.
+      stopWorkers();
+    }
+    workers.fillUp();
+  }
+
+  private void addStandbyRelay(Scenario.Round round) {
+    sendAndAwaitFollowUps(round.before());
+    workers.addWith(bed.servers.toBroker(), database, workers.sendingRelease());
+    bed.awaitThat(workers::areReceiving);
+  }
+
+  private void assertRelayedWithin(int seconds, Scenario.Round round) {
+    String earlier = database.query("select max(number) from outbox").get(0);
+    sendAndAwaitFollowUps(round.during());
+    bed.awaitThat(
+        () -> database.query("select number from outbox where sent_at is null").isEmpty());
+    assertThat(
+            database.query(
+                "select message_group from outbox where number > %s and sent_at > written_at + interval '%d' second"
+                    .formatted(earlier, seconds)))
+        .as("follow-up events that waited for more than %d s", seconds)
+        .isEmpty();
+  }
+
+  private void sendAndAwaitFollowUps(List<Event> events) {
+    bed.send(events);
+    bed.awaitThat(() -> bed.followUps().containsAll(TestBed.ids(events)));
+  }
+
   /** Returns a process whose handler waits at the latch, and has deferred its group's events. */
   private JavaProcess blockBesideSurvivor(Scenario.Round round) throws InterruptedException {
     stopWorkers();

@@ -51,6 +51,10 @@ enum Fault {
   LOSE_RECEIVE_RESPONSE,
   /** The database stops answering a worker that has a lease and an open transaction. */
   SILENCE_DATABASE_FOR_ONE,
+  /** Kills the worker that relays the follow-up events of both. */
+  KILL_RELAY,
+  /** That worker reaches its database, but its proxy stops answering. */
+  SILENCE_PROXY_FOR_RELAY,
   /** The database commits, but the worker sees a broken connection. */
   LOSE_COMMIT_REPLIES,
   DELIVER_UNORDERED,
@@ -78,7 +82,7 @@ enum Fault {
   }
 
   boolean isPossibleIn(Setup setup) {
-    if (needsLeases() && setup.pulls()) {
+    if ((needsLeases() || this == SILENCE_PROXY_FOR_RELAY) && setup.pulls()) {
       return false;
     }
     return switch (setup.database()) {

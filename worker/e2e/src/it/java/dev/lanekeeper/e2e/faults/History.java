@@ -119,6 +119,9 @@ final class History {
       case FREEZE_IN_TRANSACTION -> disconnect(() -> {}, () -> crashes.freezeInTransaction(round));
       case SILENCE_DATABASE_FOR_ONE -> disconnect(() -> {}, () -> crashes.silenceDatabase(round));
       case LOSE_RECEIVE_RESPONSE -> disconnect(() -> {}, () -> crashes.loseReceiveResponse(round));
+      case KILL_RELAY -> disconnect(() -> {}, () -> crashes.killRelay(round));
+      case SILENCE_PROXY_FOR_RELAY ->
+          disconnect(() -> {}, () -> crashes.silenceProxyForRelay(round));
       case BLOCK_HANDLER -> blockHandler(round);
       case BAD_RELEASE_ON_ONE -> disconnect(() -> {}, () -> releaseOnOne(round));
       case BAD_RELEASE_ON_BOTH -> disconnect(() -> {}, () -> releaseOnBoth(round));

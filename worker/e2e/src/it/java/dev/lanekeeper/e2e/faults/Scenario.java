@@ -1,5 +1,6 @@
 package dev.lanekeeper.e2e.faults;
 
+import com.example.steps.ModelHandler;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -98,6 +99,13 @@ record Scenario(long seed, Setup setup, List<Round> rounds, int maxDeferred) {
         String instruction = fault == Fault.LOSE_RECEIVE_RESPONSE ? Event.APPLY : Event.AWAIT;
         return new Round(
             ledBy(fault, false, instruction, Event.Repair.NONE), fault, 0, oneEach("spread-", 8));
+      }
+      if (fault == Fault.KILL_RELAY || fault == Fault.SILENCE_PROXY_FOR_RELAY) {
+        return new Round(
+            oneEach(ModelHandler.Sending.GROUPS, 4),
+            fault,
+            0,
+            oneEach(ModelHandler.Sending.GROUPS, 8));
       }
       if (fault == Fault.BLOCK_HANDLER) {
         List<Event> blocked = new ArrayList<>(oneEach("neighbour-", 32));

@@ -140,6 +140,7 @@ final class TestBed implements AutoCloseable {
         .as("messages that only the broker has")
         .hasSizeLessThanOrEqualTo((int) unacknowledged);
     model.assertOnceAndInOrder(applied());
+    model.assertOnceAndInOrder(followUps());
     assertThat(workers.count(LogEvent.DATABASE_RESTORED))
         .as("alarms about lost commits")
         .isEqualTo(justifiedAlarms);
@@ -159,6 +160,11 @@ final class TestBed implements AutoCloseable {
   /** Returns the ids in the handler's table, in the order of their commits. */
   List<String> applied() {
     return database.query(APPLIED);
+  }
+
+  /** Returns the ids of the events whose follow-up event was applied, in the same order. */
+  List<String> followUps() {
+    return database.query("select id from follow_up order by number");
   }
 
   /** Returns the sent events that the database does not have. */

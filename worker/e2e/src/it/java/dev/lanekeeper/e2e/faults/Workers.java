@@ -34,6 +34,7 @@ final class Workers implements AutoCloseable {
   private final Programs programs;
   private final Path goodRelease;
   private final Path badRelease;
+  private final Path sendingRelease;
   private final List<RunningProgram> running = new ArrayList<>();
   private final List<RunningProgram> started = new ArrayList<>();
   private List<String> deployedOptions = List.of();
@@ -43,6 +44,7 @@ final class Workers implements AutoCloseable {
     this.scenario = scenario;
     this.servers = servers;
     this.programs = programs;
+    this.sendingRelease = StepsJar.build(folder, ModelHandler.Sending.class);
     this.goodRelease =
         StepsJar.build(folder, takesBatches ? ModelHandler.Batches.class : ModelHandler.class);
     this.badRelease =
@@ -58,6 +60,11 @@ final class Workers implements AutoCloseable {
   /** Returns the option that selects a handler in which every message fails. */
   String badRelease() {
     return "--handlers-path=" + badRelease;
+  }
+
+  /** Returns the option that selects a handler with follow-up events. */
+  String sendingRelease() {
+    return "--handlers-path=" + sendingRelease;
   }
 
   private String[] options(List<String> overrides) {

@@ -115,7 +115,7 @@ class FollowUpEventsIT {
 
       purchase(2, PURCHASES / 2);
       first.kill();
-      database.execute("update outbox_relay set held_until = current_timestamp"); // Saves 30 s.
+      database.execute("update outbox_relay set held_until = current_timestamp"); // Saves 10 s.
       if (isEmbedded) {
         others.add(programs.worker(database, options));
       }

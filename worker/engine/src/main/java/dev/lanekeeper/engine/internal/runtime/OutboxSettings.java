@@ -23,7 +23,8 @@ public record OutboxSettings(ConsumerSettings settings) {
         settings.get(RelaySettings.RELAY_POLL),
         settings.values().containsKey(RelaySettings.RELAY_LEASE)
             ? settings.get(RelaySettings.RELAY_LEASE)
-            : RelaySettings.defaultLease(settings.get(RelaySettings.RELAY_POLL)),
+            : RelaySettings.defaultLease(
+                settings.get(RelaySettings.RELAY_LEASE), settings.get(RelaySettings.RELAY_POLL)),
         settings.get(RelaySettings.OUTBOX_RETENTION),
         settings.find(RelaySettings.OUTBOX_GROUP_RETENTION),
         Optional.empty());

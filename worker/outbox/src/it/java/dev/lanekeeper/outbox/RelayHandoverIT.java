@@ -1,0 +1,101 @@
+package dev.lanekeeper.outbox;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.testing.RecordingSender;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.slf4j.LoggerFactory;
+
+/** Two relays, of which one or both cannot send. Their leases last 30 s. */
+@ParameterizedClass
+@EnumSource(DatabaseProduct.class)
+@Isolated("reads the log")
+class RelayHandoverIT {
+  private static final Duration LESS_THAN_THE_LEASE = Duration.ofSeconds(25);
+
+  private final Logger logger = (Logger) LoggerFactory.getLogger("dev.lanekeeper");
+  private final ListAppender<ILoggingEvent> log = new ListAppender<>();
+  @AutoClose private final RelayFixture fixture;
+
+  RelayHandoverIT(DatabaseProduct product) {
+    fixture = new RelayFixture(product);
+    fixture.write("A", 3);
+  }
+
+  @AfterEach
+  void restoreTheLogger() {
+    logger.detachAppender(log);
+    logger.setLevel(null);
+  }
+
+  @Test
+  void relayThatCannotSendLeavesTheTopicToItsPeer() {
+    startFailing("cut off");
+    awaitEpoch(1);
+
+    var unused = fixture.start(fixture.relayThrough("peer", fixture.sender()));
+
+    await().atMost(LESS_THAN_THE_LEASE).until(() -> fixture.unsent().isEmpty());
+    assertThat(fixture.sender().names()).containsExactly("A 1", "A 2", "A 3");
+  }
+
+  @Test
+  void relaysTakeTurnsQuietlyWhileTheBrokerIsDownForAll() {
+    log.start();
+    logger.setLevel(Level.INFO);
+    logger.addAppender(log);
+    startFailing("first");
+    startFailing("second");
+
+    awaitEpoch(4);
+
+    log.stop();
+    assertThat(log.list).filteredOn(line -> line.getLevel().equals(Level.WARN)).hasSize(2);
+    assertThat(log.list).filteredOn(line -> line.getMessage().startsWith("relaying")).hasSize(2);
+  }
+
+  @Test
+  void slowPageEndsBeforeItsLease() throws InterruptedException {
+    List<String> marked = new ArrayList<>();
+    fixture
+        .sender()
+        .beforeEach(
+            () -> {
+              marked.addAll(fixture.outbox().query("select count(sent_at) from outbox"));
+              fixture.skip(Duration.ofSeconds(20));
+            });
+
+    fixture.relay("slow", 10).run();
+
+    assertThat(marked).containsExactly("0", "1", "2");
+  }
+
+  private void startFailing(String holder) {
+    var unused = fixture.start(fixture.relayThrough(holder, new RecordingSender().fails(1000)));
+  }
+
+  private void awaitEpoch(int epoch) {
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .until(
+            () ->
+                !fixture
+                    .outbox()
+                    .query("select topic from outbox_relay where epoch >= " + epoch)
+                    .isEmpty());
+  }
+}
