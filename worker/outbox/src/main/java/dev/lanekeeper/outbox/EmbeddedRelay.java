@@ -88,7 +88,13 @@ public final class EmbeddedRelay implements AutoCloseable {
     if (topics.isEmpty()) {
       threads.execute(
           () ->
-              repeat("reading the topics of the outbox", DISCOVERY_INTERVAL, this::discoverTopics));
+              repeat(
+                  "reading the topics of the outbox",
+                  DISCOVERY_INTERVAL,
+                  hasFailed -> {
+                    discoverTopics();
+                    return true;
+                  }));
     }
   }
 
@@ -120,8 +126,34 @@ public final class EmbeddedRelay implements AutoCloseable {
   private Semaphore startRelay(String topic) {
     Semaphore wakeUp = new Semaphore(0);
     threads.execute(
-        () -> repeat("relaying topic " + topic, RESTART_DELAY, () -> relay(topic, wakeUp)));
+        () ->
+            repeat(
+                "relaying topic " + topic,
+                RESTART_DELAY,
+                hasFailed -> relayIfNeeded(topic, wakeUp, hasFailed)));
     return wakeUp;
+  }
+
+  /**
+   * Returns false for a failed topic whose rows are gone, as after the repair of a misspelled name.
+   * A further row starts a new relay.
+   */
+  private boolean relayIfNeeded(String topic, Semaphore wakeUp, boolean hasFailed)
+      throws InterruptedException {
+    if (hasFailed
+        && topics.isEmpty()
+        && polling.withHandle(handle -> OutboxBacklog.oldest(handle, topic)).isEmpty()) {
+      forget(topic);
+      return false;
+    }
+    relay(topic, wakeUp);
+    return true;
+  }
+
+  private synchronized void forget(String topic) {
+    wakeUps.remove(topic);
+    missingTopics.remove(topic);
+    log.info("topic {} has no unsent messages any more", topic);
   }
 
   private void relay(String topic, Semaphore wakeUp) throws InterruptedException {
@@ -157,17 +189,23 @@ public final class EmbeddedRelay implements AutoCloseable {
   }
 
   private interface Task {
-    void run() throws InterruptedException;
+    /** Returns whether to run again, given whether the last run has failed. */
+    boolean run(boolean hasFailed) throws InterruptedException;
   }
 
   private void repeat(String activity, Duration delay, Task task) {
+    boolean hasFailed = false;
     try {
       do {
         try {
           if (mayPoll.getAsBoolean()) {
-            task.run();
+            if (!task.run(hasFailed)) {
+              return;
+            }
+            hasFailed = false;
           }
         } catch (RuntimeException failure) {
+          hasFailed = true;
           if (!stop.isRequested()) {
             log.warn(
                 "{} failed; messages stay in the outbox, and the next attempt is in {} ({})",
