@@ -5,6 +5,7 @@
 @import dev.lanekeeper.worker.operate.MessageSearch
 @import dev.lanekeeper.core.store.blocked.BlockedGroup
 @import dev.lanekeeper.worker.store.FoundMessage
+@import dev.lanekeeper.outbox.UnsentEvent
 @import java.util.List
 @param PageLayout layout
 @param String text
@@ -24,6 +25,23 @@
   </form>
   @if(result.limitation().isPresent())
     <p class="more">${result.limitation().get()} A longer period searches further back, and takes more time.</p>
+  @endif
+  @if(!result.unsent().isEmpty())
+    <h2>Unsent events in the outbox</h2>
+    <table id="unsent">
+      <thead><tr><th scope="col">Topic</th><th scope="col" class="right">Sequence</th><th scope="col">Type</th><th scope="col" class="right">Age</th><th scope="col">Error of the topic</th></tr></thead>
+      <tbody>
+      @for(UnsentEvent event : result.unsent())
+        <tr>
+          <td data-label="Topic">${event.topic()}</td>
+          <td data-label="Sequence" class="right">${event.sequence()}</td>
+          <td data-label="Type">${event.type()}</td>
+          <td data-label="Age" class="right">${Text.age(event.age())}</td>
+          <td data-label="Error">${event.problem().orElse("–")}</td>
+        </tr>
+      @endfor
+      </tbody>
+    </table>
   @endif
   @if(!expanded.isEmpty())
     @template.message-copy(layout = layout, view = expanded.get(0))
@@ -46,7 +64,7 @@
       </tbody>
     </table>
     @if(result.hasMore())<p class="more">More messages match. Enter a time under "Until" to see older ones.</p>@endif
-  @elseif(!text.isEmpty() && groups.isEmpty())
+  @elseif(!text.isEmpty() && groups.isEmpty() && result.isEmpty())
     <p class="empty">No message was found. It may still be in the broker, or retention has deleted it.</p>
   @endif
   @if(!groups.isEmpty())

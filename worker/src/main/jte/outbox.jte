@@ -14,7 +14,7 @@
           <td data-label="Unsent" class="right">${Text.number(backlog.unsent())}</td>
           <td data-label="Oldest" class="right">${Text.age(backlog.oldestAge())}</td>
           <td data-label="Failed sends" class="right">${Text.number(backlog.failedSends())}</td>
-          <td data-label="Last error">${backlog.lastError().orElse("–")}</td>
+          <td data-label="Last error">${backlog.relay().problem().orElse("–")}</td>
         </tr>
       @endfor
       </tbody>

@@ -47,6 +47,12 @@ insert into outbox_sent (topic, message_group, last_sequence)
 select 'events', id, x
   from <numbers>;
 
+insert into outbox_sent (topic, message_group, last_sequence)
+select 'events', grp, max(x)
+  from <numbers>
+ where grp <> id
+ group by grp;
+
 insert into attempt (consumer_group, source, event_id, started, last_started_at)
 select 'tests', '/lost', id, 1, at
   from <numbers>;

@@ -3,7 +3,6 @@ package dev.lanekeeper.outbox;
 import dev.lanekeeper.common.jdbc.Rows;
 import dev.lanekeeper.common.output.CountText;
 import dev.lanekeeper.common.output.DurationText;
-import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -13,18 +12,14 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
-import org.jdbi.v3.core.statement.Query;
 
 /**
  * The unsent outbox rows of one topic. Immutable.
  *
  * @param oldestAge the time since the first unsent row was written, by the database's clock
- * @param failedSends the sends that have failed after their retries, while rows have been waiting
- * @param lastError the reason for the last of these failures
  */
-public record OutboxBacklog(
-    String topic, long unsent, Duration oldestAge, long failedSends, Optional<String> lastError) {
-  /** Twice the default lease, so that the takeover from a crashed relay is not reported. */
+public record OutboxBacklog(String topic, long unsent, Duration oldestAge, RelayState relay) {
+  /** Longer than the default leases, so that the takeover from a crashed relay is not reported. */
   private static final Duration STUCK_AFTER = Duration.ofMinutes(1);
 
   /** One lookup for each topic. A {@code select distinct} may read every row. */
@@ -48,18 +43,12 @@ public record OutboxBacklog(
          and sent_at is null
       """;
 
-  private static final String FAILURES =
-      """
-      select failed_sends, last_error
-        from outbox_failure
-       where topic = :topic
-         and failed_at >= :oldest
-      """;
-
   /** The time at which a topic's first unsent row was written, and the database's time. */
-  record Oldest(Instant writtenAt, Instant now) {}
-
-  private record Failures(long failedSends, String lastError) {}
+  record Oldest(Instant writtenAt, Instant now) {
+    Duration timeSince(Instant time) {
+      return Collections.max(List.of(Duration.ZERO, Duration.between(time, now)));
+    }
+  }
 
   /**
    * Reads the topics that have unsent rows, sorted by name. Needs one statement if the outbox is
@@ -76,18 +65,11 @@ public record OutboxBacklog(
   }
 
   private static OutboxBacklog read(Handle handle, String topic, Oldest oldest) {
-    Query query =
-        handle
-            .createQuery(FAILURES)
-            .bind("topic", topic)
-            .bind("oldest", Timestamp.from(oldest.writtenAt()));
-    Optional<Failures> failures = Rows.of(query, Failures.class).findOne();
     return new OutboxBacklog(
         topic,
         handle.createQuery(COUNT).bind("topic", topic).mapTo(Long.class).one(),
-        Collections.max(List.of(Duration.ZERO, Duration.between(oldest.writtenAt(), oldest.now()))),
-        failures.map(Failures::failedSends).orElse(0L),
-        failures.map(Failures::lastError));
+        oldest.timeSince(oldest.writtenAt()),
+        RelayState.read(handle, topic, oldest));
   }
 
   /** Returns the topics that have unsent rows. */
@@ -109,6 +91,14 @@ public record OutboxBacklog(
     return Rows.of(handle.createQuery(OLDEST).bind("topic", topic), Oldest.class).findOne();
   }
 
+  public long failedSends() {
+    return relay.failedSends();
+  }
+
+  public Optional<String> lastError() {
+    return relay.lastError();
+  }
+
   /** Returns whether the oldest row has waited for a minute. */
   public boolean isStuck() {
     return oldestAge.compareTo(STUCK_AFTER) >= 0;
@@ -116,14 +106,14 @@ public record OutboxBacklog(
 
   /** Describes the backlog in one line. */
   public String describe() {
+    String failures =
+        relay.isRunning() ? CountText.of(failedSends(), "failed send") + ", the last: " : "";
     return "topic "
         + topic
         + " has "
         + CountText.of(unsent, "unsent message")
         + ", the oldest for "
         + DurationText.of(oldestAge)
-        + lastError
-            .map(error -> "; " + CountText.of(failedSends, "failed send") + ", the last: " + error)
-            .orElse("");
+        + relay.problem().map(problem -> "; " + failures + problem).orElse("");
   }
 }

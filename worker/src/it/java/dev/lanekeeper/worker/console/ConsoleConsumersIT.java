@@ -108,6 +108,17 @@ class ConsoleConsumersIT {
     }
   }
 
+  @Test
+  void searchShowsTheUnsentEventsOfAGroup() throws Exception {
+    StuckOutbox.write(shop.fixture().database().jdbi());
+
+    try (Console console = open("tests", false)) {
+      assertThat(new FormClient(console.url()).get("find?q=ada"))
+          .containsSubsequence("Unsent events", "mail", "10 min", "&lt;b&gt;refused")
+          .doesNotContain("No message was found");
+    }
+  }
+
   private Console open(String consumerGroup, boolean showsAll) {
     return new Console(
         new ConsoleSettings(

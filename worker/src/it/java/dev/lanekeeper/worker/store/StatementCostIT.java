@@ -33,6 +33,7 @@ import dev.lanekeeper.outbox.OutboxBacklog;
 import dev.lanekeeper.outbox.PageSender;
 import dev.lanekeeper.outbox.Relay;
 import dev.lanekeeper.outbox.RelaySettings;
+import dev.lanekeeper.outbox.UnsentEvent;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.testing.ExaminedRows;
 import dev.lanekeeper.testing.Messages;
@@ -255,6 +256,9 @@ class StatementCostIT {
       purge(database);
       relay(database);
       showStatus(database);
+      for (String group : List.of("more-hot", "second-of-200-1")) {
+        database.reading().useHandle(handle -> UnsentEvent.ofGroup(handle, group, BATCH));
+      }
       return examined.take();
     }
   }

@@ -46,7 +46,8 @@ final class SearchPage {
                         until.map(SearchPage::time),
                         MAX_MESSAGES))
             .map(criteria -> search.find(consumerGroups, criteria))
-            .orElseGet(() -> new MessageSearch.Result(List.of(), false, Optional.empty()));
+            .orElseGet(
+                () -> new MessageSearch.Result(List.of(), List.of(), false, Optional.empty()));
     List<BlockedGroup> named =
         text.map(prefix -> groupsStartingWith(prefix, consumerGroups)).orElse(List.of());
     renderer.show(

@@ -13,9 +13,11 @@ import dev.lanekeeper.core.store.inbox.Fate;
 import dev.lanekeeper.engine.internal.operate.Action;
 import dev.lanekeeper.engine.internal.operate.NextStep;
 import dev.lanekeeper.engine.internal.operate.NextStep.Kind;
+import dev.lanekeeper.outbox.UnsentEvent;
 import dev.lanekeeper.worker.store.HeldSummary;
 import dev.lanekeeper.worker.store.ReportQueries;
 import dev.lanekeeper.worker.store.StoredErrors;
+import java.util.List;
 import java.util.Optional;
 
 /** Explains why a group is blocked, and suggests actions that fix it. */
@@ -38,7 +40,7 @@ public final class Explanation {
 
   /** Returns the explanation with the description and the suggested actions as separate parts. */
   public static Advice advice(GroupReport.Detail detail) {
-    Advice advice = new Explanation(detail).advice();
+    Advice advice = withUnsent(new Explanation(detail).advice(), detail.unsent());
     return QueueGroup.matches(detail.group().key().name())
         ? advice.option(
             "This group has all messages of one queue that have no group of their own. "
@@ -49,14 +51,7 @@ public final class Explanation {
 
   private Advice advice() {
     return switch (group.state()) {
-      case OPEN ->
-          detail.deferred() > 0
-              ? busy()
-              : new Advice(
-                  "It is not blocked: its last settled sequence is "
-                      + group.lastSequence()
-                      + ", and the next message is processed when it arrives. If messages are missing,"
-                      + " look at the producer and at the backlog of the topic.");
+      case OPEN -> detail.deferred() > 0 ? busy() : open();
       case WAITING -> new Advice(waiting());
       case PAUSED ->
           new Advice(
@@ -78,6 +73,40 @@ public final class Explanation {
                   suggest(Kind.RESTART));
       case PARKED -> withRevert(parked());
     };
+  }
+
+  private Advice open() {
+    String position =
+        "its last settled sequence is "
+            + group.lastSequence()
+            + ", and the next message is processed when it arrives.";
+    return new Advice(
+        detail.unsent().isEmpty()
+            ? "It is not blocked: "
+                + position
+                + " If messages are missing, look at the producer and at the backlog of the topic."
+            : "It has unsent events. No received message waits: " + position);
+  }
+
+  private static Advice withUnsent(Advice advice, List<UnsentEvent> unsent) {
+    for (String topic : unsent.stream().map(UnsentEvent::topic).distinct().toList()) {
+      List<UnsentEvent> events =
+          unsent.stream().filter(event -> event.topic().equals(topic)).toList();
+      events.forEach(
+          event -> advice.option("Waits in the outbox: " + BodyText.escape(event.describe())));
+      if (events.size() == GroupReport.MAX_UNSENT) {
+        advice.option("More may follow; 'find' lists them.");
+      }
+      events
+          .get(0)
+          .problem()
+          .ifPresent(
+              problem ->
+                  advice.option(BodyText.escape("Error of topic " + topic + ": " + problem)));
+    }
+    return unsent.isEmpty()
+        ? advice
+        : advice.option("If the events stay there, follow ops/README.md#the-outbox-is-stuck.");
   }
 
   private Advice busy() {
@@ -293,6 +322,9 @@ public final class Explanation {
     Advice advice =
         withSharedKey(
             new Advice(situation + applied + "Nothing was overwritten. " + heldMessages()));
+    if ((isNumberUsed || detail.contradicted().isPresent()) && !detail.contradictsOwnKey()) {
+      addSecondSender(advice);
+    }
     if (isNumberUsed) {
       advice.option(
           "If the group's numbers have started again, to apply the held messages:",
@@ -300,8 +332,17 @@ public final class Explanation {
     }
     return advice.option(
         "Find out which one is right. If the old one is wrong, send the correction as a new"
-            + " message. To continue without this one:",
+            + " message. Skipping drops an event: it becomes a dead letter, and is not applied."
+            + " To continue without this one:",
         detail.onHead(Kind.SKIP_HEAD));
+  }
+
+  private void addSecondSender(Advice advice) {
+    advice.option(
+        "Two different events with one number can come from a second sender: the outbox of each"
+            + " database counts a group from 1. If so, skipping or replacing drops an event. Restart the"
+            + " workers with --sequence-rule none instead, then:",
+        suggest(Kind.REDRIVE));
   }
 
   private Advice withSharedKey(Advice advice) {
@@ -313,6 +354,9 @@ public final class Explanation {
   }
 
   private Advice withOtherContent(Advice advice) {
+    if (detail.sharesNumberWithHeld()) {
+      addSecondSender(advice);
+    }
     return detail.hasOtherContent()
         ? advice.option(
             "Or, to continue with the message that arrived later in its place:",

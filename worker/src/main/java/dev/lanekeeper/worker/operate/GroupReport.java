@@ -16,6 +16,7 @@ import dev.lanekeeper.core.store.held.Reason;
 import dev.lanekeeper.core.store.sql.Dialect;
 import dev.lanekeeper.engine.internal.operate.NextStep;
 import dev.lanekeeper.engine.internal.operate.OperatorActions;
+import dev.lanekeeper.outbox.UnsentEvent;
 import dev.lanekeeper.worker.store.HeldSummary;
 import dev.lanekeeper.worker.store.ReportQueries;
 import dev.lanekeeper.worker.store.ReportQueries.Group;
@@ -29,6 +30,8 @@ import org.jdbi.v3.core.Jdbi;
 
 /** Reads message groups for operators. Takes no locks, so results can be outdated. */
 public final class GroupReport {
+  /** The most unsent events of one topic that a report lists. */
+  static final int MAX_UNSENT = 10;
 
   private final Jdbi jdbi;
   private final OperatorActions actions = new OperatorActions();
@@ -48,6 +51,7 @@ public final class GroupReport {
    * @param contradicted the content in the inbox with which the head conflicts
    * @param mayCallAgain whether the head made an external call with an unknown outcome, which the
    *     workers may repeat
+   * @param unsent the group's first events that wait in the outbox
    */
   public record Detail(
       Group group,
@@ -58,7 +62,8 @@ public final class GroupReport {
       Optional<ProducerHints.Hint> hint,
       Optional<SettledContent> contradicted,
       boolean mayCallAgain,
-      List<OperatorActions.Entry> actions) {
+      List<OperatorActions.Entry> actions,
+      List<UnsentEvent> unsent) {
 
     /** Returns the sequence numbers that are missing before and between the held messages. */
     public Gaps gaps() {
@@ -90,11 +95,27 @@ public final class GroupReport {
      */
     boolean sharesKeyWithSettled() {
       return head()
-          .filter(
-              head -> head.sequence().stream().allMatch(number -> number > group.lastSequence()))
-          .flatMap(
-              head -> contradicted.filter(earlier -> earlier.dedupKey().equals(head.dedupKey())))
-          .isPresent();
+              .filter(
+                  head ->
+                      head.sequence().stream().allMatch(number -> number > group.lastSequence()))
+              .isPresent()
+          && contradictsOwnKey();
+    }
+
+    /** Returns whether a held message with another dedup key has the head's sequence number. */
+    boolean sharesNumberWithHeld() {
+      return head().stream()
+          .anyMatch(
+              head ->
+                  held.stream()
+                      .filter(other -> other.isHeld() && !other.dedupKey().equals(head.dedupKey()))
+                      .anyMatch(head::competesWith));
+    }
+
+    /** Returns whether the head conflicts with a settled message that has its dedup key. */
+    boolean contradictsOwnKey() {
+      return contradicted.isPresent()
+          && contradicted.map(SettledContent::dedupKey).equals(head().map(HeldSummary::dedupKey));
     }
 
     /** Returns whether another held message has the head's dedup key or sequence. */
@@ -150,7 +171,8 @@ public final class GroupReport {
         contradicted,
         head.filter(message -> MessageQueries.mayCallAgain(handle, group.key(), message.dedupKey()))
             .isPresent(),
-        actions.last(handle, group.key()));
+        actions.last(handle, group.key()),
+        UnsentEvent.ofGroup(handle, group.key().name(), MAX_UNSENT));
   }
 
   private static Optional<ProducerHints.Hint> hint(Handle handle, GroupKey key, HeldMessage head) {

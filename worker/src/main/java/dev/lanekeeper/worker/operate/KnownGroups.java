@@ -1,9 +1,11 @@
 package dev.lanekeeper.worker.operate;
 
+import dev.lanekeeper.core.message.BodyText;
 import dev.lanekeeper.core.store.GroupKey;
 import dev.lanekeeper.core.store.consumer.ConsumerGroups;
 import dev.lanekeeper.core.store.consumer.ConsumerNames;
 import dev.lanekeeper.engine.internal.operate.NotPossibleException;
+import dev.lanekeeper.outbox.UnsentEvent;
 import dev.lanekeeper.worker.store.ReportQueries;
 import java.util.List;
 import java.util.Optional;
@@ -92,11 +94,27 @@ public record KnownGroups(Jdbi jdbi) {
   }
 
   /**
-   * Creates the exception for an unknown group. It lists the topics that have a group of this name.
+   * Creates the exception for an unknown group. It lists the topics that have a group of this name,
+   * and the first unsent events of that name.
    */
   public NotPossibleException unknown(GroupKey key) {
     return new NotPossibleException(
-        key + " was never seen by consumer group " + key.consumerGroup() + topicHint(key));
+        key
+            + " was never seen by consumer group "
+            + key.consumerGroup()
+            + topicHint(key)
+            + outboxHint(key));
+  }
+
+  private String outboxHint(GroupKey key) {
+    return jdbi.withHandle(handle -> UnsentEvent.ofGroup(handle, key.name(), 1)).stream()
+        .map(
+            event ->
+                "; waits in the outbox: "
+                    + event.describe()
+                    + event.problem().map(problem -> " (" + problem + ")").orElse(""))
+        .map(BodyText::escape)
+        .collect(Collectors.joining());
   }
 
   /**

@@ -5,6 +5,7 @@ import dev.lanekeeper.core.message.IdText;
 import dev.lanekeeper.core.store.inbox.Fate;
 import dev.lanekeeper.core.store.sql.Dialect;
 import dev.lanekeeper.engine.internal.operate.NotPossibleException;
+import dev.lanekeeper.outbox.UnsentEvent;
 import dev.lanekeeper.worker.store.FoundMessage;
 import dev.lanekeeper.worker.store.MessageLookups;
 import dev.lanekeeper.worker.store.MessageLookups.TimeRange;
@@ -53,10 +54,19 @@ public record MessageSearch(Jdbi jdbi) {
    * The outcome of a search. Immutable.
    *
    * @param messages the matching messages, newest first
+   * @param unsent the first events that a group of this name has in the outbox, of any age
    * @param hasMore whether more messages match than {@link Criteria#limit} allows
    * @param limitation states which messages were not searched; empty if all were
    */
-  public record Result(List<FoundMessage> messages, boolean hasMore, Optional<String> limitation) {}
+  public record Result(
+      List<FoundMessage> messages,
+      List<UnsentEvent> unsent,
+      boolean hasMore,
+      Optional<String> limitation) {
+    public boolean isEmpty() {
+      return messages.isEmpty() && unsent.isEmpty();
+    }
+  }
 
   /**
    * Searches the given consumer groups.
@@ -95,6 +105,10 @@ public record MessageSearch(Jdbi jdbi) {
       found.removeIf(message -> !requested.contains(message.storedAt()));
     }
     List<FoundMessage> messages = merge(found);
+    List<UnsentEvent> unsent =
+        UnsentEvent.ofGroup(handle, text, criteria.limit() + 1).stream()
+            .filter(event -> criteria.until().filter(event.writtenAt()::isAfter).isEmpty())
+            .toList();
     List<String> limitations = new ArrayList<>();
     rangeNote(criteria, indexes, new TimeRange(completeAfter, requested.until()))
         .ifPresent(limitations::add);
@@ -103,7 +117,8 @@ public record MessageSearch(Jdbi jdbi) {
     }
     return new Result(
         messages.stream().limit(criteria.limit()).toList(),
-        messages.size() > criteria.limit(),
+        unsent.stream().limit(criteria.limit()).toList(),
+        Math.max(messages.size(), unsent.size()) > criteria.limit(),
         limitations.stream().reduce((first, second) -> first + " " + second));
   }
 

@@ -132,6 +132,7 @@ final class StatusView {
   private static void putOutbox(ObjectNode row, OutboxBacklog backlog) {
     row.put("topic", backlog.topic());
     row.put("unsent", backlog.unsent());
+    row.put("relay_running", backlog.relay().isRunning());
     row.put("oldest_seconds", backlog.oldestAge().toSeconds());
     row.put("failed_sends", backlog.failedSends());
     backlog.lastError().ifPresent(error -> row.put("last_error", error));

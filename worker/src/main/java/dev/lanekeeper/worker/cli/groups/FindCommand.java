@@ -4,12 +4,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.common.output.DurationText;
 import dev.lanekeeper.common.output.OutputFormat;
 import dev.lanekeeper.core.message.BodyText;
 import dev.lanekeeper.core.message.IdText;
 import dev.lanekeeper.core.store.consumer.ConsumerNames;
 import dev.lanekeeper.core.store.sql.Dialect;
 import dev.lanekeeper.engine.internal.operate.ConsumerOperations;
+import dev.lanekeeper.outbox.UnsentEvent;
 import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.output.OutputOptions;
@@ -20,9 +22,11 @@ import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -38,7 +42,7 @@ import tools.jackson.databind.node.ObjectNode;
     description = {
       "Find messages, and show what happened to them.",
       "",
-      "The newest message comes first. Without --group, all consumer groups are searched. In a large inbox, some ids are only found among the newest messages; the command then prints the time range that it has searched."
+      "The newest message comes first. A group's unsent events in the outbox come last. Without --group, all consumer groups are searched. In a large inbox, some ids are only found among the newest messages; the command then prints the time range that it has searched."
     },
     exitCodeList = {"0:A message was found.", "65:No message was found."},
     footer = {
@@ -74,7 +78,8 @@ public final class FindCommand extends ConsumerGroupCommand {
       names = "--limit",
       paramLabel = "N",
       defaultValue = "20",
-      description = "Show N messages at most. Default: ${DEFAULT-VALUE}.")
+      description =
+          "Show N messages at most, and as many unsent events. Default: ${DEFAULT-VALUE}.")
   private int limit = 20;
 
   @Override
@@ -105,9 +110,9 @@ public final class FindCommand extends ConsumerGroupCommand {
                 Optional.ofNullable(since),
                 Optional.ofNullable(until).map(time -> time.before(now)),
                 limit));
-    print(search, result.messages());
+    print(search, result);
     PrintWriter err = err();
-    if (result.messages().isEmpty()) {
+    if (result.isEmpty()) {
       err.println(
           "no message was found; it may still be in the broker, or retention has deleted it");
     }
@@ -115,18 +120,20 @@ public final class FindCommand extends ConsumerGroupCommand {
       err.println("more messages match; use --limit or --until");
     }
     result.limitation().ifPresent(note -> err.println(note + " --since searches further back."));
-    return (result.messages().isEmpty() ? ExitCode.DATA : ExitCode.OK).code();
+    return (result.isEmpty() ? ExitCode.DATA : ExitCode.OK).code();
   }
 
   /** Prints the messages one at a time, because their payloads can be large. */
-  private void print(MessageSearch search, List<FoundMessage> messages) {
+  private void print(MessageSearch search, MessageSearch.Result result) {
     PrintWriter out = out();
     boolean isJson = output.format() == OutputFormat.JSON;
     out.print(isJson ? "[" : "");
     String separator = "";
-    for (FoundMessage message : messages) {
-      ObjectNode fields = fields(message);
-      search.content(message).ifPresent(content -> addContent(fields, content));
+    List<Supplier<ObjectNode>> entries = new ArrayList<>();
+    result.messages().forEach(message -> entries.add(() -> fields(search, message)));
+    result.unsent().forEach(event -> entries.add(() -> fields(event, isJson)));
+    for (Supplier<ObjectNode> entry : entries) {
+      ObjectNode fields = entry.get();
       out.print(separator + (isJson ? fields.toString() : asText(fields)));
       separator = isJson ? "," : "\n";
     }
@@ -134,7 +141,7 @@ public final class FindCommand extends ConsumerGroupCommand {
     out.flush();
   }
 
-  private static ObjectNode fields(FoundMessage message) {
+  private static ObjectNode fields(MessageSearch search, FoundMessage message) {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     json.put("id", message.dedupKey().toString());
     json.put("state", message.state());
@@ -150,6 +157,28 @@ public final class FindCommand extends ConsumerGroupCommand {
     json.put(
         message.table() == FoundMessage.Table.INBOX ? "settled_at" : "stored_at",
         message.storedAt().toString());
+    search.content(message).ifPresent(content -> addContent(json, content));
+    return json;
+  }
+
+  private static ObjectNode fields(UnsentEvent event, boolean isJson) {
+    ObjectNode json = JsonNodeFactory.instance.objectNode();
+    json.put("id", event.dedupKey().toString());
+    json.put("state", "unsent");
+    json.put("topic", event.topic());
+    json.put("group", event.messageGroup());
+    json.put("sequence", event.sequence());
+    json.put("type", event.type());
+    json.put("stored_at", event.writtenAt().toString());
+    if (isJson) {
+      json.put("age_seconds", event.age().toSeconds());
+      // Scripts can rely on these fields in every element.
+      json.put("consumer_group", "").put("keys", "").put("message_id", "").put("attempts", 0);
+      json.put("received_at", event.writtenAt().toString());
+    } else {
+      json.put("age", DurationText.of(event.age()));
+    }
+    event.problem().ifPresent(problem -> json.put("last_error", problem));
     return json;
   }
 

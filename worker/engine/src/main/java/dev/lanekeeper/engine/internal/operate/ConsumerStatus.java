@@ -177,9 +177,16 @@ public record ConsumerStatus(
                 new Condition(
                     Condition.Kind.OUTBOX_STUCK,
                     "The outbox is stuck",
-                    backlog.failedSends() > 0
-                        ? "Sending to topic " + backlog.topic() + " fails."
-                        : "Check that a relay runs for topic " + backlog.topic() + "."));
+                    cause(backlog) + " See ops/README.md#the-outbox-is-stuck."));
+  }
+
+  private static String cause(OutboxBacklog backlog) {
+    if (!backlog.relay().isRunning()) {
+      return "No relay runs for topic " + backlog.topic() + ".";
+    }
+    return backlog.failedSends() > 0
+        ? "Sending to topic " + backlog.topic() + " fails."
+        : "No send to topic " + backlog.topic() + " has failed.";
   }
 
   private static Condition paused(ConsumerPause pause) {
