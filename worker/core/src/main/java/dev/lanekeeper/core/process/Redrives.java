@@ -38,6 +38,7 @@ public record Redrives(Jdbi jdbi, Decoder decoder, WaitingMessages waiting, Proc
   /** Does the same, but leaves a group unprocessed unless it matches the condition. */
   public Outcome redriveNext(
       GroupKey key, String author, HandlerSlot slot, Predicate<MessageGroup> condition) {
+    waiting.rekeying().orderForRedrive(key);
     Optional<HeldRow> next =
         waiting.nextHeld(key, condition.and(group -> group.state() == GroupState.PARKED));
     if (next.isPresent()) {

@@ -5,6 +5,7 @@ import dev.lanekeeper.core.message.Decoder;
 import dev.lanekeeper.core.process.failure.GroupFullException;
 import dev.lanekeeper.core.store.GroupKey;
 import dev.lanekeeper.core.store.IncomingMessage;
+import dev.lanekeeper.core.store.group.GroupState;
 import dev.lanekeeper.core.store.group.MessageGroup;
 import dev.lanekeeper.core.store.group.MessageGroups;
 import dev.lanekeeper.core.store.held.HeldKeys;
@@ -83,6 +84,22 @@ record Rekeying(Jdbi jdbi, Decoder decoder, GroupRules rules, GroupStore store, 
       log.info("moved held messages of {} to their own groups, where workers process them", key);
     }
     return true;
+  }
+
+  /**
+   * Orders the messages of a parked group by their arrival, if their numbers no longer count.
+   * Numbers from two senders say nothing about the order.
+   */
+  void orderForRedrive(GroupKey key) {
+    if (rules.sequences().ignoresNumbers()
+        && jdbi.withHandle(handle -> HELD_KEYS.isOrderedBySequence(handle, key))) {
+      jdbi.useTransaction(
+          handle -> {
+            if (GROUPS.lock(handle, key).state() == GroupState.PARKED) {
+              HELD_KEYS.orderByArrival(handle, key);
+            }
+          });
+    }
   }
 
   private boolean changesGroup(HeldMessage message) {

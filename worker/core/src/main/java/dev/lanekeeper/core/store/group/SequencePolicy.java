@@ -22,6 +22,11 @@ public record SequencePolicy(SequenceRule rule, FirstSequence first) {
     return rule == SequenceRule.CONSECUTIVE;
   }
 
+  /** Returns whether numbers decide nothing, even those that were stored under another rule. */
+  public boolean ignoresNumbers() {
+    return rule == SequenceRule.NONE;
+  }
+
   /** Returns the lowest valid number. */
   public int minSequence() {
     return isConsecutive() && first == FirstSequence.ONE ? 1 : 0;
@@ -86,7 +91,8 @@ public record SequencePolicy(SequenceRule rule, FirstSequence first) {
    */
   public boolean isReused(MessageGroup group, IncomingMessage message) {
     OptionalLong sequence = message.message().sequence();
-    return sequence.isPresent()
+    return !ignoresNumbers()
+        && sequence.isPresent()
         && sequence.getAsLong() <= group.lastSequence()
         && !isStale(group, sequence.getAsLong())
         && message.sentMillis() > group.sentMillis();

@@ -52,6 +52,16 @@ public final class HeldKeys {
       """
           + HeldMessages.AT_POSITION;
 
+  private static final String ORDER_BY_ARRIVAL =
+      """
+      update held_message
+         set rising_sequence = sequence,
+             sequence = null
+       where consumer_group = :consumer_group and topic = :topic
+         and message_group = :message_group
+         and status = 'held' and sequence is not null
+      """;
+
   private static final String STOP_WAITING =
       """
       update held_message
@@ -132,6 +142,19 @@ public final class HeldKeys {
           .bind("position", position)
           .execute();
     }
+  }
+
+  /** Returns whether a group has held messages that are ordered by their sequence numbers. */
+  public boolean isOrderedBySequence(Handle handle, GroupKey key) {
+    return Columns.bindGroup(handle.createQuery(BY_SEQUENCE), key)
+        .mapTo(Long.class)
+        .findFirst()
+        .isPresent();
+  }
+
+  /** Orders a group's held messages by their arrival, whatever their sequence numbers. */
+  public void orderByArrival(Handle handle, GroupKey key) {
+    Columns.bindGroup(handle.createUpdate(ORDER_BY_ARRIVAL), key).execute();
   }
 
   /** Returns whether different undecodable messages of a topic have the same RocketMQ keys. */
