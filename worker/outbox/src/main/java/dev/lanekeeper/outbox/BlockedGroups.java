@@ -34,7 +34,7 @@ final class BlockedGroups {
     if (before == null || before.sequence() != row.sequence()) {
       log.error(
           "{} cannot be sent: {}. Its group is blocked, and other groups continue. Correct the"
-              + " row in the database",
+              + " row in the database, but keep its topic, message group and sequence",
           row,
           problem);
     }

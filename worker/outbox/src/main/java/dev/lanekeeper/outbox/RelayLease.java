@@ -129,7 +129,8 @@ record RelayLease(String topic, String holder, QueueSelector selector, Duration 
           String.format(
               Locale.ROOT,
               "the last relay of topic %1$s chose queues as %2$s does, so this one would reorder"
-                  + " groups. Give all relays the same relay-orderly-topics, or relay %3$s. To"
+                  + " groups. Give all relays the same relay-orderly-topics, or relay %3$s;"
+                  + " worker.jar has neither, and always chooses as a proxy does. To"
                   + " change it, stop them, let the consumers catch up, and run: delete from"
                   + " outbox_relay where topic = '%1$s'",
               topic,

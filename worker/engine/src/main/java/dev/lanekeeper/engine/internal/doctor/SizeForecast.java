@@ -121,9 +121,11 @@ record SizeForecast(
             (daily.messages()
                 * Math.min(daily.bodyBytes(), rowBytes("inbox"))
                 * days(retention.map(Retention::inbox).orElse(YEAR))));
+    String purge = retention.isEmpty() ? CoreSettings.PURGE + " " : "";
     for (Growth growth : growths()) {
-      String purge =
-          retention.isEmpty() && !growth.table.startsWith("outbox") ? CoreSettings.PURGE + " " : "";
+      if (RelaySettings.ALL.contains(growth.option)) {
+        continue; // Only worker.jar shows the forecast, and it has no settings for its relay.
+      }
       savings.merge(
           purge + growth.option + " " + (long) Math.ceil(days(growth.shorter)) + "d",
           bytes(growth) - bytes(growth, growth.shorter),
