@@ -24,10 +24,12 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Runs workers through faults, and compares the handler's table with a simple {@link Model}. CI has
- * each fault, mode and database at least once, and the long tier has all combinations.
+ * each fault, mode and database at least once, the release check each fault in simple and in push
+ * mode, and the long tier all combinations.
  */
 @ExtendWith(BrokerExtension.class)
 @Execution(ExecutionMode.CONCURRENT)
@@ -40,19 +42,20 @@ class FaultTableIT {
                                          KILL_WORKER REPAIR KILL_BROKER RESTART_BROKER
        3  push    MARIADB     SINGLE  1  RESTORE_DATABASE KILL_DATABASE LOSE_COMMIT_REPLIES DELIVER_UNORDERED
        4  pull    POSTGRESQL  BATCH   2  BLOCK_HANDLER TRUNCATE_BROKER SUSPECT_WORKER RESTORE_DATABASE \
-                                         FATAL_MESSAGE_ALONE
+                                         FREEZE_IN_TRANSACTION
        6  simple  MARIADB     SINGLE  1  REPAIR EXHAUST_POOL BAD_RELEASE_ON_ONE BAD_RELEASE_ON_BOTH BROKEN_RUN
        7  simple  POSTGRESQL  SINGLE  1  CRASH_AFTER_LEASE_EXTENSION CRASH_AFTER_RECEIVE CRASH_WHILE_RECOVERING \
                                          CRASH_AFTER_HANDLER CRASH_AFTER_ACKNOWLEDGEMENT CRASH_WHILE_DRAINING
        8  simple  H2          SINGLE  1  CRASH_AFTER_COMMIT CRASH_AFTER_HOLDING CRASH_AFTER_PARKING
-       9  pull    MARIADB     SHARED  2  CRASH_AFTER_HANDLER CRASH_AFTER_COMMIT CRASH_WHILE_DEFERRING \
+       9  push    MARIADB     SHARED  2  CRASH_AFTER_HANDLER CRASH_AFTER_COMMIT CRASH_WHILE_DEFERRING \
                                          KILL_IN_TRANSACTION
       11  push    POSTGRESQL  SINGLE  1  CRASH_BEFORE_HANDLER KILL_IN_TRANSACTION RESTART_WORKER PAUSE_CONSUMER \
                                          LOSE_RECEIVE_RESPONSE SILENCE_DATABASE_FOR_ONE
       12  simple  MARIADB     SHARED  1  FREEZE_IN_TRANSACTION KILL_IN_TRANSACTION FREEZE_WORKER
-      13  pull    POSTGRESQL  SINGLE  1  FREEZE_IN_TRANSACTION CRASH_WHILE_REDRIVING FATAL_MESSAGE
-      14  pull    MYSQL       EFFECT  1  CRASH_BEFORE_CALL CRASH_AFTER_CALL
-      16  simple  POSTGRESQL  SINGLE  1  KILL_RELAY SILENCE_PROXY_FOR_RELAY
+      13  push    MYSQL       EFFECT  1  CRASH_AFTER_CALL CRASH_WHILE_REDRIVING FATAL_MESSAGE
+      14  simple  MYSQL       EFFECT  1  CRASH_BEFORE_CALL CRASH_AFTER_CALL FATAL_MESSAGE_ALONE
+      16  simple  POSTGRESQL  SINGLE  1  KILL_RELAY SILENCE_PROXY_FOR_RELAY LOSE_RECEIVE_RESPONSE \
+                                         SILENCE_DATABASE_FOR_ONE
       """;
 
   @TempDir Path folder = Path.of("");
@@ -77,8 +80,27 @@ class FaultTableIT {
         .filter(row -> row.setup().isSelected());
   }
 
-  static List<Setup> setups() {
-    return Setup.all(TestOptions.seed(1));
+  static Stream<Scenario> longRows() {
+    long seed = TestOptions.seed(1);
+    return TestOptions.tier() == TestOptions.Tier.RELEASE
+        ? Stream.of("simple", "push")
+            .flatMap(mode -> Scenario.drawEachFaultOnce(seed, mode).stream())
+            .filter(row -> row.setup().isSelected())
+        : Setup.all(seed).stream()
+            .map(setup -> Scenario.draw(nextSeed(seed + setup.toString().hashCode()), setup));
+  }
+
+  private static long nextSeed(long seed) {
+    return new SplittableRandom(seed).nextInt(1 << 30);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"simple", "push"})
+  void releaseCheckHasEachFaultOnceAndEveryDatabase(String mode) {
+    List<Scenario> rows = Scenario.drawEachFaultOnce(TestOptions.seed(1), mode);
+
+    assertThat(rows).flatMap(Scenario::faults).containsExactlyInAnyOrder(Fault.values());
+    assertThat(rows).map(row -> row.setup().database()).contains(Setup.Database.values());
   }
 
   @Test
@@ -89,7 +111,10 @@ class FaultTableIT {
         .contains(Fault.values())
         .flatMap(Fault::steps)
         .contains(Step.values());
-    assertThat(rows).map(row -> row.setup().mode()).contains("simple", "push", "pull");
+    assertThat(rows)
+        .map(row -> row.setup().mode())
+        .contains("simple", "push")
+        .containsOnlyOnce("pull");
     assertThat(rows).map(row -> row.setup().database()).contains(Setup.Database.values());
     assertThat(rows).map(row -> row.setup().handler()).contains(Setup.Handler.values());
   }
@@ -112,13 +137,13 @@ class FaultTableIT {
 
   @Tag("long")
   @ParameterizedTest
-  @MethodSource("setups")
-  void everyFaultKeepsTheGuaranteesInEverySetup(Setup setup, TestBroker broker) {
+  @MethodSource("longRows")
+  void everyFaultKeepsTheGuarantees(Scenario first, TestBroker broker) {
     Instant end = Instant.now().plus(TestOptions.duration(Duration.ZERO));
-    SplittableRandom seeds =
-        new SplittableRandom(TestOptions.seed(1) + setup.toString().hashCode());
+    Scenario row = first;
     do {
-      rowKeepsTheGuarantees(Scenario.draw(seeds.nextInt(1 << 30), setup), broker);
+      rowKeepsTheGuarantees(row, broker);
+      row = Scenario.draw(nextSeed(row.seed()), row.setup());
     } while (Instant.now().isBefore(end));
   }
 }

@@ -1,13 +1,17 @@
 package dev.lanekeeper.e2e.faults;
 
+import static java.util.Objects.requireNonNull;
+
 import com.example.steps.ModelHandler;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -38,12 +42,7 @@ record Scenario(long seed, Setup setup, List<Round> rounds, int maxDeferred) {
   static Scenario draw(long seed, Setup setup) {
     List<Fault> faults = new ArrayList<>(List.of(Fault.values()));
     faults.removeIf(fault -> !fault.isPossibleIn(setup));
-    Collections.shuffle(faults, new Random(seed));
-    // Without bookmarks, the checkpoints stay ahead for a while; see pull-mode.md.
-    if (!setup.pulls() && faults.remove(Fault.TRUNCATE_BROKER)) {
-      faults.add(Fault.TRUNCATE_BROKER);
-    }
-    return draw(seed, setup, faults);
+    return drawInRandomOrder(seed, setup, faults);
   }
 
   /** Draws the events for the given faults. */
@@ -51,6 +50,39 @@ record Scenario(long seed, Setup setup, List<Round> rounds, int maxDeferred) {
     Generator events = new Generator(new Random(seed), setup.handler() == Setup.Handler.EFFECT);
     return new Scenario(
         seed, setup, faults.stream().map(events::round).toList(), seed % 5 == 0 ? 10 : 1000);
+  }
+
+  /**
+   * Draws a scenario for each database, and deals the faults to those that can have them in turn.
+   */
+  static List<Scenario> drawEachFaultOnce(long seed, String mode) {
+    SplittableRandom random = new SplittableRandom(seed + mode.hashCode());
+    Setup.Handler[] handlers = Setup.Handler.values();
+    Map<Setup, List<Fault>> dealt = new LinkedHashMap<>();
+    for (Setup.Database database : Setup.Database.values()) {
+      Setup.Handler handler = handlers[random.nextInt(handlers.length)];
+      dealt.put(new Setup(mode, database, handler, 1 + random.nextInt(2)), new ArrayList<>());
+    }
+    List<Setup> turns = new ArrayList<>(dealt.keySet());
+    Collections.rotate(turns, random.nextInt(turns.size()));
+    for (Fault fault : Fault.values()) {
+      Setup next = turns.stream().filter(fault::isPossibleIn).findFirst().orElseThrow();
+      requireNonNull(dealt.get(next)).add(fault);
+      turns.remove(next);
+      turns.add(next);
+    }
+    return dealt.entrySet().stream()
+        .map(share -> drawInRandomOrder(random.nextInt(1 << 30), share.getKey(), share.getValue()))
+        .toList();
+  }
+
+  private static Scenario drawInRandomOrder(long seed, Setup setup, List<Fault> faults) {
+    Collections.shuffle(faults, new Random(seed));
+    // Without bookmarks, the checkpoints stay ahead for a while; see pull-mode.md.
+    if (!setup.pulls() && faults.remove(Fault.TRUNCATE_BROKER)) {
+      faults.add(Fault.TRUNCATE_BROKER);
+    }
+    return draw(seed, setup, faults);
   }
 
   /** Returns each event once, in the order of its group. */
