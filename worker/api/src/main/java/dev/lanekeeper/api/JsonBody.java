@@ -40,6 +40,11 @@ public final class JsonBody {
 
   private static final Pattern DECIMAL = Pattern.compile("-?\\d{1,500}(\\.\\d{1,500})?");
 
+  private static final String TIMESTAMP_EXAMPLE = "; a valid timestamp is 2026-03-08T09:30:15Z";
+
+  private static final Pattern UTC_NAME = Pattern.compile("(?i)(UTC|GMT)$");
+  private static final Pattern SPACE_BEFORE_OFFSET = Pattern.compile(" (?=[Zz+-])");
+
   /** Reads ISO 8601 with an optional offset, such as Z, +08:00, +0800 or +08. */
   private static final DateTimeFormatter TIMESTAMP =
       new DateTimeFormatterBuilder()
@@ -113,14 +118,15 @@ public final class JsonBody {
   }
 
   /**
-   * Returns a timestamp that has an offset, such as "2026-03-08T09:30:00Z" or "2026-03-08
-   * 17:30:00+08".
+   * Returns a timestamp that has an offset, such as "2026-03-08T09:30:00Z", "2026-03-08 09:30:00
+   * UTC" or "2026-03-08 17:30:00+08".
    */
   public OffsetDateTime timestamp(String pointer) {
     if (parseTimestamp(pointer) instanceof OffsetDateTime time) {
       return time;
     }
-    throw rejected(pointer, "has no offset; read it with timestamp(pointer, zone)");
+    throw rejected(
+        pointer, "has no offset; read it with timestamp(pointer, zone)" + TIMESTAMP_EXAMPLE);
   }
 
   /**
@@ -142,18 +148,21 @@ public final class JsonBody {
   }
 
   private TemporalAccessor parseTimestamp(String pointer) {
+    String text = UTC_NAME.matcher(root.at(pointer).asString("")).replaceFirst("Z");
     try {
       return TIMESTAMP.parseBest(
-          root.at(pointer).asString("").replace(' ', 'T'),
+          SPACE_BEFORE_OFFSET.matcher(text).replaceFirst("").replace(' ', 'T'),
           OffsetDateTime::from,
           LocalDateTime::from);
     } catch (DateTimeParseException malformed) {
       if (isDecimal(root.at(pointer))) {
         throw rejected(
             pointer,
-            "is not a timestamp but a number, whose unit is unknown; if it counts milliseconds, read it with Instant.ofEpochMilli(body.integer(pointer))");
+            "is not a timestamp but a number, whose unit is unknown; if it counts milliseconds, read it with Instant.ofEpochMilli(body.integer(pointer))"
+                + TIMESTAMP_EXAMPLE);
       }
-      throw unexpected(pointer, "a timestamp with date and time");
+      throw rejected(
+          pointer, mismatch(pointer, "a timestamp with date and time") + TIMESTAMP_EXAMPLE);
     }
   }
 
@@ -170,12 +179,14 @@ public final class JsonBody {
   }
 
   private RejectedMessageException unexpected(String pointer, String expected) {
+    return rejected(pointer, mismatch(pointer, expected));
+  }
+
+  private String mismatch(String pointer, String expected) {
     if (!has(pointer)) {
-      return rejected(pointer, "is missing or null");
+      return "is missing or null";
     }
-    return rejected(
-        pointer,
-        "is not " + expected + (isEmpty(pointer) ? ", but empty; test it with isEmpty" : ""));
+    return "is not " + expected + (isEmpty(pointer) ? ", but empty; test it with isEmpty" : "");
   }
 
   private static RejectedMessageException rejected(String pointer, String problem) {

@@ -84,6 +84,9 @@ class JsonBodyTest {
       strings = {
         "2026-03-08T09:30:00Z",
         "2026-03-08T15:00+05:30",
+        "2026-03-08 09:30:00 UTC",
+        "2026-03-08 09:30:00.000000 gmt",
+        "2026-03-08 04:30:00 -0500",
         "2026-03-08 17:30:00.000+08",
         "2026-03-08T17:30:00+0800"
       })
@@ -111,6 +114,21 @@ class JsonBodyTest {
 
     assertRejected(body::timestamp, "/at", advice);
     assertRejected(pointer -> body.timestamp(pointer, ZoneId.of("Asia/Shanghai")), "/at", advice);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "null",
+        "17",
+        "[]",
+        "\"\"",
+        "\"2026-03-08 09:30\"",
+        "\"2026-03-08 09:30 CST\"",
+        "\"2026-03-08 09:30+08:00 UTC\""
+      })
+  void eachRejectionOfATimestampShowsAValidOne(String value) {
+    assertRejected(parse("{\"at\": " + value + "}")::timestamp, "/at", "2026-03-08T09:30:15Z");
   }
 
   private static JsonBody cell(String text) {
