@@ -208,6 +208,38 @@ class PackagingIT {
         .contains("usage: ops/demo");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "touch worker/src/main/java/A.java, true",
+    "rm worker/src/main/java/A.java, true",
+    "touch pom.xml, true",
+    "touch sql/V1.sql, true",
+    "rm worker/target/worker.jar, true",
+    "touch worker/README.md, false"
+  })
+  void demoBuildsItsJarsAfterTheirSourcesHaveChanged(String change, boolean builds)
+      throws Exception {
+    // The demo ends at its first step after the decision: Maven, or creating its data folder.
+    String script =
+        """
+        mkdir -p sql worker/src/main/java {worker,producer-tool,ops/local-broker}/target
+        touch pom.xml worker/src/main/java/A.java
+        for module in worker producer-tool ops/local-broker; do touch $module/target/${module##*/}.jar; done
+        cp "$0" ops/demo
+        find . -exec touch -t 202001010000 {} +
+        $1
+        mvn() { false; }
+        mktemp() { echo starting >&2; false; }
+        export -f mvn mktemp
+        ! bash ops/demo
+        """;
+
+    assertThat(
+            Tool.onThePath("bash", "bash")
+                .run(folder, "-c", script, OPS.resolve("demo").toAbsolutePath().toString(), change))
+        .contains(builds ? "building the three jars" : "starting");
+  }
+
   @Test
   void ciNamesTheProgramsThatItCannotInstall() throws Exception {
     String withoutPrograms = "! PATH=/nowhere \"$BASH\" .ci/install " + folder;
