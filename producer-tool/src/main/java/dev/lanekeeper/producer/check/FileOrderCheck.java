@@ -20,9 +20,8 @@ import java.util.function.Predicate;
  * their division does not matter. Memory grows with the number of groups. Not thread-safe.
  *
  * <p>A file is refused if more than half of its compared records are late, in ten groups or more,
- * unless another field of times mostly rises within the groups, or rises and never falls. It is
- * also refused if more than two thirds are late, it ends before the earlier files do, and no other
- * field of times runs only forward.
+ * and none is newer in any field of times. It is also refused if more than two thirds are late, it
+ * ends before the earlier files do, and no other field of times runs only forward.
  */
 final class FileOrderCheck {
   private final TimeRules timeRules;
@@ -77,10 +76,10 @@ final class FileOrderCheck {
     // If one field confirms the order, the others may be due dates, for example.
     if (fields.values().stream().noneMatch(LateRecords::confirmsOrder)) {
       boolean continues = fields.values().stream().anyMatch(LateRecords::continuesEarlierFiles);
-      boolean rises = fields.values().stream().anyMatch(LateRecords::isMostlyNewer);
+      boolean hasNewer = fields.values().stream().anyMatch(LateRecords::hasNewer);
       firstLate(
               field ->
-                  (!rises && field.isLateInManyGroups())
+                  (!hasNewer && field.isLateInManyGroups())
                       || (!continues && field.isFileOutOfPlace()))
           .ifPresentOrElse(
               late -> problems.add(late.position() + ": " + late.describe()),

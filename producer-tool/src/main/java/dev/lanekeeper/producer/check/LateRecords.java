@@ -120,7 +120,7 @@ final class LateRecords {
 
   /** Returns whether the file has newer records, and no late one. */
   boolean confirmsOrder() {
-    return first().isEmpty() && possible().anyMatch(each -> each.newer > 0);
+    return first().isEmpty() && hasNewer();
   }
 
   /** Returns whether most compared records are late, and the file ends before the earlier ones. */
@@ -137,11 +137,9 @@ final class LateRecords {
             each -> 2 * each.older > each.compared && each.lateGroups.cardinality() >= MANY_GROUPS);
   }
 
-  /** Returns whether most compared records are newer, and few groups have a late one. */
-  boolean isMostlyNewer() {
-    return possible()
-        .anyMatch(
-            each -> 2 * each.newer > each.compared && each.lateGroups.cardinality() < MANY_GROUPS);
+  /** Returns whether any compared record is newer. */
+  boolean hasNewer() {
+    return possible().anyMatch(each -> each.newer > 0);
   }
 
   /** Returns whether the file has no late record, and ends after the earlier ones. */

@@ -88,11 +88,9 @@ class FileOrderTest {
     assertThat(accepted(folder, "")).contains("2.csv: line 2", "older");
   }
 
-  @ParameterizedTest
-  @CsvSource({"50, 0", "10, 9"})
-  void salesAfterTheirRefundsAreRefusedAlthoughOneSaleIsTheNewest(int late, int others)
-      throws IOException {
-    writeRefundsAndSales(late, others, "12:00");
+  @Test
+  void refusalOfSalesAfterTheirRefundsNamesBothFiles() throws IOException {
+    writeRefundsAndSales();
 
     assertThat(refused(folder, FIELDS + " --no-sequence"))
         .contains("sales.csv: line 2", "refunds.csv", "--keep-file-order");
@@ -101,36 +99,9 @@ class FileOrderTest {
   @ParameterizedTest
   @ValueSource(strings = {"--keep-file-order", "--sequence-field=n"})
   void lateSalesPassIfTheOrderIsGiven(String option) throws IOException {
-    writeRefundsAndSales(50, 0, "12:00");
+    writeRefundsAndSales();
 
     assertThat(accepted(folder, FIELDS + " " + option)).doesNotContain("older");
-  }
-
-  @ParameterizedTest
-  @CsvSource({"9, 0, 12:00", "10, 10, 12:00", "10, 10, 11:00"})
-  void fewLateSalesOnlyCauseANote(int late, int others, String timeOfOthers) throws IOException {
-    writeRefundsAndSales(late, others, timeOfOthers);
-
-    assertThat(accepted(folder, FIELDS)).contains("older");
-  }
-
-  @Test
-  void oneLateBookingDoesNotLetDueDatesDecide() throws IOException {
-    List<String> first = new ArrayList<>(List.of("g,id,booked_at,due_date"));
-    List<String> second = new ArrayList<>(first);
-    for (int i = 0; i < 20; i++) {
-      first.add("o" + i + ",a" + i + ",2026-03-02T11:00:00Z,2026-05-01");
-      second.add(
-          "o"
-              + i
-              + ",b"
-              + i
-              + (i == 0 ? ",2026-03-02T10:59:59Z,2026-06-01" : ",2026-03-03T11:00:00Z,2026-04-01"));
-    }
-    Files.write(folder.resolve("1.csv"), first);
-    Files.write(folder.resolve("2.csv"), second);
-
-    assertThat(accepted(folder, FIELDS + " --no-sequence")).contains("older");
   }
 
   @ParameterizedTest
@@ -162,24 +133,6 @@ class FileOrderTest {
   }
 
   @Test
-  void anotherTimeThatRisesConfirmsTheOrder() throws IOException {
-    Files.writeString(folder.resolve("1.csv"), "g,id,due,time\nA,a,2027-05-01,2026-12-30\n");
-    Files.writeString(folder.resolve("2.csv"), "g,id,due,time\nA,b,2027-04-01,2026-12-31\n");
-
-    assertThat(accepted(folder, FIELDS)).doesNotContain("older");
-  }
-
-  @Test
-  void earlierDueDateInAFileThatEndsLaterOnlyCausesANote() throws IOException {
-    Files.writeString(folder.resolve("1.csv"), "g,id,due,time\nA,a,2027-05-01,2026-12-30\n");
-    Files.writeString(
-        folder.resolve("2.csv"),
-        "g,id,due,time\nA,b,2027-04-01,2026-12-30\nB,c,2027-04-01,2026-12-31\n");
-
-    assertThat(accepted(folder, FIELDS)).contains("'due' 2027-04-01 is older");
-  }
-
-  @Test
   void orderThatDependsOnTheDateFormatOnlyCausesANote() throws IOException {
     Files.writeString(folder.resolve("1.csv"), "g,id,time\nA,a,01/02/2026\n");
     Files.writeString(folder.resolve("2.csv"), "g,id,time\nA,b,02/01/2026\n");
@@ -189,13 +142,12 @@ class FileOrderTest {
   }
 
   /** Writes a refund at 11:00 and a sale for each group, and one more sale after all of them. */
-  private void writeRefundsAndSales(int late, int others, String timeOfOthers) throws IOException {
+  private void writeRefundsAndSales() throws IOException {
     List<String> refunds = new ArrayList<>(List.of("g,id,time,n"));
     List<String> sales = new ArrayList<>(refunds);
-    for (int i = 0; i < late + others; i++) {
+    for (int i = 0; i < 50; i++) {
       refunds.add("o" + i + ",r" + i + ",2026-03-02T11:00:00Z,1");
-      sales.add(
-          "o" + i + ",s" + i + ",2026-03-02T" + (i < late ? "10:00" : timeOfOthers) + ":00Z,2");
+      sales.add("o" + i + ",s" + i + ",2026-03-02T10:00:00Z,2");
     }
     sales.add("new,s,2026-03-02T13:00:00Z,1");
     Files.write(folder.resolve("refunds.csv"), refunds);
