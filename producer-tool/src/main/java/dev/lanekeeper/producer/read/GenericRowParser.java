@@ -16,9 +16,13 @@ import dev.lanekeeper.ledger.Position;
 import dev.lanekeeper.ledger.ValueRules;
 import dev.lanekeeper.ledger.WhiteSpace;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -28,10 +32,15 @@ import tools.jackson.databind.node.ObjectNode;
  * thread-safe.
  */
 final class GenericRowParser implements CsvRowParser {
+  /** The kind of note for a row that would lose a value if unnamed columns shared one field. */
+  static final String UNNAMED_COLUMNS = "unnamed columns";
+
   private final FieldMapping fields;
   private final Notes notes;
   private final ValueRules rules;
   private final ExportMarkers markers;
+  private final BooleanSupplier needsColumnNames;
+  private final Map<Integer, String> positionalNames = new TreeMap<>();
   private List<String> columns = List.of();
   private Set<String> mappedColumns = Set.of();
   private boolean exactHeader;
@@ -41,6 +50,7 @@ final class GenericRowParser implements CsvRowParser {
     this.notes = context.notes();
     this.rules = context.rules().values();
     this.markers = new ExportMarkers(rules, notes);
+    this.needsColumnNames = context.needsColumnNames();
   }
 
   @Override
@@ -84,7 +94,24 @@ final class GenericRowParser implements CsvRowParser {
         problems.add("column '" + name + "' is missing" + Suggestion.didYouMean(name, columns));
       }
     }
+    // Other files keep their bodies, because a changed body conflicts with the one that was sent.
+    if (Collections.frequency(columns, "") > 1 && needsColumnNames.getAsBoolean()) {
+      nameByPosition(seen);
+    }
     return problems;
+  }
+
+  /** Names each unnamed column after the first. */
+  private void nameByPosition(Set<String> taken) {
+    for (int i = columns.indexOf("") + 1; i < columns.size(); i++) {
+      if (columns.get(i).isEmpty()) {
+        String name = "column_" + (i + 1);
+        while (taken.contains(name)) {
+          name += "_";
+        }
+        positionalNames.put(i, name);
+      }
+    }
   }
 
   /**
@@ -116,6 +143,8 @@ final class GenericRowParser implements CsvRowParser {
   @Override
   public ParsedRecord parse(Position position, CsvRow row) {
     ObjectNode record = JsonNodeFactory.instance.objectNode();
+    boolean hasUnnamedValue = false;
+    boolean needsNames = false;
     for (int i = 0; i < row.size(); i++) {
       String name = columns.get(i);
       boolean isSequence = name.equals(fields.sequence().orElse(null));
@@ -125,13 +154,26 @@ final class GenericRowParser implements CsvRowParser {
         markers.warnIfKept(position, name, text);
         text = unwrapFormula(position, name, text);
       }
-      if (markers.isMissing(position, text, Cleanup.KEEP)) {
-        record.putNull(name);
-      } else if (exactHeader || !name.isEmpty() || !text.isEmpty()) {
-        record.put(name, text);
+      boolean isMissing = markers.isMissing(position, text, Cleanup.KEEP);
+      if (exactHeader || !name.isEmpty() || !text.isEmpty()) {
+        record.put(positionalNames.getOrDefault(i, name), isMissing ? null : text);
+        if (name.isEmpty()) {
+          needsNames |= hasUnnamedValue;
+          hasUnnamedValue |= !isMissing && !WhiteSpace.isBlank(text);
+        }
       }
     }
-    return fields.parse(position, record, CanonicalJson.write(record), rules, notes);
+    ParsedRecord parsed = fields.parse(position, record, CanonicalJson.write(record), rules, notes);
+    if (needsNames && parsed instanceof ParsedRecord.Valid) {
+      notes.addWarning(position, UNNAMED_COLUMNS, this::describeUnnamedColumns);
+    }
+    return parsed;
+  }
+
+  private String describeUnnamedColumns() {
+    return "several columns have no name, so the first is sent as '', and the others by their position, as '"
+        + String.join("', '", positionalNames.values())
+        + "'; to choose their names, write them in the header";
   }
 
   private String unwrapFormula(Position position, String name, String text) {

@@ -16,6 +16,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -121,13 +122,14 @@ public final class LedgerFile {
    *     format
    */
   public RecordReader open(UnaryOperator<InputStream> streamWrapper, Notes notes) {
-    return open(streamWrapper, notes, this::numberFormats);
+    return open(streamWrapper, notes, this::numberFormats, this::needsColumnNames);
   }
 
   private RecordReader open(
       UnaryOperator<InputStream> streamWrapper,
       Notes notes,
-      Supplier<List<NumberFormat>> otherFormats) {
+      Supplier<List<NumberFormat>> otherFormats,
+      BooleanSupplier needsColumnNames) {
     if (path().filter(LedgerFile::cannotBeReadTwice).isPresent()) {
       throw new ProgramException(
           ErrorCategory.IO, name + ": not a regular file; save it as one first");
@@ -137,7 +139,8 @@ public final class LedgerFile {
       InputStream plain = Compression.decompress(streamWrapper.apply(bytes()));
       return applyOrder(
           format.read(
-              new ReadingContext(name, rules, new MemoizingSupplier<>(otherFormats), notes),
+              new ReadingContext(
+                  name, rules, new MemoizingSupplier<>(otherFormats), needsColumnNames, notes),
               StrictReader.of(plain, rules.encoding())));
     } catch (NoSuchFileException missing) {
       throw new ProgramException(ErrorCategory.IO, name + ": there is no such file", missing);
@@ -200,9 +203,17 @@ public final class LedgerFile {
     return validFormats.stream().filter(format -> !format.isRedundantIn(validFormats)).toList();
   }
 
+  /** Reads ahead, so that a column has the same name in all records of the file. */
+  private boolean needsColumnNames() {
+    Notes notes = new Notes();
+    return !readAll(
+        open(UnaryOperator.identity(), notes, List::of, () -> true),
+        parsed -> !notes.has(GenericRowParser.UNNAMED_COLUMNS));
+  }
+
   private boolean hasValidAmounts() {
     return readAll(
-        open(UnaryOperator.identity(), new Notes(), List::of),
+        open(UnaryOperator.identity(), new Notes(), List::of, this::needsColumnNames),
         parsed ->
             !(parsed instanceof ParsedRecord.Invalid invalid)
                 || invalid.problems().stream()

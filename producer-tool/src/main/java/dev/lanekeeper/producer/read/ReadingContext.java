@@ -5,6 +5,7 @@ import dev.lanekeeper.ledger.Notes;
 import dev.lanekeeper.ledger.NumberFormat;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -13,10 +14,16 @@ import java.util.function.Supplier;
  * @param name the file's name in error messages
  * @param numberFormats finds the number formats, other than the configured one, in which all
  *     amounts of the file are valid, so that an error message can suggest them
+ * @param needsColumnNames finds out whether the file would lose a value if its columns without a
+ *     name shared one field
  * @param notes collects notes about input in a nonstandard notation
  */
 record ReadingContext(
-    Path name, ReadingRules rules, Supplier<List<NumberFormat>> numberFormats, Notes notes) {
+    Path name,
+    ReadingRules rules,
+    Supplier<List<NumberFormat>> numberFormats,
+    BooleanSupplier needsColumnNames,
+    Notes notes) {
 
   LedgerRecordParser ledgerRecords() {
     return new LedgerRecordParser(rules.values(), numberFormats, notes);

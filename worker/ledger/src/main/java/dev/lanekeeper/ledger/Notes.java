@@ -95,6 +95,10 @@ public final class Notes {
     notesByKind.computeIfAbsent(kind, first -> new Note(position, text.get(), category)).count++;
   }
 
+  public boolean has(String kind) {
+    return notesByKind.containsKey(kind);
+  }
+
   /** Returns all notes, each with its file and line. */
   public List<String> lines() {
     return notesByKind.values().stream().map(Note::line).toList();
