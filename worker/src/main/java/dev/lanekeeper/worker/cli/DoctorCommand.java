@@ -30,6 +30,7 @@ import dev.lanekeeper.worker.config.LifecycleOptions;
 import dev.lanekeeper.worker.config.ProcessOptions;
 import dev.lanekeeper.worker.config.ReceiveOptions;
 import dev.lanekeeper.worker.config.TopicSettings;
+import dev.lanekeeper.worker.handler.HandlerWarning;
 import dev.lanekeeper.worker.handler.Handlers;
 import dev.lanekeeper.worker.handler.TopicHandlers;
 import java.io.PrintWriter;
@@ -189,7 +190,7 @@ final class DoctorCommand extends ProgramCommand {
     try (TopicHandlers loader = handling.loader(builtIn, TopicSettings.sourceOf(spec))) {
       Handlers handlers = loader.load(topic.handlerNames());
       findings.add(new Finding(HANDLERS, Severity.OK, handlers.description(), "", ""));
-      handlers.warnings().forEach(warning -> findings.add(severalJars(warning)));
+      handlers.warnings().forEach(warning -> findings.add(finding(warning)));
       // The default handler means nothing to an operator who checks an application's consumer.
       if (Settings.isGiven(spec.findOption("--handler"))
           || !topic.handlerNames().equals(handling.names())) {
@@ -208,13 +209,8 @@ final class DoctorCommand extends ProgramCommand {
     return findings;
   }
 
-  private static Finding severalJars(String warning) {
-    return new Finding(
-        HANDLERS,
-        Severity.WARNING,
-        warning,
-        "the first jar by name runs, which is often the older release",
-        "remove the jars of other releases");
+  private static Finding finding(HandlerWarning warning) {
+    return new Finding(HANDLERS, Severity.WARNING, warning.text(), warning.why(), warning.remedy());
   }
 
   private static Finding differentHandlers(String labels) {

@@ -20,6 +20,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -78,8 +79,14 @@ record HandlerCandidate(
     }
   }
 
+  Stream<HandlerWarning> warnings() {
+    return Stream.concat(
+        duplicateWarning().stream(),
+        provider instanceof HandlerClass type ? type.constructorWarnings() : Stream.empty());
+  }
+
   /** Returns a warning if several jars contain the handler, as those of two releases do. */
-  Optional<String> duplicateWarning() {
+  private Optional<HandlerWarning> duplicateWarning() {
     String className = provider instanceof HandlerClass ? name : provider.getClass().getName();
     return code.flatMap(LoadedCode::jars)
         .map(jars -> jars.containing(className))
@@ -91,7 +98,13 @@ record HandlerCandidate(
                     "handler '%s' is in several jars: %s. %s is in use; leave only one release in the folder",
                     name,
                     jars.stream().map(Path::toString).collect(Collectors.joining(", ")),
-                    jars.get(0)));
+                    jars.get(0)))
+        .map(
+            text ->
+                new HandlerWarning(
+                    text,
+                    "the first jar by name runs, which is often the older release",
+                    "remove the jars of other releases"));
   }
 
   /**

@@ -10,8 +10,10 @@ import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Modifier;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -46,15 +48,53 @@ final class HandlerClass implements HandlerProvider {
     return bestConstructors().stream().anyMatch(constructor -> constructor.getParameterCount() > 0);
   }
 
+  /**
+   * Returns a warning for each unused constructor that takes a resource which the chosen one lacks.
+   */
+  Stream<HandlerWarning> constructorWarnings() {
+    return bestConstructors().stream()
+        .flatMap(
+            chosen ->
+                usableConstructors().stream()
+                    .filter(
+                        other ->
+                            !List.of(chosen.getParameterTypes())
+                                .containsAll(List.of(other.getParameterTypes())))
+                    .map(other -> unusedWarning(signature(chosen), signature(other))));
+  }
+
+  private HandlerWarning unusedWarning(String chosen, String unused) {
+    String remedy = "leave only the constructor that the worker should call";
+    return new HandlerWarning(
+        String.format(
+            Locale.ROOT,
+            "handler '%s' is created with %s, so %s is not called; %s",
+            name(),
+            chosen,
+            unused,
+            remedy),
+        "the handler does not get the parameters of the other constructor",
+        remedy);
+  }
+
+  private static String signature(Constructor<?> constructor) {
+    return Stream.of(constructor.getParameterTypes())
+        .map(Class::getSimpleName)
+        .collect(
+            Collectors.joining(", ", constructor.getDeclaringClass().getSimpleName() + "(", ")"));
+  }
+
+  private List<Constructor<?>> usableConstructors() {
+    return Stream.of(type.getDeclaredConstructors())
+        .filter(
+            constructor ->
+                Stream.of(constructor.getParameterTypes()).allMatch(CreationContext::recognizes))
+        .toList();
+  }
+
   /** Returns the usable constructors of the highest rank. */
   private List<Constructor<?>> bestConstructors() {
-    List<Constructor<?>> usable =
-        Stream.of(type.getDeclaredConstructors())
-            .filter(
-                constructor ->
-                    Stream.of(constructor.getParameterTypes())
-                        .allMatch(CreationContext::recognizes))
-            .toList();
+    List<Constructor<?>> usable = usableConstructors();
     int best = usable.stream().mapToInt(HandlerClass::rank).max().orElse(0);
     return usable.stream().filter(constructor -> rank(constructor) == best).toList();
   }

@@ -107,11 +107,9 @@ public final class Handlers implements AutoCloseable {
     return build;
   }
 
-  /** Returns a warning for each handler that is in several jars. */
-  public List<String> warnings() {
-    return selected.keySet().stream()
-        .flatMap(candidate -> candidate.duplicateWarning().stream())
-        .toList();
+  /** Returns the warnings about the handlers' jars and constructors. */
+  public List<HandlerWarning> warnings() {
+    return selected.keySet().stream().flatMap(HandlerCandidate::warnings).toList();
   }
 
   /** Describes the selected handlers, their origins and the digest of their code. */

@@ -87,7 +87,7 @@ public final class TopicHandlers implements AutoCloseable {
     for (String name : names) {
       Optional<String> obstacle = obstacleToCheck(name);
       if (obstacle.isEmpty()) {
-        problems.collect(() -> check(name).ifPresent(warnings::add));
+        problems.collect(() -> check(name).forEach(warnings::add));
       } else if (!isBuiltIn(name)) {
         warnings.add("handler '" + name + "' was not checked, because " + obstacle.get());
         areAllChecked = false;
@@ -99,7 +99,7 @@ public final class TopicHandlers implements AutoCloseable {
     return warnings;
   }
 
-  private Optional<String> check(String name) {
+  private List<String> check(String name) {
     try (HandlerDiscovery discovery = new HandlerDiscovery(builtIn)) {
       paths.forEach(discovery::add);
       HandlerCandidate candidate = discovery.choose(name);
@@ -107,7 +107,7 @@ public final class TopicHandlers implements AutoCloseable {
         candidate.close(
             candidate.create(new CreationContext(HandlerResources.detached(newLookup()))));
       }
-      return candidate.duplicateWarning();
+      return candidate.warnings().map(HandlerWarning::text).toList();
     }
   }
 
@@ -133,7 +133,9 @@ public final class TopicHandlers implements AutoCloseable {
    */
   public synchronized List<String> warnings() {
     return Stream.concat(
-            loaded.values().stream().flatMap(handlers -> handlers.warnings().stream()),
+            loaded.values().stream()
+                .flatMap(handlers -> handlers.warnings().stream())
+                .map(HandlerWarning::text),
             unreadWarning().stream())
         .distinct()
         .toList();

@@ -78,6 +78,22 @@ class HandlerResourcesTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "Stock() {} Stock(Outbox o) {}, 1",
+    "Stock() {} Stock(HandlerSettings s) {}, 0",
+    "Stock() {} Stock(String forTests) {}, 0"
+  })
+  void unusedConstructorWithAFurtherResourceCausesAWarning(String constructors, int warnings)
+      throws IOException {
+    try (Handlers handlers = open(Form.SOURCE, constructors)) {
+      assertThat(handlers.warnings())
+          .hasSize(warnings)
+          .allMatch(
+              warning -> warning.text().contains("with Stock(), so Stock(Outbox) is not called"));
+    }
+  }
+
   @Test
   void choiceBetweenEqualConstructorsIsNotGuessed() {
     assertThatThrownBy(() -> open(Form.JAR, "Stock(Outbox o) {} Stock(MeterRegistry m) {}"))

@@ -99,7 +99,7 @@ public final class LocalHandler implements AutoCloseable {
     Handlers loaded = load(topic);
     loaded
         .warnings()
-        .forEach(warning -> command.commandLine().getErr().println("warning: " + warning));
+        .forEach(warning -> command.commandLine().getErr().println("warning: " + warning.text()));
     announce(loaded.build(), workers.currentHandlers());
     if (!options.areOnCommandLine(command)) {
       confirmation.run();
