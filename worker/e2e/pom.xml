@@ -347,6 +347,50 @@
                   </artifactItems>
                 </configuration>
               </execution>
+              <!-- For MicrometerLibrariesIT. -->
+              <execution>
+                <id>micrometer-libraries</id>
+                <phase>pre-integration-test</phase>
+                <goals>
+                  <goal>copy</goal>
+                </goals>
+                <configuration>
+                  <outputDirectory>${project.build.directory}/micrometer-libraries</outputDirectory>
+                  <stripVersion>true</stripVersion>
+                  <artifactItems>
+                    <artifactItem>
+                      <groupId>io.projectreactor.netty</groupId>
+                      <artifactId>reactor-netty-core</artifactId>
+                      <version>1.2.8</version>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>io.netty</groupId>
+                      <artifactId>netty-common</artifactId>
+                      <version>4.1.122.Final</version>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>io.micrometer</groupId>
+                      <artifactId>micrometer-observation</artifactId>
+                      <version>1.14.5</version>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>io.micrometer</groupId>
+                      <artifactId>micrometer-commons</artifactId>
+                      <version>1.14.5</version>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>io.micrometer</groupId>
+                      <artifactId>context-propagation</artifactId>
+                      <version>1.1.3</version>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>com.github.ben-manes.caffeine</groupId>
+                      <artifactId>caffeine</artifactId>
+                      <version>3.2.2</version>
+                    </artifactItem>
+                  </artifactItems>
+                </configuration>
+              </execution>
               <!-- The version that rocketmq-spring 2.3.0 brings, for OldestClassicClientIT. -->
               <execution>
                 <id>oldest-classic-client</id>

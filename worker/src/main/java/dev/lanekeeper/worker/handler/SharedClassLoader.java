@@ -14,10 +14,22 @@ import java.util.List;
 final class SharedClassLoader extends ClassLoader {
   private static final List<String> PREFIXES =
       List.of("dev.lanekeeper.api.", "org.jdbi.v3.", "org.slf4j.");
-  private static final String MICROMETER = "io.micrometer.core.";
 
-  /** The API's internal package is hidden, because it depends on Jackson, which is not shared. */
-  private static final String NOT_SHARED = "dev.lanekeeper.api.internal.";
+  /** A library that finds micrometer-core also expects the two modules that it depends on. */
+  private static final List<String> MICROMETER =
+      List.of("io.micrometer.core.", "io.micrometer.common.", "io.micrometer.observation.");
+
+  /**
+   * Packages that depend on a library which is not shared: Jackson, Context Propagation or AspectJ.
+   * Only a handler's own copy of them can see that library.
+   */
+  private static final List<String> NOT_SHARED =
+      List.of(
+          "dev.lanekeeper.api.internal.",
+          "io.micrometer.observation.contextpropagation.",
+          "io.micrometer.observation.aop.",
+          "io.micrometer.common.annotation.",
+          "io.micrometer.observation.annotation.");
 
   private static final String ADVICE =
       "; the worker shares only lanekeeper-api, jdbi3-core, slf4j-api and micrometer-core. Pack other libraries into the handler's jar, or put them in one folder with it, and name that folder in --handlers-path";
@@ -53,9 +65,9 @@ final class SharedClassLoader extends ClassLoader {
   }
 
   boolean isShared(String name) {
-    return name.startsWith(MICROMETER)
-        ? sharesMicrometer
-        : !name.startsWith(NOT_SHARED) && PREFIXES.stream().anyMatch(name::startsWith);
+    return NOT_SHARED.stream().noneMatch(name::startsWith)
+        && (PREFIXES.stream().anyMatch(name::startsWith)
+            || (sharesMicrometer && MICROMETER.stream().anyMatch(name::startsWith)));
   }
 
   /** Adds where libraries belong, unless a class has failed to initialize for another reason. */

@@ -8,7 +8,9 @@ import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.engine.internal.runtime.setup.ShortDigest;
+import io.micrometer.common.KeyValue;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.observation.Observation;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -74,7 +76,9 @@ final class SourceCompiler {
                     jarOf(MessageHandler.class),
                     jarOf(Handle.class),
                     jarOf(Logger.class),
-                    jarOf(MeterRegistry.class)));
+                    jarOf(MeterRegistry.class),
+                    jarOf(KeyValue.class),
+                    jarOf(Observation.class)));
         StandardJavaFileManager libraryJars =
             open(compiler, libraries.stream().flatMap(set -> set.jars().stream()).toList())) {
       SourceFile main = new SourceFile(file, packageOf(compiler, workerJars, file));
