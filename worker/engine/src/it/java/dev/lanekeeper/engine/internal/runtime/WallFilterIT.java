@@ -2,6 +2,7 @@ package dev.lanekeeper.engine.internal.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import com.alibaba.druid.pool.DruidDataSource;
 import com.alibaba.druid.wall.WallFilter;
@@ -36,9 +37,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 import org.apache.rocketmq.client.apis.ClientConfiguration;
 import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.Jdbi;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -143,18 +147,7 @@ class WallFilterIT {
   @EnumSource(names = {"POSTGRESQL", "MARIADB"})
   void repeatedSetUpOfAHandlerPassesTheFilter(DatabaseProduct product, @TempDir Path folder)
       throws Exception {
-    MessageHandler shop =
-        new MessageHandler() {
-          @Override
-          public Optional<String> handle(Message message, Handle handle) {
-            return Optional.empty();
-          }
-
-          @Override
-          public List<String> setUpStatements() {
-            return List.of("create table if not exists sales (id int)");
-          }
-        };
+    MessageHandler shop = new Shop(List.of("create table if not exists sales (id int)"));
     try (ApplicationPool pool =
             ApplicationPool.open(
                 ApplicationPool.Kind.DRUID_WITH_WALL,
@@ -168,6 +161,43 @@ class WallFilterIT {
       consumer.setUpHandler();
       consumer.setUpHandler();
       assertThat(wall(pool).getProvider().getViolationCount()).isZero();
+    }
+  }
+
+  @Test
+  void setUpWaitsForABusyTableAlthoughTheFilterRefusesToLockIt(@TempDir Path folder)
+      throws Exception {
+    String url = TestDatabases.newMigratedUrl(DatabaseProduct.POSTGRESQL, folder);
+    MessageHandler shop = new Shop(List.of("alter table sales add column note text"));
+    try (ApplicationPool pool = ApplicationPool.open(ApplicationPool.Kind.DRUID_WITH_WALL, url, 4);
+        Lanekeeper keeper =
+            Lanekeeper.builder(pool.dataSource())
+                .set("lock-timeout", "20s")
+                .consumer("shop", "shop", it -> it.handler(shop))
+                .build();
+        Handle writer = Jdbi.open(url)) {
+      writer.execute("create table sales (id int)");
+      writer.begin().execute("insert into sales values (1)");
+      EngineConsumer consumer = (EngineConsumer) keeper.consumer("shop");
+      var start =
+          CompletableFuture.runAsync(consumer::setUpHandler, task -> new Thread(task).start());
+      await()
+          .atMost(Duration.ofMinutes(1))
+          .until(
+              () ->
+                  start.isDone()
+                      || (wall(pool).isInited()
+                          && wall(pool).getProvider().getViolationCount() > 1));
+      writer.commit();
+
+      assertThat(start).succeedsWithin(Duration.ofMinutes(1));
+    }
+  }
+
+  private record Shop(List<String> setUpStatements) implements MessageHandler {
+    @Override
+    public Optional<String> handle(Message message, Handle handle) {
+      return Optional.empty();
     }
   }
 

@@ -8,15 +8,16 @@ import dev.lanekeeper.common.jdbc.SqlDatabase;
 import dev.lanekeeper.common.jdbc.SqlFailures;
 import dev.lanekeeper.common.settings.Passwords;
 import dev.lanekeeper.core.process.failure.FailureClassifier;
+import dev.lanekeeper.core.schedule.Deadline;
 import dev.lanekeeper.core.store.sql.Dialect;
 import dev.lanekeeper.core.store.sql.EnvironmentFailure;
 import java.sql.SQLException;
-import java.util.ArrayDeque;
-import java.util.Collection;
-import java.util.Deque;
+import java.time.Duration;
 import java.util.List;
 import java.util.ListIterator;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.jdbi.v3.core.Handle;
 import org.slf4j.Logger;
@@ -25,25 +26,22 @@ import org.slf4j.LoggerFactory;
 /**
  * Runs a handler's {@linkplain MessageHandler#setUpStatements set-up statements}. They run at each
  * start, so that a dropped table comes back. But a statement that has succeeded before is left out
- * if its table is in use. Thread-safe.
+ * if its table is in use. On PostgreSQL, the others give way to writers within a {@link
+ * LockBudget}, and try again until the lock timeout. Thread-safe.
  */
-public record HandlerSetUp(SqlDatabase database, String consumerGroup) {
+public record HandlerSetUp(SqlDatabase database, String consumerGroup, LongSupplier nanoTime) {
   private static final Logger log = LoggerFactory.getLogger(HandlerSetUp.class);
 
-  /** Statements that lock several tables can deadlock with the handlers of other workers. */
-  private static final int MAX_DEADLOCKS = 5;
+  /** Lets the writers that an attempt has blocked catch up. */
+  private static final Duration RETRY_INTERVAL = Duration.ofMillis(100);
 
   /** On PostgreSQL, "if not exists" fails once if another worker is creating the same table. */
-  private static final int MAX_ATTEMPTS = 2;
+  private static final int MAX_FAILURES = 2;
 
   /** The failure of the statement at an index of its transaction. */
   private record Failure(int index, SQLException cause) {
     boolean isLocked() {
       return new FailureClassifier().isCausedBy(EnvironmentFailure.CONTENTION, cause);
-    }
-
-    boolean isDeadlock() {
-      return hasState("40P01");
     }
 
     /** Returns whether PostgreSQL refuses the statement in any transaction, as it does vacuum. */
@@ -121,9 +119,11 @@ public record HandlerSetUp(SqlDatabase database, String consumerGroup) {
   private int commitFirst(List<SetUpStatement> unit, boolean isRepeat) {
     boolean isPostgres = database.product() == DatabaseProduct.POSTGRESQL;
     List<SetUpStatement> statements = isPostgres ? unit : unit.subList(0, 1);
-    Deque<SetUpStatement.TableName> lockedFirst = new ArrayDeque<>();
-    for (int attempts = 1; ; attempts++) {
-      Failure failure = attempt(lockedFirst, statements, isRepeat).orElse(null);
+    Deadline deadline = Deadline.after(database.sessionSettings().lockTimeout(), nanoTime);
+    int failures = 0;
+    for (int attempt = 1; ; attempt++) {
+      boolean mayWait = !isRepeat || (isPostgres && attempt > 1);
+      Failure failure = attempt(statements, attempt, mayWait, deadline).orElse(null);
       if (failure == null) {
         return statements.size();
       }
@@ -135,53 +135,87 @@ public record HandlerSetUp(SqlDatabase database, String consumerGroup) {
         executeWithAutoCommit(failed);
         return 1;
       }
+      boolean gaveWay = isPostgres && failure.isLocked();
+      // The rollback of a repeat has undone its earlier statements, which may have created
+      // something that is missing.
+      if (gaveWay && (mayWait || failure.index() > 0) && awaitRetry(deadline)) {
+        continue;
+      }
       if (isRepeat && failure.isLocked()) {
-        if (failure.index() > 0) {
-          // The rollback has undone earlier statements, which may have created something that is
-          // missing.
-          return commitFirst(unit, /* isRepeat= */ false);
-        }
         log.info(
             "a set-up statement that has succeeded before is left out, because its table is in use: {}",
             Passwords.masked(failed.firstLine()));
         return 0;
       }
-      if (attempts >= (failure.isDeadlock() ? MAX_DEADLOCKS : MAX_ATTEMPTS)) {
+      if (gaveWay || ++failures >= MAX_FAILURES) {
         throw refusal(failed, failure.cause());
-      }
-      if (failure.index() > 0 && (failure.isDeadlock() || failure.isLocked())) {
-        // Writers take this table before the earlier ones, so the next attempt does too.
-        // "drop index" names no table, but its replacement does.
-        statements.stream()
-            .skip(failure.index())
-            .flatMap(statement -> statement.changedTable().stream())
-            .findFirst()
-            .ifPresent(lockedFirst::push);
       }
     }
   }
 
+  /**
+   * Waits between two attempts. Returns false if the time is over, or the thread is interrupted.
+   */
+  private static boolean awaitRetry(Deadline deadline) {
+    try {
+      TimeUnit.NANOSECONDS.sleep(RETRY_INTERVAL.toNanos());
+      return !deadline.remaining().isZero();
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
+  }
+
   private Optional<Failure> attempt(
-      Collection<SetUpStatement.TableName> lockedFirst,
-      List<SetUpStatement> statements,
-      boolean isRepeat) {
+      List<SetUpStatement> statements, int attempt, boolean mayWait, Deadline deadline) {
     ListIterator<SetUpStatement> remaining = statements.listIterator();
     try {
       database
           .jdbi()
           .useTransaction(
               handle -> {
-                for (SetUpStatement.TableName table : lockedFirst) {
-                  session(handle).lock(table);
-                }
+                LockBudget budget =
+                    mayWait && database.product() == DatabaseProduct.POSTGRESQL
+                        ? begin(handle, statements, attempt, deadline)
+                        : null;
                 while (remaining.hasNext()) {
-                  session(handle).run(remaining.next(), isRepeat);
+                  if (budget != null) {
+                    budget.limitNextStatement(deadline.remaining());
+                  }
+                  session(handle).run(remaining.next(), !mayWait);
                 }
               });
       return Optional.empty();
     } catch (SQLException failure) {
       return Optional.of(new Failure(Math.max(0, remaining.previousIndex()), failure));
     }
+  }
+
+  /**
+   * Begins an attempt on PostgreSQL. Each retry begins with the next of the tables, because under
+   * steady load, only an attempt that begins with the same table as the writers can succeed.
+   */
+  private LockBudget begin(
+      Handle handle, List<SetUpStatement> statements, int attempt, Deadline deadline)
+      throws SQLException {
+    List<SetUpStatement.TableName> tables =
+        statements.stream()
+            .flatMap(statement -> statement.changedTable().stream())
+            .distinct()
+            .toList();
+    if (attempt == 1 || tables.isEmpty()) {
+      return LockBudget.start(handle.getConnection(), attempt, nanoTime);
+    }
+    SetUpStatement.TableName first = tables.get((attempt - 1) % tables.size());
+    // Autovacuum yields only after deadlock_timeout. Waiting for this mode blocks no reader or
+    // writer.
+    session(handle).lock(first, "share update exclusive");
+    LockBudget budget = LockBudget.start(handle.getConnection(), attempt, nanoTime);
+    if (tables.size() > 1) {
+      budget.limitNextStatement(deadline.remaining());
+      session(handle).lock(first, "access exclusive");
+    }
+    return budget;
   }
 
   /** Makes only one attempt, because a failed one can leave an invalid index. */

@@ -41,12 +41,22 @@ record SetUpSession(SqlDatabase database, Connection connection) {
     }
   }
 
-  /** Locks a table of PostgreSQL until the end of the transaction, if there is such a table. */
-  void lock(SetUpStatement.TableName table) throws SQLException {
+  /**
+   * Locks a table of PostgreSQL until the end of the transaction, if the user owns such a table.
+   */
+  void lock(SetUpStatement.TableName table, String mode) throws SQLException {
     if (hasRow(
-        "select 1 from pg_class where oid = to_regclass(?) and relkind in ('r', 'p')",
+        "select 1 from pg_class where oid = to_regclass(?) and relkind in ('r', 'p') and pg_has_role(relowner, 'usage')",
         table.sql())) {
-      PlainStatements.execute(connection, "lock table " + table.sql());
+      try {
+        PlainStatements.execute(connection, "lock table " + table.sql() + " in " + mode + " mode");
+      } catch (SQLException failure) {
+        // Druid's firewall refuses this statement, without a state. The set-up can do without the
+        // lock.
+        if (failure.getSQLState() != null) {
+          throw failure;
+        }
+      }
     }
   }
 

@@ -18,6 +18,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.Test;
@@ -189,9 +191,8 @@ class HandlerSetUpTest {
         "alter table sales drop if exists old|alter table if exists public.stock drop if exists old",
         "truncate sales|drop index by_id|create index by_id on stock (id)"
       })
-  void startTakesItsLocksInTheOrderOfTheWritersAfterADeadlock(String statements) {
-    try (Database database = TestDatabases.create(DatabaseProduct.POSTGRESQL);
-        Handle writer = database.jdbi().open()) {
+  void startSucceedsAndEndsNoWriterThatLocksInTheOppositeOrder(String statements) {
+    try (Database database = TestDatabases.create(DatabaseProduct.POSTGRESQL)) {
       setUp(database, CREATE, "create table stock (id int)", "create index by_id on stock (id)");
       for (String table : List.of("sales", "stock")) {
         setUp(
@@ -200,18 +201,84 @@ class HandlerSetUpTest {
                 + table
                 + " for each row execute function suppress_redundant_updates_trigger()");
       }
-      writer.begin().execute("set local deadlock_timeout = '1min'");
-      writer.execute("insert into stock values (1)");
-      var start = inNewThread(() -> setUp(database, statements.split("\\|", -1)));
-      await().until(() -> waitingSessions(database) == 1);
+      AtomicBoolean isSelling = new AtomicBoolean(true);
+      var writers =
+          CompletableFuture.allOf(
+              Stream.generate(() -> inNewThread(() -> sell(database, isSelling)))
+                  .limit(3)
+                  .toArray(CompletableFuture<?>[]::new));
+      try {
+        await()
+            .until(
+                () -> TestDatabases.query(database.reading(), "select id from sales").size() > 6);
 
-      writer.savepoint("sale").execute("insert into sales values (1)"); // Ends the first attempt.
-      writer.rollbackToSavepoint("sale");
-      await().until(() -> waitingSessions(database) == 1);
-      writer.execute("lock table sales in row exclusive mode nowait");
+        setUp(database, statements.split("\\|", -1));
+      } finally {
+        isSelling.set(false);
+      }
+
+      assertThat(writers).succeedsWithin(Duration.ofMinutes(1));
+    }
+  }
+
+  private static void sell(Database database, AtomicBoolean isSelling) {
+    while (isSelling.get()) {
+      database
+          .jdbi()
+          .useTransaction(
+              sale -> {
+                sale.execute("insert into stock values (1)");
+                sale.execute("select pg_sleep(random() / 50)");
+                sale.execute("insert into sales values (txid_current())");
+              });
+    }
+  }
+
+  @Test
+  void writerSurvivesIfItHasWaitedLongerThanTheSetUp() {
+    try (Database database = TestDatabases.create(DatabaseProduct.POSTGRESQL);
+        Handle writer = database.jdbi().open()) {
+      setUp(database, CREATE, "create table stock (id int)");
+      writer.begin().execute("insert into stock values (1)");
+      String slowOnce = "select pg_sleep(0.8) where not exists (select from sales)";
+      var start =
+          inNewThread(
+              () ->
+                  setUp(
+                      database,
+                      "alter table sales drop if exists old",
+                      slowOnce,
+                      "truncate stock"));
+      await()
+          .until(
+              () ->
+                  !TestDatabases.query(
+                          database.reading(),
+                          "select pid from pg_stat_activity where datname = current_database() and wait_event = 'PgSleep'")
+                      .isEmpty());
+
+      writer.execute("insert into sales values (1)");
       writer.commit();
 
       assertThat(start).succeedsWithin(Duration.ofMinutes(1));
+    }
+  }
+
+  @Test
+  void afterTheLockTimeoutARepeatIsLeftOutAndANewStatementFails() {
+    String url = TestDatabases.newUrl(DatabaseProduct.POSTGRESQL);
+    try (Database database = Database.open(TestDatabases.withOptions(url, "--lock-timeout", "1s"));
+        Handle writer = Jdbi.open(url)) {
+      new Schema(database).migrate();
+      String[] statements = {CREATE, "drop view if exists old", "truncate sales"};
+      setUp(database, statements);
+      writer.begin().execute("insert into sales values (1)");
+
+      setUp(database, statements);
+      assertThatThrownBy(() -> setUp(database, "drop table sales"))
+          .hasMessageContainingAll("drop table sales", "lock timeout");
+
+      writer.commit();
     }
   }
 
@@ -358,6 +425,6 @@ class HandlerSetUpTest {
   }
 
   private static void setUp(Database database, String... statements) {
-    new HandlerSetUp(database, "shop").run(new Shop(List.of(statements)));
+    new HandlerSetUp(database, "shop", System::nanoTime).run(new Shop(List.of(statements)));
   }
 }
