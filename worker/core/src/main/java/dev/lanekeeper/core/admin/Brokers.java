@@ -144,9 +144,8 @@ public final class Brokers {
       }
     }
     readable.keySet().retainAll(instances.keySet());
-    int queues = readable.values().stream().mapToInt(Integer::intValue).sum();
     return new ProbeResult.Success<>(
-        new TopicRoute(queues, unread, instances, Set.of(), nameServers.endpoints().toString()));
+        new TopicRoute(readable, unread, instances, Set.of(), nameServers.endpoints().toString()));
   }
 
   private <T> List<T> request(Iterable<JsonNode> brokers, JsonNode route, BrokerQuery<T> query)

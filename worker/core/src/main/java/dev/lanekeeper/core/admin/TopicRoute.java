@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  * A topic as described by its route, the list of queues and brokers that a proxy gives to clients.
  * Immutable.
  *
- * @param queues the number of readable queues on all master brokers
+ * @param queuesByBroker the number of readable queues on each master broker, by name
  * @param unreadQueues the number of queues that producers write to and no consumer can read
  * @param brokers the number of instances (master and replicas) of each broker that has a readable
  *     master, by name
@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
  * @param endpoints the proxy address that the route advertises to clients
  */
 public record TopicRoute(
-    int queues,
+    Map<String, Integer> queuesByBroker,
     int unreadQueues,
     Map<String, Integer> brokers,
     Set<String> types,
@@ -32,8 +32,14 @@ public record TopicRoute(
   private static final int MASTER_ID = 0;
 
   public TopicRoute {
+    queuesByBroker = Map.copyOf(queuesByBroker);
     brokers = Map.copyOf(brokers);
     types = Set.copyOf(types);
+  }
+
+  /** Returns the number of readable queues on all master brokers. */
+  public int queues() {
+    return queuesByBroker.values().stream().mapToInt(Integer::intValue).sum();
   }
 
   /**
@@ -66,7 +72,9 @@ public record TopicRoute(
                     queue.getPermission() == Permission.WRITE
                         && queue.getBroker().getId() == MASTER_ID)
             .count();
-    return new TopicRoute(readable.size(), (int) unread, instanceCounts, types, text(target));
+    Map<String, Integer> queueCounts = new HashMap<>();
+    readable.forEach(queue -> queueCounts.merge(queue.getBroker().getName(), 1, Integer::sum));
+    return new TopicRoute(queueCounts, (int) unread, instanceCounts, types, text(target));
   }
 
   /** Returns the names of the brokers that serve a topic; empty if the request got no answer. */
@@ -91,8 +99,8 @@ public record TopicRoute(
     if (!remaining.keySet().retainAll(registered.keySet())) {
       return this;
     }
-    int remainingQueues =
-        remaining.keySet().stream().mapToInt(name -> registered.getOrDefault(name, 0)).sum();
+    Map<String, Integer> remainingQueues = new HashMap<>(registered);
+    remainingQueues.keySet().retainAll(remaining.keySet());
     return new TopicRoute(remainingQueues, unreadQueues, remaining, types, endpoints);
   }
 

@@ -7,16 +7,19 @@ import dev.lanekeeper.common.broker.NameServers;
 import dev.lanekeeper.core.admin.BacklogReader;
 import dev.lanekeeper.core.admin.BacklogWatch;
 import dev.lanekeeper.core.admin.BlockedQueues;
+import dev.lanekeeper.core.admin.ProbeResult;
 import dev.lanekeeper.core.admin.TopicRoute;
 import dev.lanekeeper.core.receive.ReceiveSettings;
 import dev.lanekeeper.core.schedule.TimeSource;
 import dev.lanekeeper.core.shared.Member;
 import dev.lanekeeper.core.store.consumer.BrokerWatch;
 import dev.lanekeeper.core.store.consumer.PendingWork.Kind;
+import dev.lanekeeper.core.store.queue.AddedQueues;
 import dev.lanekeeper.core.telemetry.BrokerEvents;
 import dev.lanekeeper.core.telemetry.ConsumerEvents;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.jdbi.v3.core.Jdbi;
 
@@ -24,6 +27,7 @@ import org.jdbi.v3.core.Jdbi;
 final class BrokerChecks {
   final BrokerWatch brokers;
   final Optional<BacklogWatch> backlog;
+  private final QueueWatch queueWatch;
   private final ConsumerDefinition consumer;
   private final Member member;
   private final Routine routine;
@@ -42,14 +46,18 @@ final class BrokerChecks {
     this.member = member;
     this.routine = routine;
     this.time = time;
+    this.queueWatch =
+        new QueueWatch(jdbi, new AddedQueues(member.consumerGroup(), consumer.topic()), events);
     this.brokers =
-        new BrokerWatch(
-            jdbi,
-            member.consumerGroup(),
-            consumer.topic(),
-            () -> consumer.route().flatMap(TopicRoute::brokersOf),
-            events);
+        new BrokerWatch(jdbi, member.consumerGroup(), consumer.topic(), this::readRoute, events);
     this.backlog = consumer.nameServers().map(servers -> backlog(servers, losses, brokerEvents));
+  }
+
+  /** Checks the queues of the current route, and returns its brokers. */
+  private Optional<Set<String>> readRoute() {
+    Optional<ProbeResult<TopicRoute>> route = consumer.route();
+    route.ifPresent(queueWatch::examine);
+    return route.flatMap(TopicRoute::brokersOf);
   }
 
   private BacklogWatch backlog(NameServers servers, LossDetection losses, BrokerEvents events) {
@@ -81,6 +89,9 @@ final class BrokerChecks {
     return List.of(
         background("known brokers", SECOND.multipliedBy(2), brokers::update)
             .onlyIf(() -> member.has(Kind.MISSING_BROKER) || brokers.needsUpdate(hasNews)),
+        background("known queues", SECOND.multipliedBy(2), queueWatch::record)
+            .onlyIf(queueWatch::needsRecord)
+            .atStop(queueWatch::record, SECOND),
         background("the route", BrokerWatch.ROUTE_INTERVAL, brokers::readRoute)
             .always()
             .interruptible(),

@@ -48,6 +48,9 @@ final class Audit {
 
   private static final Duration FIRST_SCAN_PERIOD = Duration.ofSeconds(3);
 
+  /** How long ago another worker may have begun a queue, without writing its first checkpoint. */
+  private static final Duration NEW_QUEUE_SCAN_PERIOD = Duration.ofMinutes(5);
+
   /**
    * The longest period that one query for older inbox rows covers, so that it finishes within the
    * statement timeout.
@@ -246,6 +249,40 @@ final class Audit {
         ? loss
         : new CommitLoss(
             loss.topic(), LossCause.EXPIRED, loss.evidence(), loss.detectedAt(), loss.resetTo());
+  }
+
+  /**
+   * Returns the first received offset of each added queue that has no checkpoint yet, and whose
+   * earlier messages have no record. See {@code PopMessageProcessor.getInitOffset} in RocketMQ
+   * 5.5.0.
+   */
+  List<QueueOffset> skippedStarts() {
+    if (hasGaps()) {
+      return List.of();
+    }
+    Map<String, Long> starts = new TreeMap<>();
+    expected
+        .startingPoints()
+        .forEach(
+            (queue, position) -> {
+              if (position.offset() > 0
+                  && !checkpoints.containsKey(queue)
+                  && settings.addedQueues().isAdded(handle, queue)) {
+                starts.put(queue, position.offset());
+              }
+            });
+    if (!starts.isEmpty()) {
+      Consumer<QueueOffset> lower =
+          found ->
+              starts.computeIfPresent(
+                  found.queue(), (queue, start) -> Math.min(start, found.offset()));
+      offsetsAfterGap.forEach(lower);
+      scan(scanStart().minus(NEW_QUEUE_SCAN_PERIOD), scanStart(), lower);
+    }
+    return starts.entrySet().stream()
+        .filter(start -> start.getValue() > 0)
+        .map(start -> new QueueOffset(start.getKey(), start.getValue()))
+        .toList();
   }
 
   /** Returns the brokers on which the topic was deleted and created again. */

@@ -1,6 +1,7 @@
 package dev.lanekeeper.core.restore;
 
 import dev.lanekeeper.core.config.Mode;
+import dev.lanekeeper.core.store.queue.AddedQueues;
 import dev.lanekeeper.core.store.queue.SettledOffsets;
 import java.time.Duration;
 import java.util.Optional;
@@ -23,6 +24,10 @@ public record LossSettings(
 
   Checkpoints checkpoints() {
     return new Checkpoints(consumerGroup, topic);
+  }
+
+  AddedQueues addedQueues() {
+    return new AddedQueues(consumerGroup, topic);
   }
 
   SettledOffsets settledOffsets() {

@@ -1,5 +1,6 @@
 package dev.lanekeeper.core.restore;
 
+import dev.lanekeeper.core.message.QueueOffset;
 import dev.lanekeeper.core.process.failure.FailureClassifier;
 import dev.lanekeeper.core.store.consumer.CommitLoss;
 import dev.lanekeeper.core.store.consumer.CommitLosses;
@@ -186,6 +187,10 @@ public final class LossWatch implements Runnable {
     } else if (!audit.recreatedBrokers().isEmpty()) {
       audit.recreatedBrokers().forEach(broker -> restart(handle, audit, broker));
     } else {
+      for (QueueOffset first : audit.skippedStarts()) {
+        settings.addedQueues().markSkipped(handle, first.queue());
+        handle.afterCommit(() -> listener.queueStartSkipped(first));
+      }
       Map<String, Checkpoints.Checkpoint> written = writer.write(handle, audit, last);
       handle.afterCommit(() -> guard.expectations().checkpointed(audit, written));
     }

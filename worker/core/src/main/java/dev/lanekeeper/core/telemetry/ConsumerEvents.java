@@ -1,6 +1,7 @@
 package dev.lanekeeper.core.telemetry;
 
 import dev.lanekeeper.common.output.CountText;
+import dev.lanekeeper.common.settings.CommandOption;
 import dev.lanekeeper.core.config.Mode;
 import dev.lanekeeper.core.config.OnLostCommits;
 import dev.lanekeeper.core.message.QueueOffset;
@@ -195,6 +196,34 @@ public final class ConsumerEvents implements ConsumerListener {
         .line()
         .addKeyValue("broker", broker)
         .log("an operator has retired broker {} of topic {}", broker, topic);
+  }
+
+  @Override
+  public void queuesUnread(int count) {
+    LogEvent.QUEUES_UNREAD
+        .line()
+        .addKeyValue("count", count)
+        .log(
+            "topic {} has {} that no consumer reads. Messages there are not delivered, and do not count as"
+                + " backlog. The order of the steps matters: see ops/README.md#queues-that-no-consumer-reads",
+            topic,
+            CountText.of(count, "write queue"));
+  }
+
+  @Override
+  public void queueStartSkipped(QueueOffset first) {
+    LogEvent.QUEUE_START_SKIPPED
+        .line()
+        .addKeyValue("queue", first.queue())
+        .addKeyValue("count", first.offset())
+        .log(
+            "queue {} was added to topic {}, and the broker has skipped its first {}. To fetch them, run"
+                + " 'worker.jar pause', 'worker.jar rewind {}' and 'worker.jar resume':"
+                + " see ops/README.md#an-added-queue-has-skipped-messages",
+            first.queue(),
+            topic,
+            CountText.of(first.offset(), "message"),
+            CommandOption.TO_RESTORE);
   }
 
   @Override

@@ -90,6 +90,9 @@ public enum LogEvent {
       Level.WARN, "the handler failed when it received the stored result of a duplicate"),
   EFFECT_CLAIM_LOST(
       Level.WARN, "a call outside the database took longer than its claim: it may be made twice"),
+  EFFECT_DOUBTFUL(
+      Level.WARN,
+      "a call that must not be repeated timed out, but its handler claims no effect; logged once"),
   EFFECT_TAKEN_OVER(
       Level.WARN,
       "a call outside the database ended with an unknown result; `"
@@ -129,6 +132,12 @@ public enum LogEvent {
   BROKER_MISSING(Level.ERROR, "`broker` has served the topic before, and has left its route"),
   BROKER_RETURNED(Level.INFO, "the missing `broker` serves the topic again"),
   BROKER_RETIRED(Level.INFO, "an operator has retired the missing `broker`"),
+  QUEUE_START_SKIPPED(
+      Level.WARN,
+      "`queue` was added to the topic, and its first `count` messages were never received"),
+  QUEUES_UNREAD(
+      Level.WARN,
+      "producers write to `count` queues that no consumer reads; logged when that number changes"),
   QUEUE_BLOCKED(Level.WARN, "a queue is blocked"),
   QUEUE_MOVES(Level.INFO, "a blocked queue continues");
 

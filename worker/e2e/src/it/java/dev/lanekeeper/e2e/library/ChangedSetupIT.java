@@ -8,7 +8,6 @@ import dev.lanekeeper.api.DedupKey;
 import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.common.settings.Spelling;
-import dev.lanekeeper.core.admin.Brokers;
 import dev.lanekeeper.core.consumer.WorkerRules;
 import dev.lanekeeper.core.store.consumer.ConsumerNames;
 import dev.lanekeeper.core.store.deferred.DeferredMessage;
@@ -23,12 +22,11 @@ import dev.lanekeeper.testing.Messages;
 import dev.lanekeeper.testing.ProgramResult;
 import dev.lanekeeper.testing.RecordedStream;
 import dev.lanekeeper.testing.TestBroker;
-import dev.lanekeeper.testing.TestNameServers;
+import dev.lanekeeper.testing.TopicQueues;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.IntStream;
@@ -48,7 +46,6 @@ import org.postgresql.ds.PGSimpleDataSource;
 @Execution(ExecutionMode.CONCURRENT)
 class ChangedSetupIT {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
-  private static final int UPDATE_TOPIC = 17;
 
   private final String name = "changed-" + UUID.randomUUID();
   private final TestBroker broker;
@@ -146,26 +143,7 @@ class ChangedSetupIT {
 
   @Test
   void doctorFindsWriteQueuesThatNoConsumerReads() throws IOException {
-    Map<String, String> topic =
-        Map.of(
-            "topic",
-            name,
-            "defaultTopic",
-            name,
-            "readQueueNums",
-            "2",
-            "writeQueueNums",
-            "5",
-            "perm",
-            "6",
-            "topicFilterType",
-            "SINGLE_TAG",
-            "order",
-            "false");
-    new Brokers(TestNameServers.at(broker.nameServer()), name)
-        .request(
-            (master, queues, connection) ->
-                List.of(Brokers.requireSuccess(connection.request(UPDATE_TOPIC, topic))));
+    TopicQueues.set(broker, name, 2, 5);
 
     for (String mode : List.of("pull", "simple")) {
       await()

@@ -90,7 +90,7 @@ public final class RewindConsumer extends ConsumerGroupCommand {
         names = "--to-restore",
         fallbackValue = "true",
         description =
-            "Receive all messages again that were processed after the backup was made, or that the replica did not get.")
+            "Receive all messages again that were processed after the backup was made, or that the replica did not get. Also fetches those that an added queue has skipped.")
     private boolean restore;
   }
 
@@ -114,7 +114,7 @@ public final class RewindConsumer extends ConsumerGroupCommand {
                 topic.topic(),
                 rewind,
                 target.time == null
-                    ? rewind.planToCheckpoints()
+                    ? rewind.planToMissingMessages()
                     : rewind.planToTime(
                         target.time.before(ZonedDateTime.now(ZoneId.systemDefault())))));
       }

@@ -30,6 +30,14 @@ public interface ConsumerListener {
   /** Called when a missing broker was removed from the known brokers. */
   default void brokerRetired(String broker) {}
 
+  /** Called when producers write to queues that no consumer reads, or their number changes. */
+  default void queuesUnread(int count) {}
+
+  /**
+   * Called when this worker has found that an added queue was received only from this offset on.
+   */
+  default void queueStartSkipped(QueueOffset first) {}
+
   /** Called when the database has lost commits, whichever worker has found that. */
   default void commitsLost(CommitLoss loss) {}
 

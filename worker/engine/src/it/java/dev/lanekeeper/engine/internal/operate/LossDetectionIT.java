@@ -28,6 +28,7 @@ import dev.lanekeeper.core.store.consumer.WorkerRows;
 import dev.lanekeeper.core.store.consumer.WorkerState;
 import dev.lanekeeper.core.store.deferred.DeferredCopy;
 import dev.lanekeeper.core.store.group.FirstSequence;
+import dev.lanekeeper.core.store.queue.AddedQueues;
 import dev.lanekeeper.core.store.retention.Retention;
 import dev.lanekeeper.testing.Messages;
 import dev.lanekeeper.testing.ProcessingFixture;
@@ -69,6 +70,7 @@ class LossDetectionIT {
   private static final String QUEUE = "a/0";
   private static final String OTHER_QUEUE = "b/0";
   private static final Instant SENT = Instant.parse("2024-05-02T14:30:00Z");
+  private static final AddedQueues ADDED_QUEUES = new AddedQueues(CONSUMER_GROUP, TOPIC);
   private static final Operator OPERATOR = new Operator("ada", "test");
 
   private final DatabaseProduct product;
@@ -551,6 +553,52 @@ class LossDetectionIT {
     worker.tick();
 
     assertThat(loss().resetTo()).isBefore(beforeSending);
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({
+    "an added queue, b, 7, false, true",
+    "an added queue from its start, b, 0, false, false",
+    "a quiet queue, a, 7, false, false",
+    "a filter, b, 7, true, false"
+  })
+  void skippedStartIsFoundOnlyInAnAddedQueueAndPausesNothing(
+      String kind, String originalBroker, long first, boolean isFiltered, boolean isFound) {
+    recordOriginalQueue(originalBroker);
+    filtersTags = isFiltered;
+    Worker worker = new Worker();
+
+    worker.receive(first);
+    worker.tick();
+
+    assertThat(isSkipped()).as(kind).isEqualTo(isFound);
+    assertThat(database.effects("A")).hasSize(1);
+    assertThat(consumer.status(CONSUMER_GROUP).pause()).isEmpty();
+  }
+
+  @Test
+  void addedQueueThatAnotherWorkerHasBegunWithoutACheckpointIsNotSkipped() {
+    recordOriginalQueue("b");
+    new Worker().process(0);
+    execute("update inbox set settled_at = settled_at - interval '20' second");
+
+    new Worker().receive(1);
+
+    assertThat(isSkipped()).isFalse();
+  }
+
+  private void recordOriginalQueue(String broker) {
+    database
+        .database()
+        .jdbi()
+        .useHandle(handle -> ADDED_QUEUES.recordOriginal(handle, Map.of(broker, 1)));
+  }
+
+  private boolean isSkipped() {
+    return database
+        .database()
+        .jdbi()
+        .withHandle(handle -> ADDED_QUEUES.isSkippedSince(handle, QUEUE, SENT));
   }
 
   private CommitLoss loss() {

@@ -3,10 +3,12 @@ package dev.lanekeeper.engine.internal.doctor;
 import dev.lanekeeper.common.broker.ClientFailure;
 import dev.lanekeeper.common.broker.Mqadmin;
 import dev.lanekeeper.common.output.CountText;
+import dev.lanekeeper.common.settings.Phrase;
 import dev.lanekeeper.core.admin.ProbeResult;
 import dev.lanekeeper.core.admin.ProbeResult.Failed;
 import dev.lanekeeper.core.admin.ProbeResult.Success;
 import dev.lanekeeper.core.admin.TopicRoute;
+import dev.lanekeeper.core.config.CoreSettings;
 import java.util.List;
 import java.util.Locale;
 
@@ -61,8 +63,10 @@ record TopicCheck(ProbeResult<TopicRoute> route, CheckContext context) implement
               + CountText.of(route.unreadQueues(), "write queue")
               + " that no consumer reads",
           "messages in such a queue are not delivered, and do not count as backlog",
-          "with N as the broker's present number of write queues, run: "
-              + Mqadmin.readAllQueues(context.topic()));
+          Phrase.format(
+              "in this order, or the broker can skip the waiting messages: stop all workers, and wait"
+                  + " 30 s; with N as the broker's present number of write queues, run: %s; then start the workers with %s",
+              Mqadmin.readAllQueues(context.topic()), CoreSettings.NAME_SERVER));
     }
     String queues = CountText.of(route.queues(), "queue");
     return ok("'" + context.topic() + (hasType ? "' is " + type + ", " : "' has ") + queues);

@@ -12,12 +12,14 @@ import dev.lanekeeper.core.store.consumer.KnownBroker;
 import dev.lanekeeper.core.store.consumer.KnownBrokers;
 import dev.lanekeeper.core.store.consumer.WorkerRow;
 import dev.lanekeeper.core.store.consumer.WorkerRows;
+import dev.lanekeeper.core.store.queue.AddedQueues;
 import dev.lanekeeper.core.store.retention.Retention;
 import dev.lanekeeper.core.store.sql.Dialect;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,6 +43,7 @@ public final class Rewind {
   private final String topic;
   private final String consumerGroup;
   private final Checkpoints checkpoints;
+  private final AddedQueues addedQueues;
 
   public Rewind(Jdbi jdbi, NameServers nameServers, String topic, String consumerGroup) {
     this.jdbi = jdbi;
@@ -58,6 +61,7 @@ public final class Rewind {
     this.topic = topic;
     this.consumerGroup = consumerGroup;
     this.checkpoints = new Checkpoints(consumerGroup, topic);
+    this.addedQueues = new AddedQueues(consumerGroup, topic);
   }
 
   /**
@@ -72,6 +76,11 @@ public final class Rewind {
     /** Returns the number of messages that will be redelivered. */
     public long redeliveries() {
       return Math.max(0, next - target);
+    }
+
+    /** Returns whether the reset asks for all messages that the queue has ever had. */
+    boolean isToStart() {
+      return target == deleted;
     }
   }
 
@@ -110,7 +119,26 @@ public final class Rewind {
    * @throws IOException if a broker no longer serves the topic, is unavailable or refuses a request
    */
   public Plan planToCheckpoints() throws IOException {
-    Map<String, Long> known = jdbi.inTransaction(checkpoints::recoveryPoint);
+    return planTo(jdbi.inTransaction(checkpoints::recoveryPoint));
+  }
+
+  /**
+   * Plans like {@link #planToCheckpoints}, but also fetches the skipped first messages of added
+   * queues, as long as the inbox still knows their successors. They come out of order, so this
+   * needs an operator.
+   */
+  public Plan planToMissingMessages() throws IOException {
+    Instant retained = retentionStart().orElse(Instant.EPOCH);
+    Map<String, Long> targets = new HashMap<>(jdbi.inTransaction(checkpoints::recoveryPoint));
+    jdbi.useTransaction(
+        handle ->
+            targets.replaceAll(
+                (queue, checkpoint) ->
+                    addedQueues.isSkippedSince(handle, queue, retained) ? 0L : checkpoint));
+    return planTo(targets);
+  }
+
+  private Plan planTo(Map<String, Long> known) throws IOException {
     NotPossibleException.unless(
         !known.isEmpty(),
         "the database has no checkpoint of consumer group "
@@ -232,6 +260,9 @@ public final class Rewind {
                   step -> step.target() <= known.getOrDefault(step.queue(), Long.MAX_VALUE))) {
             checkpoints.resolveLoss(handle);
           }
+          plan.steps().stream()
+              .filter(Step::isToStart)
+              .forEach(step -> addedQueues.markRewound(handle, step.queue()));
           new OperatorActions()
               .record(
                   handle,

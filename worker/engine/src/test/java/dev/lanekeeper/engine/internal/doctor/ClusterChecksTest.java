@@ -91,7 +91,8 @@ class ClusterChecksTest {
   }
 
   private static ProbeResult<TopicRoute> route(Map<String, Integer> brokers) {
-    return new ProbeResult.Success<>(new TopicRoute(16, 0, brokers, Set.of("FIFO"), "h:1"));
+    return new ProbeResult.Success<>(
+        new TopicRoute(Map.of("a", 16), 0, brokers, Set.of("FIFO"), "h:1"));
   }
 
   private static BrokerResponses responses(GroupSettings settings) {

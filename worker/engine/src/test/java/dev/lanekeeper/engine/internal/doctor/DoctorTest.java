@@ -88,7 +88,8 @@ class DoctorTest {
 
   @Test
   void brokerThatOnlyTheProxyStillListsIsMissing() {
-    TopicRoute cached = new TopicRoute(8, 0, Map.of("a", 1, "b", 1), Set.of("FIFO"), "h:1");
+    TopicRoute cached =
+        new TopicRoute(Map.of("a", 4, "b", 4), 0, Map.of("a", 1, "b", 1), Set.of("FIFO"), "h:1");
     BrokerResponses responses =
         new BrokerResponses(
                 List.of(
@@ -160,7 +161,7 @@ class DoctorTest {
   @CsvSource({"false,ERROR", "true,UNREACHABLE"})
   void missingGroupCountsAsUnreachableIfItHasReceivedBefore(
       boolean receivedBefore, Severity severity) {
-    TopicRoute route = new TopicRoute(16, 0, Map.of("a", 1), Set.of("FIFO"), "h:1");
+    TopicRoute route = new TopicRoute(Map.of("a", 16), 0, Map.of("a", 1), Set.of("FIFO"), "h:1");
     BrokerResponses responses =
         new BrokerResponses(
             List.of(new BrokerResponses.ProxyResponse("h:1", new ProbeResult.Success<>(route))),
@@ -176,7 +177,7 @@ class DoctorTest {
 
   @Test
   void fixForAnUnorderedTopicIsANewTopic() {
-    TopicRoute route = new TopicRoute(48, 0, Map.of("a", 1), Set.of("DELAY"), "h:1");
+    TopicRoute route = new TopicRoute(Map.of("a", 48), 0, Map.of("a", 1), Set.of("DELAY"), "h:1");
     BrokerResponses responses =
         new BrokerResponses(
             List.of(new BrokerResponses.ProxyResponse("h:1", new ProbeResult.Success<>(route))),

@@ -1,0 +1,52 @@
+package dev.lanekeeper.core.consumer;
+
+import dev.lanekeeper.core.admin.ProbeResult;
+import dev.lanekeeper.core.admin.TopicRoute;
+import dev.lanekeeper.core.store.consumer.ConsumerListener;
+import dev.lanekeeper.core.store.queue.AddedQueues;
+import java.util.Map;
+import org.jdbi.v3.core.Jdbi;
+
+/**
+ * Reports write queues that no consumer reads, and records a topic's original queues. One thread
+ * passes in the routes and another records, so that a slow proxy delays no database task.
+ */
+final class QueueWatch {
+  private final Jdbi jdbi;
+  private final AddedQueues addedQueues;
+  private final ConsumerListener listener;
+  private volatile Map<String, Integer> firstQueues = Map.of();
+  private volatile boolean isRecorded;
+  private int unreadQueues;
+
+  QueueWatch(Jdbi jdbi, AddedQueues addedQueues, ConsumerListener listener) {
+    this.jdbi = jdbi;
+    this.addedQueues = addedQueues;
+    this.listener = listener;
+  }
+
+  void examine(ProbeResult<TopicRoute> result) {
+    if (!(result instanceof ProbeResult.Success<TopicRoute> success)) {
+      return;
+    }
+    TopicRoute route = success.value();
+    if (firstQueues.isEmpty()) {
+      firstQueues = route.queuesByBroker();
+    }
+    if (route.unreadQueues() > 0 && route.unreadQueues() != unreadQueues) {
+      listener.queuesUnread(route.unreadQueues());
+    }
+    unreadQueues = route.unreadQueues();
+  }
+
+  boolean needsRecord() {
+    return !isRecorded && !firstQueues.isEmpty();
+  }
+
+  void record() {
+    if (needsRecord()) {
+      jdbi.useTransaction(handle -> addedQueues.recordOriginal(handle, firstQueues));
+      isRecorded = true;
+    }
+  }
+}
