@@ -27,9 +27,11 @@ public interface EffectHandler extends MessageHandler {
    * Makes the call. Calls for messages of one group happen one at a time and in order.
    *
    * <p>The type of the exception shows the worker whether the effect happened. Throw {@link
-   * RejectedMessageException} or {@link TryAgainException} only if you are sure that it did not. A
-   * rejection by {@link JsonBody} or {@link Message} leaves the outcome unknown, unless another
-   * call is allowed.
+   * RejectedMessageException}, {@link TryAgainException} or {@link EnvironmentException} only if
+   * you are sure that it did not, as after a refused connection. After a timeout or a broken
+   * connection, the service may have acted: throw {@link UnknownOutcomeException}. An {@link
+   * java.io.IOException} can mean either. A rejection by {@link JsonBody} or {@link Message} leaves
+   * the outcome unknown, unless another call is allowed.
    *
    * @param key the idempotency key, which is the same on every attempt. Send it along, so that the
    *     called service can recognize repeats
@@ -38,6 +40,8 @@ public interface EffectHandler extends MessageHandler {
    * @throws RejectedMessageException if there was no effect, and the message can never succeed
    * @throws TryAgainException if there was no effect, and a later attempt may succeed. If its cause
    *     is an {@link UnknownOutcomeException}, the outcome is unknown
+   * @throws EnvironmentException if there was no effect, because the service is down. The worker
+   *     calls again, whatever {@code --on-unknown-effect} is
    * @throws UnknownOutcomeException if it is unknown whether the effect happened
    * @throws Exception for any other failure, which is treated like {@link UnknownOutcomeException}
    */

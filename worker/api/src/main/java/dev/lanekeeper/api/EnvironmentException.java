@@ -8,6 +8,10 @@ import org.jspecify.annotations.Nullable;
  * not at fault, so the failure does not count toward {@code --max-attempts}. The worker retries as
  * often as necessary.
  *
+ * <p>In {@link EffectHandler#call}, it also claims that the call had no effect, as after a refused
+ * connection. If a request may have been sent and its answer is missing, throw {@link
+ * UnknownOutcomeException} instead. Otherwise each retry can repeat the effect.
+ *
  * <p>If the exception specifies no retry delay, the worker backs off: it increases its own delay
  * after each failure. If no other message succeeds for {@code --outage-threshold}, the worker
  * reports an outage and pauses receiving.

@@ -9,6 +9,9 @@ import org.jspecify.annotations.Nullable;
  * HTTP response with {@code Retry-After}. The attempt counts toward {@code --max-attempts}, unless
  * the exception is an {@link EnvironmentException}.
  *
+ * <p>In {@link EffectHandler#call}, it also claims that the call had no effect, unless it or its
+ * cause is an {@link UnknownOutcomeException}.
+ *
  * <p>The message and its group wait without using a thread or a transaction. Other groups continue.
  * The worker waits at least 10 ms, and at most {@code --try-again-max}.
  */

@@ -75,6 +75,7 @@ public final class ProcessingFixture implements AutoCloseable {
   private final List<EffectOutcome> effectOutcomes = new CopyOnWriteArrayList<>();
   private volatile Optional<MessageHandler> ownHandler = Optional.empty();
   private volatile OnUnknownEffect onUnknownEffect = OnUnknownEffect.AUTO;
+  private volatile ProcessListener observer = new ProcessListener() {};
   private volatile MessageTraces traces = MessageTraces.OFF;
   private volatile BatchLimits batchLimits = BatchLimits.fixed(1);
   private volatile InboxBody inboxBody = InboxBody.KEEP;
@@ -193,7 +194,7 @@ public final class ProcessingFixture implements AutoCloseable {
             batchLimits,
             GAP_TIMEOUT,
             inboxBody),
-        Listeners.of(new Listener()),
+        Listeners.of(new Listener(), observer),
         CircuitBreaker.neverOpen(),
         traces,
         FaultPoints.NONE,
@@ -245,6 +246,12 @@ public final class ProcessingFixture implements AutoCloseable {
 
   public void useBatchHandler(BatchHandler handler) {
     ownHandler = Optional.of(handler);
+    processing = wire();
+  }
+
+  /** Sets a further listener for subsequent messages. */
+  public void observe(ProcessListener listener) {
+    observer = listener;
     processing = wire();
   }
 

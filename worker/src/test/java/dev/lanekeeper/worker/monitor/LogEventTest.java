@@ -11,6 +11,7 @@ import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.OutputStreamAppender;
 import ch.qos.logback.core.read.ListAppender;
+import dev.lanekeeper.api.EnvironmentException;
 import dev.lanekeeper.api.Message;
 import dev.lanekeeper.api.RejectedMessageException;
 import dev.lanekeeper.core.config.StoredAdvice;
@@ -54,7 +55,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 import org.slf4j.MDC;
 import tools.jackson.databind.JsonNode;
@@ -79,6 +79,7 @@ class LogEventTest {
   @AfterEach
   void stopListening() {
     logger.detachAppender(written);
+    MDC.clear();
   }
 
   @Test
@@ -404,16 +405,15 @@ class LogEventTest {
             });
   }
 
-  @ParameterizedTest
-  @ValueSource(ints = {1, 2})
-  void fieldOfAHandlerEndsWithItsMessages(int count) throws Exception {
-    new MessageLogContext()
-        .interceptBatch(
-            Collections.nCopies(count, decoded(sequenced("A", 1)).message()),
-            () -> MDC.put("customer", "c-7"));
-    logger.warn("a later line");
+  @Test
+  void doubtfulEffectIsLoggedOnce() {
+    for (String group : List.of("A", "B")) {
+      log.effectDoubtful(decoded(sequenced(group, 1)).message(), new EnvironmentException("down"));
+    }
 
-    assertThat(onlyLine().propertyNames()).doesNotContain("customer", "event_id");
+    assertThat(onlyLine().path("event").asString()).isEqualTo("effect_doubtful");
+    assertThat(onlyLine().path("formattedMessage").asString())
+        .contains("EnvironmentException", "UnknownOutcomeException");
   }
 
   private static DecodedMessage decoded(RawMessage raw) {

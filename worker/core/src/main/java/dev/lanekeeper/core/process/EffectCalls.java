@@ -14,6 +14,7 @@ import dev.lanekeeper.core.config.StoredAdvice;
 import dev.lanekeeper.core.fault.FaultPoints;
 import dev.lanekeeper.core.fault.Step;
 import dev.lanekeeper.core.message.ErrorText;
+import dev.lanekeeper.core.process.effect.CallTimeouts;
 import dev.lanekeeper.core.process.effect.ClaimRenewals;
 import dev.lanekeeper.core.process.effect.ClaimedEffectException;
 import dev.lanekeeper.core.process.effect.EffectOutcome;
@@ -298,6 +299,9 @@ record EffectCalls(
       } else {
         failure = thrown;
         didNotHappen = !mayHaveHappened && hadNoEffect(thrown);
+        if (didNotHappen && CallTimeouts.mayFollowRequest(thrown) && !isSurelyRepeatable(message)) {
+          listeners.notifyListeners(listener -> listener.effectDoubtful(message, thrown));
+        }
       }
     }
     // A handler with its own transactions has rolled back what it must not keep.

@@ -18,6 +18,11 @@ public interface ProcessListener {
   /** Called with the outcome of a handler's call to an external service. */
   default void effect(Message message, EffectOutcome outcome) {}
 
+  /**
+   * Called when a call that must not be repeated has timed out, but its handler claims no effect.
+   */
+  default void effectDoubtful(Message message, Throwable claim) {}
+
   default void handlerStarted() {}
 
   /** Called when a handler returns or throws. */

@@ -73,6 +73,7 @@ public final class ProcessEvents implements ProcessListener {
   private final AtomicBoolean loggedUngrouped = new AtomicBoolean();
   private final AtomicBoolean loggedGroupedByQueue = new AtomicBoolean();
   private final AtomicBoolean loggedMixedGroups = new AtomicBoolean();
+  private final AtomicBoolean loggedDoubtfulEffect = new AtomicBoolean();
   private final LogThrottle staleLimiter;
   private final LogThrottle reorderedLimiter;
   private final LogThrottle resentLimiter;
@@ -422,6 +423,23 @@ public final class ProcessEvents implements ProcessListener {
               message.messageGroup(),
               message.messageId(),
               message.dedupKey().id());
+    }
+  }
+
+  @Override
+  public void effectDoubtful(Message message, Throwable claim) {
+    if (loggedDoubtfulEffect.compareAndSet(false, true)) {
+      message(LogEvent.EFFECT_DOUBTFUL.line(), message)
+          .log(
+              "effect doubtful: topic={} message_group={} message_id={} event_id={}: the handler's {}"
+                  + " claims that the call had no effect, but its cause is a timeout. If the service got"
+                  + " the request, a retry or redrive repeats its effect. Throw UnknownOutcomeException"
+                  + " for a missing answer: see worker/docs/handlers.md#effects",
+              message.topic(),
+              message.messageGroup(),
+              message.messageId(),
+              message.dedupKey().id(),
+              claim.getClass().getSimpleName());
     }
   }
 

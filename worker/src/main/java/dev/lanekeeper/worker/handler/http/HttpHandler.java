@@ -9,6 +9,7 @@ import dev.lanekeeper.api.Message;
 import dev.lanekeeper.api.TryAgainException;
 import dev.lanekeeper.api.UnknownOutcomeException;
 import dev.lanekeeper.common.output.DurationText;
+import dev.lanekeeper.core.process.effect.CallTimeouts;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -120,8 +121,12 @@ public final class HttpHandler implements EffectHandler, AutoCloseable {
 
   private RuntimeException failure(Exchange exchange, String detail, Throwable cause) {
     String host = settings.url().getHost();
+    // A timeout as the cause would make the worker doubt that the request was not sent.
     return exchange.cancelIfUnsent()
-        ? new EnvironmentException(host + " cannot be reached" + detail, cause)
+        ? new EnvironmentException(
+            host + " cannot be reached" + detail,
+            null,
+            CallTimeouts.mayFollowRequest(cause) ? null : cause)
         : new UnknownOutcomeException(host + " did not answer" + detail, null, cause);
   }
 
