@@ -9,7 +9,8 @@ import org.slf4j.MDC;
 
 /**
  * Adds the current message to the lines that a handler logs, with the fields of the worker's own
- * lines. The handler's own MDC fields end with its call. Stateless.
+ * lines. The handler's own MDC fields last longer, until their {@link
+ * dev.lanekeeper.core.process.LogScope} ends. Stateless.
  */
 public final class MessageLogContext implements BatchInterceptor {
   /** Starts a second key for each field, which stays if the handler uses the plain name. */
@@ -27,7 +28,14 @@ public final class MessageLogContext implements BatchInterceptor {
             message.dedupKey().id(),
             "message_id",
             message.messageId());
-    proceedWith(fields, next);
+    fields.forEach(MDC::put);
+    fields.forEach((name, value) -> MDC.put(OWN_PREFIX + name, value));
+    try {
+      next.proceed();
+    } finally {
+      fields.keySet().forEach(MDC::remove);
+      fields.keySet().forEach(name -> MDC.remove(OWN_PREFIX + name));
+    }
   }
 
   /** Adds nothing for several messages, because a line could be about any of them. */
@@ -36,18 +44,7 @@ public final class MessageLogContext implements BatchInterceptor {
     if (messages.size() == 1) {
       intercept(messages.get(0), next);
     } else {
-      proceedWith(Map.of(), next);
-    }
-  }
-
-  private static void proceedWith(Map<String, String> fields, Invocation next) throws Exception {
-    MDC.clear(); // An after-commit action may have left fields.
-    fields.forEach(MDC::put);
-    fields.forEach((name, value) -> MDC.put(OWN_PREFIX + name, value));
-    try {
       next.proceed();
-    } finally {
-      MDC.clear();
     }
   }
 }

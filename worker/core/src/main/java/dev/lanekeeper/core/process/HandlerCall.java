@@ -58,11 +58,17 @@ record HandlerCall(
         check,
         batch.get(0).message(),
         handle -> {
-          if (batch.size() > 1 && handler instanceof BatchHandler batches) {
-            culprits.call(
-                handle.getConnection(), batch, part -> runBatch(batches, handle, part, call));
-          } else {
+          if (batch.size() == 1) {
             forEach(batch, attempt -> run(handle, attempt, call));
+          } else if (handler instanceof BatchHandler batches) {
+            culprits.call(
+                handle.getConnection(),
+                batch,
+                part ->
+                    LogScope.runShared(handle, shared -> runBatch(batches, shared, part, call)));
+          } else {
+            forEach(
+                batch, attempt -> LogScope.runShared(handle, shared -> run(shared, attempt, call)));
           }
           if (batch.size() > 1) {
             EventIds.clear(); // Later sends could belong to any of the messages.
@@ -161,11 +167,13 @@ record HandlerCall(
   void repeated(Attempt attempt, String result) {
     Message message = attempt.message().message();
     try {
-      HandlerCode.guarded(
-          () -> {
-            handler.repeated(message, result);
-            return true;
-          });
+      LogScope.call(
+          () ->
+              HandlerCode.guarded(
+                  () -> {
+                    handler.repeated(message, result);
+                    return true;
+                  }));
     } catch (Exception failure) {
       listeners.notifyListeners(listener -> listener.duplicateCallbackFailed(message, failure));
     }

@@ -61,7 +61,7 @@ public record Processor(
     batch.sort(Comparator.comparing(attempt -> attempt.key().name()));
     HandlerThread thread = thread(batch, slot);
     try {
-      return end(batch, started.around(() -> attempt(batch, thread)));
+      return end(batch, started.around(() -> LogScope.call(() -> attempt(batch, thread))));
     } finally {
       attempts.ended(batch.get(0)); // After a fatal error, other consumers may continue.
     }
@@ -143,7 +143,9 @@ public record Processor(
   /** Returns whether no message needs a transaction of its own, and marks those that do. */
   private boolean canShare(List<Attempt> batch) {
     batch.stream()
-        .filter(attempt -> attempt.needsPreparation() || effects.mayHaveEffect(attempt))
+        .filter(
+            attempt ->
+                attempt.needsPreparation() || LogScope.call(() -> effects.mayHaveEffect(attempt)))
         .forEach(Attempt::markAtFault);
     return batch.stream().noneMatch(Attempt::isAtFault);
   }

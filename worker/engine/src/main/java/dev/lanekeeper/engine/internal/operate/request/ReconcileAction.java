@@ -8,6 +8,7 @@ import dev.lanekeeper.common.settings.CommandOption;
 import dev.lanekeeper.core.message.Decoder;
 import dev.lanekeeper.core.message.ErrorText;
 import dev.lanekeeper.core.process.HandlerSlot;
+import dev.lanekeeper.core.process.LogScope;
 import dev.lanekeeper.core.process.effect.HandlerResults;
 import dev.lanekeeper.core.store.effect.EffectRow;
 import dev.lanekeeper.core.store.effect.EffectState;
@@ -50,7 +51,7 @@ final class ReconcileAction implements ItemAction {
     return new Finished(
         search
             .messageOf(effect)
-            .map(held -> reconcile(effect, held, item.request().operator()))
+            .map(held -> LogScope.call(() -> reconcile(effect, held, item.request().operator())))
             .orElse(
                 ItemOutcome.failed(
                     "its message is not held here; it is resolved when the message is delivered again")));
