@@ -26,6 +26,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -158,9 +159,11 @@ final class Dispatcher {
     return List.copyOf(batches.values());
   }
 
-  /** Calls {@link #dispatch} in another thread. The result completes when that call returns. */
-  CompletableFuture<Void> dispatchAsync(List<MessageView> received) {
-    return start(() -> dispatch(received, traces.now()));
+  /** Calls {@link #dispatch} in another thread, and completes with its result. */
+  CompletableFuture<Boolean> dispatchAsync(List<MessageView> received) {
+    AtomicBoolean completed = new AtomicBoolean();
+    return start(() -> completed.set(dispatch(received, traces.now())))
+        .thenApply(ended -> completed.get());
   }
 
   /**

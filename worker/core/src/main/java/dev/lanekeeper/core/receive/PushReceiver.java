@@ -86,14 +86,26 @@ public final class PushReceiver implements Receiver {
 
       @Override
       public CompletableFuture<Void> received(List<MessageView> batch) {
-        size.settled(batch.size(), elapsed());
+        Duration transfer = elapsed();
         receiving.callAnswered();
         if (receiving.isStopped()) {
           dispatcher.handBackLate(batch);
           return CompletableFuture.completedFuture(null);
         }
         events.received(batch.size());
-        return dispatcher.dispatchAsync(batch);
+        return dispatcher
+            .dispatchAsync(batch)
+            .thenAccept(completed -> size.settled(batch.size(), linkTime(transfer, completed)));
+      }
+
+      /**
+       * Returns the most time that the link can have taken. A slow link delays both the response
+       * and the acknowledgement, but an empty or locked queue only the first, and a slow handler
+       * only the second.
+       */
+      private Duration linkTime(Duration transfer, boolean isAcknowledged) {
+        Duration settling = elapsed().minus(transfer);
+        return isAcknowledged && settling.compareTo(transfer) < 0 ? settling : transfer;
       }
 
       @Override

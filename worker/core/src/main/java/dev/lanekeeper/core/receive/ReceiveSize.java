@@ -10,7 +10,7 @@ import java.util.OptionalInt;
  * (ops/adr/0011). Thread-safe.
  *
  * <p>Simple mode measures the processing, so that a worker with slow handlers leaves messages to
- * other workers. Push mode measures the call, so that the responses of all queues fit through a
+ * other workers. Push mode measures the link, so that the responses of all queues fit through a
  * slow link before their deadline. Both measure a call that fails.
  */
 final class ReceiveSize {

@@ -101,14 +101,27 @@ class PushReceiverTest {
   }
 
   @Test
-  void sizeGrowsOnlyWhileResponsesArriveQuickly() {
-    assertThat(IntStream.of(0, 0, 0, 2, 2, 0).map(this::receiveFullBatchAfter))
+  void sizeShrinksIfResponseAndAcknowledgementAreSlow() {
+    assertThat(IntStream.of(0, 0, 0, 2, 2, 0).map(seconds -> receiveFullBatch(seconds, seconds)))
         .containsExactly(1, 2, 4, 8, 4, 2);
   }
 
   @Test
+  void slowHandlerDoesNotKeepTheSizeSmall() {
+    assertThat(IntStream.of(2, 2, 2).map(seconds -> receiveFullBatch(0, seconds)))
+        .containsExactly(1, 2, 4);
+  }
+
+  /** If only one queue has a backlog, the calls of all queues take turns at its lock. */
+  @Test
+  void waitingForALockedQueueDoesNotKeepTheSizeSmall() {
+    // Repeated, because the dispatcher waits for the acknowledgement in real time.
+    assertThat(IntStream.range(0, 20).anyMatch(call -> receiveFullBatch(2, 0) == 4)).isTrue();
+  }
+
+  @Test
   void callThatMissesItsDeadlineIsRepeatedWithHalfTheSize() {
-    IntStream.of(0, 0, 0).forEach(this::receiveFullBatchAfter);
+    IntStream.of(0, 0, 0).forEach(seconds -> receiveFullBatch(seconds, seconds));
     PushClient.Call late = nextCall();
 
     timer.advanceWithoutRunningTasks(Duration.ofSeconds(8));
@@ -118,10 +131,15 @@ class PushReceiverTest {
   }
 
   /** Returns the size of the call. */
-  private int receiveFullBatchAfter(int seconds) {
+  private int receiveFullBatch(int responseSeconds, int handlerSeconds) {
+    fixture.handlerDoes(
+        (message, handle) -> {
+          timer.advanceWithoutRunningTasks(Duration.ofSeconds(handlerSeconds));
+          return Optional.empty();
+        });
     PushClient.Call call = nextCall();
     int size = call.size();
-    timer.advanceWithoutRunningTasks(Duration.ofSeconds(seconds));
+    timer.advanceWithoutRunningTasks(Duration.ofSeconds(responseSeconds));
     assertThat(call.received(messages(size))).succeedsWithin(TIMEOUT);
     return size;
   }

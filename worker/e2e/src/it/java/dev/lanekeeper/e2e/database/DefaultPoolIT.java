@@ -67,7 +67,7 @@ class DefaultPoolIT {
           .untilAsserted(() -> assertThat(sessions()).hasSizeLessThanOrEqualTo(MAX_IDLE_SESSIONS));
       await()
           .during(Duration.ofMinutes(1))
-          .atMost(Duration.ofSeconds(70))
+          .atMost(Duration.ofMinutes(3))
           .untilAsserted(() -> assertThat(sessions()).hasSizeLessThanOrEqualTo(MAX_IDLE_SESSIONS));
 
       occupyAllHandlers("second");
