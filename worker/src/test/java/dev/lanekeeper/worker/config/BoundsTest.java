@@ -124,6 +124,15 @@ class BoundsTest {
   }
 
   @Test
+  void defaultLeaseOfTheRelayOutlastsSlowRequests() {
+    OutboxSettings defaults = new OutboxSettings(new ConsumerSettings(Map.of()));
+
+    assertThat(defaults.relay("orders", REQUEST_TIMEOUT).lease()).hasSeconds(10);
+    assertThat(defaults.relay("orders", Duration.ofSeconds(6)).lease()).hasSeconds(18);
+    assertThat(defaults.relay("orders", Duration.ofSeconds(15)).lease()).hasSeconds(30);
+  }
+
+  @Test
   void defaultLeaseOfTheRelayFollowsItsPollInterval() {
     assertThat(
             new OutboxSettings(new ConsumerSettings(Map.of(RelaySettings.RELAY_POLL, "1m")))

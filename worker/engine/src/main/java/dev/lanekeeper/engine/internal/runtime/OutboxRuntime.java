@@ -180,7 +180,7 @@ final class OutboxRuntime {
                         senders.apply(topic),
                         ClientStart.ofProducer(broker, topic),
                         new OutboxSettings(settings).sendPolicy(),
-                        new OutboxSettings(settings).relay(topic)),
+                        new OutboxSettings(settings).relay(topic, broker.requestTimeout())),
                 mayPoll,
                 shared.time()::nanoTime));
     relay.ifPresent(EmbeddedRelay::start);

@@ -8,6 +8,8 @@ import dev.lanekeeper.common.settings.Problems;
 import dev.lanekeeper.core.config.CoreSettings;
 import dev.lanekeeper.core.settings.ConsumerSettings;
 import dev.lanekeeper.outbox.RelaySettings;
+import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -15,7 +17,18 @@ import java.util.stream.Stream;
 
 /** The settings of the relays, which send the messages of an outbox to RocketMQ. Immutable. */
 public record OutboxSettings(ConsumerSettings settings) {
+  /** The longest time that slow requests make the default lease. */
+  private static final Duration MAX_LEASE_FOR_REQUESTS = Duration.ofSeconds(30);
+
   public RelaySettings relay(String topic) {
+    return relay(topic, Duration.ZERO);
+  }
+
+  /** Returns settings whose default lease outlasts a slow send, as on a slow link. */
+  public RelaySettings relay(String topic, Duration requestTimeout) {
+    Duration forRequests =
+        Collections.min(List.of(requestTimeout.multipliedBy(3), MAX_LEASE_FOR_REQUESTS));
+    Duration usual = Collections.max(List.of(settings.get(RelaySettings.RELAY_LEASE), forRequests));
     return RelaySettings.checked(
         topic,
         orderlyTopics().contains(topic) ? QueueSelector.ORDERLY : QueueSelector.PROXY,
@@ -23,8 +36,7 @@ public record OutboxSettings(ConsumerSettings settings) {
         settings.get(RelaySettings.RELAY_POLL),
         settings.values().containsKey(RelaySettings.RELAY_LEASE)
             ? settings.get(RelaySettings.RELAY_LEASE)
-            : RelaySettings.defaultLease(
-                settings.get(RelaySettings.RELAY_LEASE), settings.get(RelaySettings.RELAY_POLL)),
+            : RelaySettings.defaultLease(usual, settings.get(RelaySettings.RELAY_POLL)),
         settings.get(RelaySettings.OUTBOX_RETENTION),
         settings.find(RelaySettings.OUTBOX_GROUP_RETENTION),
         Optional.empty());
