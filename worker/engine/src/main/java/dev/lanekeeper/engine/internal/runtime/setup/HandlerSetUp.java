@@ -123,7 +123,7 @@ public record HandlerSetUp(SqlDatabase database, String consumerGroup, LongSuppl
     int failures = 0;
     for (int attempt = 1; ; attempt++) {
       boolean mayWait = !isRepeat || (isPostgres && attempt > 1);
-      Failure failure = attempt(statements, attempt, mayWait, deadline).orElse(null);
+      Failure failure = attempt(statements, attempt, mayWait).orElse(null);
       if (failure == null) {
         return statements.size();
       }
@@ -138,10 +138,15 @@ public record HandlerSetUp(SqlDatabase database, String consumerGroup, LongSuppl
       boolean gaveWay = isPostgres && failure.isLocked();
       // The rollback of a repeat has undone its earlier statements, which may have created
       // something that is missing.
-      if (gaveWay && (mayWait || failure.index() > 0) && awaitRetry(deadline)) {
+      if (gaveWay
+          && (mayWait || failure.index() > 0)
+          && hasAttemptLeft(statements, attempt, deadline)
+          && awaitRetry()) {
         continue;
       }
-      if (isRepeat && failure.isLocked()) {
+      if (isRepeat
+          && failure.isLocked()
+          && haveTheirTables(statements.subList(0, failure.index()))) {
         log.info(
             "a set-up statement that has succeeded before is left out, because its table is in use: {}",
             Passwords.masked(failed.firstLine()));
@@ -153,21 +158,47 @@ public record HandlerSetUp(SqlDatabase database, String consumerGroup, LongSuppl
     }
   }
 
-  /**
-   * Waits between two attempts. Returns false if the time is over, or the thread is interrupted.
-   */
-  private static boolean awaitRetry(Deadline deadline) {
+  /** Each table gets its turn to be locked first, even if slow statements have used up the time. */
+  private static boolean hasAttemptLeft(
+      List<SetUpStatement> statements, int attempt, Deadline deadline) {
+    return !deadline.remaining().isZero() || attempt < changedTables(statements).size();
+  }
+
+  private static List<SetUpStatement.TableName> changedTables(List<SetUpStatement> statements) {
+    return statements.stream()
+        .flatMap(statement -> statement.changedTable().stream())
+        .distinct()
+        .toList();
+  }
+
+  /** Returns whether PostgreSQL has all tables that the statements create. */
+  private boolean haveTheirTables(List<SetUpStatement> statements) {
+    return statements.stream()
+        .flatMap(statement -> statement.createdTables().stream())
+        .allMatch(
+            table ->
+                database
+                    .jdbi()
+                    .withHandle(
+                        handle ->
+                            handle
+                                .select("select to_regclass(?) is not null", table.sql())
+                                .mapTo(Boolean.class)
+                                .one()));
+  }
+
+  /** Waits between two attempts. Returns false if the thread is interrupted. */
+  private static boolean awaitRetry() {
     try {
       TimeUnit.NANOSECONDS.sleep(RETRY_INTERVAL.toNanos());
-      return !deadline.remaining().isZero();
+      return true;
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
       return false;
     }
   }
 
-  private Optional<Failure> attempt(
-      List<SetUpStatement> statements, int attempt, boolean mayWait, Deadline deadline) {
+  private Optional<Failure> attempt(List<SetUpStatement> statements, int attempt, boolean mayWait) {
     ListIterator<SetUpStatement> remaining = statements.listIterator();
     try {
       database
@@ -176,11 +207,11 @@ public record HandlerSetUp(SqlDatabase database, String consumerGroup, LongSuppl
               handle -> {
                 LockBudget budget =
                     mayWait && database.product() == DatabaseProduct.POSTGRESQL
-                        ? begin(handle, statements, attempt, deadline)
+                        ? begin(handle, statements, attempt)
                         : null;
                 while (remaining.hasNext()) {
                   if (budget != null) {
-                    budget.limitNextStatement(deadline.remaining());
+                    budget.limitNextStatement(database.sessionSettings().lockTimeout());
                   }
                   session(handle).run(remaining.next(), !mayWait);
                 }
@@ -195,14 +226,9 @@ public record HandlerSetUp(SqlDatabase database, String consumerGroup, LongSuppl
    * Begins an attempt on PostgreSQL. Each retry begins with the next of the tables, because under
    * steady load, only an attempt that begins with the same table as the writers can succeed.
    */
-  private LockBudget begin(
-      Handle handle, List<SetUpStatement> statements, int attempt, Deadline deadline)
+  private LockBudget begin(Handle handle, List<SetUpStatement> statements, int attempt)
       throws SQLException {
-    List<SetUpStatement.TableName> tables =
-        statements.stream()
-            .flatMap(statement -> statement.changedTable().stream())
-            .distinct()
-            .toList();
+    List<SetUpStatement.TableName> tables = changedTables(statements);
     if (attempt == 1 || tables.isEmpty()) {
       return LockBudget.start(handle.getConnection(), attempt, nanoTime);
     }
@@ -212,7 +238,7 @@ public record HandlerSetUp(SqlDatabase database, String consumerGroup, LongSuppl
     session(handle).lock(first, "share update exclusive");
     LockBudget budget = LockBudget.start(handle.getConnection(), attempt, nanoTime);
     if (tables.size() > 1) {
-      budget.limitNextStatement(deadline.remaining());
+      budget.limitNextStatement(database.sessionSettings().lockTimeout());
       session(handle).lock(first, "access exclusive");
     }
     return budget;

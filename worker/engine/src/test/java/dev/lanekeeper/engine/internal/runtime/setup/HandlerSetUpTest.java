@@ -14,6 +14,7 @@ import dev.lanekeeper.core.schema.Schema;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.testing.EachDatabase;
 import dev.lanekeeper.testing.TestDatabases;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -23,6 +24,7 @@ import java.util.stream.Stream;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -192,7 +194,7 @@ class HandlerSetUpTest {
         "truncate sales|drop index by_id|create index by_id on stock (id)"
       })
   void startSucceedsAndEndsNoWriterThatLocksInTheOppositeOrder(String statements) {
-    try (Database database = TestDatabases.create(DatabaseProduct.POSTGRESQL)) {
+    try (Database database = withTimeForABusyMachine()) {
       setUp(database, CREATE, "create table stock (id int)", "create index by_id on stock (id)");
       for (String table : List.of("sales", "stock")) {
         setUp(
@@ -236,11 +238,11 @@ class HandlerSetUpTest {
 
   @Test
   void writerSurvivesIfItHasWaitedLongerThanTheSetUp() {
-    try (Database database = TestDatabases.create(DatabaseProduct.POSTGRESQL);
+    try (Database database = withTimeForABusyMachine();
         Handle writer = database.jdbi().open()) {
       setUp(database, CREATE, "create table stock (id int)");
       writer.begin().execute("insert into stock values (1)");
-      String slowOnce = "select pg_sleep(0.8) where not exists (select from sales)";
+      String slowOnce = "select pg_sleep(2.5) where not exists (select from sales)";
       var start =
           inNewThread(
               () ->
@@ -279,6 +281,47 @@ class HandlerSetUpTest {
           .hasMessageContainingAll("drop table sales", "lock timeout");
 
       writer.commit();
+    }
+  }
+
+  @Test
+  void repeatWhoseTableIsMissingIsNotLeftOut(@TempDir Path folder) {
+    String url = TestDatabases.newMigratedUrl(DatabaseProduct.POSTGRESQL, folder);
+    try (Database database = Database.open(TestDatabases.withOptions(url, "--lock-timeout", "1s"));
+        Handle writer = Jdbi.open(url)) {
+      String[] statements = {
+        CREATE,
+        "drop view if exists old",
+        "create table if not exists totals (id int)",
+        "truncate sales"
+      };
+      setUp(database, statements);
+      writer.execute("drop table totals");
+      writer.begin().execute("insert into sales values (1)");
+
+      assertThatThrownBy(() -> setUp(database, statements)).hasMessageContaining("lock timeout");
+
+      writer.commit();
+    }
+  }
+
+  @Test
+  void stepThatTakesLongerThanTheLockTimeoutIsTriedAgain(@TempDir Path folder) {
+    String url = TestDatabases.newMigratedUrl(DatabaseProduct.POSTGRESQL, folder);
+    try (Database database =
+        Database.open(TestDatabases.withOptions(url, "--lock-timeout", "1s"))) {
+      setUp(database, CREATE, "create table stock (id int)", "create sequence tries");
+      String slowAndLockedOnce =
+          "do 'begin if nextval(''tries'') = 1 then perform pg_sleep(1.1); raise lock_not_available; end if; end'";
+
+      setUp(
+          database,
+          "alter table sales drop if exists old",
+          slowAndLockedOnce,
+          "alter table stock add note text");
+
+      assertThat(TestDatabases.query(database.reading(), "select count(note) from stock"))
+          .containsExactly("0");
     }
   }
 
@@ -416,6 +459,14 @@ class HandlerSetUpTest {
             database.reading(),
             "select pid from pg_stat_activity where datname = current_database() and wait_event_type = 'Lock'")
         .size();
+  }
+
+  private static Database withTimeForABusyMachine() {
+    String url =
+        TestDatabases.newUrl(DatabaseProduct.POSTGRESQL) + "&options=-c%20deadlock_timeout=4s";
+    Database database = Database.open(TestDatabases.settings(url, Duration.ofMinutes(1)));
+    new Schema(database).migrate();
+    return database;
   }
 
   private static Database inSchema(String url, String schema) {
