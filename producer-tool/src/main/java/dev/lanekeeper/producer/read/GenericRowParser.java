@@ -156,7 +156,10 @@ final class GenericRowParser implements CsvRowParser {
       }
       boolean isMissing = markers.isMissing(position, text, Cleanup.KEEP);
       if (exactHeader || !name.isEmpty() || !text.isEmpty()) {
-        record.put(positionalNames.getOrDefault(i, name), isMissing ? null : text);
+        // A row without such values has the same body in every file.
+        if (!text.isEmpty() || !positionalNames.containsKey(i)) {
+          record.put(positionalNames.getOrDefault(i, name), isMissing ? null : text);
+        }
         if (name.isEmpty()) {
           needsNames |= hasUnnamedValue;
           hasUnnamedValue |= !isMissing && !WhiteSpace.isBlank(text);
