@@ -42,6 +42,8 @@ public final class LogScope {
           fields.set(MDC.getCopyOfContextMap());
           return true;
         });
+    Map<String, String> outside = MDC.getCopyOfContextMap();
+    handle.afterCommit(() -> restore(outside));
   }
 
   private static void restore(@Nullable Map<String, String> fields) {
