@@ -78,7 +78,7 @@ final class MemoryPushClient implements PushClient {
       isClosing = true;
     }
     for (int i = 0; i < broker.queues(); i++) {
-      Uninterruptibles.takeUninterruptibly(idleQueues);
+      var unused = Uninterruptibles.takeUninterruptibly(idleQueues);
     }
     listener.awaitAnswers();
   }
