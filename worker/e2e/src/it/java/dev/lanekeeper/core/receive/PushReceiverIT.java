@@ -7,6 +7,7 @@ import dev.lanekeeper.testing.Sender;
 import dev.lanekeeper.testing.TestBroker;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -33,7 +34,7 @@ class PushReceiverIT {
       for (int group = 0; group < groups; group++) {
         sender.send("group-" + group, 1, "test.v1", "{}");
       }
-      Receiver receiver = fixture.push();
+      Receiver receiver = fixture.push(OptionalInt.of(groups));
       receiver.start();
       try {
         await().atMost(TIMEOUT).until(() -> fixture.count("lanekeeper.received") == groups);

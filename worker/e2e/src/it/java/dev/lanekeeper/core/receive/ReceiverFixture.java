@@ -138,7 +138,11 @@ final class ReceiverFixture implements AutoCloseable {
   }
 
   Receiver push() {
-    ReceiveSettings settings = settings(OptionalInt.empty());
+    return push(OptionalInt.empty());
+  }
+
+  Receiver push(OptionalInt batch) {
+    ReceiveSettings settings = settings(batch);
     return new PushReceiver(
         PushReceiver.proxyClients(client, settings),
         timer,
