@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -140,8 +141,12 @@ final class History {
 
   private void injectBetweenEvents(Scenario.Round round) throws Exception {
     prepare(round.fault(), round.target());
-    bed.send(round.before());
-    bed.awaitThat(() -> bed.lag() == 0 || bed.hasDeferredMessages());
+    // The slow group comes last, or a busy machine would finish it while the rest is being sent.
+    bed.send(
+        round.before().stream()
+            .sorted(Comparator.comparing(event -> event.group().equals("slow")))
+            .toList());
+    bed.awaitThat(() -> bed.hasDeferredMessages() || bed.lag() == 0);
     faultsBetweenEvents++;
     faultsWithDeferredMessages += bed.hasDeferredMessages() ? 1 : 0;
     inject(round.fault(), round.target(), () -> bed.send(round.during()));
