@@ -23,8 +23,8 @@ import java.util.function.LongSupplier;
  * Saturation alone is no reason for them: a JIT compiler can fill a core while the consumer keeps
  * up.
  *
- * <p>The queues of a receive that finish within 15 ms share one acknowledgement. A queue that was
- * still locked at a receive gets an extra call, if the worker has time for it.
+ * <p>A response locks its queues until it is settled, so they can miss a call. They then get an
+ * extra call at once, unless the consumer is behind or the processors are saturated.
  */
 public final class ReceiveLinger {
   /**
