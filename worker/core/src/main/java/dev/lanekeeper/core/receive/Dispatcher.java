@@ -26,7 +26,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -70,6 +69,7 @@ final class Dispatcher {
   private final BrokerCalls calls;
   private final ReceiveBudget budget;
   private final Acknowledger acknowledger;
+  private final RoundTrips acknowledgements;
   private final Function<MessageView, Lease> leases;
   private final LaneScheduler lanes;
   private final MessageTraces traces;
@@ -100,6 +100,7 @@ final class Dispatcher {
     this.nanoTime = nanoTime;
     this.onFatal = onFatal;
     this.acknowledger = acknowledger;
+    this.acknowledgements = new RoundTrips(nanoTime);
     this.returns = returns;
   }
 
@@ -159,11 +160,9 @@ final class Dispatcher {
     return List.copyOf(batches.values());
   }
 
-  /** Calls {@link #dispatch} in another thread, and completes with its result. */
-  CompletableFuture<Boolean> dispatchAsync(List<MessageView> received) {
-    AtomicBoolean completed = new AtomicBoolean();
-    return start(() -> completed.set(dispatch(received, traces.now())))
-        .thenApply(ended -> completed.get());
+  /** Calls {@link #dispatch} in another thread. */
+  CompletableFuture<Void> dispatchAsync(List<MessageView> received) {
+    return start(() -> dispatch(received, traces.now()));
   }
 
   /**
@@ -212,7 +211,7 @@ final class Dispatcher {
       }
     }
     if (!finished.isEmpty()) {
-      settled.add(start(() -> acknowledger.acknowledge(finished)));
+      settled.add(start(() -> acknowledge(finished)));
     }
     return CompletableFuture.allOf(settled.toArray(CompletableFuture<?>[]::new));
   }
@@ -262,11 +261,27 @@ final class Dispatcher {
       if (ended) {
         batch.release(acknowledged);
       }
-      acknowledger.acknowledge(durable);
+      acknowledge(durable);
     }
     if (!batch.isEmpty()) {
       returns.handBack(batch, batch.obstacle(lanes.isHalted()).orElse(ReturnReason.UNPROCESSED));
     }
+  }
+
+  private void acknowledge(List<Delivery> deliveries) throws InterruptedException {
+    if (!deliveries.isEmpty()) {
+      long start = acknowledgements.begin();
+      try {
+        acknowledger.acknowledge(deliveries);
+      } finally {
+        acknowledgements.end(start);
+      }
+    }
+  }
+
+  /** Returns how long acknowledgements take at present. */
+  Duration acknowledgementTime() {
+    return acknowledgements.current();
   }
 
   /** See {@link Receiver#giveUpLeases}. */

@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 public final class PushReceiver implements Receiver {
 
   private static final Duration MAX_ANSWER_TIME = Duration.ofHours(1);
+  private static final Duration SLOW_ACKNOWLEDGEMENT = Duration.ofMillis(200);
 
   private final ClientStart start;
   private final ReceiveBudget budget;
@@ -95,17 +96,17 @@ public final class PushReceiver implements Receiver {
         events.received(batch.size());
         return dispatcher
             .dispatchAsync(batch)
-            .thenAccept(completed -> size.settled(batch.size(), linkTime(transfer, completed)));
+            .thenRun(() -> size.settled(batch.size(), linkTime(transfer)));
       }
 
       /**
-       * Returns the most time that the link can have taken. A slow link delays both the response
-       * and the acknowledgement, but an empty or locked queue only the first, and a slow handler
-       * only the second.
+       * Returns the most time that the link can have taken. A response is also late if its queue is
+       * empty, or locked by a slow handler. Only a slow link delays acknowledgements too.
        */
-      private Duration linkTime(Duration transfer, boolean isAcknowledged) {
-        Duration settling = elapsed().minus(transfer);
-        return isAcknowledged && settling.compareTo(transfer) < 0 ? settling : transfer;
+      private Duration linkTime(Duration transfer) {
+        return dispatcher.acknowledgementTime().compareTo(SLOW_ACKNOWLEDGEMENT) > 0
+            ? transfer
+            : Duration.ZERO;
       }
 
       @Override

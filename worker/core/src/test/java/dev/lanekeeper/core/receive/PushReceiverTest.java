@@ -102,7 +102,9 @@ class PushReceiverTest {
 
   @Test
   void sizeShrinksIfResponseAndAcknowledgementAreSlow() {
-    assertThat(IntStream.of(0, 0, 0, 2, 2, 0).map(seconds -> receiveFullBatch(seconds, seconds)))
+    consumer.onAcknowledge(() -> timer.advanceWithoutRunningTasks(Duration.ofMillis(300)));
+
+    assertThat(IntStream.of(0, 0, 0, 2, 2, 0).map(seconds -> receiveFullBatch(seconds, 0)))
         .containsExactly(1, 2, 4, 8, 4, 2);
   }
 
@@ -115,8 +117,14 @@ class PushReceiverTest {
   /** If only one queue has a backlog, the calls of all queues take turns at its lock. */
   @Test
   void waitingForALockedQueueDoesNotKeepTheSizeSmall() {
-    // Repeated, because the dispatcher waits for the acknowledgement in real time.
-    assertThat(IntStream.range(0, 20).anyMatch(call -> receiveFullBatch(2, 0) == 4)).isTrue();
+    assertThat(IntStream.of(0, 0, 0).map(seconds -> receiveFullBatch(2, seconds)))
+        .containsExactly(1, 2, 4);
+  }
+
+  @Test
+  void waitingForAQueueThatASlowHandlerLocksDoesNotKeepTheSizeSmall() {
+    assertThat(IntStream.of(2, 2, 2).map(seconds -> receiveFullBatch(seconds, seconds)))
+        .containsExactly(1, 2, 4);
   }
 
   @Test

@@ -31,6 +31,7 @@ final class ScriptedConsumer implements SimpleConsumer {
   private boolean holdingAcknowledges;
   private boolean holding;
   private int handles;
+  private Runnable onAcknowledge = () -> {};
   private Runnable onChange = () -> {};
 
   private record PendingExtension(MessageViewImpl view, CompletableFuture<Void> answer) {}
@@ -98,6 +99,11 @@ final class ScriptedConsumer implements SimpleConsumer {
     onChange = action;
   }
 
+  /** Sets an action that runs before each acknowledgement completes. */
+  synchronized void onAcknowledge(Runnable action) {
+    onAcknowledge = action;
+  }
+
   /** Sets whether acknowledgements stay pending until the test completes them. */
   synchronized void holdsAcknowledges(boolean enabled) {
     holdingAcknowledges = enabled;
@@ -141,6 +147,7 @@ final class ScriptedConsumer implements SimpleConsumer {
   @Override
   public synchronized CompletableFuture<Void> ackAsync(MessageView view) {
     calls.add("acknowledge " + ((MessageViewImpl) view).getReceiptHandle());
+    onAcknowledge.run();
     if (holdingAcknowledges) {
       CompletableFuture<Void> answer = new CompletableFuture<>();
       pendingAcknowledgements.add(answer);
