@@ -16,6 +16,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Payments and shipping answer on one topic, and each counts an order's events from 1. */
 @ParameterizedClass
@@ -70,6 +72,31 @@ class TwoSendersTest {
 
     assertThat(fixture.effects("A"))
         .containsExactly("pay-1", "ship-1", "pay-2", "pay-3", "ship-2", "ship-3");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void eventsOfOneSenderKeepTheOrderOfTheirNumbers(boolean anotherArrives) {
+    fixture.handlerFails();
+    deliver("pay-1", "pay-3", "pay-2");
+    fixture.uses(rules(NONE));
+    if (anotherArrives) {
+      deliver("pay-4");
+    }
+
+    run("groups redrive --all-parked " + NONE);
+
+    assertThat(redriven).startsWith("pay-1", "pay-2", "pay-3");
+  }
+
+  @Test
+  void eventsKeepTheOrderOfArrivalIfNeitherSendersFirstWasApplied() {
+    fixture.handlerFails();
+    deliver("pay-1", "pay-2", "ship-1");
+
+    run("groups redrive --all-parked " + NONE);
+
+    assertThat(redriven).containsExactly("pay-1", "pay-2", "ship-1");
   }
 
   @Test

@@ -158,7 +158,9 @@ public final class GroupStore {
   }
 
   private void hold(Handle handle, IncomingMessage message, MessageGroup group, Reason reason) {
-    if (group.state() == GroupState.PARKED && rules.sequences().ignoresNumbers()) {
+    if (group.state() == GroupState.PARKED
+        && rules.sequences().ignoresNumbers()
+        && new HeldKeys().numbersRepeat(handle, message.key(), group.lastSequence())) {
       new HeldKeys().orderByArrival(handle, message.key());
     } else if (group.heldCount() > 0 && !rules.sequences().isConsecutive()) {
       // Messages that were held while --sequence-rule was still "consecutive" must stop waiting

@@ -87,15 +87,17 @@ record Rekeying(Jdbi jdbi, Decoder decoder, GroupRules rules, GroupStore store, 
   }
 
   /**
-   * Orders the messages of a parked group by their arrival, if their numbers no longer count.
-   * Numbers from two senders say nothing about the order.
+   * Orders the messages of a parked group by their arrival, if their numbers repeat and no longer
+   * count. Numbers from two senders say nothing about the order.
    */
   void orderForRedrive(GroupKey key) {
     if (rules.sequences().ignoresNumbers()
         && jdbi.withHandle(handle -> HELD_KEYS.isOrderedBySequence(handle, key))) {
       jdbi.useTransaction(
           handle -> {
-            if (GROUPS.lock(handle, key).state() == GroupState.PARKED) {
+            MessageGroup group = GROUPS.lock(handle, key);
+            if (group.state() == GroupState.PARKED
+                && HELD_KEYS.numbersRepeat(handle, key, group.lastSequence())) {
               HELD_KEYS.orderByArrival(handle, key);
             }
           });

@@ -52,6 +52,18 @@ public final class HeldKeys {
       """
           + HeldMessages.AT_POSITION;
 
+  private static final String REPEATED_NUMBERS =
+      """
+      select sequence
+        from held_message
+       where consumer_group = :consumer_group and topic = :topic
+         and message_group = :message_group
+         and status = 'held' and sequence is not null
+       group by sequence
+      having count(distinct event_id) > 1 or count(distinct source) > 1
+          or sequence between 1 and :last_sequence
+      """;
+
   private static final String ORDER_BY_ARRIVAL =
       """
       update held_message
@@ -147,6 +159,15 @@ public final class HeldKeys {
   /** Returns whether a group has held messages that are ordered by their sequence numbers. */
   public boolean isOrderedBySequence(Handle handle, GroupKey key) {
     return Columns.bindGroup(handle.createQuery(BY_SEQUENCE), key)
+        .mapTo(Long.class)
+        .findFirst()
+        .isPresent();
+  }
+
+  /** Returns whether a held message has the number of another event, as with two senders. */
+  public boolean numbersRepeat(Handle handle, GroupKey key, long lastSequence) {
+    return Columns.bindGroup(handle.createQuery(REPEATED_NUMBERS), key)
+        .bind("last_sequence", lastSequence)
         .mapTo(Long.class)
         .findFirst()
         .isPresent();
