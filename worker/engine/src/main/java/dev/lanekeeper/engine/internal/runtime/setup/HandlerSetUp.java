@@ -27,7 +27,8 @@ import org.slf4j.LoggerFactory;
  * Runs a handler's {@linkplain MessageHandler#setUpStatements set-up statements}. They run at each
  * start, so that a dropped table comes back. But a statement that has succeeded before is left out
  * if its table is in use. On PostgreSQL, the others give way to writers within a {@link
- * LockBudget}, and try again until the lock timeout. Thread-safe.
+ * LockBudget}, and try again until the lock timeout. Then they wait longer for their first lock.
+ * Thread-safe.
  */
 public record HandlerSetUp(SqlDatabase database, String consumerGroup, LongSupplier nanoTime) {
   private static final Logger log = LoggerFactory.getLogger(HandlerSetUp.class);
@@ -37,6 +38,18 @@ public record HandlerSetUp(SqlDatabase database, String consumerGroup, LongSuppl
 
   /** On PostgreSQL, "if not exists" fails once if another worker is creating the same table. */
   private static final int MAX_FAILURES = 2;
+
+  /** How an attempt waits for locks. */
+  private enum Waiting {
+    NONE,
+    /** Within a {@link LockBudget} on PostgreSQL, and up to the lock timeout elsewhere. */
+    USUAL,
+    /**
+     * Up to the lock timeout for the first lock, which outlasts long transactions that always
+     * overlap. Holding no lock yet, the set-up cannot deadlock a writer.
+     */
+    PATIENT
+  }
 
   /** The failure of the statement at an index of its transaction. */
   private record Failure(int index, SQLException cause) {
@@ -121,9 +134,12 @@ public record HandlerSetUp(SqlDatabase database, String consumerGroup, LongSuppl
     List<SetUpStatement> statements = isPostgres ? unit : unit.subList(0, 1);
     Deadline deadline = Deadline.after(database.sessionSettings().lockTimeout(), nanoTime);
     int failures = 0;
+    int patientAttempts = 0;
     for (int attempt = 1; ; attempt++) {
       boolean mayWait = !isRepeat || (isPostgres && attempt > 1);
-      Failure failure = attempt(statements, attempt, mayWait).orElse(null);
+      Waiting waiting =
+          patientAttempts > 0 ? Waiting.PATIENT : mayWait ? Waiting.USUAL : Waiting.NONE;
+      Failure failure = attempt(statements, attempt, waiting).orElse(null);
       if (failure == null) {
         return statements.size();
       }
@@ -140,28 +156,28 @@ public record HandlerSetUp(SqlDatabase database, String consumerGroup, LongSuppl
       // something that is missing.
       if (gaveWay
           && (mayWait || failure.index() > 0)
-          && hasAttemptLeft(statements, attempt, deadline)
+          && !deadline.remaining().isZero()
           && awaitRetry()) {
         continue;
       }
       if (isRepeat
           && failure.isLocked()
-          && haveTheirTables(statements.subList(0, failure.index()))) {
+          && haveTheirTables(mayWait ? statements : statements.subList(0, failure.index()))) {
         log.info(
             "a set-up statement that has succeeded before is left out, because its table is in use: {}",
             Passwords.masked(failed.firstLine()));
         return 0;
       }
+      // Before the start fails, each table gets a turn to be locked first, and patiently.
+      if (gaveWay
+          && patientAttempts++ < Math.max(1, changedTables(statements).size())
+          && awaitRetry()) {
+        continue;
+      }
       if (gaveWay || ++failures >= MAX_FAILURES) {
         throw refusal(failed, failure.cause());
       }
     }
-  }
-
-  /** Each table gets its turn to be locked first, even if slow statements have used up the time. */
-  private static boolean hasAttemptLeft(
-      List<SetUpStatement> statements, int attempt, Deadline deadline) {
-    return !deadline.remaining().isZero() || attempt < changedTables(statements).size();
   }
 
   private static List<SetUpStatement.TableName> changedTables(List<SetUpStatement> statements) {
@@ -198,7 +214,10 @@ public record HandlerSetUp(SqlDatabase database, String consumerGroup, LongSuppl
     }
   }
 
-  private Optional<Failure> attempt(List<SetUpStatement> statements, int attempt, boolean mayWait) {
+  private Optional<Failure> attempt(List<SetUpStatement> statements, int attempt, Waiting waiting) {
+    boolean mayWait = waiting != Waiting.NONE;
+    // Unless a table is locked for it, the first statement takes the first lock.
+    int unlimited = waiting == Waiting.PATIENT && !locksTableFirst(statements, waiting) ? 1 : 0;
     ListIterator<SetUpStatement> remaining = statements.listIterator();
     try {
       database
@@ -207,10 +226,10 @@ public record HandlerSetUp(SqlDatabase database, String consumerGroup, LongSuppl
               handle -> {
                 LockBudget budget =
                     mayWait && database.product() == DatabaseProduct.POSTGRESQL
-                        ? begin(handle, statements, attempt)
+                        ? begin(handle, statements, attempt, waiting)
                         : null;
                 while (remaining.hasNext()) {
-                  if (budget != null) {
+                  if (budget != null && remaining.nextIndex() >= unlimited) {
                     budget.limitNextStatement(database.sessionSettings().lockTimeout());
                   }
                   session(handle).run(remaining.next(), !mayWait);
@@ -226,7 +245,8 @@ public record HandlerSetUp(SqlDatabase database, String consumerGroup, LongSuppl
    * Begins an attempt on PostgreSQL. Each retry begins with the next of the tables, because under
    * steady load, only an attempt that begins with the same table as the writers can succeed.
    */
-  private LockBudget begin(Handle handle, List<SetUpStatement> statements, int attempt)
+  private LockBudget begin(
+      Handle handle, List<SetUpStatement> statements, int attempt, Waiting waiting)
       throws SQLException {
     List<SetUpStatement.TableName> tables = changedTables(statements);
     if (attempt == 1 || tables.isEmpty()) {
@@ -237,11 +257,18 @@ public record HandlerSetUp(SqlDatabase database, String consumerGroup, LongSuppl
     // writer.
     session(handle).lock(first, "share update exclusive");
     LockBudget budget = LockBudget.start(handle.getConnection(), attempt, nanoTime);
-    if (tables.size() > 1) {
-      budget.limitNextStatement(database.sessionSettings().lockTimeout());
+    if (locksTableFirst(statements, waiting)) {
+      if (waiting == Waiting.USUAL) {
+        budget.limitNextStatement(database.sessionSettings().lockTimeout());
+      }
       session(handle).lock(first, "access exclusive");
     }
     return budget;
+  }
+
+  private static boolean locksTableFirst(List<SetUpStatement> statements, Waiting waiting) {
+    int tables = changedTables(statements).size();
+    return tables > 1 || (tables == 1 && waiting == Waiting.PATIENT && statements.size() > 1);
   }
 
   /** Makes only one attempt, because a failed one can leave an invalid index. */

@@ -1,6 +1,7 @@
 package dev.lanekeeper.engine.internal.runtime.setup;
 
 import dev.lanekeeper.common.jdbc.PlainStatements;
+import dev.lanekeeper.common.settings.Durations;
 import dev.lanekeeper.core.schedule.Deadline;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -17,8 +18,7 @@ import java.util.function.LongSupplier;
  *     later ones outlast longer transactions
  */
 record LockBudget(Connection connection, Deadline deadline, int attempt) {
-  private static final String DEADLOCK_TIMEOUT =
-      "select setting from pg_settings where name = 'deadlock_timeout'";
+  private static final String DEADLOCK_TIMEOUT = "select current_setting('deadlock_timeout')";
 
   /** Leaves time for the rollback. */
   private static final double SHARE_OF_DEADLOCK_TIMEOUT = 0.9;
@@ -31,7 +31,8 @@ record LockBudget(Connection connection, Deadline deadline, int attempt) {
   /** Starts the budget. Call this before the first lock that blocks writers. */
   static LockBudget start(Connection connection, int attempt, LongSupplier nanoTime)
       throws SQLException {
-    long millis = Long.parseLong(PlainStatements.query(connection, DEADLOCK_TIMEOUT));
+    String setting = PlainStatements.query(connection, DEADLOCK_TIMEOUT);
+    long millis = Durations.parse(setting.replace("min", "m")).toMillis();
     return new LockBudget(
         connection,
         Deadline.after(Duration.ofMillis((long) (millis * SHARE_OF_DEADLOCK_TIMEOUT)), nanoTime),

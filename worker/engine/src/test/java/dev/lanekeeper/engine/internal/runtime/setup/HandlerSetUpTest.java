@@ -236,6 +236,39 @@ class HandlerSetUpTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "alter table sales add note text",
+        "alter table sales drop if exists old|alter table sales add note text|alter table stock add note text"
+      })
+  void newStepOutwaitsLongTransactionsThatAlwaysOverlap(String statements, @TempDir Path folder) {
+    String url =
+        TestDatabases.newMigratedUrl(DatabaseProduct.POSTGRESQL, folder)
+            + "&options=-c%20deadlock_timeout=50ms";
+    try (Database database = Database.open(TestDatabases.withOptions(url, "--lock-timeout", "2s"));
+        Handle writer = Jdbi.open(url)) {
+      setUp(database, CREATE, "create table stock (id int)");
+      writer.begin().execute("insert into stock values (1)");
+      writer.execute("insert into sales values (1)");
+
+      var start = inNewThread(() -> setUp(database, statements.split("\\|", -1)));
+
+      // Overlapping transactions leave no gap, unless a lock request keeps new ones out for long.
+      String longWaits =
+          "select pid from pg_stat_activity where datname = current_database() and wait_event_type = 'Lock' and query_start < now() - interval '100 ms'";
+      await()
+          .atMost(Duration.ofMinutes(1))
+          .until(
+              () ->
+                  start.isDone() || !TestDatabases.query(database.reading(), longWaits).isEmpty());
+      writer.commit();
+      assertThat(start).succeedsWithin(Duration.ofMinutes(1));
+      assertThat(TestDatabases.query(database.reading(), "select id from sales where note is null"))
+          .containsExactly("1");
+    }
+  }
+
   @Test
   void writerSurvivesIfItHasWaitedLongerThanTheSetUp() {
     try (Database database = withTimeForABusyMachine();
