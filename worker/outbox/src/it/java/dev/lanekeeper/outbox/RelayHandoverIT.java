@@ -12,6 +12,7 @@ import dev.lanekeeper.testing.RecordingSender;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -51,6 +52,20 @@ class RelayHandoverIT {
 
     await().atMost(LESS_THAN_THE_LEASE).until(() -> fixture.unsent().isEmpty());
     assertThat(fixture.sender().names()).containsExactly("A 1", "A 2", "A 3");
+  }
+
+  @Test
+  void relayThatRunsUntilIdleEndsAfterAFailedSendBesideAStandby() {
+    CompletableFuture<Boolean> hasStandby = new CompletableFuture<>();
+    fixture.sender().fails(15).beforeEach(hasStandby::join);
+    var job = fixture.start(fixture.relayUntilIdle(RelayFixture.QUIET));
+    awaitEpoch(1);
+
+    var unused = fixture.start(fixture.relayThrough("standby", new RecordingSender()));
+    hasStandby.complete(true);
+
+    assertThat(job).succeedsWithin(LESS_THAN_THE_LEASE);
+    assertThat(fixture.unsent()).isEmpty();
   }
 
   @Test

@@ -181,10 +181,13 @@ public final class Relay {
     return true;
   }
 
-  /** Waits after a failed send. Unless the broker has stored something, another relay may try. */
+  /**
+   * Waits after a failed send. Unless the broker has stored something, another relay may try. A
+   * relay that runs until it is idle keeps the lease, because it would never end as a standby.
+   */
   private void backOff(PageSender.FailedRow failed, boolean hasReachedBroker)
       throws InterruptedException, UnreachableException {
-    if (!hasReachedBroker) {
+    if (!hasReachedBroker && settings.untilIdle().isEmpty()) {
       handedOver = Optional.of(failed.row());
       leadership.handOver();
       brokerBackoff.awaitRetry(failed.cause());

@@ -78,21 +78,25 @@ final class RelayFixture implements AutoCloseable {
   }
 
   Relay relay(String holder, int page, BlockedGroups blocked) {
-    return relay(holder, page, blocked, QUIET, sender);
+    return relay(holder, page, blocked, Optional.of(QUIET), sender);
   }
 
   /** Returns a relay that ends when it has had nothing to do for the given time. */
   Relay relayUntilIdle(Duration idleTime) {
-    return relay("r", 10, new BlockedGroups(System::nanoTime), idleTime, sender);
+    return relay("r", 10, new BlockedGroups(System::nanoTime), Optional.of(idleTime), sender);
   }
 
   /** Returns a relay that has its own way to the broker, and runs until the test ends. */
   Relay relayThrough(String holder, MessageSender own) {
-    return relay(holder, 10, new BlockedGroups(System::nanoTime), Duration.ofDays(1), own);
+    return relay(holder, 10, new BlockedGroups(System::nanoTime), Optional.empty(), own);
   }
 
   private Relay relay(
-      String holder, int page, BlockedGroups blocked, Duration idleTime, MessageSender sender) {
+      String holder,
+      int page,
+      BlockedGroups blocked,
+      Optional<Duration> idleTime,
+      MessageSender sender) {
     RelaySettings settings =
         new RelaySettings(
             TOPIC,
@@ -102,7 +106,7 @@ final class RelayFixture implements AutoCloseable {
             Duration.ofSeconds(30),
             Optional.of(Duration.ofDays(7)),
             groupRetention,
-            Optional.of(idleTime));
+            idleTime);
     Database database = Database.openShared(outbox.settings(1));
     databases.add(database);
     return new Relay(
