@@ -42,10 +42,10 @@ class UnsentEventsTest {
   }
 
   @Test
-  void groupThatHasOnlySentIsFound() {
+  void groupThatHasOnlySentIsShownButDoesNotCountAsReceived() {
     CommandRun found = run("find", "ada", "--output=json");
 
-    assertThat(found.exitCode()).isZero();
+    assertThat(found.exitCode()).isEqualTo(65);
     assertThat(JsonMapper.shared().readTree(found.out()).path(0).path("age_seconds").asInt())
         .isGreaterThanOrEqualTo(600);
     assertThat(run("groups", "explain", "ada").err()).contains("topic mail", StuckOutbox.ERROR);

@@ -44,7 +44,7 @@ import tools.jackson.databind.node.ObjectNode;
       "",
       "The newest message comes first. A group's unsent events in the outbox come last. Without --group, all consumer groups are searched. In a large inbox, some ids are only found among the newest messages; the command then prints the time range that it has searched."
     },
-    exitCodeList = {"0:A message was found.", "65:No message was found."},
+    exitCodeList = {"0:A message was found.", "65:No message was found, apart from unsent events."},
     footer = {
       "  java -jar worker.jar find order-17",
       "  java -jar worker.jar find payment-4711 --since 7d --output json"
@@ -120,7 +120,7 @@ public final class FindCommand extends ConsumerGroupCommand {
       err.println("more messages match; use --limit or --until");
     }
     result.limitation().ifPresent(note -> err.println(note + " --since searches further back."));
-    return (result.isEmpty() ? ExitCode.DATA : ExitCode.OK).code();
+    return (result.messages().isEmpty() ? ExitCode.DATA : ExitCode.OK).code();
   }
 
   /** Prints the messages one at a time, because their payloads can be large. */
