@@ -336,7 +336,7 @@ groups:
           runbook: ops/README.md#leases-are-lost
 
       - alert: LanekeeperPoolExhausted
-        expr: hikaricp_connections_pending > 0 and on (job, instance, pool) hikaricp_connections_active == on (job, instance, pool) hikaricp_connections_max
+        expr: hikaricp_connections_pending > 0 and on (job, instance, pool) hikaricp_connections_active > 0 unless on (job, instance, pool) hikaricp_connections_idle > 0
         for: 5m
         labels: {severity: ticket}
         annotations:

@@ -568,7 +568,7 @@ tests:
       - series: 'hikaricp_connections_pending{job="lanekeeper", instance="one", pool="lanekeeper"}'
         values: '3x20'
       - series: 'hikaricp_connections_active{job="lanekeeper", instance="one", pool="lanekeeper"}'
-        values: '10x20'
+        values: '4x20' # The server refuses further connections.
       - series: 'hikaricp_connections_max{job="lanekeeper", instance="one", pool="lanekeeper"}'
         values: '10x20'
       - series: 'hikaricp_connections_pending{job="lanekeeper", instance="two", pool="lanekeeper"}'

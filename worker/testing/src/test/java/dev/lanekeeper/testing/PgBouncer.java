@@ -36,7 +36,8 @@ public final class PgBouncer implements AutoCloseable {
   }
 
   /** Starts a pooler that rotates through the given number of server sessions. */
-  public static PgBouncer start(Path folder, String serverUrl, String mode, int sessions)
+  public static PgBouncer start(
+      Path folder, String serverUrl, String mode, int sessions, String... furtherSettings)
       throws IOException {
     TestOptions.require(Files.exists(PROGRAM), "the package pgbouncer");
     int port = Tool.freePort();
@@ -54,9 +55,14 @@ public final class PgBouncer implements AutoCloseable {
         pool_mode = %s
         default_pool_size = %d
         server_round_robin = 1
+        %s
         """
             .formatted(
-                URI.create(serverUrl.substring("jdbc:".length())).getPort(), port, mode, sessions));
+                URI.create(serverUrl.substring("jdbc:".length())).getPort(),
+                port,
+                mode,
+                sessions,
+                String.join("\n", furtherSettings)));
     List<String> command =
         System.getProperty("user.name").equals("root")
             ? List.of(PROGRAM.toString(), "-u", "nobody", settings.toString())

@@ -24,6 +24,9 @@ public final class SqlFailures {
 
   private static final String TOO_MANY_CONNECTIONS = "53300";
 
+  /** PgBouncer gives all its errors the same state, so only the text tells them apart. */
+  private static final String POOLER_LIMIT = "no more connections allowed";
+
   /** MariaDB's ER_CON_COUNT_ERROR, ER_TOO_MANY_USER_CONNECTIONS and ER_USER_LIMIT_REACHED. */
   private static final Set<Integer> CONNECTION_LIMIT_CODES = Set.of(1040, 1203, 1226);
 
@@ -67,7 +70,8 @@ public final class SqlFailures {
   /** Returns whether the server has refused a login because it has too many connections. */
   public static boolean isConnectionLimit(SQLException failure) {
     return TOO_MANY_CONNECTIONS.equals(failure.getSQLState())
-        || CONNECTION_LIMIT_CODES.contains(failure.getErrorCode());
+        || CONNECTION_LIMIT_CODES.contains(failure.getErrorCode())
+        || String.valueOf(failure.getMessage()).contains(POOLER_LIMIT);
   }
 
   /**

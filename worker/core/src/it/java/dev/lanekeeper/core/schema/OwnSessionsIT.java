@@ -1,6 +1,7 @@
 package dev.lanekeeper.core.schema;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
@@ -62,6 +63,30 @@ class OwnSessionsIT {
   void sessionsOfAPoolerStayUnchanged(@TempDir Path folder) throws Exception {
     try (PgBouncer pooler = PgBouncer.start(folder, url, "transaction", 1)) {
       assertThat(keepAlive(pooler.url())).isEmpty();
+    }
+  }
+
+  @Test
+  void poolerThatRefusesAFurtherClientIsNoOutage(@TempDir Path folder) throws Exception {
+    try (PgBouncer pooler = PgBouncer.start(folder, url, "transaction", 1, "max_client_conn = 2");
+        Database database = Database.openElastic(TestDatabases.settings(pooler.url()));
+        Connection first = database.dataSource().getConnection();
+        Connection second = database.dataSource().getConnection()) {
+      assertThatThrownBy(database.dataSource()::getConnection)
+          .hasMessageContaining("all 2 connections are in use");
+    }
+  }
+
+  @Test
+  void userWhoMayNotReadTheSettingsStillConnects() {
+    Jdbi.create(url).useHandle(admin -> admin.execute("revoke select on pg_settings from public"));
+
+    try (Database database =
+        Database.open(TestDatabases.withOptions(url + "&options=-c%20role=pg_signal_backend"))) {
+      assertThat(
+              TestDatabases.query(
+                  database.jdbi(), "select has_table_privilege('pg_settings', 'select')"))
+          .containsExactly("f");
     }
   }
 

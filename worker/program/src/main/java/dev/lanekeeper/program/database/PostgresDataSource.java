@@ -35,6 +35,8 @@ final class PostgresDataSource extends SettingsDataSource {
          and not exists (select 1 from tcp where source = 'client')
       """;
 
+  private static final String INSUFFICIENT_PRIVILEGE = "42501";
+
   private final Driver driver = new Driver();
 
   PostgresDataSource(DatabaseSettings settings) {
@@ -71,7 +73,14 @@ final class PostgresDataSource extends SettingsDataSource {
 
   @Override
   void enableServerKeepAlive(Connection connection) throws SQLException {
-    PlainStatements.execute(connection, ENABLE_KEEP_ALIVE);
+    try {
+      PlainStatements.execute(connection, ENABLE_KEEP_ALIVE);
+    } catch (SQLException failure) {
+      // A hardened server can deny pg_settings or set_config. Its own settings then apply.
+      if (!INSUFFICIENT_PRIVILEGE.equals(failure.getSQLState())) {
+        throw failure;
+      }
+    }
   }
 
   /**
