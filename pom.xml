@@ -79,6 +79,7 @@
     <mariadb.version>3.5.11</mariadb.version>
     <flyway.version>13.12.1</flyway.version>
     <micrometer.version>1.17.4</micrometer.version>
+    <micrometer-observation.version>1.18.0</micrometer-observation.version>
     <!-- The version that Micrometer depends on. -->
     <prometheus.version>1.7.0</prometheus.version>
     <opentelemetry.version>1.69.1</opentelemetry.version>
@@ -195,6 +196,17 @@
         <version>${junit.version}</version>
         <type>pom</type>
         <scope>import</scope>
+      </dependency>
+      <!-- These two replace a handler's own copies, so they must be at least as new as Spring Boot's. -->
+      <dependency>
+        <groupId>io.micrometer</groupId>
+        <artifactId>micrometer-commons</artifactId>
+        <version>${micrometer-observation.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.micrometer</groupId>
+        <artifactId>micrometer-observation</artifactId>
+        <version>${micrometer-observation.version}</version>
       </dependency>
       <dependency>
         <groupId>io.micrometer</groupId>

@@ -68,6 +68,15 @@ class MicrometerLibrariesIT {
   }
 
   @Test
+  void sharedObservationHasTheMethodsThatSpringBoot42Brings() throws IOException {
+    create(
+        OBSERVATION.strip(),
+        "meters.counter(io.micrometer.observation.Observation.Event.class.getMethod(\"getKeyValues\").getName());");
+
+    assertThat(resources.meters().find("getKeyValues").counter()).isNotNull();
+  }
+
+  @Test
   void cacheNeedsAGaugeInsteadOfItsBinder() throws IOException {
     String cache = "var cache = com.github.benmanes.caffeine.cache.Caffeine.newBuilder().build();";
 
