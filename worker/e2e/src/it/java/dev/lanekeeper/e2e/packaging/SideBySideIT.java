@@ -14,18 +14,24 @@ import dev.lanekeeper.testing.OnceAndInOrder;
 import dev.lanekeeper.testing.PlainStream;
 import dev.lanekeeper.testing.ProgramResult;
 import dev.lanekeeper.testing.Programs;
+import dev.lanekeeper.testing.RunningProgram;
+import dev.lanekeeper.testing.Sender;
 import dev.lanekeeper.testing.TestBroker;
 import dev.lanekeeper.testing.TestLedger;
 import dev.lanekeeper.testing.Tool;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -37,6 +43,7 @@ import tools.jackson.databind.json.JsonMapper;
 class SideBySideIT {
   private static final String LAST_RELEASE = "ac6d4371";
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
+  private static final List<String> CUSTOMERS = List.of("a", "b", "c", "d");
 
   @TempDir static Path source = Path.of("");
   private static Path otherJar = Path.of("");
@@ -123,6 +130,71 @@ class SideBySideIT {
 
       assertThat(stopAndCountApplied(newer)).isPositive();
       stream.assertOnceAndInOrder();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"simple", "push"})
+  @DisabledIfSystemProperty(
+      named = "test.commit",
+      matches = ".+",
+      disabledReason = "early workers have no relay")
+  void eachVersionTakesOverTheRelayOfTheOther(String mode, TestBroker broker) throws Exception {
+    String name = "relay-versions-" + mode;
+    String events = name + "-events";
+    for (String topic : List.of(name, events)) {
+      broker.createTopic(topic, 4);
+      broker.createGroup(topic, true);
+    }
+    Programs programs = new Programs(folder, broker, name, name);
+    LedgerDatabase database = LedgerDatabase.empty(DatabaseProduct.POSTGRESQL, folder);
+    LedgerDatabase audit = new LedgerDatabase(DatabaseProduct.POSTGRESQL, folder);
+    audit.execute("create table audit (position serial, customer text, points int)");
+    String[] options = {"--mode=" + mode, "--dedup-key=key", handler("Forward")};
+    String relaying = "relaying topic " + events + ", epoch";
+
+    try (Sender sender = new Sender(broker.endpoints(), name);
+        RunningProgram auditor =
+            new Programs(folder, broker, events, events).worker(audit, handler("Audit"));
+        JavaProcess older = programs.workerProcess(otherJar, database, options)) {
+      sendPoints(sender, 1, 10);
+      older.awaitLog(TIMEOUT, relaying);
+      try (JavaProcess newer = ready(programs.workerProcess(Jars.worker(), database, options))) {
+        sendPoints(sender, 11, 20);
+        older.kill();
+        sendPoints(sender, 21, 30);
+        newer.awaitLog(TIMEOUT, relaying);
+        try (JavaProcess rolledBack = ready(programs.workerProcess(otherJar, database, options))) {
+          sendPoints(sender, 31, 40);
+          newer.kill();
+          sendPoints(sender, 41, 50);
+          await()
+              .atMost(TIMEOUT)
+              .until(
+                  () ->
+                      audit.query("select customer from audit where points = 50").size()
+                          >= CUSTOMERS.size());
+        }
+      }
+    }
+
+    for (String customer : CUSTOMERS) {
+      assertThat(
+              audit.query(
+                  "select points from audit where customer = '" + customer + "' order by position"))
+          .isEqualTo(IntStream.rangeClosed(1, 50).mapToObj(Integer::toString).toList());
+    }
+  }
+
+  private static String handler(String name) {
+    return "--handler=" + Jars.testClasses().resolve("handlers/" + name + ".java");
+  }
+
+  private static void sendPoints(Sender sender, int first, int last) {
+    for (int points = first; points <= last; points++) {
+      for (String customer : CUSTOMERS) {
+        sender.sendPlain(customer, customer + points, "earned", "{\"points\": " + points + "}");
+      }
     }
   }
 }
