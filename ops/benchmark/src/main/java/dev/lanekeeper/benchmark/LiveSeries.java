@@ -1,5 +1,6 @@
 package dev.lanekeeper.benchmark;
 
+import dev.lanekeeper.benchmark.throughput.WarmUp;
 import static dev.lanekeeper.benchmark.Table.format;
 import static dev.lanekeeper.benchmark.Table.median;
 import static dev.lanekeeper.benchmark.Table.spread;
@@ -70,6 +71,7 @@ record LiveSeries(
   String run(List<Contender> contenders, int perSecond) throws Exception {
     List<ConsumerGroup> groups = new ArrayList<>();
     List<Row> rows = new ArrayList<>();
+List<WarmUp> warmUps = new ArrayList<>();
     try (Backlog backlog = new Backlog(environment.nameServer())) {
       rows.add(start(Contender.FIFO, false, backlog, groups));
       for (Contender contender : contenders) {
@@ -79,9 +81,7 @@ record LiveSeries(
         }
       }
       for (Row row : rows) {
-        // At the steady rate alone, the JIT compilers would keep the processors busy for minutes.
-        row.meter.drain(workload.warmUp);
-        row.meter.round(perSecond, Duration.ofSeconds(workload.warmUpSeconds));
+warmUps.add(row.meter.warmUp(workload.warmUp, perSecond, Duration.ofSeconds(workload.warmUpSeconds)));
       }
       List<Row> turns = new ArrayList<>(rows);
       for (int round = 1; round <= workload.rounds; round++) {
@@ -104,12 +104,12 @@ record LiveSeries(
       }
     }
     return format(
-        "%s%n%d messages a second to %d queues; a backlog of %,d and %d s as warm-up, then %d rounds of %d s; %s.",
+        "%s%n%d messages a second to %d queues; a backlog of %,d and %s, then %d rounds of %d s; %s.",
         table(rows),
         perSecond,
         QUEUES,
         workload.warmUp,
-        workload.warmUpSeconds,
+WarmUp.describe(warmUps),
         workload.rounds,
         workload.steadySeconds,
         environment.conditions().text());

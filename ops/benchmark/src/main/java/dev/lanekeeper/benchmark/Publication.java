@@ -8,10 +8,10 @@ import java.util.Locale;
 
 /** The tables of the benchmark's pages, each with the options that measure it. */
 enum Publication {
-  LIVE("--live --warm-up 20000 --warm-up-seconds 40 --steady-seconds 12"),
+  LIVE("--live --warm-up 20000 --steady-seconds 12"),
   LEDGER("--ledger 30000 --databases postgresql"),
   BACKLOG(
-      "--databases postgresql --contenders single,shared,push,push_shared,pull_single,pull_shared"
+      "--databases postgresql --contenders fifo_known_ids,single,shared,push,push_shared,pull_single,pull_shared"
           + " --steady-seconds 8"),
   ISOLATION(
       "--isolation --databases postgresql --workers 1 --variants f,e,d,b,p"

@@ -9,8 +9,8 @@ final class RatioChart {
 
   private static final int ROW_HEIGHT = 28;
   private static final int TOP = 62;
-  private static final int LEFT = 250;
-  private static final int MAX_BAR_WIDTH = 410;
+  private static final int LEFT = 280;
+  private static final int MAX_BAR_WIDTH = 380;
 
   record Bar(String label, boolean isOurs, double ratio) {}
 

@@ -1,5 +1,6 @@
 package dev.lanekeeper.benchmark;
 
+import dev.lanekeeper.benchmark.throughput.WarmUp;
 import static dev.lanekeeper.benchmark.Table.format;
 
 import dev.lanekeeper.benchmark.environment.BenchmarkEnvironment;
@@ -39,8 +40,7 @@ record SizingSeries(
                 DatabaseProduct.POSTGRESQL,
                 settings)) {
       LiveMeter meter = new LiveMeter(group);
-      meter.drain(workload.warmUp);
-      meter.round(Collections.max(rates), Duration.ofSeconds(workload.warmUpSeconds));
+WarmUp warmUp = meter.warmUp(workload.warmUp, Collections.max(rates), Duration.ofSeconds(workload.warmUpSeconds));
       Table table =
           new Table(
               "messages a second | busy cores: worker | broker | database | p99, ms | connections | live heap, MiB");
@@ -49,10 +49,10 @@ record SizingSeries(
       }
       group.verify();
       return format(
-          "%s%nThe inbox took %d bytes for each message. %d queues; medians of %d rounds of %d s; %s.",
+          "%s%nThe inbox took %d bytes for each message. %d queues; %s; medians of %d rounds of %d s; %s.",
           table,
           group.table().inboxBytesPerMessage(),
-          QUEUES,
+          QUEUES, WarmUp.describe(List.of(warmUp)),
           workload.rounds,
           workload.steadySeconds,
           environment.conditions().text());

@@ -1,5 +1,6 @@
 package dev.lanekeeper.benchmark;
 
+import dev.lanekeeper.benchmark.throughput.WarmUp;
 import static dev.lanekeeper.benchmark.Table.format;
 import static dev.lanekeeper.benchmark.Table.median;
 import static dev.lanekeeper.benchmark.Table.spread;
@@ -45,6 +46,9 @@ record ThroughputSeries(
   private static final int MIN_BUSY_HANDLERS = 180;
   private static final int MAX_STEP_ONE_ROUND_TRIPS = 6;
 
+/** What a team would write instead of using simple or push mode. */
+private static final Row KNOWN_IDS = new Row(Contender.FIFO_KNOWN_IDS, Load.CLEAN, false);
+
   private record Row(Contender contender, Load load, boolean isBaseline) {
     Row reference() {
       Comparison comparison = Comparison.of(load);
@@ -63,7 +67,7 @@ record ThroughputSeries(
     }
   }
 
-  private record Result(String database, Map<Row, List<Drain>> rounds) {
+  private record Result(String database, Map<Row, List<Drain>> rounds, List<WarmUp> warmUps) {
     /** Returns the ratio of each round; none if the divisor was not measured. */
     List<Double> ratios(Row row, Row divisor) {
       return IntStream.range(0, of(divisor).size())
@@ -85,11 +89,13 @@ record ThroughputSeries(
       List<DatabaseProduct> products, Set<Load> loads, Set<Contender> contenders, Path folder)
       throws Exception {
     StringBuilder tables = new StringBuilder();
+List<WarmUp> warmUps = new ArrayList<>();
     try (Backlog backlog = new Backlog(environment.nameServer())) {
       Map<Traffic, Topic> topics = new EnumMap<>(Traffic.class);
       for (DatabaseProduct product : products) {
         Result result = measure(product, rows(loads, contenders), backlog, topics);
         tables.append(table(result)).append('\n');
+warmUps.addAll(result.warmUps);
         check(result);
         if (product == products.get(0) && loads.contains(Load.CLEAN)) {
           Files.createDirectories(folder);
@@ -99,11 +105,11 @@ record ThroughputSeries(
     }
     return tables
         + format(
-            "%d queues, %,d groups, concurrency %d; %d s of warm-up, then %d rounds of %d s; %s.",
+            "%d queues, %,d groups, concurrency %d; %s, then %d rounds of %d s; %s.",
             workload.queues,
             workload.groups,
             workload.concurrency,
-            workload.warmUpSeconds,
+WarmUp.describe(warmUps),
             workload.rounds,
             workload.steadySeconds,
             environment.conditions().text());
@@ -131,7 +137,7 @@ record ThroughputSeries(
   private Result measure(
       DatabaseProduct product, List<Row> rows, Backlog backlog, Map<Traffic, Topic> topics)
       throws Exception {
-    Result result = new Result(Deployment.displayName(product), new LinkedHashMap<>());
+    Result result = new Result(Deployment.displayName(product), new LinkedHashMap<>(), new ArrayList<>());
     List<ConsumerGroup> groups = new ArrayList<>();
     List<Map.Entry<Row, DrainMeter>> turns = new ArrayList<>();
     try {
@@ -146,7 +152,7 @@ record ThroughputSeries(
         var group = new ConsumerGroup(environment, row.contender, row.load, topic, product, build);
         groups.add(group);
         DrainMeter meter = new DrainMeter(group);
-        report("warm-up", row, meter.warmUp(Duration.ofSeconds(workload.warmUpSeconds)));
+        result.warmUps.add(meter.warmUp(Duration.ofSeconds(workload.warmUpSeconds)));
         turns.add(Map.entry(row, meter));
       }
       for (int round = 1; round <= workload.rounds; round++) {
@@ -179,12 +185,14 @@ record ThroughputSeries(
   }
 
   private Table table(Result result) {
+boolean hasKnownIds = result.rounds.containsKey(KNOWN_IDS);
     Table table =
         new Table(
             result.database
                 + settings.delay().map(delay -> ", " + delay.toMillis() + " ms away").orElse("")
                 + " | ratio | to | messages/s | µs in consumer, broker, database"
-                + (baseline.isPresent() ? " | ÷ baseline" : "")
++ (hasKnownIds ? " | ÷ with known ids" : "")
+ + (baseline.isPresent() ? " | ÷ baseline" : "")
                 + (settings.delay().isPresent() ? " | round trips" : ""));
     for (Row row : result.rounds.keySet()) {
       Drain total = result.of(row).stream().reduce(Drain::plus).orElseThrow();
@@ -197,6 +205,10 @@ record ThroughputSeries(
           ratios.isEmpty() ? "" : Comparison.of(row.load).divisor(row.contender),
           format("%,.0f", total.perSecond()),
           micros(total));
+if (hasKnownIds) {
+boolean isPeer = row.reference().equals(KNOWN_IDS.reference());
+cells.add(isPeer ? spread("%.2f", result.ratios(row, KNOWN_IDS)) : "");
+}
       if (baseline.isPresent()) {
         cells.add(spread("%.2f", result.ratios(row, row.inBaseline())));
       }

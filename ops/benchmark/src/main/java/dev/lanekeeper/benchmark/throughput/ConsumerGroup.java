@@ -263,12 +263,22 @@ public final class ConsumerGroup implements AutoCloseable {
    * Returns the totals without the JIT compilers, whose work ends in a process that runs all day.
    */
   Drain warmTotals(long messages) throws Exception {
-    double compilers = 0;
+    return totals(() -> messages).minus(compilerTotals());
+  }
+
+  /** Repeats a step until the compilers are quiet, or the limit is reached. */
+  WarmUp warmUp(WarmUp.Step step, Duration limit) throws Exception {
+    WarmUp warmUp = WarmUp.run(step, limit, () -> compilerTotals().cpu(), System::nanoTime);
+    environment.report("%s: %s", contender.label(), WarmUp.describe(List.of(warmUp)));
+    return warmUp;
+  }
+
+  private Drain compilerTotals() throws IOException {
+    double consumers = 0;
     for (JavaProcess process : processes) {
-      compilers += process.compilerCpuSeconds();
+      consumers += process.compilerCpuSeconds();
     }
-    return totals(() -> messages)
-        .minus(new Drain(0, 0, compilers, environment.brokerCompilerCpuSeconds(), 0, 0));
+    return new Drain(0, 0, consumers, environment.brokerCompilerCpuSeconds(), 0, 0);
   }
 
   /** Returns the heap of the first process after a full garbage collection. */

@@ -37,8 +37,13 @@ public final class DrainMeter {
     this.expectedPerSecond = group.load().waitMillis > 0 ? 1_000 : 10_000;
   }
 
+  /** Runs the consumer until it is warm, and pauses it. */
+  public WarmUp warmUp(Duration limit) throws Exception {
+    return group.warmUp(this::turn, limit);
+  }
+
   /** Runs the consumer for the given time, and pauses it. The result may include idle time. */
-  public Drain warmUp(Duration length) throws Exception {
+  private Drain turn(Duration length) throws Exception {
     begin(length);
     Drain drain = measure(length);
     group.setPaused(true);
@@ -53,7 +58,7 @@ public final class DrainMeter {
   public Drain round(Duration length) throws Exception {
     Drain drain;
     do {
-      drain = warmUp(length);
+      drain = turn(length);
     } while (ranShort());
     return drain;
   }

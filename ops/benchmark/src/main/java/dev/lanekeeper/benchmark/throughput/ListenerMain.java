@@ -19,6 +19,8 @@ public final class ListenerMain {
   static final char PAUSE = 'p';
   static final char RESUME = 'r';
 
+private static final String CONSTRAINT_VIOLATION = "23";
+
   private static volatile CountDownLatch resumed = new CountDownLatch(0);
 
   private record Event(String key, String group, int number) {
@@ -76,15 +78,27 @@ public final class ListenerMain {
     resumed.await();
     try (Connection connection = pool.getConnection()) {
       connection.setAutoCommit(false);
-      if (checksIds) {
-        execute(connection, "insert into known (id) values (?)", event.key());
-      }
+      if (checksIds && !recordId(connection, event.key())) {
+connection.rollback();
+return;
+}
       execute(
           connection, InsertHandlers.INSERT + InsertHandlers.ROW, event.group(), event.number());
       Work.delay();
       connection.commit();
     }
   }
+
+/** Returns false for a duplicate. */
+private static boolean recordId(Connection connection, String id) throws SQLException {
+try {
+execute(connection, "insert into known (id) values (?)", id);
+return true;
+} catch (SQLException failure) {
+if (String.valueOf(failure.getSQLState()).startsWith(CONSTRAINT_VIOLATION)) { return false; }
+throw failure;
+}
+}
 
   private static void execute(Connection connection, String sql, Object... values)
       throws SQLException {

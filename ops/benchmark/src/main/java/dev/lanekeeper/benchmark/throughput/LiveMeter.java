@@ -29,11 +29,12 @@ public final class LiveMeter {
     group.await(() -> group.table().highestId() > 0, POLL_INTERVAL);
   }
 
-  /** Sends a backlog of at least this size, and waits until it is applied. */
-  public void drain(int messages) throws Exception {
-    group.topic().growTo(group.topic().size() + messages);
+  /** Sends a backlog, because that starts the compilers sooner, and then steady traffic until the consumer is warm. */
+  public WarmUp warmUp(int backlog, int perSecond, Duration limit) throws Exception {
+    group.topic().growTo(group.topic().size() + backlog);
     group.await(
         () -> group.table().countAfter(0) >= group.topic().size(), POLL_INTERVAL.multipliedBy(10));
+    return group.warmUp(step -> round(perSecond, step), limit);
   }
 
   /** Sends single messages, and waits until all are applied. */
