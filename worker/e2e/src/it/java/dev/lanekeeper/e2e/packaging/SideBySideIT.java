@@ -150,7 +150,7 @@ class SideBySideIT {
     LedgerDatabase database = LedgerDatabase.empty(DatabaseProduct.POSTGRESQL, folder);
     LedgerDatabase audit = new LedgerDatabase(DatabaseProduct.POSTGRESQL, folder);
     audit.execute("create table audit (position serial, customer text, points int)");
-    String[] options = {"--mode=" + mode, "--dedup-key=key", handler("Forward")};
+    String[] options = {"--mode=" + mode, "--dedup-key=key", handler("ForwardPoints")};
     String relaying = "relaying topic " + events + ", epoch";
 
     try (Sender sender = new Sender(broker.endpoints(), name);
