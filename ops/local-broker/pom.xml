@@ -12,6 +12,7 @@
   <description>NameServer, broker and proxy in one process on loopback, for development, demos and tests.</description>
 
   <properties>
+    <it.forks>4</it.forks>
     <!-- Otherwise a second build shades the shaded jar again. -->
     <maven.jar.forceCreation>true</maven.jar.forceCreation>
   </properties>
@@ -178,7 +179,7 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <!-- Runs all test classes in parallel, because they mostly wait. -->
-          <forkCount>4</forkCount>
+          <forkCount>${it.forks}</forkCount>
           <!-- The RocketMQ client that the tests use also contains these classes, built against other libraries. -->
           <classpathDependencyExcludes>
             <classpathDependencyExclude>org.apache.rocketmq:rocketmq-proto</classpathDependencyExclude>
