@@ -172,7 +172,7 @@ public final class GroupReport {
         head.filter(message -> MessageQueries.mayCallAgain(handle, group.key(), message.dedupKey()))
             .isPresent(),
         actions.last(handle, group.key()),
-        UnsentEvent.ofGroup(handle, group.key().name(), MAX_UNSENT));
+        OutboxLookup.unsent(handle, group.key().name(), MAX_UNSENT));
   }
 
   private static Optional<ProducerHints.Hint> hint(Handle handle, GroupKey key, HeldMessage head) {

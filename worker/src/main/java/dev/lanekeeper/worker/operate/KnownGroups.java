@@ -5,7 +5,6 @@ import dev.lanekeeper.core.store.GroupKey;
 import dev.lanekeeper.core.store.consumer.ConsumerGroups;
 import dev.lanekeeper.core.store.consumer.ConsumerNames;
 import dev.lanekeeper.engine.internal.operate.NotPossibleException;
-import dev.lanekeeper.outbox.UnsentEvent;
 import dev.lanekeeper.worker.store.ReportQueries;
 import java.util.List;
 import java.util.Optional;
@@ -107,7 +106,7 @@ public record KnownGroups(Jdbi jdbi) {
   }
 
   private String outboxHint(GroupKey key) {
-    return jdbi.withHandle(handle -> UnsentEvent.ofGroup(handle, key.name(), 1)).stream()
+    return jdbi.withHandle(handle -> OutboxLookup.unsent(handle, key.name(), 1)).stream()
         .map(
             event ->
                 "; waits in the outbox: "

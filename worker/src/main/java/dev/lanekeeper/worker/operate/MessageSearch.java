@@ -106,7 +106,7 @@ public record MessageSearch(Jdbi jdbi) {
     }
     List<FoundMessage> messages = merge(found);
     List<UnsentEvent> unsent =
-        UnsentEvent.ofGroup(handle, text, criteria.limit() + 1).stream()
+        OutboxLookup.unsent(handle, text, criteria.limit() + 1).stream()
             .filter(event -> criteria.until().filter(event.writtenAt()::isAfter).isEmpty())
             .toList();
     List<String> limitations = new ArrayList<>();

@@ -47,7 +47,7 @@ public record CommandRun(int exitCode, String out, String err) {
     return run((message, handle) -> Optional.empty(), all);
   }
 
-  private static CommandRun run(MessageHandler handler, List<String> all) {
+  static CommandRun run(MessageHandler handler, List<String> all) {
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();
     int exitCode =
