@@ -29,10 +29,15 @@ class BenchmarkIT {
 
   @Test
   void contendersArePairedAndTheirRoundTripsAreCounted() throws Exception {
-    assertThat(runBriefly("--contenders=fifo_known_ids,single,spring_batch", "--baseline=" + WORKER, "--delay=0"))
+    assertThat(
+            runBriefly(
+                "--contenders=fifo_known_ids,single,spring_batch",
+                "--baseline=" + WORKER,
+                "--delay=0"))
         .containsPattern(
             "\\| classic ordered listener \\| 1\\.00 \\|.* \\| (1\\.[5-9]|2\\.[0-4])\\d \\|")
-        .contains("| FIFO listener |", "| simple mode |", "| simple mode (baseline) |").contains("| FIFO listener with a table of known ids |", "| ÷ with known ids |");
+        .contains("| FIFO listener |", "| simple mode |", "| simple mode (baseline) |")
+        .contains("| FIFO listener with a table of known ids |", "| ÷ with known ids |");
     assertThat(folder.resolve("throughput.svg"))
         .content()
         .contains("Spring")

@@ -1,6 +1,5 @@
 package dev.lanekeeper.benchmark;
 
-import dev.lanekeeper.benchmark.throughput.WarmUp;
 import static dev.lanekeeper.benchmark.Table.format;
 import static dev.lanekeeper.benchmark.Table.median;
 import static dev.lanekeeper.benchmark.Table.spread;
@@ -14,6 +13,7 @@ import dev.lanekeeper.benchmark.throughput.LiveMeter;
 import dev.lanekeeper.benchmark.throughput.Load;
 import dev.lanekeeper.benchmark.throughput.Topic;
 import dev.lanekeeper.benchmark.throughput.Traffic;
+import dev.lanekeeper.benchmark.throughput.WarmUp;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -71,7 +71,7 @@ record LiveSeries(
   String run(List<Contender> contenders, int perSecond) throws Exception {
     List<ConsumerGroup> groups = new ArrayList<>();
     List<Row> rows = new ArrayList<>();
-List<WarmUp> warmUps = new ArrayList<>();
+    List<WarmUp> warmUps = new ArrayList<>();
     try (Backlog backlog = new Backlog(environment.nameServer())) {
       rows.add(start(Contender.FIFO, false, backlog, groups));
       for (Contender contender : contenders) {
@@ -81,7 +81,9 @@ List<WarmUp> warmUps = new ArrayList<>();
         }
       }
       for (Row row : rows) {
-warmUps.add(row.meter.warmUp(workload.warmUp, perSecond, Duration.ofSeconds(workload.warmUpSeconds)));
+        warmUps.add(
+            row.meter.warmUp(
+                workload.warmUp, perSecond, Duration.ofSeconds(workload.warmUpSeconds)));
       }
       List<Row> turns = new ArrayList<>(rows);
       for (int round = 1; round <= workload.rounds; round++) {
@@ -109,7 +111,7 @@ warmUps.add(row.meter.warmUp(workload.warmUp, perSecond, Duration.ofSeconds(work
         perSecond,
         QUEUES,
         workload.warmUp,
-WarmUp.describe(warmUps),
+        WarmUp.describe(warmUps),
         workload.rounds,
         workload.steadySeconds,
         environment.conditions().text());

@@ -1,6 +1,5 @@
 package dev.lanekeeper.benchmark;
 
-import dev.lanekeeper.benchmark.throughput.WarmUp;
 import static dev.lanekeeper.benchmark.Table.format;
 
 import dev.lanekeeper.benchmark.environment.BenchmarkEnvironment;
@@ -12,6 +11,7 @@ import dev.lanekeeper.benchmark.throughput.LiveMeter;
 import dev.lanekeeper.benchmark.throughput.Load;
 import dev.lanekeeper.benchmark.throughput.Topic;
 import dev.lanekeeper.benchmark.throughput.Traffic;
+import dev.lanekeeper.benchmark.throughput.WarmUp;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -40,7 +40,9 @@ record SizingSeries(
                 DatabaseProduct.POSTGRESQL,
                 settings)) {
       LiveMeter meter = new LiveMeter(group);
-WarmUp warmUp = meter.warmUp(workload.warmUp, Collections.max(rates), Duration.ofSeconds(workload.warmUpSeconds));
+      WarmUp warmUp =
+          meter.warmUp(
+              workload.warmUp, Collections.max(rates), Duration.ofSeconds(workload.warmUpSeconds));
       Table table =
           new Table(
               "messages a second | busy cores: worker | broker | database | p99, ms | connections | live heap, MiB");
@@ -52,7 +54,8 @@ WarmUp warmUp = meter.warmUp(workload.warmUp, Collections.max(rates), Duration.o
           "%s%nThe inbox took %d bytes for each message. %d queues; %s; medians of %d rounds of %d s; %s.",
           table,
           group.table().inboxBytesPerMessage(),
-          QUEUES, WarmUp.describe(List.of(warmUp)),
+          QUEUES,
+          WarmUp.describe(List.of(warmUp)),
           workload.rounds,
           workload.steadySeconds,
           environment.conditions().text());

@@ -1,6 +1,5 @@
 package dev.lanekeeper.benchmark;
 
-import dev.lanekeeper.benchmark.throughput.WarmUp;
 import static dev.lanekeeper.benchmark.Table.format;
 import static dev.lanekeeper.benchmark.Table.median;
 import static dev.lanekeeper.benchmark.Table.spread;
@@ -14,6 +13,7 @@ import dev.lanekeeper.benchmark.throughput.DrainMeter;
 import dev.lanekeeper.benchmark.throughput.Load;
 import dev.lanekeeper.benchmark.throughput.Topic;
 import dev.lanekeeper.benchmark.throughput.Traffic;
+import dev.lanekeeper.benchmark.throughput.WarmUp;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,8 +46,8 @@ record ThroughputSeries(
   private static final int MIN_BUSY_HANDLERS = 180;
   private static final int MAX_STEP_ONE_ROUND_TRIPS = 6;
 
-/** What a team would write instead of using simple or push mode. */
-private static final Row KNOWN_IDS = new Row(Contender.FIFO_KNOWN_IDS, Load.CLEAN, false);
+  /** What a team would write instead of using simple or push mode. */
+  private static final Row KNOWN_IDS = new Row(Contender.FIFO_KNOWN_IDS, Load.CLEAN, false);
 
   private record Row(Contender contender, Load load, boolean isBaseline) {
     Row reference() {
@@ -89,13 +89,13 @@ private static final Row KNOWN_IDS = new Row(Contender.FIFO_KNOWN_IDS, Load.CLEA
       List<DatabaseProduct> products, Set<Load> loads, Set<Contender> contenders, Path folder)
       throws Exception {
     StringBuilder tables = new StringBuilder();
-List<WarmUp> warmUps = new ArrayList<>();
+    List<WarmUp> warmUps = new ArrayList<>();
     try (Backlog backlog = new Backlog(environment.nameServer())) {
       Map<Traffic, Topic> topics = new EnumMap<>(Traffic.class);
       for (DatabaseProduct product : products) {
         Result result = measure(product, rows(loads, contenders), backlog, topics);
         tables.append(table(result)).append('\n');
-warmUps.addAll(result.warmUps);
+        warmUps.addAll(result.warmUps);
         check(result);
         if (product == products.get(0) && loads.contains(Load.CLEAN)) {
           Files.createDirectories(folder);
@@ -109,7 +109,7 @@ warmUps.addAll(result.warmUps);
             workload.queues,
             workload.groups,
             workload.concurrency,
-WarmUp.describe(warmUps),
+            WarmUp.describe(warmUps),
             workload.rounds,
             workload.steadySeconds,
             environment.conditions().text());
@@ -137,7 +137,8 @@ WarmUp.describe(warmUps),
   private Result measure(
       DatabaseProduct product, List<Row> rows, Backlog backlog, Map<Traffic, Topic> topics)
       throws Exception {
-    Result result = new Result(Deployment.displayName(product), new LinkedHashMap<>(), new ArrayList<>());
+    Result result =
+        new Result(Deployment.displayName(product), new LinkedHashMap<>(), new ArrayList<>());
     List<ConsumerGroup> groups = new ArrayList<>();
     List<Map.Entry<Row, DrainMeter>> turns = new ArrayList<>();
     try {
@@ -185,14 +186,14 @@ WarmUp.describe(warmUps),
   }
 
   private Table table(Result result) {
-boolean hasKnownIds = result.rounds.containsKey(KNOWN_IDS);
+    boolean hasKnownIds = result.rounds.containsKey(KNOWN_IDS);
     Table table =
         new Table(
             result.database
                 + settings.delay().map(delay -> ", " + delay.toMillis() + " ms away").orElse("")
                 + " | ratio | to | messages/s | µs in consumer, broker, database"
-+ (hasKnownIds ? " | ÷ with known ids" : "")
- + (baseline.isPresent() ? " | ÷ baseline" : "")
+                + (hasKnownIds ? " | ÷ with known ids" : "")
+                + (baseline.isPresent() ? " | ÷ baseline" : "")
                 + (settings.delay().isPresent() ? " | round trips" : ""));
     for (Row row : result.rounds.keySet()) {
       Drain total = result.of(row).stream().reduce(Drain::plus).orElseThrow();
@@ -205,10 +206,10 @@ boolean hasKnownIds = result.rounds.containsKey(KNOWN_IDS);
           ratios.isEmpty() ? "" : Comparison.of(row.load).divisor(row.contender),
           format("%,.0f", total.perSecond()),
           micros(total));
-if (hasKnownIds) {
-boolean isPeer = row.reference().equals(KNOWN_IDS.reference());
-cells.add(isPeer ? spread("%.2f", result.ratios(row, KNOWN_IDS)) : "");
-}
+      if (hasKnownIds) {
+        boolean isPeer = row.reference().equals(KNOWN_IDS.reference());
+        cells.add(isPeer ? spread("%.2f", result.ratios(row, KNOWN_IDS)) : "");
+      }
       if (baseline.isPresent()) {
         cells.add(spread("%.2f", result.ratios(row, row.inBaseline())));
       }

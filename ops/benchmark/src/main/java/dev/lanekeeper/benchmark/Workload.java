@@ -17,7 +17,8 @@ final class Workload {
   @Option(
       names = "--warm-up-seconds",
       defaultValue = "300",
-      description = "The longest warm-up of a consumer. It ends earlier when the JIT compilers are quiet.")
+      description =
+          "The longest warm-up of a consumer. It ends earlier when the JIT compilers are quiet.")
   int warmUpSeconds;
 
   @Option(names = "--groups", defaultValue = "1000", description = "The number of message groups.")

@@ -19,7 +19,7 @@ public final class ListenerMain {
   static final char PAUSE = 'p';
   static final char RESUME = 'r';
 
-private static final String CONSTRAINT_VIOLATION = "23";
+  private static final String CONSTRAINT_VIOLATION = "23";
 
   private static volatile CountDownLatch resumed = new CountDownLatch(0);
 
@@ -79,9 +79,9 @@ private static final String CONSTRAINT_VIOLATION = "23";
     try (Connection connection = pool.getConnection()) {
       connection.setAutoCommit(false);
       if (checksIds && !recordId(connection, event.key())) {
-connection.rollback();
-return;
-}
+        connection.rollback();
+        return;
+      }
       execute(
           connection, InsertHandlers.INSERT + InsertHandlers.ROW, event.group(), event.number());
       Work.delay();
@@ -89,16 +89,18 @@ return;
     }
   }
 
-/** Returns false for a duplicate. */
-private static boolean recordId(Connection connection, String id) throws SQLException {
-try {
-execute(connection, "insert into known (id) values (?)", id);
-return true;
-} catch (SQLException failure) {
-if (String.valueOf(failure.getSQLState()).startsWith(CONSTRAINT_VIOLATION)) { return false; }
-throw failure;
-}
-}
+  /** Returns false for a duplicate. */
+  private static boolean recordId(Connection connection, String id) throws SQLException {
+    try {
+      execute(connection, "insert into known (id) values (?)", id);
+      return true;
+    } catch (SQLException failure) {
+      if (String.valueOf(failure.getSQLState()).startsWith(CONSTRAINT_VIOLATION)) {
+        return false;
+      }
+      throw failure;
+    }
+  }
 
   private static void execute(Connection connection, String sql, Object... values)
       throws SQLException {

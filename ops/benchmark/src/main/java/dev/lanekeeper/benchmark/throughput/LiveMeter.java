@@ -29,7 +29,10 @@ public final class LiveMeter {
     group.await(() -> group.table().highestId() > 0, POLL_INTERVAL);
   }
 
-  /** Sends a backlog, because that starts the compilers sooner, and then steady traffic until the consumer is warm. */
+  /**
+   * Sends a backlog, because that starts the compilers sooner, and then steady traffic until the
+   * consumer is warm.
+   */
   public WarmUp warmUp(int backlog, int perSecond, Duration limit) throws Exception {
     group.topic().growTo(group.topic().size() + backlog);
     group.await(

@@ -2,12 +2,13 @@ package dev.lanekeeper.benchmark.throughput;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.function.LongSupplier;
-import java.util.Locale;
 
 /**
- * How long a consumer ran before it was measured. A JIT compiler can fill a core for minutes, so a warm-up lasts until the compilers of consumer and broker are quiet. Immutable.
+ * How long a consumer ran before it was measured. A JIT compiler can fill a core for minutes, so a
+ * warm-up lasts until the compilers of consumer and broker are quiet. Immutable.
  *
  * @param isQuiet false if the time limit has ended it
  */
@@ -22,7 +23,9 @@ public record WarmUp(Duration length, boolean isQuiet) {
     void run(Duration length) throws Exception;
   }
 
-  static WarmUp run(Step step, Duration limit, Callable<Double> compilerSeconds, LongSupplier nanoTime) throws Exception {
+  static WarmUp run(
+      Step step, Duration limit, Callable<Double> compilerSeconds, LongSupplier nanoTime)
+      throws Exception {
     Duration length = Duration.ZERO;
     boolean isQuiet = false;
     while (!isQuiet && length.compareTo(limit) < 0) {
@@ -40,7 +43,12 @@ public record WarmUp(Duration length, boolean isQuiet) {
   public static String describe(List<WarmUp> all) {
     long longest = all.stream().mapToLong(one -> one.length.toSeconds()).max().orElseThrow();
     long busy = all.stream().filter(one -> !one.isQuiet).count();
-    return String.format(Locale.ROOT, "up to %d s of warm-up, %s", longest,
-        busy == 0 ? "until the compilers were quiet" : "**with " + busy + " of " + all.size() + " consumers still compiling**");
+    return String.format(
+        Locale.ROOT,
+        "up to %d s of warm-up, %s",
+        longest,
+        busy == 0
+            ? "until the compilers were quiet"
+            : "**with " + busy + " of " + all.size() + " consumers still compiling**");
   }
 }
