@@ -4,7 +4,7 @@ import dev.lanekeeper.api.Message;
 import dev.lanekeeper.engine.BatchInterceptor;
 import dev.lanekeeper.engine.MessageInterceptor.Invocation;
 import java.util.List;
-import java.util.Map;
+import java.util.function.Function;
 import org.slf4j.MDC;
 
 /**
@@ -16,25 +16,33 @@ public final class MessageLogContext implements BatchInterceptor {
   /** Starts a second key for each field, which stays if the handler uses the plain name. */
   static final String OWN_PREFIX = "lanekeeper.";
 
+  private static final List<Field> FIELDS =
+      List.of(
+          new Field("topic", Message::topic),
+          new Field("message_group", Message::messageGroup),
+          new Field("event_id", message -> message.dedupKey().id()),
+          new Field("message_id", Message::messageId));
+
+  private record Field(String key, String ownKey, Function<Message, String> value) {
+    Field(String key, Function<Message, String> value) {
+      this(key, OWN_PREFIX + key, value);
+    }
+  }
+
   @Override
   public void intercept(Message message, Invocation next) throws Exception {
-    Map<String, String> fields =
-        Map.of(
-            "topic",
-            message.topic(),
-            "message_group",
-            message.messageGroup(),
-            "event_id",
-            message.dedupKey().id(),
-            "message_id",
-            message.messageId());
-    fields.forEach(MDC::put);
-    fields.forEach((name, value) -> MDC.put(OWN_PREFIX + name, value));
+    for (Field field : FIELDS) {
+      String value = field.value.apply(message);
+      MDC.put(field.key, value);
+      MDC.put(field.ownKey, value);
+    }
     try {
       next.proceed();
     } finally {
-      fields.keySet().forEach(MDC::remove);
-      fields.keySet().forEach(name -> MDC.remove(OWN_PREFIX + name));
+      for (Field field : FIELDS) {
+        MDC.remove(field.key);
+        MDC.remove(field.ownKey);
+      }
     }
   }
 
