@@ -19,6 +19,8 @@ import dev.lanekeeper.testing.Programs;
 import dev.lanekeeper.testing.Sender;
 import dev.lanekeeper.testing.StepsJar;
 import dev.lanekeeper.testing.TestBroker;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -216,9 +218,11 @@ class HeadlineIT {
     expect(shop, HEALTHY);
   }
 
-  private void handlerHangs() {
-    billingSender.send("C", 1, "steps", "first-attempt sleep 75000");
+  private void handlerHangs() throws IOException {
+    Path release = folder.resolve("release");
+    billingSender.send("C", 1, "steps", "await " + release);
     expect(billing, "A handler hangs");
+    Files.createFile(release);
     expect(billing, HEALTHY);
   }
 
