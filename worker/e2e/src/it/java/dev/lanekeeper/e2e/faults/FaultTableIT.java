@@ -72,9 +72,13 @@ class FaultTableIT {
         Long.parseLong(cells[0]), setup, Stream.of(cells).skip(5).map(Fault::valueOf).toList());
   }
 
-  /** Returns the selected rows of the table, or the one in {@code -Dtest.row}. */
+  /**
+   * Returns the selected rows of the table, or the one in {@code -Dtest.row}. The release check
+   * leaves the table to CI.
+   */
   static Stream<Scenario> rows() {
-    return System.getProperty("test.row", TABLE)
+    return System.getProperty(
+            "test.row", TestOptions.tier() == TestOptions.Tier.RELEASE ? "" : TABLE)
         .lines()
         .map(FaultTableIT::parse)
         .filter(row -> row.setup().isSelected());
@@ -120,7 +124,7 @@ class FaultTableIT {
   }
 
   @Incident("a-worker-is-down")
-  @ParameterizedTest
+  @ParameterizedTest(allowZeroInvocations = true)
   @MethodSource("rows")
   void rowKeepsTheGuarantees(Scenario row, TestBroker broker) {
     try {
