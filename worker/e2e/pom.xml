@@ -14,7 +14,6 @@
     <!-- We know of no image of a later server. -->
     <lanekeeper.image.rocketmq>apache/rocketmq:5.5.0</lanekeeper.image.rocketmq>
     <test.parallelism>5</test.parallelism>
-    <test.classes>concurrent</test.classes>
     <jar.skipIfEmpty>true</jar.skipIfEmpty>
     <maven.install.skip>true</maven.install.skip>
   </properties>
@@ -178,7 +177,7 @@
             <!-- More threads than cores, since these tests wait for leases, long polls and stops. -->
             <configurationParameters>
               junit.jupiter.execution.parallel.enabled = true
-              junit.jupiter.execution.parallel.mode.classes.default = ${test.classes}
+              junit.jupiter.execution.parallel.mode.classes.default = concurrent
               junit.jupiter.execution.parallel.config.executor-service = worker_thread_pool
               junit.jupiter.execution.parallel.config.strategy = fixed
               junit.jupiter.execution.parallel.config.fixed.parallelism = ${test.parallelism}
