@@ -22,8 +22,8 @@ final class OutboxLookup {
   static List<UnsentEvent> unsent(Handle handle, String messageGroup, int limit) {
     return handle.inTransaction(
         transaction -> {
-          transaction.savepoint(
-              SAVEPOINT); // On PostgreSQL, a denial would end the report's transaction.
+          // On PostgreSQL, a denial would end the report's transaction.
+          transaction.savepoint(SAVEPOINT);
           try {
             return UnsentEvent.ofGroup(transaction, messageGroup, limit);
           } catch (JdbiException failure) {
