@@ -269,11 +269,15 @@ public final class ConsumerGroup implements AutoCloseable {
   /** Repeats a step until the compilers are quiet, or the limit is reached. */
   WarmUp warmUp(WarmUp.Step step, Duration limit) throws Exception {
     WarmUp warmUp = WarmUp.run(step, limit, () -> compilerTotals().cpu(), System::nanoTime);
-    environment.report("%s: %s", contender.label(), WarmUp.describe(List.of(warmUp)));
+    report(WarmUp.describe(List.of(warmUp)));
     return warmUp;
   }
 
-  private Drain compilerTotals() throws IOException {
+  void report(String progress) {
+    environment.report("%s: %s", contender.label(), progress);
+  }
+
+  Drain compilerTotals() throws IOException {
     double consumers = 0;
     for (JavaProcess process : processes) {
       consumers += process.compilerCpuSeconds();

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
@@ -37,7 +38,20 @@ public final class LiveMeter {
     group.topic().growTo(group.topic().size() + backlog);
     group.await(
         () -> group.table().countAfter(0) >= group.topic().size(), POLL_INTERVAL.multipliedBy(10));
-    return group.warmUp(step -> round(perSecond, step), limit);
+    return group.warmUp(step -> warmUpStep(perSecond, step), limit);
+  }
+
+  /** Reports the latency with the load of the compilers, which can multiply it. */
+  private void warmUpStep(int perSecond, Duration length) throws Exception {
+    double before = group.compilerTotals().cpu();
+    Round round = round(perSecond, length);
+    List<Double> latencies = round.latencyMillis().stream().sorted().toList();
+    group.report(
+        String.format(
+            Locale.ROOT,
+            "warming up, compilers use %.2f cores, p50 %.1f ms",
+            (group.compilerTotals().cpu() - before) / round.cost().seconds(),
+            latencies.get(latencies.size() / 2)));
   }
 
   /** Sends single messages, and waits until all are applied. */
