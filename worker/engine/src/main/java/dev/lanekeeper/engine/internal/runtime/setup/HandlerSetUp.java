@@ -27,8 +27,8 @@ import org.slf4j.LoggerFactory;
  * Runs a handler's {@linkplain MessageHandler#setUpStatements set-up statements}. They run at each
  * start, so that a dropped table comes back. But a statement that has succeeded before is left out
  * if its table is in use. On PostgreSQL, the others give way to writers within a {@link
- * LockBudget}, and try again until the lock timeout. Then they wait longer for their first lock.
- * Thread-safe.
+ * LockBudget}, and try again until the lock timeout. Then they wait longer, under a {@link
+ * DeadlockWatch}. Thread-safe.
  */
 public record HandlerSetUp(SqlDatabase database, String consumerGroup, LongSupplier nanoTime) {
   private static final Logger log = LoggerFactory.getLogger(HandlerSetUp.class);
@@ -39,14 +39,17 @@ public record HandlerSetUp(SqlDatabase database, String consumerGroup, LongSuppl
   /** On PostgreSQL, "if not exists" fails once if another worker is creating the same table. */
   private static final int MAX_FAILURES = 2;
 
+  /** A patient attempt can end in a deadlock. The next one begins with another table. */
+  private static final int MAX_DEADLOCKS = 5;
+
   /** How an attempt waits for locks. */
   private enum Waiting {
     NONE,
     /** Within a {@link LockBudget} on PostgreSQL, and up to the lock timeout elsewhere. */
     USUAL,
     /**
-     * Up to the lock timeout for the first lock, which outlasts long transactions that always
-     * overlap. Holding no lock yet, the set-up cannot deadlock a writer.
+     * Up to the lock timeout for each lock, which outlasts long transactions that always overlap.
+     * From its first lock on, the set-up needs a {@link DeadlockWatch}.
      */
     PATIENT
   }
@@ -55,6 +58,10 @@ public record HandlerSetUp(SqlDatabase database, String consumerGroup, LongSuppl
   private record Failure(int index, SQLException cause) {
     boolean isLocked() {
       return new FailureClassifier().isCausedBy(EnvironmentFailure.CONTENTION, cause);
+    }
+
+    boolean isDeadlock() {
+      return hasState("40P01");
     }
 
     /** Returns whether PostgreSQL refuses the statement in any transaction, as it does vacuum. */
@@ -174,7 +181,7 @@ public record HandlerSetUp(SqlDatabase database, String consumerGroup, LongSuppl
           && awaitRetry()) {
         continue;
       }
-      if (gaveWay || ++failures >= MAX_FAILURES) {
+      if (gaveWay || ++failures >= (failure.isDeadlock() ? MAX_DEADLOCKS : MAX_FAILURES)) {
         throw refusal(failed, failure.cause());
       }
     }
@@ -217,9 +224,10 @@ public record HandlerSetUp(SqlDatabase database, String consumerGroup, LongSuppl
   private Optional<Failure> attempt(List<SetUpStatement> statements, int attempt, Waiting waiting) {
     boolean mayWait = waiting != Waiting.NONE;
     // Unless a table is locked for it, the first statement takes the first lock.
-    int unlimited = waiting == Waiting.PATIENT && !locksTableFirst(statements, waiting) ? 1 : 0;
+    int firstWatched = locksTableFirst(statements, waiting) ? 0 : 1;
     ListIterator<SetUpStatement> remaining = statements.listIterator();
-    try {
+    DeadlockWatch watch = new DeadlockWatch(database.jdbi());
+    try (watch) {
       database
           .jdbi()
           .useTransaction(
@@ -229,7 +237,9 @@ public record HandlerSetUp(SqlDatabase database, String consumerGroup, LongSuppl
                         ? begin(handle, statements, attempt, waiting)
                         : null;
                 while (remaining.hasNext()) {
-                  if (budget != null && remaining.nextIndex() >= unlimited) {
+                  if (waiting == Waiting.PATIENT && remaining.nextIndex() == firstWatched) {
+                    watch.start(handle.getConnection());
+                  } else if (waiting == Waiting.USUAL && budget != null) {
                     budget.limitNextStatement(database.sessionSettings().lockTimeout());
                   }
                   session(handle).run(remaining.next(), !mayWait);
@@ -237,7 +247,8 @@ public record HandlerSetUp(SqlDatabase database, String consumerGroup, LongSuppl
               });
       return Optional.empty();
     } catch (SQLException failure) {
-      return Optional.of(new Failure(Math.max(0, remaining.previousIndex()), failure));
+      return Optional.of(
+          new Failure(Math.max(0, remaining.previousIndex()), watch.explain(failure)));
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.lanekeeper.engine.internal.runtime.setup;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
@@ -16,7 +17,9 @@ import dev.lanekeeper.testing.EachDatabase;
 import dev.lanekeeper.testing.TestDatabases;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -254,18 +257,61 @@ class HandlerSetUpTest {
 
       var start = inNewThread(() -> setUp(database, statements.split("\\|", -1)));
 
-      // Overlapping transactions leave no gap, unless a lock request keeps new ones out for long.
-      String longWaits =
-          "select pid from pg_stat_activity where datname = current_database() and wait_event_type = 'Lock' and query_start < now() - interval '100 ms'";
-      await()
-          .atMost(Duration.ofMinutes(1))
-          .until(
-              () ->
-                  start.isDone() || !TestDatabases.query(database.reading(), longWaits).isEmpty());
+      awaitLongWait(start, database);
       writer.commit();
       assertThat(start).succeedsWithin(Duration.ofMinutes(1));
       assertThat(TestDatabases.query(database.reading(), "select id from sales where note is null"))
           .containsExactly("1");
+    }
+  }
+
+  @Test
+  void newStepOutwaitsUnrelatedLongTransactionsOnTwoTables(@TempDir Path folder) {
+    String url =
+        TestDatabases.newMigratedUrl(DatabaseProduct.POSTGRESQL, folder)
+            + "&options=-c%20deadlock_timeout=50ms";
+    try (Database database = Database.open(TestDatabases.withOptions(url, "--lock-timeout", "2s"));
+        Handle seller = Jdbi.open(url);
+        Handle buyer = Jdbi.open(url)) {
+      setUp(database, CREATE, "create table stock (id int)");
+      Map<String, Handle> writers = Map.of("sales", seller, "stock", buyer);
+      writers.forEach((table, writer) -> writer.begin().execute("delete from " + table));
+
+      var start = inNewThread(() -> setUp(database, "truncate sales", "truncate stock"));
+      List<CompletableFuture<?>> nextWrites = new ArrayList<>();
+      for (int i = 0; i < writers.size(); i++) {
+        for (String table : awaitLongWait(start, database)) {
+          Handle writer = requireNonNull(writers.get(table)).commit();
+          nextWrites.add(inNewThread(() -> writer.begin().execute("delete from " + table)));
+        }
+      }
+
+      assertThat(start).succeedsWithin(Duration.ofMinutes(1));
+      nextWrites.forEach(CompletableFuture::join);
+      writers.values().forEach(Handle::commit);
+    }
+  }
+
+  @Test
+  void writerSurvivesADeadlockThatBeginsLateInALongWait(@TempDir Path folder) {
+    String url = TestDatabases.newMigratedUrl(DatabaseProduct.POSTGRESQL, folder);
+    try (Database database =
+            Database.open(
+                TestDatabases.withOptions(
+                    url + "&options=-c%20deadlock_timeout=50ms", "--lock-timeout", "4s"));
+        Handle writer = Jdbi.open(url + "&options=-c%20deadlock_timeout=3s")) {
+      setUp(database, CREATE, "create table stock (id int)");
+      writer.begin().execute("insert into stock values (1)");
+
+      // The second statement hides its table, so that each attempt begins with the other one.
+      var start =
+          inNewThread(() -> setUp(database, "truncate sales", "do 'begin truncate stock; end'"));
+      awaitLongWait(start, database);
+      writer.execute("insert into sales values (1)");
+      writer.commit();
+
+      assertThat(start).succeedsWithin(Duration.ofMinutes(1));
+      assertThat(TestDatabases.query(database.reading(), "select id from stock")).isEmpty();
     }
   }
 
@@ -485,6 +531,24 @@ class HandlerSetUpTest {
   /** Avoids the common pool, which has only one thread on two cores. */
   private static CompletableFuture<?> inNewThread(Runnable task) {
     return CompletableFuture.runAsync(task, command -> new Thread(command).start());
+  }
+
+  /**
+   * Waits until a set-up has ended, or has waited long for a table, and returns such tables.
+   * Overlapping transactions leave no gap, unless a lock request keeps new ones out for long.
+   */
+  private static List<String> awaitLongWait(CompletableFuture<?> start, Database database) {
+    String longWaits =
+        """
+        select relname from pg_locks join pg_stat_activity using (pid) join pg_class on oid = relation
+         where datname = current_database() and mode = 'AccessExclusiveLock' and not granted
+           and query_start < now() - interval '300 ms'
+        """;
+    return await()
+        .atMost(Duration.ofMinutes(1))
+        .until(
+            () -> TestDatabases.query(database.reading(), longWaits),
+            tables -> start.isDone() || !tables.isEmpty());
   }
 
   private static int waitingSessions(Database database) {
