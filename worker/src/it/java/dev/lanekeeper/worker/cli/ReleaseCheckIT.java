@@ -55,6 +55,18 @@ class ReleaseCheckIT {
     assertThat(check("SlowIT")).containsPattern("SlowIT +local +pending");
   }
 
+  @Test
+  void classesDoNotOverlap() throws Exception {
+    check("");
+
+    assertThat(Files.readAllLines(folder.resolve("calls")))
+        .isNotEmpty()
+        .allSatisfy(
+            call ->
+                assertThat(call)
+                    .contains("-T1", "-DforkCount=1", "-Dit.forks=1", "-DreuseForks=false"));
+  }
+
   private static String result(String name, int failures, int skipped) {
     return "[INFO] Tests run: 2, Failures: %d, Errors: 0, Skipped: %d, Time elapsed: 1.5 s -- in dev.lanekeeper.%s"
         .formatted(failures, skipped, name);
