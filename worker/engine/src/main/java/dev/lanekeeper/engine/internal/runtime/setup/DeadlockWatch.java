@@ -3,8 +3,10 @@ package dev.lanekeeper.engine.internal.runtime.setup;
 import dev.lanekeeper.common.jdbc.PlainStatements;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Locale;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 import org.jdbi.v3.core.JdbiException;
 import org.slf4j.Logger;
@@ -18,20 +20,41 @@ import org.slf4j.LoggerFactory;
 final class DeadlockWatch implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(DeadlockWatch.class);
 
+  static final String DEADLOCK_DETECTED = "40P01";
+  private static final String QUERY_CANCELED = "57014";
+
   private static final long INTERVAL_MILLIS = 10;
 
-  private static final String WAITS_FOR_ITSELF =
+  /**
+   * Selects a value if the session waits for one that it blocks. One that only queues behind it for
+   * the same table does not count, because PostgreSQL lets that one go first.
+   */
+  private static final String IF_DEADLOCKED =
       """
       with recursive blocker (pid) as (
-        select unnest(pg_blocking_pids(?))
+        select unnest(pg_blocking_pids(:session))
         union
         select unnest(pg_blocking_pids(pid)) from blocker)
-      select count(*) > 0 from blocker where pid = ?
+      select %s
+       where exists (
+         select 1
+           from blocker join pg_locks wanted using (pid)
+          where not wanted.granted
+            and :session = any (pg_blocking_pids(pid))
+            and not exists (
+              select 1 from pg_locks own
+               where own.pid = :session and not own.granted and own.relation = wanted.relation))
       """;
+
+  private static final String DETECT = String.format(Locale.ROOT, IF_DEADLOCKED, "true");
+
+  /** Checks again, because the session may have gone on to other work. */
+  private static final String CANCEL =
+      String.format(Locale.ROOT, IF_DEADLOCKED, "pg_cancel_backend(:session)");
 
   private final Jdbi jdbi;
   private final CountDownLatch closed = new CountDownLatch(1);
-  private volatile boolean hasCancelled;
+  private volatile boolean hasFoundDeadlock;
 
   DeadlockWatch(Jdbi jdbi) {
     this.jdbi = jdbi;
@@ -47,8 +70,9 @@ final class DeadlockWatch implements AutoCloseable {
 
   /** Returns the failure of a statement, but as a deadlock if this watch has caused it. */
   SQLException explain(SQLException failure) {
-    return hasCancelled
-        ? new SQLException("it would deadlock a transaction that uses its tables", "40P01")
+    return hasFoundDeadlock && QUERY_CANCELED.equals(failure.getSQLState())
+        ? new SQLException(
+            "it would deadlock a transaction that uses its tables", DEADLOCK_DETECTED)
         : failure;
   }
 
@@ -59,11 +83,16 @@ final class DeadlockWatch implements AutoCloseable {
 
   private void watch(int session) {
     try {
-      while (!hasCancelled && !closed.await(INTERVAL_MILLIS, TimeUnit.MILLISECONDS)) {
-        if (waitsForItself(session) && closed.getCount() > 0) {
-          hasCancelled = true;
-          jdbi.useHandle(handle -> handle.execute("select pg_cancel_backend(?)", session));
-        }
+      while (!closed.await(INTERVAL_MILLIS, TimeUnit.MILLISECONDS)) {
+        jdbi.useHandle(
+            handle -> {
+              if (hasRow(handle, DETECT, session) && closed.getCount() > 0) {
+                hasFoundDeadlock = true;
+                if (hasRow(handle, CANCEL, session)) {
+                  close();
+                }
+              }
+            });
       }
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
@@ -72,8 +101,12 @@ final class DeadlockWatch implements AutoCloseable {
     }
   }
 
-  private boolean waitsForItself(int session) {
-    return jdbi.withHandle(
-        handle -> handle.select(WAITS_FOR_ITSELF, session, session).mapTo(Boolean.class).one());
+  private static boolean hasRow(Handle handle, String query, int session) {
+    return handle
+        .createQuery(query)
+        .bind("session", session)
+        .mapTo(Boolean.class)
+        .findOne()
+        .isPresent();
   }
 }

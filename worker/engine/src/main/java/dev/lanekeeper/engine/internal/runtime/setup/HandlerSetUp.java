@@ -39,8 +39,10 @@ public record HandlerSetUp(SqlDatabase database, String consumerGroup, LongSuppl
   /** On PostgreSQL, "if not exists" fails once if another worker is creating the same table. */
   private static final int MAX_FAILURES = 2;
 
-  /** A patient attempt can end in a deadlock. The next one begins with another table. */
-  private static final int MAX_DEADLOCKS = 5;
+  /**
+   * A step fails after this many deadlocks, or after one for each of its tables if that is more.
+   */
+  private static final int MIN_DEADLOCKS = 5;
 
   /** How an attempt waits for locks. */
   private enum Waiting {
@@ -48,8 +50,8 @@ public record HandlerSetUp(SqlDatabase database, String consumerGroup, LongSuppl
     /** Within a {@link LockBudget} on PostgreSQL, and up to the lock timeout elsewhere. */
     USUAL,
     /**
-     * Up to the lock timeout for each lock, which outlasts long transactions that always overlap.
-     * From its first lock on, the set-up needs a {@link DeadlockWatch}.
+     * Up to the lock timeout for each lock, which outlasts long transactions that always overlap. A
+     * {@link DeadlockWatch} protects the writers.
      */
     PATIENT
   }
@@ -61,7 +63,7 @@ public record HandlerSetUp(SqlDatabase database, String consumerGroup, LongSuppl
     }
 
     boolean isDeadlock() {
-      return hasState("40P01");
+      return hasState(DeadlockWatch.DEADLOCK_DETECTED);
     }
 
     /** Returns whether PostgreSQL refuses the statement in any transaction, as it does vacuum. */
@@ -141,6 +143,7 @@ public record HandlerSetUp(SqlDatabase database, String consumerGroup, LongSuppl
     List<SetUpStatement> statements = isPostgres ? unit : unit.subList(0, 1);
     Deadline deadline = Deadline.after(database.sessionSettings().lockTimeout(), nanoTime);
     int failures = 0;
+    int deadlocks = 0;
     int patientAttempts = 0;
     for (int attempt = 1; ; attempt++) {
       boolean mayWait = !isRepeat || (isPostgres && attempt > 1);
@@ -181,7 +184,12 @@ public record HandlerSetUp(SqlDatabase database, String consumerGroup, LongSuppl
           && awaitRetry()) {
         continue;
       }
-      if (gaveWay || ++failures >= (failure.isDeadlock() ? MAX_DEADLOCKS : MAX_FAILURES)) {
+      if (failure.isDeadlock()
+          && ++deadlocks < Math.max(MIN_DEADLOCKS, changedTables(statements).size())
+          && awaitRetry()) {
+        continue;
+      }
+      if (gaveWay || failure.isDeadlock() || ++failures >= MAX_FAILURES) {
         throw refusal(failed, failure.cause());
       }
     }
@@ -223,8 +231,6 @@ public record HandlerSetUp(SqlDatabase database, String consumerGroup, LongSuppl
 
   private Optional<Failure> attempt(List<SetUpStatement> statements, int attempt, Waiting waiting) {
     boolean mayWait = waiting != Waiting.NONE;
-    // Unless a table is locked for it, the first statement takes the first lock.
-    int firstWatched = locksTableFirst(statements, waiting) ? 0 : 1;
     ListIterator<SetUpStatement> remaining = statements.listIterator();
     DeadlockWatch watch = new DeadlockWatch(database.jdbi());
     try (watch) {
@@ -236,10 +242,11 @@ public record HandlerSetUp(SqlDatabase database, String consumerGroup, LongSuppl
                     mayWait && database.product() == DatabaseProduct.POSTGRESQL
                         ? begin(handle, statements, attempt, waiting)
                         : null;
+                if (waiting == Waiting.PATIENT) {
+                  watch.start(handle.getConnection());
+                }
                 while (remaining.hasNext()) {
-                  if (waiting == Waiting.PATIENT && remaining.nextIndex() == firstWatched) {
-                    watch.start(handle.getConnection());
-                  } else if (waiting == Waiting.USUAL && budget != null) {
+                  if (waiting == Waiting.USUAL && budget != null) {
                     budget.limitNextStatement(database.sessionSettings().lockTimeout());
                   }
                   session(handle).run(remaining.next(), !mayWait);
@@ -298,6 +305,7 @@ public record HandlerSetUp(SqlDatabase database, String consumerGroup, LongSuppl
   private ProgramException refusal(SetUpStatement statement, SQLException failure) {
     boolean canPass =
         SqlFailures.isUnavailable(failure)
+            || DeadlockWatch.DEADLOCK_DETECTED.equals(failure.getSQLState())
             || Dialect.of(database.product()).environmentFailure(failure).isPresent();
     return new ProgramException(
         canPass ? ErrorCategory.UNAVAILABLE : ErrorCategory.CONFIGURATION,

@@ -279,7 +279,7 @@ class HandlerSetUpTest {
 
       var start = inNewThread(() -> setUp(database, "truncate sales", "truncate stock"));
       List<CompletableFuture<?>> nextWrites = new ArrayList<>();
-      for (int i = 0; i < writers.size(); i++) {
+      while (!start.isDone()) {
         for (String table : awaitLongWait(start, database)) {
           Handle writer = requireNonNull(writers.get(table)).commit();
           nextWrites.add(inNewThread(() -> writer.begin().execute("delete from " + table)));
@@ -312,6 +312,24 @@ class HandlerSetUpTest {
 
       assertThat(start).succeedsWithin(Duration.ofMinutes(1));
       assertThat(TestDatabases.query(database.reading(), "select id from stock")).isEmpty();
+    }
+  }
+
+  @Test
+  void fifthDeadlockEndsTheStartSoThatItMayBeTriedAgain() {
+    try (Database database = TestDatabases.create(DatabaseProduct.POSTGRESQL)) {
+      setUp(database, "create sequence tries");
+
+      assertThatThrownBy(
+              () ->
+                  setUp(
+                      database,
+                      "do 'begin perform nextval(''tries''); raise deadlock_detected; end'"))
+          .isInstanceOfSatisfying(
+              ProgramException.class,
+              failure -> assertThat(failure.category()).isEqualTo(ErrorCategory.UNAVAILABLE));
+      assertThat(TestDatabases.query(database.reading(), "select last_value from tries"))
+          .containsExactly("5");
     }
   }
 
