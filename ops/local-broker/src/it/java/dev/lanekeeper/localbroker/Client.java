@@ -14,6 +14,7 @@ import org.apache.rocketmq.client.apis.ClientServiceProvider;
 import org.apache.rocketmq.client.apis.StaticSessionCredentialsProvider;
 import org.apache.rocketmq.client.apis.consumer.FilterExpression;
 import org.apache.rocketmq.client.apis.consumer.SimpleConsumer;
+import org.apache.rocketmq.client.apis.message.Message;
 import org.apache.rocketmq.client.apis.message.MessageView;
 import org.apache.rocketmq.client.apis.producer.Producer;
 
@@ -69,15 +70,18 @@ final class Client {
   void send(String topic, String messageGroup, String... bodies) throws Exception {
     try (Producer producer = producer(topic)) {
       for (String body : bodies) {
-        producer.send(
-            provider
-                .newMessageBuilder()
-                .setTopic(topic)
-                .setMessageGroup(messageGroup)
-                .setBody(body.getBytes(UTF_8))
-                .build());
+        producer.send(message(topic, messageGroup, body));
       }
     }
+  }
+
+  Message message(String topic, String messageGroup, String body) {
+    return provider
+        .newMessageBuilder()
+        .setTopic(topic)
+        .setMessageGroup(messageGroup)
+        .setBody(body.getBytes(UTF_8))
+        .build();
   }
 
   /** Receives and acknowledges until there are that many bodies, or nothing comes any more. */

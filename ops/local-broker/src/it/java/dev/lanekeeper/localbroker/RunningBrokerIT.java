@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.apache.rocketmq.client.apis.producer.Producer;
 import org.apache.rocketmq.client.java.exception.NotFoundException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -141,15 +142,26 @@ class RunningBrokerIT {
     broker.ask("topic counted:2");
     broker.ask("group counting");
     client.send("counted", "order-1", "1", "2", "3");
-    await()
-        .atMost(Duration.ofSeconds(30))
-        .until(() -> broker.ask("lag counting counted").equals("lag counting counted 3"));
+    assertThat(broker.ask("lag counting counted")).isEqualTo("lag counting counted 3");
 
     client.receive("counting", "counted", 2);
 
     await()
         .atMost(Duration.ofSeconds(30))
         .until(() -> broker.ask("lag counting counted").equals("lag counting counted 1"));
+  }
+
+  @Test
+  void lagCountsAMessageAsSoonAsItsSendIsConfirmed() throws Exception {
+    broker.ask("topic confirmed:1");
+    broker.ask("group confirming");
+    try (Producer producer = client.producer("confirmed")) {
+      for (int sent = 1; sent <= 100; sent++) {
+        producer.send(client.message("confirmed", "order-1", "1"));
+
+        assertThat(broker.ask("lag confirming confirmed")).endsWith(" " + sent);
+      }
+    }
   }
 
   @Test

@@ -1,16 +1,19 @@
 package dev.lanekeeper.localbroker;
 
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.concurrent.TimeUnit;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.common.TopicConfig;
 import org.apache.rocketmq.remoting.protocol.subscription.CustomizedRetryPolicy;
 import org.apache.rocketmq.remoting.protocol.subscription.GroupRetryPolicy;
 import org.apache.rocketmq.remoting.protocol.subscription.GroupRetryPolicyType;
 import org.apache.rocketmq.remoting.protocol.subscription.SubscriptionGroupConfig;
+import org.apache.rocketmq.store.MessageStore;
 
 /**
  * The topics and consumer groups, which are the same on all brokers. A method that changes them
@@ -25,6 +28,7 @@ final class Catalog {
    */
   private static final long[] BACK_OFF_MILLIS = {1_000, 2_000, 5_000};
 
+  private static final Duration DISPATCH_TIMEOUT = Duration.ofSeconds(5);
   private static final String MESSAGE_TYPE = "message.type";
   private final List<BrokerController> brokers;
   private final BrokerController first;
@@ -137,6 +141,7 @@ final class Catalog {
     int queues = require(topic).getReadQueueNums();
     long lag = 0;
     for (BrokerController broker : brokers) {
+      awaitQueues(broker.getMessageStore());
       for (int queue = 0; queue < queues; queue++) {
         long sent = Math.max(0, broker.getMessageStore().getMaxOffsetInQueue(topic, queue));
         long acknowledged =
@@ -145,6 +150,16 @@ final class Catalog {
       }
     }
     return lag;
+  }
+
+  /** A broker confirms a send before another of its threads adds the message to its queue. */
+  private static void awaitQueues(MessageStore store) throws InterruptedException {
+    long confirmed = store.getMaxPhyOffset();
+    long start = System.nanoTime();
+    while (store.getMaxPhyOffset() - store.dispatchBehindBytes() < confirmed
+        && System.nanoTime() - start < DISPATCH_TIMEOUT.toNanos()) {
+      TimeUnit.MILLISECONDS.sleep(1);
+    }
   }
 
   /**
