@@ -2,17 +2,24 @@ package dev.lanekeeper.core.schema;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import com.zaxxer.hikari.HikariDataSource;
+import com.zaxxer.hikari.HikariPoolMXBean;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.common.jdbc.SqlDatabase;
 import dev.lanekeeper.program.database.Database;
+import dev.lanekeeper.testing.FaultProxy;
 import dev.lanekeeper.testing.PgBouncer;
 import dev.lanekeeper.testing.TestDatabases;
+import java.net.URI;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.Test;
@@ -109,6 +116,30 @@ class OwnSessionsIT {
 
       assertThat(database.dataSource().getMinimumIdle()).isEqualTo(2);
       assertThat(database.dataSource().getIdleTimeout()).isBetween(10_000L, 60_000L);
+    }
+  }
+
+  @Test
+  void slowLoginsOfABurstRunSideBySide() {
+    String address = URI.create(url.substring("jdbc:".length())).getAuthority();
+    ExecutorService burst = Executors.newCachedThreadPool();
+    try (FaultProxy proxy = FaultProxy.forwardingTo(address);
+        Database database =
+            Database.openElastic(
+                TestDatabases.settings(
+                    url.replace(address, proxy.endpoints()) + "&options=-c%20post_auth_delay=1"))) {
+      HikariPoolMXBean pool = database.dataSource().getHikariPoolMXBean();
+
+      for (int i = 0; i <= database.poolSize(); i++) {
+        var unused = burst.submit(() -> database.dataSource().getConnection());
+      }
+
+      await()
+          .atMost(Duration.ofMinutes(1))
+          .until(() -> proxy.connections() - pool.getTotalConnections() >= 3);
+      assertThat(proxy.connections()).isLessThanOrEqualTo(database.poolSize());
+    } finally {
+      burst.shutdownNow();
     }
   }
 

@@ -2,6 +2,7 @@ package dev.lanekeeper.program.database;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
+import com.zaxxer.hikari.HikariPoolMXBean;
 import dev.lanekeeper.common.jdbc.SqlFailures;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -23,6 +24,16 @@ final class ConnectionPool extends HikariDataSource {
   ConnectionPool(HikariConfig config) {
     super(config);
     this.minimumIdle = config.getMinimumIdle();
+    if (minimumIdle < getMaximumPoolSize()
+        && getDataSource() instanceof SettingsDataSource server) {
+      server.logInParallel(this::missingConnections);
+    }
+  }
+
+  private int missingConnections() {
+    HikariPoolMXBean state = getHikariPoolMXBean();
+    return Math.min(
+        state.getThreadsAwaitingConnection(), getMaximumPoolSize() - state.getTotalConnections());
   }
 
   @Override

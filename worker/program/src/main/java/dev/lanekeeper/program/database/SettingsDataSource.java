@@ -10,6 +10,7 @@ import java.sql.SQLFeatureNotSupportedException;
 import java.sql.SQLNonTransientConnectionException;
 import java.time.Duration;
 import java.util.Properties;
+import java.util.function.IntSupplier;
 import java.util.logging.Logger;
 import javax.sql.DataSource;
 
@@ -24,9 +25,15 @@ abstract class SettingsDataSource implements DataSource {
    */
   static final Duration LOGIN_TIMEOUT = Duration.ofSeconds(5);
 
+  /** Long enough for a pool to take hundreds of connections, at 30 a second. */
+  private static final Duration SPARE_TIMEOUT = Duration.ofSeconds(10);
+
   final DatabaseSettings settings;
 
   private final SessionSetup setup;
+  private final ParallelLogins logins =
+      new ParallelLogins(this::logIn, SPARE_TIMEOUT, System::nanoTime);
+  private volatile IntSupplier missingConnections = () -> 1;
   private volatile boolean shared;
 
   SettingsDataSource(DatabaseProduct product, DatabaseSettings settings) {
@@ -63,8 +70,17 @@ abstract class SettingsDataSource implements DataSource {
     return shared;
   }
 
+  /** Lets slow logins run side by side, up to the number of connections that a pool lacks. */
+  final void logInParallel(IntSupplier missingConnections) {
+    this.missingConnections = missingConnections;
+  }
+
   @Override
   public final Connection getConnection() throws SQLException {
+    return logins.next(missingConnections.getAsInt());
+  }
+
+  private Connection logIn() throws SQLException {
     Connection connection = connect();
     try {
       connection.setNetworkTimeout(
