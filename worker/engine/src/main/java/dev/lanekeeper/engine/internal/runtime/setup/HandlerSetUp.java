@@ -13,6 +13,9 @@ import dev.lanekeeper.core.store.sql.Dialect;
 import dev.lanekeeper.core.store.sql.EnvironmentFailure;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Deque;
 import java.util.List;
 import java.util.ListIterator;
 import java.util.Optional;
@@ -144,12 +147,12 @@ public record HandlerSetUp(SqlDatabase database, String consumerGroup, LongSuppl
     Deadline deadline = Deadline.after(database.sessionSettings().lockTimeout(), nanoTime);
     int failures = 0;
     int deadlocks = 0;
-    int patientAttempts = 0;
+    boolean isPatient = false;
+    Deque<SetUpStatement.TableName> lockedFirst = new ArrayDeque<>();
     for (int attempt = 1; ; attempt++) {
       boolean mayWait = !isRepeat || (isPostgres && attempt > 1);
-      Waiting waiting =
-          patientAttempts > 0 ? Waiting.PATIENT : mayWait ? Waiting.USUAL : Waiting.NONE;
-      Failure failure = attempt(statements, attempt, waiting).orElse(null);
+      Waiting waiting = isPatient ? Waiting.PATIENT : mayWait ? Waiting.USUAL : Waiting.NONE;
+      Failure failure = attempt(statements, attempt, waiting, lockedFirst).orElse(null);
       if (failure == null) {
         return statements.size();
       }
@@ -161,36 +164,34 @@ public record HandlerSetUp(SqlDatabase database, String consumerGroup, LongSuppl
         executeWithAutoCommit(failed);
         return 1;
       }
-      boolean gaveWay = isPostgres && failure.isLocked();
-      // The rollback of a repeat has undone its earlier statements, which may have created
-      // something that is missing.
-      if (gaveWay
-          && (mayWait || failure.index() > 0)
-          && !deadline.remaining().isZero()
-          && awaitRetry()) {
-        continue;
-      }
-      if (isRepeat
-          && failure.isLocked()
-          && haveTheirTables(mayWait ? statements : statements.subList(0, failure.index()))) {
+      // After the first statement, the rollback may have undone the creation of a missing object.
+      if (!mayWait && failure.isLocked() && failure.index() == 0) {
         log.info(
             "a set-up statement that has succeeded before is left out, because its table is in use: {}",
             Passwords.masked(failed.firstLine()));
         return 0;
       }
-      // Before the start fails, each table gets a turn to be locked first, and patiently.
-      if (gaveWay
-          && patientAttempts++ < Math.max(1, changedTables(statements).size())
-          && awaitRetry()) {
+      boolean gaveWay = isPostgres && failure.isLocked();
+      if (gaveWay && !deadline.remaining().isZero() && awaitRetry()) {
         continue;
       }
-      if (failure.isDeadlock()
-          && ++deadlocks < Math.max(MIN_DEADLOCKS, changedTables(statements).size())
-          && awaitRetry()) {
+      if (gaveWay && !isPatient && awaitRetry()) {
+        isPatient = true;
         continue;
       }
-      if (gaveWay || failure.isDeadlock() || ++failures >= MAX_FAILURES) {
+      boolean isExhausted =
+          failure.isDeadlock()
+              ? ++deadlocks >= Math.max(MIN_DEADLOCKS, changedTables(statements).size())
+              : ++failures >= MAX_FAILURES;
+      if (isExhausted || ((gaveWay || failure.isDeadlock()) && !awaitRetry())) {
         throw refusal(failed, failure.cause());
+      }
+      if (isPatient && failure.index() > 0) {
+        // Writers take this table before the earlier ones, so the next attempt does too.
+        // "drop index" names no table, but its replacement does.
+        changedTables(statements.subList(failure.index(), statements.size())).stream()
+            .findFirst()
+            .ifPresent(lockedFirst::push);
       }
     }
   }
@@ -200,22 +201,6 @@ public record HandlerSetUp(SqlDatabase database, String consumerGroup, LongSuppl
         .flatMap(statement -> statement.changedTable().stream())
         .distinct()
         .toList();
-  }
-
-  /** Returns whether PostgreSQL has all tables that the statements create. */
-  private boolean haveTheirTables(List<SetUpStatement> statements) {
-    return statements.stream()
-        .flatMap(statement -> statement.createdTables().stream())
-        .allMatch(
-            table ->
-                database
-                    .jdbi()
-                    .withHandle(
-                        handle ->
-                            handle
-                                .select("select to_regclass(?) is not null", table.sql())
-                                .mapTo(Boolean.class)
-                                .one()));
   }
 
   /** Waits between two attempts. Returns false if the thread is interrupted. */
@@ -229,8 +214,11 @@ public record HandlerSetUp(SqlDatabase database, String consumerGroup, LongSuppl
     }
   }
 
-  private Optional<Failure> attempt(List<SetUpStatement> statements, int attempt, Waiting waiting) {
-    boolean mayWait = waiting != Waiting.NONE;
+  private Optional<Failure> attempt(
+      List<SetUpStatement> statements,
+      int attempt,
+      Waiting waiting,
+      Collection<SetUpStatement.TableName> lockedFirst) {
     ListIterator<SetUpStatement> remaining = statements.listIterator();
     DeadlockWatch watch = new DeadlockWatch(database.jdbi());
     try (watch) {
@@ -239,17 +227,20 @@ public record HandlerSetUp(SqlDatabase database, String consumerGroup, LongSuppl
           .useTransaction(
               handle -> {
                 LockBudget budget =
-                    mayWait && database.product() == DatabaseProduct.POSTGRESQL
-                        ? begin(handle, statements, attempt, waiting)
+                    waiting == Waiting.USUAL && database.product() == DatabaseProduct.POSTGRESQL
+                        ? begin(handle, statements, attempt)
                         : null;
                 if (waiting == Waiting.PATIENT) {
                   watch.start(handle.getConnection());
+                  for (SetUpStatement.TableName table : lockedFirst) {
+                    session(handle).lock(table, "access exclusive");
+                  }
                 }
                 while (remaining.hasNext()) {
-                  if (waiting == Waiting.USUAL && budget != null) {
+                  if (budget != null) {
                     budget.limitNextStatement(database.sessionSettings().lockTimeout());
                   }
-                  session(handle).run(remaining.next(), !mayWait);
+                  session(handle).run(remaining.next(), waiting == Waiting.NONE);
                 }
               });
       return Optional.empty();
@@ -263,8 +254,7 @@ public record HandlerSetUp(SqlDatabase database, String consumerGroup, LongSuppl
    * Begins an attempt on PostgreSQL. Each retry begins with the next of the tables, because under
    * steady load, only an attempt that begins with the same table as the writers can succeed.
    */
-  private LockBudget begin(
-      Handle handle, List<SetUpStatement> statements, int attempt, Waiting waiting)
+  private LockBudget begin(Handle handle, List<SetUpStatement> statements, int attempt)
       throws SQLException {
     List<SetUpStatement.TableName> tables = changedTables(statements);
     if (attempt == 1 || tables.isEmpty()) {
@@ -275,18 +265,11 @@ public record HandlerSetUp(SqlDatabase database, String consumerGroup, LongSuppl
     // writer.
     session(handle).lock(first, "share update exclusive");
     LockBudget budget = LockBudget.start(handle.getConnection(), attempt, nanoTime);
-    if (locksTableFirst(statements, waiting)) {
-      if (waiting == Waiting.USUAL) {
-        budget.limitNextStatement(database.sessionSettings().lockTimeout());
-      }
+    if (tables.size() > 1) {
+      budget.limitNextStatement(database.sessionSettings().lockTimeout());
       session(handle).lock(first, "access exclusive");
     }
     return budget;
-  }
-
-  private static boolean locksTableFirst(List<SetUpStatement> statements, Waiting waiting) {
-    int tables = changedTables(statements).size();
-    return tables > 1 || (tables == 1 && waiting == Waiting.PATIENT && statements.size() > 1);
   }
 
   /** Makes only one attempt, because a failed one can leave an invalid index. */

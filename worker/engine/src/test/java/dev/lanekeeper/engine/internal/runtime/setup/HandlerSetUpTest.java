@@ -293,6 +293,47 @@ class HandlerSetUpTest {
   }
 
   @Test
+  void newStepSucceedsIfLongWritersLockTwoPairsOfTablesInTheOppositeOrder(@TempDir Path folder) {
+    String url = TestDatabases.newMigratedUrl(DatabaseProduct.POSTGRESQL, folder);
+    Jdbi application = Jdbi.create(url + "&options=-c%20deadlock_timeout=1min");
+    List<String> tables = List.of("sales", "stock", "refunds", "accounts");
+    try (Database database =
+        Database.open(
+            TestDatabases.withOptions(
+                url + "&options=-c%20deadlock_timeout=200ms", "--lock-timeout", "2s"))) {
+      tables.forEach(table -> setUp(database, "create table " + table + " (id int)"));
+      AtomicBoolean isWriting = new AtomicBoolean(true);
+      var writers =
+          CompletableFuture.allOf(
+              inNewThread(() -> writeSlowly(application, "stock", "sales", isWriting)),
+              inNewThread(() -> writeSlowly(application, "accounts", "refunds", isWriting)));
+      try {
+        await()
+            .until(
+                () ->
+                    !TestDatabases.query(database.reading(), "select 1 from sales, refunds")
+                        .isEmpty());
+
+        setUp(database, tables.stream().map(table -> "truncate " + table).toArray(String[]::new));
+      } finally {
+        isWriting.set(false);
+      }
+
+      assertThat(writers).succeedsWithin(Duration.ofMinutes(1));
+    }
+  }
+
+  private static void writeSlowly(Jdbi jdbi, String first, String second, AtomicBoolean isWriting) {
+    try (Handle writer = jdbi.open()) {
+      while (isWriting.get()) {
+        writer.execute(
+            "do 'begin insert into %s values (1); perform pg_sleep(0.4); insert into %s values (1); end'"
+                .formatted(first, second));
+      }
+    }
+  }
+
+  @Test
   void writerSurvivesADeadlockThatBeginsLateInALongWait(@TempDir Path folder) {
     String url = TestDatabases.newMigratedUrl(DatabaseProduct.POSTGRESQL, folder);
     try (Database database =
@@ -364,16 +405,13 @@ class HandlerSetUpTest {
   }
 
   @Test
-  void afterTheLockTimeoutARepeatIsLeftOutAndANewStatementFails() {
-    String url = TestDatabases.newUrl(DatabaseProduct.POSTGRESQL);
+  void newStatementFailsIfItsTableStaysInUse(@TempDir Path folder) {
+    String url = TestDatabases.newMigratedUrl(DatabaseProduct.POSTGRESQL, folder);
     try (Database database = Database.open(TestDatabases.withOptions(url, "--lock-timeout", "1s"));
         Handle writer = Jdbi.open(url)) {
-      new Schema(database).migrate();
-      String[] statements = {CREATE, "drop view if exists old", "truncate sales"};
-      setUp(database, statements);
+      setUp(database, CREATE);
       writer.begin().execute("insert into sales values (1)");
 
-      setUp(database, statements);
       assertThatThrownBy(() -> setUp(database, "drop table sales"))
           .hasMessageContainingAll("drop table sales", "lock timeout");
 
@@ -381,19 +419,21 @@ class HandlerSetUpTest {
     }
   }
 
-  @Test
-  void repeatWhoseTableIsMissingIsNotLeftOut(@TempDir Path folder) {
+  @ParameterizedTest
+  @ValueSource(strings = {"table", "view"})
+  void repeatIsNotLeftOutAfterItsRollbackHasUndoneAMissingObject(
+      String kind, @TempDir Path folder) {
     String url = TestDatabases.newMigratedUrl(DatabaseProduct.POSTGRESQL, folder);
     try (Database database = Database.open(TestDatabases.withOptions(url, "--lock-timeout", "1s"));
         Handle writer = Jdbi.open(url)) {
       String[] statements = {
         CREATE,
-        "drop view if exists old",
-        "create table if not exists totals (id int)",
+        "drop " + kind + " if exists totals",
+        "create " + kind + " totals as select 7",
         "truncate sales"
       };
       setUp(database, statements);
-      writer.execute("drop table totals");
+      writer.execute("drop " + kind + " totals");
       writer.begin().execute("insert into sales values (1)");
 
       assertThatThrownBy(() -> setUp(database, statements)).hasMessageContaining("lock timeout");
