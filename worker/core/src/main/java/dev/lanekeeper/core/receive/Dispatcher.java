@@ -279,9 +279,9 @@ final class Dispatcher {
     }
   }
 
-  /** Returns how long acknowledgements take at present. */
-  Duration acknowledgementTime() {
-    return acknowledgements.current();
+  /** Returns how much longer acknowledgements take at present than on a free link. */
+  Duration acknowledgementDelay() {
+    return acknowledgements.delay();
   }
 
   /** See {@link Receiver#giveUpLeases}. */
@@ -292,6 +292,11 @@ final class Dispatcher {
   /** Returns how many messages the handlers need from the next receive calls. */
   int demand() {
     return lanes.demand();
+  }
+
+  /** See {@link LaneScheduler#defersWithin}. */
+  boolean defersWithin(Duration limit) {
+    return lanes.defersWithin(limit);
   }
 
   /** Returns the time for traces. */

@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
 public final class PushReceiver implements Receiver {
 
   private static final Duration MAX_ANSWER_TIME = Duration.ofHours(1);
-  private static final Duration SLOW_ACKNOWLEDGEMENT = Duration.ofMillis(200);
+  private static final Duration SLOW_LINK_DELAY = Duration.ofMillis(200);
+  private static final Duration QUICK_DEFERRAL = Duration.ofMillis(100);
 
   private final ClientStart start;
   private final ReceiveBudget budget;
@@ -57,8 +58,17 @@ public final class PushReceiver implements Receiver {
         return Optional.empty();
       }
       events.receiveStarted();
-      return Optional.of(
-          new Call(sizes.computeIfAbsent(queue, added -> new ReceiveSize(settings.batch()))));
+      return Optional.of(new Call(sizes.computeIfAbsent(queue, added -> firstSize())));
+    }
+
+    /**
+     * A receive locks its queue until its messages are finished or deferred. Without quick
+     * deferral, growing from a small size would take many long rounds with idle handlers.
+     */
+    private ReceiveSize firstSize() {
+      return dispatcher.defersWithin(QUICK_DEFERRAL)
+          ? new ReceiveSize(settings.batch())
+          : ReceiveSize.startingLarge(settings.batch());
     }
 
     @Override
@@ -94,17 +104,18 @@ public final class PushReceiver implements Receiver {
           return CompletableFuture.completedFuture(null);
         }
         events.received(batch.size());
-        return dispatcher
-            .dispatchAsync(batch)
-            .thenRun(() -> size.settled(batch.size(), linkTime(transfer)));
+        CompletableFuture<Void> dispatched = dispatcher.dispatchAsync(batch);
+        return batch.isEmpty() // It has waited for messages, which shows nothing about the link.
+            ? dispatched
+            : dispatched.thenRun(() -> size.settled(batch.size(), linkTime(transfer)));
       }
 
       /**
-       * Returns the most time that the link can have taken. A response is also late if its queue is
-       * empty, or locked by a slow handler. Only a slow link delays acknowledgements too.
+       * Returns the most time that the link can have taken. A response is also late if its queue
+       * was empty, or locked by a slow handler. Only a slow link delays acknowledgements too.
        */
       private Duration linkTime(Duration transfer) {
-        return dispatcher.acknowledgementTime().compareTo(SLOW_ACKNOWLEDGEMENT) > 0
+        return dispatcher.acknowledgementDelay().compareTo(SLOW_LINK_DELAY) > 0
             ? transfer
             : Duration.ZERO;
       }

@@ -5,9 +5,9 @@ import java.time.Duration;
 import java.util.OptionalInt;
 
 /**
- * The number of messages that a series of receive calls requests. Unless it is fixed, it starts at
- * one, doubles after a full receive that took at most a second, and halves after a slower receive
- * (ops/adr/0011). Thread-safe.
+ * The number of messages that a series of receive calls requests. Unless it is fixed, it usually
+ * starts at one, doubles after a full receive that took at most a second, and halves after a slower
+ * receive (ops/adr/0011). Thread-safe.
  *
  * <p>Simple mode measures the processing, so that a worker with slow handlers leaves messages to
  * other workers. Push mode measures the link, so that the responses of all queues fit through a
@@ -28,6 +28,13 @@ final class ReceiveSize {
     this.minSize = fixed.orElse(1);
     this.maxSize = fixed.orElse(Mode.SIMPLE.defaultBatch());
     this.size = minSize;
+  }
+
+  /** Returns a size that starts at its maximum, and adapts like any other from there. */
+  static ReceiveSize startingLarge(OptionalInt fixed) {
+    ReceiveSize large = new ReceiveSize(fixed);
+    large.size = large.maxSize;
+    return large;
   }
 
   /** Returns the size of the next request, given its share of the handlers' demand. */

@@ -5,11 +5,15 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.LongSupplier;
 
-/** Measures how long a kind of call to the proxy takes at present. Thread-safe. */
+/** Measures how much a kind of call to the proxy is delayed at present. Thread-safe. */
 final class RoundTrips {
+  /** Distance explains no longer round trip. A link may be congested from its first call on. */
+  private static final Duration MAX_DISTANCE = Duration.ofMillis(500);
+
   private final LongSupplier nanoTime;
   private final Deque<Long> openSince = new ArrayDeque<>();
   private long lastNanos;
+  private long shortestNanos = MAX_DISTANCE.toNanos();
 
   RoundTrips(LongSupplier nanoTime) {
     this.nanoTime = nanoTime;
@@ -24,11 +28,12 @@ final class RoundTrips {
   synchronized void end(long start) {
     openSince.remove(start);
     lastNanos = nanoTime.getAsLong() - start;
+    shortestNanos = Math.min(shortestNanos, lastNanos);
   }
 
-  /** Returns the duration of the last call, or the age of an open one if that is longer. */
-  synchronized Duration current() {
+  /** Returns by how much the last call, or an open one, has exceeded the shortest call. */
+  synchronized Duration delay() {
     long openNanos = openSince.isEmpty() ? 0 : nanoTime.getAsLong() - openSince.getFirst();
-    return Duration.ofNanos(Math.max(lastNanos, openNanos));
+    return Duration.ofNanos(Math.max(0, Math.max(lastNanos, openNanos) - shortestNanos));
   }
 }

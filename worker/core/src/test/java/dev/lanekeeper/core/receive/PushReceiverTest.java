@@ -7,12 +7,14 @@ import dev.lanekeeper.common.broker.PushClient;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.core.config.OnExhausted;
 import dev.lanekeeper.core.lane.LaneScheduler;
+import dev.lanekeeper.core.lane.LaneSettings;
 import dev.lanekeeper.core.store.group.FirstSequence;
 import dev.lanekeeper.testing.ProcessingFixture;
 import dev.lanekeeper.testing.TestParts;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
@@ -23,9 +25,12 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.rocketmq.client.apis.message.MessageView;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the leases and the receive sizes of push mode, with one handler and a manual clock. */
 class PushReceiverTest {
@@ -38,22 +43,25 @@ class PushReceiverTest {
       new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>());
   private final ManualTimer timer = new ManualTimer();
   private final List<Throwable> fatal = new CopyOnWriteArrayList<>();
-  private final LaneScheduler lanes =
-      new LaneScheduler(
-          ProcessingFixture.CONSUMER_GROUP,
-          TestParts.STRICT_LANES,
-          fixture.processing(),
-          TestParts.withoutCrashes(System::nanoTime),
-          threads,
-          timer,
-          System::nanoTime,
-          fatal::add);
+  private final LaneScheduler lanes = lanes(TestParts.STRICT_LANES);
   private final ScriptedConsumer consumer = new ScriptedConsumer();
   private final CompletableFuture<PushClient.Listener> listener = new CompletableFuture<>();
   private final CountDownLatch releaseHandler = new CountDownLatch(1);
   private final PushReceiver receiver =
       ScriptedReceiver.push(this::connect, lanes, timer, fatal::add);
   private int sequence;
+
+  private LaneScheduler lanes(LaneSettings settings) {
+    return new LaneScheduler(
+        ProcessingFixture.CONSUMER_GROUP,
+        settings,
+        fixture.processing(),
+        TestParts.withoutCrashes(System::nanoTime),
+        threads,
+        timer,
+        System::nanoTime,
+        fatal::add);
+  }
 
   private PushClient connect(PushClient.Listener connection) {
     listener.complete(connection);
@@ -100,16 +108,64 @@ class PushReceiverTest {
         .doesNotEndWith(LEASE.toString());
   }
 
+  @ParameterizedTest
+  @CsvSource({"PT0.05S, 1", "PT2S, 32", ", 32"})
+  void sizeStartsSmallOnlyIfSlowMessagesSoonUnlockTheirQueue(
+      @Nullable Duration deferAfter, int size) {
+    CompletableFuture<PushClient.Listener> connection = new CompletableFuture<>();
+    PushReceiver other =
+        ScriptedReceiver.push(
+            started -> {
+              connection.complete(started);
+              return new ScriptedConsumer().pushClient();
+            },
+            lanes(new LaneSettings(1, Optional.ofNullable(deferAfter), 1, OptionalDouble.empty())),
+            timer,
+            fatal::add);
+    other.start();
+
+    assertThat(connection.join().startReceive("queue").orElseThrow().size()).isEqualTo(size);
+    other.stopReceiving();
+    other.close(TIMEOUT, TIMEOUT);
+  }
+
   @Test
   void sizeShrinksIfResponseAndAcknowledgementAreSlow() {
-    consumer.onAcknowledge(() -> timer.advanceWithoutRunningTasks(Duration.ofMillis(300)));
+    shrinkToOne();
+    receiveFullBatch(0, 0);
+    acknowledgementsTake(Duration.ofMillis(300));
 
-    assertThat(IntStream.of(0, 0, 0, 2, 2, 0).map(seconds -> receiveFullBatch(seconds, 0)))
-        .containsExactly(1, 2, 4, 8, 4, 2);
+    assertThat(IntStream.of(0, 0, 2, 2, 0).map(seconds -> receiveFullBatch(seconds, 0)))
+        .containsExactly(2, 4, 8, 4, 2);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"PT0.3S, 2", "PT1S, 1"})
+  void distantProxyIsToldFromALinkThatIsAlwaysCongested(Duration roundTrip, int size) {
+    shrinkToOne();
+    acknowledgementsTake(roundTrip);
+
+    receiveFullBatch(2, 0);
+
+    assertThat(nextCall().size()).isEqualTo(size);
+  }
+
+  @Test
+  void emptyResponseAfterASlowAcknowledgementKeepsTheSize() {
+    acknowledgementsTake(Duration.ofSeconds(1));
+    assertThat(nextCall().received(messages(1))).succeedsWithin(TIMEOUT);
+
+    PushClient.Call longPoll = nextCall();
+    timer.advanceWithoutRunningTasks(ReceiveSettings.LONG_POLL);
+    assertThat(longPoll.received(List.of())).succeedsWithin(TIMEOUT);
+
+    assertThat(nextCall().size()).isEqualTo(32);
   }
 
   @Test
   void slowHandlerDoesNotKeepTheSizeSmall() {
+    shrinkToOne();
+
     assertThat(IntStream.of(2, 2, 2).map(seconds -> receiveFullBatch(0, seconds)))
         .containsExactly(1, 2, 4);
   }
@@ -117,25 +173,41 @@ class PushReceiverTest {
   /** If only one queue has a backlog, the calls of all queues take turns at its lock. */
   @Test
   void waitingForALockedQueueDoesNotKeepTheSizeSmall() {
+    shrinkToOne();
+
     assertThat(IntStream.of(0, 0, 0).map(seconds -> receiveFullBatch(2, seconds)))
         .containsExactly(1, 2, 4);
   }
 
   @Test
   void waitingForAQueueThatASlowHandlerLocksDoesNotKeepTheSizeSmall() {
+    shrinkToOne();
+
     assertThat(IntStream.of(2, 2, 2).map(seconds -> receiveFullBatch(seconds, seconds)))
         .containsExactly(1, 2, 4);
   }
 
   @Test
   void callThatMissesItsDeadlineIsRepeatedWithHalfTheSize() {
-    IntStream.of(0, 0, 0).forEach(seconds -> receiveFullBatch(seconds, seconds));
-    PushClient.Call late = nextCall();
+    missDeadline();
 
+    assertThat(nextCall().size()).isEqualTo(16);
+  }
+
+  private void acknowledgementsTake(Duration time) {
+    consumer.onAcknowledge(() -> timer.advanceWithoutRunningTasks(time));
+  }
+
+  private void shrinkToOne() {
+    for (int current = nextCall().size(); current > 1; current /= 2) {
+      missDeadline();
+    }
+  }
+
+  private void missDeadline() {
+    PushClient.Call late = nextCall();
     timer.advanceWithoutRunningTasks(Duration.ofSeconds(8));
     late.failed(new TimeoutException());
-
-    assertThat(nextCall().size()).isEqualTo(4);
   }
 
   /** Returns the size of the call. */

@@ -13,6 +13,7 @@ import dev.lanekeeper.testing.TestBroker;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -54,7 +55,15 @@ class SlowLinkIT {
     assertThat(push.time()).isLessThan(simple.time().multipliedBy(3).dividedBy(2));
   }
 
-  private Transfer drain(String mode, int queues, int messages) throws Exception {
+  @Tag("long")
+  @ParameterizedTest
+  @ValueSource(ints = {16, 64})
+  void pushModeGetsThroughIfItBeginsWithLargeReceives(int queues) throws Exception {
+    drain("push", queues, 960, "--defer-after=off");
+  }
+
+  private Transfer drain(String mode, int queues, int messages, String... options)
+      throws Exception {
     String name = "slow-link-%s-%d-%d".formatted(mode, queues, messages);
     Path home = Files.createDirectory(folder.resolve(name));
     LedgerDatabase database = new LedgerDatabase(DatabaseProduct.POSTGRESQL, home);
@@ -64,8 +73,10 @@ class SlowLinkIT {
         stream.send("group-" + i % 200, "finish " + "x".repeat(BODY_BYTES));
       }
       link.limitResponses(2_000_000);
+      String[] arguments =
+          Stream.concat(Stream.of("--mode=" + mode), Stream.of(options)).toArray(String[]::new);
       try (RunningProgram worker =
-          stream.programs().through(link).worker(database, stream.withHandler("--mode=" + mode))) {
+          stream.programs().through(link).worker(database, stream.withHandler(arguments))) {
         await().atMost(Duration.ofMinutes(2)).until(() -> link.responseBytes() > 5 * BODY_BYTES);
         long start = System.nanoTime();
         stream.awaitApplied();
