@@ -1,5 +1,6 @@
 package dev.lanekeeper.worker.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.api.HandlerSettings;
@@ -65,6 +66,8 @@ class ManualTest {
             measured("live", 5, listener, "%s mode, `--receive-linger 0`"),
             measured("backlog", 3, listener, "%s mode"),
             measured("backlog", 3, listener, "%s mode, shared transactions"),
+            measured("backlog", 5, listener, "%s mode"),
+            measured("backlog", 5, listener, "%s mode, shared transactions"),
             measured(
                 "isolation", 2, "PostgreSQL, " + listener, "PostgreSQL, Lanekeeper, %s, 1 worker"),
             measured("crash", 1, listener + ", killed", "%s mode, killed"));
@@ -74,6 +77,9 @@ class ManualTest {
           .as("%s", page)
           .filteredOn(row -> !row.isEmpty())
           .containsExactlyElementsOf(measured);
+      assertThat(page)
+          .content(UTF_8)
+          .contains(measured("backlog", 3, listener + " with a table of known ids", "%s mode").get(0));
     }
   }
 
