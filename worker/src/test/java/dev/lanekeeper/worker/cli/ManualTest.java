@@ -79,7 +79,8 @@ class ManualTest {
           .containsExactlyElementsOf(measured);
       assertThat(page)
           .content(UTF_8)
-          .contains(measured("backlog", 3, listener + " with a table of known ids", "%s mode").get(0));
+          .contains(
+              measured("backlog", 3, listener + " with a table of known ids", "%s mode").get(0));
     }
   }
 
