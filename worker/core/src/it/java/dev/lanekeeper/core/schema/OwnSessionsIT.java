@@ -8,6 +8,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.HikariPoolMXBean;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.common.jdbc.SqlDatabase;
+import dev.lanekeeper.common.jdbc.SqlFailures;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.testing.FaultProxy;
 import dev.lanekeeper.testing.PgBouncer;
@@ -140,6 +141,26 @@ class OwnSessionsIT {
       assertThat(proxy.connections()).isLessThanOrEqualTo(database.poolSize());
     } finally {
       burst.shutdownNow();
+    }
+  }
+
+  @Test
+  void poolWithoutAConnectionToASilentServerIsNotExhausted() {
+    String address = URI.create(url.substring("jdbc:".length())).getAuthority();
+    try (FaultProxy proxy = FaultProxy.forwardingTo(address);
+        Database database =
+            Database.open(TestDatabases.withOptions(url.replace(address, proxy.endpoints())))) {
+      HikariPoolMXBean pool = database.dataSource().getHikariPoolMXBean();
+      await().until(() -> pool.getTotalConnections() == database.poolSize());
+      database.closeIdleConnections();
+      database.dataSource().setConnectionTimeout(250);
+      proxy.set(FaultProxy.Fault.STALLED);
+
+      assertThatThrownBy(database.dataSource()::getConnection)
+          .isInstanceOfSatisfying(
+              SQLException.class,
+              failure -> assertThat(SqlFailures.isExhaustedPool(failure)).isFalse());
+      proxy.set(FaultProxy.Fault.NONE);
     }
   }
 

@@ -18,6 +18,8 @@ import org.slf4j.LoggerFactory;
 final class ConnectionPool extends HikariDataSource {
   private static final Logger log = LoggerFactory.getLogger(ConnectionPool.class);
 
+  private static final String UNABLE_TO_CONNECT = "08001";
+
   private final int minimumIdle;
   private final AtomicBoolean hasWarned = new AtomicBoolean();
 
@@ -42,6 +44,10 @@ final class ConnectionPool extends HikariDataSource {
       return super.getConnection();
     } catch (SQLTransientConnectionException timeout) {
       int open = getHikariPoolMXBean().getTotalConnections();
+      if (open == 0 && SqlFailures.isExhaustedPool(timeout)) {
+        // The server is silent, and the first login has not reached its own timeout yet.
+        throw new SQLTransientConnectionException(timeout.getMessage(), UNABLE_TO_CONNECT);
+      }
       if (open == 0
           || !(timeout.getCause() instanceof SQLException refusal
               && SqlFailures.isConnectionLimit(refusal))) {
