@@ -20,7 +20,8 @@ import java.util.stream.Stream;
 public record JavaProcess(Process process, Path log) implements AutoCloseable {
   private static final Path JDK_BIN = Path.of(System.getProperty("java.home"), "bin");
 
-  private static final int LOG_LINES = 20;
+  /** Enough for the stack trace of a program, and for the log of a child that it quotes. */
+  private static final int LOG_LINES = 100;
 
   /** The system properties that turn off the logs of RocketMQ's two clients. */
   public static final Map<String, String> QUIET_CLIENTS =
