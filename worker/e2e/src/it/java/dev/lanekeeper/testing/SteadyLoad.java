@@ -88,19 +88,32 @@ public final class SteadyLoad implements AutoCloseable {
     }
   }
 
+  /** Returns whether the first {@code count} messages are all in the inbox. */
+  public boolean isSettled(int count, LedgerDatabase database) {
+    Map<String, Instant> settled = settled(database);
+    synchronized (sent) {
+      return sent.stream().limit(count).map(Sent::key).allMatch(settled::containsKey);
+    }
+  }
+
   /** Returns each message's delay from the start of its send to its commit, in send order. */
   public List<Duration> delays(LedgerDatabase database) {
+    Map<String, Instant> settled = settled(database);
+    synchronized (sent) {
+      return sent.stream()
+          .map(message -> Duration.between(message.at(), settled.get(message.key())))
+          .toList();
+    }
+  }
+
+  private static Map<String, Instant> settled(LedgerDatabase database) {
     Map<String, Instant> settled = new HashMap<>();
     for (String row : database.query(SETTLED)) {
       int split = row.lastIndexOf('=');
       settled.put(
           row.substring(0, split), Instant.ofEpochMilli(Long.parseLong(row.substring(split + 1))));
     }
-    synchronized (sent) {
-      return sent.stream()
-          .map(message -> Duration.between(message.at(), settled.get(message.key())))
-          .toList();
-    }
+    return settled;
   }
 
   @Override

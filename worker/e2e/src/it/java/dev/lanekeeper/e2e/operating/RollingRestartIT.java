@@ -62,7 +62,10 @@ class RollingRestartIT {
 
       JavaProcess third = startReadyWorker(programs, database, mode);
       stop(first);
+      int sentUntilStop = load.sent();
       JavaProcess fourth = startReadyWorker(programs, database, mode);
+      // The limit is for one stop. A returned message that met the next stop would wait again.
+      await().atMost(TIMEOUT).until(() -> load.isSettled(sentUntilStop, database));
       stop(second);
       int end = load.sent();
       await().atMost(TIMEOUT).until(() -> load.sent() >= end + BASELINE_MESSAGES);
