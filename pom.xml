@@ -43,6 +43,8 @@
 
     <!-- Tests end before the C2 compiler and a parallel collector pay off. These flags halve the CPU time. -->
     <jvm.of-short-life>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</jvm.of-short-life>
+    <!-- A shell that has followed the README names its user's database. Tests must not see that. -->
+    <variables.of-the-readme>LANEKEEPER_DB,LANEKEEPER_DB_USER,LANEKEEPER_DB_PASSWORD,LANEKEEPER_SCHEMA</variables.of-the-readme>
     <!-- Java 24 and newer would warn about the RocketMQ client in each test JVM. Older ones ignore these flags. -->
     <jvm.without-warnings>--sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED</jvm.without-warnings>
 
@@ -870,6 +872,7 @@
             <skipTests>${unit-tests.skip}</skipTests>
             <groups>${test.tags}</groups>
             <argLine>${jvm.of-short-life} ${jvm.without-warnings}</argLine>
+            <excludedEnvironmentVariables>${variables.of-the-readme}</excludedEnvironmentVariables>
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
               <test.tier>${test.tier}</test.tier>
@@ -885,6 +888,7 @@
             <!-- The jar of a program would put each library on the class path twice. -->
             <classesDirectory>${project.build.outputDirectory}</classesDirectory>
             <argLine>${jvm.of-short-life} ${jvm.without-warnings}</argLine>
+            <excludedEnvironmentVariables>${variables.of-the-readme}</excludedEnvironmentVariables>
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
               <test.tier>${test.tier}</test.tier>
