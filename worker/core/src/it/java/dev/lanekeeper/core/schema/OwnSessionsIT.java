@@ -17,7 +17,6 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -121,24 +120,26 @@ class OwnSessionsIT {
   }
 
   @Test
-  void slowLoginsOfABurstRunSideBySide() {
+  void slowLoginsOfABurstDoNotWaitForTheFirst() throws SQLException {
     String address = URI.create(url.substring("jdbc:".length())).getAuthority();
     ExecutorService burst = Executors.newCachedThreadPool();
     try (FaultProxy proxy = FaultProxy.forwardingTo(address);
         Database database =
             Database.openElastic(
                 TestDatabases.settings(
-                    url.replace(address, proxy.endpoints()) + "&options=-c%20post_auth_delay=1"))) {
-      HikariPoolMXBean pool = database.dataSource().getHikariPoolMXBean();
+                    url.replace(address, proxy.endpoints()) + "&options=-c%20post_auth_delay=1"));
+        Connection first = database.dataSource().getConnection();
+        Connection second = database.dataSource().getConnection()) {
+      proxy.set(FaultProxy.Fault.STALLED);
+      var unused = burst.submit(() -> database.dataSource().getConnection());
+      await().until(() -> proxy.connections() > 2);
 
-      for (int i = 0; i <= database.poolSize(); i++) {
-        var unused = burst.submit(() -> database.dataSource().getConnection());
+      for (int i = 0; i < database.poolSize(); i++) {
+        unused = burst.submit(() -> database.dataSource().getConnection());
       }
 
-      await()
-          .atMost(Duration.ofMinutes(1))
-          .until(() -> proxy.connections() - pool.getTotalConnections() >= 3);
-      assertThat(proxy.connections()).isLessThanOrEqualTo(database.poolSize());
+      await().untilAsserted(() -> assertThat(proxy.connections()).isEqualTo(database.poolSize()));
+      proxy.set(FaultProxy.Fault.NONE);
     } finally {
       burst.shutdownNow();
     }

@@ -7,7 +7,9 @@ import dev.lanekeeper.common.jdbc.SqlFailures;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,25 +23,37 @@ final class ConnectionPool extends HikariDataSource {
   private static final String UNABLE_TO_CONNECT = "08001";
 
   private final int minimumIdle;
+  private final Optional<ParallelLogins> logins;
+  private final AtomicInteger borrowers = new AtomicInteger();
   private final AtomicBoolean hasWarned = new AtomicBoolean();
 
   ConnectionPool(HikariConfig config) {
     super(config);
     this.minimumIdle = config.getMinimumIdle();
-    if (minimumIdle < getMaximumPoolSize()
-        && getDataSource() instanceof SettingsDataSource server) {
-      server.logInParallel(this::missingConnections);
-    }
-  }
-
-  private int missingConnections() {
-    HikariPoolMXBean state = getHikariPoolMXBean();
-    return Math.min(
-        state.getThreadsAwaitingConnection(), getMaximumPoolSize() - state.getTotalConnections());
+    this.logins =
+        minimumIdle < getMaximumPoolSize() && getDataSource() instanceof SettingsDataSource server
+            ? Optional.of(server.logins())
+            : Optional.empty();
   }
 
   @Override
   public Connection getConnection() throws SQLException {
+    int demand = borrowers.incrementAndGet();
+    try {
+      logins.ifPresent(parallel -> parallel.anticipate(missingConnections(demand)));
+      return borrow();
+    } finally {
+      borrowers.decrementAndGet();
+    }
+  }
+
+  private int missingConnections(int demand) {
+    HikariPoolMXBean state = getHikariPoolMXBean();
+    return Math.min(
+        demand - state.getIdleConnections(), getMaximumPoolSize() - state.getTotalConnections());
+  }
+
+  private Connection borrow() throws SQLException {
     try {
       return super.getConnection();
     } catch (SQLTransientConnectionException timeout) {
@@ -68,6 +82,7 @@ final class ConnectionPool extends HikariDataSource {
   void drain() {
     setMinimumIdle(0);
     getHikariPoolMXBean().softEvictConnections();
+    logins.ifPresent(ParallelLogins::discardSpares);
   }
 
   /** Ends the effect of {@link #drain}. */

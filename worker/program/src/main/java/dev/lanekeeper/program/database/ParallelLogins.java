@@ -8,7 +8,6 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,7 +33,7 @@ final class ParallelLogins {
   private final LongSupplier nanoTime;
   private final Queue<CompletableFuture<Optional<Connection>>> spares =
       new ConcurrentLinkedQueue<>();
-  private final AtomicBoolean wasLastLoginSlow = new AtomicBoolean();
+  private volatile boolean wasLastLoginSlow;
 
   /**
    * @param spareTimeout after this time, a connection is closed if the pool has not asked for it
@@ -46,11 +45,22 @@ final class ParallelLogins {
   }
 
   /**
-   * Returns a new connection, and may begin to open those of the next calls.
+   * Begins the logins for which the pool will ask after its next one, if the last login was slow.
    *
-   * @param missing how many connections the pool needs now, including this one
+   * @param missing how many connections the pool needs now
    */
-  Connection next(int missing) throws SQLException {
+  void anticipate(int missing) {
+    if (wasLastLoginSlow && missing > 1) {
+      synchronized (this) {
+        for (int i = spares.size() + 1; i < missing; i++) {
+          startSpare();
+        }
+      }
+    }
+  }
+
+  /** Returns a spare connection, or else opens one. */
+  Connection next() throws SQLException {
     for (var spare = spares.poll(); spare != null; spare = spares.poll()) {
       Optional<Connection> connection = spare.join();
       if (connection.isPresent()) {
@@ -58,18 +68,27 @@ final class ParallelLogins {
         if (connection.get().isValid((int) SettingsDataSource.LOGIN_TIMEOUT.toSeconds())) {
           return connection.get();
         }
-        connection.get().close();
+        close(connection.get());
       }
     }
-    if (wasLastLoginSlow.getAndSet(false)) {
-      for (int i = 1; i < missing; i++) {
-        startSpare();
-      }
-    }
+    return logIn();
+  }
+
+  /** Closes each spare connection as soon as its login has ended. */
+  void discardSpares() {
+    spares.forEach(this::discard);
+  }
+
+  private Connection logIn() throws SQLException {
     long start = nanoTime.getAsLong();
-    Connection connection = login.open();
-    wasLastLoginSlow.set(nanoTime.getAsLong() - start > SLOW_LOGIN.toNanos());
-    return connection;
+    try {
+      Connection connection = login.open();
+      wasLastLoginSlow = nanoTime.getAsLong() - start > SLOW_LOGIN.toNanos();
+      return connection;
+    } catch (SQLException | RuntimeException failure) {
+      wasLastLoginSlow = false;
+      throw failure;
+    }
   }
 
   private void startSpare() {
@@ -80,21 +99,32 @@ final class ParallelLogins {
     spares.add(spare); // Only now, because a thread that cannot start would never complete it.
   }
 
-  @SuppressWarnings("CollectionUndefinedEquality") // The queue is searched for this very future.
   private void offer(CompletableFuture<Optional<Connection>> spare) {
     try {
-      Connection connection = login.open();
-      spare.complete(Optional.of(connection));
+      spare.complete(Optional.of(logIn()));
       TimeUnit.NANOSECONDS.sleep(spareTimeout.toNanos());
-      if (spares.remove(spare)) {
-        connection.close();
-      }
+      discard(spare);
     } catch (SQLException | RuntimeException failure) {
       log.debug("a spare connection has failed; the pool reports its own failures", failure);
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     } finally {
       spare.complete(Optional.empty());
+    }
+  }
+
+  @SuppressWarnings("CollectionUndefinedEquality") // The queue is searched for this very future.
+  private void discard(CompletableFuture<Optional<Connection>> spare) {
+    if (spares.remove(spare)) {
+      var unused = spare.thenAccept(opened -> opened.ifPresent(ParallelLogins::close));
+    }
+  }
+
+  private static void close(Connection spare) {
+    try {
+      spare.close();
+    } catch (SQLException failure) {
+      log.debug("a spare connection could not be closed", failure);
     }
   }
 }

@@ -10,7 +10,6 @@ import java.sql.SQLFeatureNotSupportedException;
 import java.sql.SQLNonTransientConnectionException;
 import java.time.Duration;
 import java.util.Properties;
-import java.util.function.IntSupplier;
 import java.util.logging.Logger;
 import javax.sql.DataSource;
 
@@ -33,7 +32,6 @@ abstract class SettingsDataSource implements DataSource {
   private final SessionSetup setup;
   private final ParallelLogins logins =
       new ParallelLogins(this::logIn, SPARE_TIMEOUT, System::nanoTime);
-  private volatile IntSupplier missingConnections = () -> 1;
   private volatile boolean shared;
 
   SettingsDataSource(DatabaseProduct product, DatabaseSettings settings) {
@@ -70,14 +68,13 @@ abstract class SettingsDataSource implements DataSource {
     return shared;
   }
 
-  /** Lets slow logins run side by side, up to the number of connections that a pool lacks. */
-  final void logInParallel(IntSupplier missingConnections) {
-    this.missingConnections = missingConnections;
+  final ParallelLogins logins() {
+    return logins;
   }
 
   @Override
   public final Connection getConnection() throws SQLException {
-    return logins.next(missingConnections.getAsInt());
+    return logins.next();
   }
 
   private Connection logIn() throws SQLException {

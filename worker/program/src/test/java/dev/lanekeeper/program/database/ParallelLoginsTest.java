@@ -44,55 +44,70 @@ class ParallelLoginsTest {
 
   @Test
   void slowLoginsOpenTheMissingConnectionsTogether() throws SQLException {
-    Connection first = logins.next(4);
-    Connection second = logins.next(3);
-    await().until(() -> opened.size() == 4);
+    Connection first = logins.next();
 
-    assertThat(List.of(first, second, logins.next(2), logins.next(1)))
+    logins.anticipate(2);
+    logins.anticipate(4);
+    logins.anticipate(4);
+
+    await().until(() -> opened.size() == 1 + 3);
+    assertThat(List.of(first, logins.next(), logins.next(), logins.next(), logins.next()))
         .containsExactlyInAnyOrderElementsOf(opened);
   }
 
   @Test
   void quickLoginsRunOneAtATime() throws SQLException {
     loginTime = Duration.ofMillis(10);
-    logins.next(4);
-    logins.next(3);
+    logins.next();
     isRefused = true;
 
-    assertThatThrownBy(() -> logins.next(2)).hasMessage("refused");
-    assertThat(attempts).hasValue(3);
+    logins.anticipate(4);
+
+    assertThatThrownBy(logins::next).hasMessage("refused");
+    assertThat(attempts).hasValue(2);
   }
 
   @Test
   void failedLoginIsRepeatedAlone() throws SQLException {
-    logins.next(1);
+    logins.next();
     isRefused = true;
-    assertThatThrownBy(() -> logins.next(3)).hasMessage("refused");
 
-    assertThatThrownBy(() -> logins.next(3)).hasMessage("refused");
-    assertThatThrownBy(() -> logins.next(3)).hasMessage("refused");
+    for (int i = 0; i < 3; i++) {
+      logins.anticipate(3);
+      assertThatThrownBy(logins::next).hasMessage("refused");
+    }
 
     assertThat(attempts).hasValue(1 + 3 + 1 + 1);
   }
 
   @Test
   void spareConnectionThatHasDiedIsNotReturned() throws SQLException {
-    logins.next(1);
-    logins.next(2);
-    await().until(() -> opened.size() == 3);
-    close();
+    openSpare(logins).close();
 
-    assertThat(logins.next(1).isClosed()).isFalse();
+    assertThat(logins.next().isClosed()).isFalse();
   }
 
   @Test
   void spareConnectionIsClosedIfThePoolDoesNotAskForIt() throws SQLException {
     var impatient = new ParallelLogins(this::logIn, Duration.ofSeconds(1), nanoTime::get);
-    List<Connection> taken = List.of(impatient.next(1), impatient.next(2));
-    await().until(() -> opened.size() == 3);
 
-    Connection spare = opened.stream().filter(it -> !taken.contains(it)).findAny().orElseThrow();
+    await().until(openSpare(impatient)::isClosed);
+    assertThat(impatient.next().isClosed()).isFalse();
+  }
+
+  @Test
+  void discardedSpareConnectionIsClosedBeforeItsTimeout() throws SQLException {
+    Connection spare = openSpare(logins);
+
+    logins.discardSpares();
+
     await().until(spare::isClosed);
-    assertThat(impatient.next(1).isClosed()).isFalse();
+  }
+
+  private Connection openSpare(ParallelLogins source) throws SQLException {
+    source.next();
+    source.anticipate(2);
+    await().until(() -> opened.size() == 2);
+    return opened.get(1);
   }
 }
