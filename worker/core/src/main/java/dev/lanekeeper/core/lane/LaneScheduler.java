@@ -195,11 +195,6 @@ public final class LaneScheduler {
     return capacity.demand();
   }
 
-  /** Returns whether an unfinished message is deferred after this time, or sooner. */
-  public boolean defersWithin(Duration limit) {
-    return settings.deferAfter().filter(time -> time.compareTo(limit) <= 0).isPresent();
-  }
-
   /** Returns the number of groups with work in this process. */
   public int lanes() {
     return lanes.size();

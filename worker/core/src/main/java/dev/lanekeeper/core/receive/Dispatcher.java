@@ -294,11 +294,6 @@ final class Dispatcher {
     return lanes.demand();
   }
 
-  /** See {@link LaneScheduler#defersWithin}. */
-  boolean defersWithin(Duration limit) {
-    return lanes.defersWithin(limit);
-  }
-
   /** Returns the time for traces. */
   Instant now() {
     return traces.now();

@@ -26,7 +26,6 @@ public final class PushReceiver implements Receiver {
 
   private static final Duration MAX_ANSWER_TIME = Duration.ofHours(1);
   private static final Duration SLOW_LINK_DELAY = Duration.ofMillis(200);
-  private static final Duration QUICK_DEFERRAL = Duration.ofMillis(100);
 
   private final ClientStart start;
   private final ReceiveBudget budget;
@@ -58,17 +57,9 @@ public final class PushReceiver implements Receiver {
         return Optional.empty();
       }
       events.receiveStarted();
-      return Optional.of(new Call(sizes.computeIfAbsent(queue, added -> firstSize())));
-    }
-
-    /**
-     * A receive locks its queue until its messages are finished or deferred. Without quick
-     * deferral, growing from a small size would take many long rounds with idle handlers.
-     */
-    private ReceiveSize firstSize() {
-      return dispatcher.defersWithin(QUICK_DEFERRAL)
-          ? new ReceiveSize(settings.batch())
-          : ReceiveSize.startingLarge(settings.batch());
+      ReceiveSize size =
+          sizes.computeIfAbsent(queue, added -> ReceiveSize.startingLarge(settings.batch()));
+      return Optional.of(new Call(size));
     }
 
     @Override
@@ -122,7 +113,7 @@ public final class PushReceiver implements Receiver {
 
       @Override
       public void failed(Throwable cause) {
-        size.settled(0, elapsed());
+        size.failed(elapsed());
         if (receiving.isRunning()) {
           events.receiveFailed(cause);
         }

@@ -5,13 +5,14 @@ import java.time.Duration;
 import java.util.OptionalInt;
 
 /**
- * The number of messages that a series of receive calls requests. Unless it is fixed, it usually
- * starts at one, doubles after a full receive that took at most a second, and halves after a slower
- * receive (ops/adr/0011). Thread-safe.
+ * The number of messages that a series of receive calls requests. Unless it is fixed, it doubles
+ * after a full receive that took at most a second, and halves after a slower receive
+ * (ops/adr/0011). Thread-safe.
  *
- * <p>Simple mode measures the processing, so that a worker with slow handlers leaves messages to
- * other workers. Push mode measures the link, so that the responses of all queues fit through a
- * slow link before their deadline. Both measure a call that fails.
+ * <p>Simple mode starts at one and measures the processing, so that a worker with slow handlers
+ * leaves messages to other workers. Push mode measures the link, so that the responses of all
+ * queues fit through a slow link before their deadline. It starts at the maximum, because the
+ * series of all queues take turns at a single busy queue, where each would have to grow by itself.
  */
 final class ReceiveSize {
 
@@ -20,6 +21,7 @@ final class ReceiveSize {
   private final int minSize;
   private final int maxSize;
   private int size;
+  private int lastQuickMessages;
 
   /**
    * @param fixed the configured size, from 1 to 32; empty for an adaptive size
@@ -46,8 +48,21 @@ final class ReceiveSize {
   synchronized void settled(int messages, Duration duration) {
     if (duration.compareTo(SLOW_RECEIVE_TIME) > 0) {
       size = Math.max(minSize, size / 2);
-    } else if (messages >= size) {
-      size = Math.min(maxSize, size * 2);
+    } else {
+      lastQuickMessages = messages;
+      if (messages >= size) {
+        size = Math.min(maxSize, size * 2);
+      }
+    }
+  }
+
+  /**
+   * Adapts the size to a call that has failed. Each missed deadline costs a delivery, so the size
+   * falls at once to what the link is known to carry.
+   */
+  synchronized void failed(Duration duration) {
+    if (duration.compareTo(SLOW_RECEIVE_TIME) > 0) {
+      size = Math.max(minSize, Math.min(size / 2, lastQuickMessages));
     }
   }
 }

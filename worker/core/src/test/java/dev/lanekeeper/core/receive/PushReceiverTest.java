@@ -7,14 +7,12 @@ import dev.lanekeeper.common.broker.PushClient;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.core.config.OnExhausted;
 import dev.lanekeeper.core.lane.LaneScheduler;
-import dev.lanekeeper.core.lane.LaneSettings;
 import dev.lanekeeper.core.store.group.FirstSequence;
 import dev.lanekeeper.testing.ProcessingFixture;
 import dev.lanekeeper.testing.TestParts;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalDouble;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
@@ -25,7 +23,6 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.rocketmq.client.apis.message.MessageView;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -43,25 +40,22 @@ class PushReceiverTest {
       new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>());
   private final ManualTimer timer = new ManualTimer();
   private final List<Throwable> fatal = new CopyOnWriteArrayList<>();
-  private final LaneScheduler lanes = lanes(TestParts.STRICT_LANES);
+  private final LaneScheduler lanes =
+      new LaneScheduler(
+          ProcessingFixture.CONSUMER_GROUP,
+          TestParts.STRICT_LANES,
+          fixture.processing(),
+          TestParts.withoutCrashes(System::nanoTime),
+          threads,
+          timer,
+          System::nanoTime,
+          fatal::add);
   private final ScriptedConsumer consumer = new ScriptedConsumer();
   private final CompletableFuture<PushClient.Listener> listener = new CompletableFuture<>();
   private final CountDownLatch releaseHandler = new CountDownLatch(1);
   private final PushReceiver receiver =
       ScriptedReceiver.push(this::connect, lanes, timer, fatal::add);
   private int sequence;
-
-  private LaneScheduler lanes(LaneSettings settings) {
-    return new LaneScheduler(
-        ProcessingFixture.CONSUMER_GROUP,
-        settings,
-        fixture.processing(),
-        TestParts.withoutCrashes(System::nanoTime),
-        threads,
-        timer,
-        System::nanoTime,
-        fatal::add);
-  }
 
   private PushClient connect(PushClient.Listener connection) {
     listener.complete(connection);
@@ -108,25 +102,14 @@ class PushReceiverTest {
         .doesNotEndWith(LEASE.toString());
   }
 
-  @ParameterizedTest
-  @CsvSource({"PT0.05S, 1", "PT2S, 32", ", 32"})
-  void sizeStartsSmallOnlyIfSlowMessagesSoonUnlockTheirQueue(
-      @Nullable Duration deferAfter, int size) {
-    CompletableFuture<PushClient.Listener> connection = new CompletableFuture<>();
-    PushReceiver other =
-        ScriptedReceiver.push(
-            started -> {
-              connection.complete(started);
-              return new ScriptedConsumer().pushClient();
-            },
-            lanes(new LaneSettings(1, Optional.ofNullable(deferAfter), 1, OptionalDouble.empty())),
-            timer,
-            fatal::add);
-    other.start();
-
-    assertThat(connection.join().startReceive("queue").orElseThrow().size()).isEqualTo(size);
-    other.stopReceiving();
-    other.close(TIMEOUT, TIMEOUT);
+  /**
+   * At a single busy queue, each queue's calls would otherwise need rounds of their own to grow.
+   */
+  @Test
+  void everyQueueBeginsWithAFullReceive() {
+    assertThat(Stream.of("first", "second"))
+        .map(queue -> listener.join().startReceive(queue).orElseThrow().size())
+        .containsExactly(32, 32);
   }
 
   @Test
@@ -187,11 +170,21 @@ class PushReceiverTest {
         .containsExactly(1, 2, 4);
   }
 
-  @Test
-  void callThatMissesItsDeadlineIsRepeatedWithHalfTheSize() {
+  @ParameterizedTest
+  @CsvSource({"0, 1", "3, 3", "32, 16"})
+  void callThatMissesItsDeadlineIsRepeatedWithHalfOrWhatLastArrivedInTime(int arrived, int size) {
+    assertThat(nextCall().received(messages(arrived))).succeedsWithin(TIMEOUT);
+
     missDeadline();
 
-    assertThat(nextCall().size()).isEqualTo(16);
+    assertThat(nextCall().size()).isEqualTo(size);
+  }
+
+  @Test
+  void callThatIsRefusedAtOnceKeepsTheSize() {
+    nextCall().failed(new IllegalStateException("refused"));
+
+    assertThat(nextCall().size()).isEqualTo(32);
   }
 
   private void acknowledgementsTake(Duration time) {

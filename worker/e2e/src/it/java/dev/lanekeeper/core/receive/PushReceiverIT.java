@@ -7,7 +7,6 @@ import dev.lanekeeper.testing.Sender;
 import dev.lanekeeper.testing.TestBroker;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -34,7 +33,7 @@ class PushReceiverIT {
       for (int group = 0; group < groups; group++) {
         sender.send("group-" + group, 1, "test.v1", "{}");
       }
-      Receiver receiver = fixture.push(OptionalInt.of(groups));
+      Receiver receiver = fixture.push();
       receiver.start();
       try {
         await().atMost(TIMEOUT).until(() -> fixture.count("lanekeeper.received") == groups);

@@ -138,11 +138,7 @@ final class ReceiverFixture implements AutoCloseable {
   }
 
   Receiver push() {
-    return push(OptionalInt.empty());
-  }
-
-  Receiver push(OptionalInt batch) {
-    ReceiveSettings settings = settings(batch);
+    ReceiveSettings settings = settings(OptionalInt.empty());
     return new PushReceiver(
         PushReceiver.proxyClients(client, settings),
         timer,

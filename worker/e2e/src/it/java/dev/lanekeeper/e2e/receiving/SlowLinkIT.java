@@ -13,7 +13,6 @@ import dev.lanekeeper.testing.TestBroker;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -40,9 +39,10 @@ class SlowLinkIT {
 
   private record Transfer(Duration time, long bytes) {}
 
+  /** Until the first deadline, the link carries 200 messages. Only those may be wasted. */
   @Test
-  void pushModeTransfersFewMessagesTwice() throws Exception {
-    assertThat(drain("push", 16, 400).bytes()).isLessThan(600L * BODY_BYTES);
+  void pushModeMissesOnlyItsFirstDeadlines() throws Exception {
+    assertThat(drain("push", 16, 400).bytes()).isLessThan(700L * BODY_BYTES);
   }
 
   @Tag("long")
@@ -55,15 +55,7 @@ class SlowLinkIT {
     assertThat(push.time()).isLessThan(simple.time().multipliedBy(3).dividedBy(2));
   }
 
-  @Tag("long")
-  @ParameterizedTest
-  @ValueSource(ints = {16, 64})
-  void pushModeGetsThroughIfItBeginsWithLargeReceives(int queues) throws Exception {
-    drain("push", queues, 960, "--defer-after=off");
-  }
-
-  private Transfer drain(String mode, int queues, int messages, String... options)
-      throws Exception {
+  private Transfer drain(String mode, int queues, int messages) throws Exception {
     String name = "slow-link-%s-%d-%d".formatted(mode, queues, messages);
     Path home = Files.createDirectory(folder.resolve(name));
     LedgerDatabase database = new LedgerDatabase(DatabaseProduct.POSTGRESQL, home);
@@ -73,10 +65,8 @@ class SlowLinkIT {
         stream.send("group-" + i % 200, "finish " + "x".repeat(BODY_BYTES));
       }
       link.limitResponses(2_000_000);
-      String[] arguments =
-          Stream.concat(Stream.of("--mode=" + mode), Stream.of(options)).toArray(String[]::new);
       try (RunningProgram worker =
-          stream.programs().through(link).worker(database, stream.withHandler(arguments))) {
+          stream.programs().through(link).worker(database, stream.withHandler("--mode=" + mode))) {
         await().atMost(Duration.ofMinutes(2)).until(() -> link.responseBytes() > 5 * BODY_BYTES);
         long start = System.nanoTime();
         stream.awaitApplied();
