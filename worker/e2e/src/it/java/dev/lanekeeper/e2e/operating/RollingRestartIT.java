@@ -67,19 +67,27 @@ class RollingRestartIT {
       // The limit is for one stop. A returned message that met the next stop would wait again.
       await().atMost(TIMEOUT).until(() -> load.isSettled(sentUntilStop, database));
       stop(second);
+      int sentUntilSecondStop = load.sent();
+      JavaProcess fifth = startReadyWorker(programs, database, mode);
+      await().atMost(TIMEOUT).until(() -> load.isSettled(sentUntilSecondStop, database));
+
+      stop(third);
+      stop(fourth);
       int end = load.sent();
       await().atMost(TIMEOUT).until(() -> load.sent() >= end + BASELINE_MESSAGES);
       load.stop();
 
       await().atMost(TIMEOUT).until(() -> database.applied() == load.sent());
-      stop(third);
-      stop(fourth);
+      stop(fifth);
       List<Duration> delays = load.delays(database);
       Duration baseline = longest(delays.subList(begin, restart));
-      Duration longest = longest(delays.subList(restart, delays.size()));
+      Duration longest = longest(delays.subList(restart, sentUntilSecondStop));
       System.out.printf(
           "%s mode, longest delay: %s without a restart, %s with them%n", mode, baseline, longest);
       assertThat(longest).isLessThan(baseline.plus(MAX_EXTRA_DELAY));
+      assertThat(longest(delays.subList(sentUntilSecondStop, delays.size())))
+          .as("with two stops in a row")
+          .isLessThan(baseline.plus(MAX_EXTRA_DELAY.multipliedBy(2)));
       assertThat(database.commits())
           .hasSize(ORDERS)
           .allSatisfy(
