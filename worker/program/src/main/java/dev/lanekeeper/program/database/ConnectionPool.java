@@ -24,7 +24,10 @@ final class ConnectionPool extends HikariDataSource {
 
   private final int minimumIdle;
   private final Optional<ParallelLogins> logins;
-  private final AtomicInteger borrowers = new AtomicInteger();
+
+  /** The callers that HikariCP does not count as waiting yet. */
+  private final AtomicInteger arriving = new AtomicInteger();
+
   private final AtomicBoolean hasWarned = new AtomicBoolean();
 
   ConnectionPool(HikariConfig config) {
@@ -34,26 +37,28 @@ final class ConnectionPool extends HikariDataSource {
         minimumIdle < getMaximumPoolSize() && getDataSource() instanceof SettingsDataSource server
             ? Optional.of(server.logins())
             : Optional.empty();
+    logins.ifPresent(parallel -> parallel.serve(this::missingConnections));
   }
 
-  @Override
-  public Connection getConnection() throws SQLException {
-    int demand = borrowers.incrementAndGet();
-    try {
-      logins.ifPresent(parallel -> parallel.anticipate(missingConnections(demand)));
-      return borrow();
-    } finally {
-      borrowers.decrementAndGet();
-    }
-  }
-
-  private int missingConnections(int demand) {
+  private int missingConnections() {
     HikariPoolMXBean state = getHikariPoolMXBean();
+    int demand = isClosed() ? 0 : state.getThreadsAwaitingConnection() + arriving.get();
     return Math.min(
         demand - state.getIdleConnections(), getMaximumPoolSize() - state.getTotalConnections());
   }
 
-  private Connection borrow() throws SQLException {
+  private void announceCaller(ParallelLogins parallel) {
+    arriving.incrementAndGet();
+    try {
+      parallel.anticipate();
+    } finally {
+      arriving.decrementAndGet();
+    }
+  }
+
+  @Override
+  public Connection getConnection() throws SQLException {
+    logins.ifPresent(this::announceCaller);
     try {
       return super.getConnection();
     } catch (SQLTransientConnectionException timeout) {
@@ -88,5 +93,11 @@ final class ConnectionPool extends HikariDataSource {
   /** Ends the effect of {@link #drain}. */
   void refill() {
     setMinimumIdle(minimumIdle);
+  }
+
+  @Override
+  public void close() {
+    super.close();
+    logins.ifPresent(ParallelLogins::discardSpares);
   }
 }

@@ -8,6 +8,7 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -15,7 +16,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Opens the connections that a pool lacks side by side, if logins are slow. HikariCP asks for one
  * connection at a time, so a burst after a quiet time would otherwise wait for many logins in a
- * row. After a failed login, only one runs at a time. Thread-safe.
+ * row. After a failed login, only one runs at a time, until one succeeds. Thread-safe.
  */
 final class ParallelLogins {
   private static final Logger log = LoggerFactory.getLogger(ParallelLogins.class);
@@ -33,6 +34,7 @@ final class ParallelLogins {
   private final LongSupplier nanoTime;
   private final Queue<CompletableFuture<Optional<Connection>>> spares =
       new ConcurrentLinkedQueue<>();
+  private volatile IntSupplier missingConnections = () -> 0;
   private volatile boolean wasLastLoginSlow;
 
   /**
@@ -44,14 +46,16 @@ final class ParallelLogins {
     this.nanoTime = nanoTime;
   }
 
-  /**
-   * Begins the logins for which the pool will ask after its next one, if the last login was slow.
-   *
-   * @param missing how many connections the pool needs now
-   */
-  void anticipate(int missing) {
-    if (wasLastLoginSlow && missing > 1) {
+  /** Sets the source of how many connections the pool needs now. Until then, no spare is opened. */
+  void serve(IntSupplier missingConnections) {
+    this.missingConnections = missingConnections;
+  }
+
+  /** Begins the logins for which the pool will ask after its next one, if the last one was slow. */
+  void anticipate() {
+    if (wasLastLoginSlow) {
       synchronized (this) {
+        int missing = missingConnections.getAsInt();
         for (int i = spares.size() + 1; i < missing; i++) {
           startSpare();
         }
@@ -61,7 +65,9 @@ final class ParallelLogins {
 
   /** Returns a spare connection, or else opens one. */
   Connection next() throws SQLException {
-    for (var spare = spares.poll(); spare != null; spare = spares.poll()) {
+    var spare = spares.poll();
+    anticipate();
+    for (; spare != null; spare = spares.poll()) {
       Optional<Connection> connection = spare.join();
       if (connection.isPresent()) {
         // HikariCP does not test a connection that it takes to be new.

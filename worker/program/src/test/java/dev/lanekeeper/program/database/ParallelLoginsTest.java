@@ -43,12 +43,12 @@ class ParallelLoginsTest {
   }
 
   @Test
-  void slowLoginsOpenTheMissingConnectionsTogether() throws SQLException {
+  void slowLoginsBeginBeforeThePoolAsksForThem() throws SQLException {
     Connection first = logins.next();
 
-    logins.anticipate(2);
-    logins.anticipate(4);
-    logins.anticipate(4);
+    announce(logins, 2);
+    announce(logins, 4);
+    announce(logins, 4);
 
     await().until(() -> opened.size() == 1 + 3);
     assertThat(List.of(first, logins.next(), logins.next(), logins.next(), logins.next()))
@@ -56,12 +56,21 @@ class ParallelLoginsTest {
   }
 
   @Test
+  void callersThatWaitedForTheFirstSlowLoginGetTheOthersTogether() throws SQLException {
+    logins.serve(() -> 3);
+    logins.next();
+
+    logins.next();
+
+    await().until(() -> opened.size() == 1 + 3);
+  }
+
+  @Test
   void quickLoginsRunOneAtATime() throws SQLException {
     loginTime = Duration.ofMillis(10);
+    logins.serve(() -> 4);
     logins.next();
     isRefused = true;
-
-    logins.anticipate(4);
 
     assertThatThrownBy(logins::next).hasMessage("refused");
     assertThat(attempts).hasValue(2);
@@ -69,11 +78,11 @@ class ParallelLoginsTest {
 
   @Test
   void failedLoginIsRepeatedAlone() throws SQLException {
+    logins.serve(() -> 3);
     logins.next();
     isRefused = true;
 
     for (int i = 0; i < 3; i++) {
-      logins.anticipate(3);
       assertThatThrownBy(logins::next).hasMessage("refused");
     }
 
@@ -106,8 +115,14 @@ class ParallelLoginsTest {
 
   private Connection openSpare(ParallelLogins source) throws SQLException {
     source.next();
-    source.anticipate(2);
+    announce(source, 2);
     await().until(() -> opened.size() == 2);
     return opened.get(1);
+  }
+
+  private static void announce(ParallelLogins source, int missing) {
+    source.serve(() -> missing);
+    source.anticipate();
+    source.serve(() -> 0);
   }
 }
