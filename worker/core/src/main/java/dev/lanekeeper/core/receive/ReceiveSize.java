@@ -21,7 +21,7 @@ final class ReceiveSize {
   private final int minSize;
   private final int maxSize;
   private int size;
-  private int lastQuickMessages;
+  private int largestQuickReceive;
 
   /**
    * @param fixed the configured size, from 1 to 32; empty for an adaptive size
@@ -49,7 +49,7 @@ final class ReceiveSize {
     if (duration.compareTo(SLOW_RECEIVE_TIME) > 0) {
       size = Math.max(minSize, size / 2);
     } else {
-      lastQuickMessages = messages;
+      largestQuickReceive = Math.max(largestQuickReceive, messages);
       if (messages >= size) {
         size = Math.min(maxSize, size * 2);
       }
@@ -57,12 +57,13 @@ final class ReceiveSize {
   }
 
   /**
-   * Adapts the size to a call that has failed. Each missed deadline costs a delivery, so the size
-   * falls at once to what the link is known to carry.
+   * Adapts the size to a call that has failed. A failure within the long poll shows nothing about
+   * the link. Each missed deadline costs a delivery, so sizes that never arrived quickly are
+   * skipped.
    */
   synchronized void failed(Duration duration) {
-    if (duration.compareTo(SLOW_RECEIVE_TIME) > 0) {
-      size = Math.max(minSize, Math.min(size / 2, lastQuickMessages));
+    if (duration.compareTo(ReceiveSettings.LONG_POLL) > 0) {
+      size = Math.max(minSize, Math.min(size / 2, largestQuickReceive));
     }
   }
 }

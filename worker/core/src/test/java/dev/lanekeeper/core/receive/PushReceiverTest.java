@@ -172,8 +172,10 @@ class PushReceiverTest {
 
   @ParameterizedTest
   @CsvSource({"0, 1", "3, 3", "32, 16"})
-  void callThatMissesItsDeadlineIsRepeatedWithHalfOrWhatLastArrivedInTime(int arrived, int size) {
+  void callThatMissesItsDeadlineIsRepeatedWithAtMostHalfAndWhatHasArrivedInTime(
+      int arrived, int size) {
     assertThat(nextCall().received(messages(arrived))).succeedsWithin(TIMEOUT);
+    assertThat(nextCall().received(messages(Math.min(arrived, 1)))).succeedsWithin(TIMEOUT);
 
     missDeadline();
 
@@ -181,8 +183,11 @@ class PushReceiverTest {
   }
 
   @Test
-  void callThatIsRefusedAtOnceKeepsTheSize() {
-    nextCall().failed(new IllegalStateException("refused"));
+  void connectionThatIsResetDuringALongPollKeepsTheSize() {
+    PushClient.Call longPoll = nextCall();
+    timer.advanceWithoutRunningTasks(ReceiveSettings.LONG_POLL);
+
+    longPoll.failed(new IllegalStateException("reset"));
 
     assertThat(nextCall().size()).isEqualTo(32);
   }
