@@ -141,6 +141,8 @@ class TruncatedQueuesIT {
     // Tiered storage returns other commit log offsets, and 0.5.0 could lose the fraction of a time.
     tiered.database.execute(
         "update queue_bookmark set log_offset = log_offset + 1000, stored_at = date_trunc('second', stored_at)");
+    // The snapshot may have no offsets, because a broker first writes them 10 s after its start.
+    List.of(tiered, truncated).forEach(each -> broker.storeOffset(each.name, each.name, 52));
     broker.storeOffset(deep.name, deep.name, 8);
     cases.forEach(each -> each.send(10));
     cases.forEach(Case::start);
