@@ -72,6 +72,10 @@ class PauseIT {
           assertThat(database.applied()).isEqualTo(applied);
           assertThat(programs.operate(database, "resume").exitCode()).isZero();
           await().atMost(TIMEOUT.multipliedBy(3)).until(() -> database.applied() >= ledger.size());
+          // The others can finish the backlog before this worker has noticed the end of the pause.
+          await()
+              .atMost(TIMEOUT)
+              .until(() -> !database.query("select state from worker").contains("paused"));
         }
         assertThat(simple.stderr()).doesNotContain("outage");
         assertThat(push.stderr()).doesNotContain("outage");
