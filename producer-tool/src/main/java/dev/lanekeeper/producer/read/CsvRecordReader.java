@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class CsvRecordReader implements RecordReader {
   private static final String TOTAL_PROBLEM = "looks like a total, not like a record; delete it";
-  private static final Pattern TABLE_BORDER = Pattern.compile("[-+]*-\\+-[-+]*");
+  private static final Pattern TABLE_BORDER = Pattern.compile("(?=.*-\\+-)[-+]++");
 
   private final Path file;
   private final Notes notes;

@@ -6,6 +6,7 @@ import static dev.lanekeeper.producer.cli.FileReading.bodies;
 import static dev.lanekeeper.producer.cli.FileReading.keys;
 import static dev.lanekeeper.producer.cli.FileReading.refused;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import dev.lanekeeper.api.Fingerprint;
 import java.io.IOException;
@@ -13,6 +14,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -67,6 +69,14 @@ class DatabaseExportsTest {
   void tableForTheScreenIsRefusedWithTheRightCommand() throws IOException {
     assertThat(refused(write("a.csv", " g | id\n---+---\n A | 1\n(1 row)\n"), FIELDS))
         .contains("psql --csv");
+  }
+
+  @Test
+  void longLineThatAlmostIsATableBorderIsRefusedQuickly() throws IOException {
+    Path file = write("a.csv", "g,id\nA,1\n" + "-+".repeat(200_000) + "x\nA,2\n");
+
+    assertThat(assertTimeoutPreemptively(Duration.ofSeconds(30), () -> refused(file, FIELDS)))
+        .contains("1 fields where the header has 2");
   }
 
   @Test

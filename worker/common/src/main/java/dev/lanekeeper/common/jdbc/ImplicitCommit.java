@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
  */
 final class ImplicitCommit {
   private static final Pattern COMMENTS =
-      Pattern.compile("^(\\s+|/\\*(?![!M]).*?\\*/|(--\\s|#).*?(\n|$))+", Pattern.DOTALL);
+      Pattern.compile("^(\\s+|/\\*(?![!M]).*?\\*/|(--\\s|#).*?(\n|$))++", Pattern.DOTALL);
   private static final Pattern COMMITTING =
       Pattern.compile(
           "^(?!(create|drop)\\s+temporary\\s)"

@@ -25,7 +25,7 @@ public final class ErrorText {
 
   /** Matches the class name that earlier versions stored in front of an error. */
   private static final Pattern CLASS_NAME =
-      Pattern.compile("^(?:[a-z][a-z0-9_]*\\.)+[A-Z][\\w$]*(?:: |$)");
+      Pattern.compile("^(?:[a-z][a-z0-9_]*+\\.)++[A-Z][\\w$]*(?:: |$)");
 
   /** Matches what MyBatis writes in front of the class and the message of an error's cause. */
   private static final Pattern MYBATIS_PREFIX = Pattern.compile("^### Error .*? Cause: ");

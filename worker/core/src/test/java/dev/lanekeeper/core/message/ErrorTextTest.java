@@ -96,4 +96,11 @@ class ErrorTextTest {
     assertThat(ErrorText.brief("api.example.com: no answer"))
         .isEqualTo("api.example.com: no answer");
   }
+
+  @Test
+  void thousandsOfDottedWordsDoNotOverflowTheStack() {
+    String packages = "a.".repeat(50_000);
+
+    assertThat(ErrorText.brief(packages + "Failure: broken")).isEqualTo("broken");
+  }
 }

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 /**
  * An error text without its variable parts, so that errors with one cause are equal. Immutable.
  *
- * @param text one line, with {@value #ANY} for ids, numbers and quoted text
+ * @param text one line, with {@value #ANY} for ids, numbers, and quoted text outside JSON
  */
 public record ErrorPattern(String text) {
   /** The placeholder for a variable part. */
@@ -26,21 +26,37 @@ public record ErrorPattern(String text) {
 
   private static final Pattern SPACE = Pattern.compile("[\\s\\p{Cntrl}]+");
 
-  /** Matches quoted text. An apostrophe inside a word does not start a quotation. */
+  /**
+   * The characters of a word. Only letters with upper and lower case count, because most other
+   * scripts, such as Chinese, put no space between a number and the words around it.
+   */
+  private static final String WORD = "[\\p{LC}\\p{N}]";
+
+  private static final String WORD_START = "(?<!" + WORD + ")";
+  private static final String WORD_END = "(?!" + WORD + ")";
+
+  /** Matches the start of JSON. Its strings are kept, because they name the cause. */
+  private static final Pattern JSON_START = Pattern.compile("[{\\[] ?\"");
+
+  private static final Pattern DOUBLE_QUOTED = Pattern.compile("\"[^\"]*+\"");
+
+  /** Matches other quoted text. An apostrophe inside a word does not start a quotation. */
   private static final Pattern QUOTED =
-      Pattern.compile("\"[^\"]*\"|`[^`]*`|(?<![\\p{L}\\p{N}])'[^']*'(?![\\p{L}\\p{N}])");
+      Pattern.compile("`[^`]*+`|" + WORD_START + "'[^']*+'" + WORD_END);
 
   private static final Pattern UUID =
-      Pattern.compile("(?i)\\b[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}\\b");
+      Pattern.compile(
+          WORD_START + "\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12}" + WORD_END);
 
   /** Matches a number, or a word that contains a digit, such as a hexadecimal id. */
-  private static final Pattern WITH_DIGIT = Pattern.compile("[\\p{L}_]*\\p{N}[\\p{L}\\p{N}_]*");
+  private static final Pattern WITH_DIGIT =
+      Pattern.compile("(?<![\\p{LC}_])[\\p{LC}_]*+\\p{N}[\\p{LC}\\p{N}_]*+");
 
   /**
    * Matches adjacent placeholders, such as {@code *:*:*} for a time. They are merged into one,
    * because times, addresses and decimals vary in their number of parts.
    */
-  private static final Pattern ADJACENT_PLACEHOLDERS = Pattern.compile("\\*(?:[-+.,:/]?\\*)+");
+  private static final Pattern ADJACENT_PLACEHOLDERS = Pattern.compile("\\*(?:[-+.,:/]?\\*)++");
 
   /**
    * Matches HTTP statuses, constraint names, JSON pointers and source lines, which distinguish
@@ -48,7 +64,9 @@ public record ErrorPattern(String text) {
    */
   private static final Pattern SIGNIFICANT =
       Pattern.compile(
-          "(?i:\\b(?:answered|HTTP(?:/[\\d.]+)?|status(?: ?code)?|response code))[ :=]+[1-5]\\d\\d\\b"
+          WORD_START
+              + "(?i:answered|HTTP(?:/[\\d.]+)?|status(?: ?code)?|response code)[ :=]+[1-5]\\d\\d"
+              + WORD_END
               + "|\\bvalue at \"/[^\"]*\"|\\([\\p{L}\\w$ .-]+\\.java:\\d+\\)"
               + "|^\\[?[45]\\d\\d(?= [A-Z])"
               + "|(?i:\\b(?:constraint|for key|violation:)) (?:\"[^\"]*\"|`[^`]*`|'[^']*'|\\[[\\w.]+])");
@@ -80,36 +98,38 @@ public record ErrorPattern(String text) {
   /** Returns the pattern of an error's first line. The group's name counts as a variable part. */
   public static ErrorPattern of(String recorded, String messageGroup) {
     String text = SPACE.matcher(ErrorText.brief(recorded)).replaceAll(" ").strip();
+    text = H2_VIOLATION.matcher(IdText.readable(text)).replaceAll("$1\"");
+    Pattern ownName = Pattern.compile(WORD_START + Pattern.quote(messageGroup) + WORD_END);
+    Matcher json = JSON_START.matcher(text);
+    int jsonStart = json.find() ? json.start() : text.length();
     text =
-        mask(H2_VIOLATION.matcher(IdText.readable(text)).replaceAll("$1\""), ownName(messageGroup));
+        mask(
+                text.substring(0, jsonStart),
+                List.of(ownName, DOUBLE_QUOTED, QUOTED, UUID, WITH_DIGIT))
+            + mask(text.substring(jsonStart), List.of(ownName, QUOTED, UUID, WITH_DIGIT));
     return new ErrorPattern(
         text.length() <= MAX_LENGTH ? text : text.substring(0, MAX_LENGTH) + "…");
   }
 
   /** Masks the variable parts of a text, but keeps the {@link #SIGNIFICANT} ones. */
-  private static String mask(String text, Pattern ownName) {
+  private static String mask(String text, List<Pattern> variables) {
     StringBuilder masked = new StringBuilder();
     Matcher significant = SIGNIFICANT.matcher(text);
     int end = 0;
     while (significant.find()) {
       masked
-          .append(maskAll(text.substring(end, significant.start()), ownName))
+          .append(maskAll(text.substring(end, significant.start()), variables))
           .append(INDEX.matcher(significant.group()).replaceAll(ANY));
       end = significant.end();
     }
-    return masked.append(maskAll(text.substring(end), ownName)).toString();
+    return masked.append(maskAll(text.substring(end), variables)).toString();
   }
 
-  private static String maskAll(String text, Pattern ownName) {
+  private static String maskAll(String text, List<Pattern> variables) {
     String masked = text;
-    for (Pattern variable : List.of(ownName, QUOTED, UUID, WITH_DIGIT, ADJACENT_PLACEHOLDERS)) {
+    for (Pattern variable : variables) {
       masked = variable.matcher(masked).replaceAll(ANY);
     }
-    return masked;
-  }
-
-  private static Pattern ownName(String messageGroup) {
-    return Pattern.compile(
-        "(?<![\\p{L}\\p{N}])" + Pattern.quote(messageGroup) + "(?![\\p{L}\\p{N}])");
+    return ADJACENT_PLACEHOLDERS.matcher(masked).replaceAll(ANY);
   }
 }

@@ -1,9 +1,12 @@
 package dev.lanekeeper.core.store.blocked;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
+import java.time.Duration;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ErrorPatternTest {
   @ParameterizedTest
@@ -28,10 +31,29 @@ class ErrorPatternTest {
         "key violation: \"PUBLIC.UQ_2 ON T(ID) VALUES (7)\"; | key violation: \"PUBLIC.UQ_2\";",
         "hash 9f86d081884c is wrong | hash * is wrong",
         "at 2026-12-21T15:04:57.123Z and 2026-12-21T15:04:57Z | at * and *",
+        "订单2001库存不足 | 订单*库存不足",
+        "订单O-17不存在 | 订单*不存在",
+        "用户'ada'不存在 | 用户*不存在",
+        "注文abcdabcd-abcd-dead-beef-abcdefabcdefがない | 注文*がない",
+        "服务返回HTTP 503错误 | 服务返回HTTP 503错误",
+        "нет заказа заказ17 | нет заказа *",
+        "POST \"/a\": {\"code\": \"FRAUD\", \"order\": 7} | POST *: {\"code\": \"FRAUD\", \"order\": *}",
+        "answered 422: [ \"no user 'ada'\", \"cut... | answered 422: [ \"no user *\", \"cut...",
+        "For input string: \"abc\" | For input string: *",
         "java.lang.IllegalStateException: broken | broken"
       })
   void variablePartsAreReplacedWithWildcards(String error, String pattern) {
     assertThat(ErrorPattern.of(error, "O-17").text()).isEqualTo(pattern);
     assertThat(ErrorPattern.of(pattern, "O-17").text()).isEqualTo(pattern);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"1,", "a", "a.", "_", " ", "{ ", "%C3%A9", "'a", "(a", "status "})
+  void longErrorNeedsNeitherADeepStackNorQuadraticTime(String part) {
+    ErrorPattern pattern =
+        assertTimeoutPreemptively(
+            Duration.ofSeconds(30), () -> ErrorPattern.of(part.repeat(200_000) + " end", "O-17"));
+
+    assertThat(pattern.text()).isNotEmpty().hasSizeLessThanOrEqualTo(301);
   }
 }
