@@ -1,10 +1,10 @@
 @import dev.lanekeeper.worker.console.PageLayout
 @import dev.lanekeeper.worker.console.Links
 @import dev.lanekeeper.worker.console.Text
-@import dev.lanekeeper.worker.store.ReportQueries
+@import dev.lanekeeper.engine.internal.store.DeadLetterSummary
 @import java.util.List
 @param PageLayout layout
-@param List<ReportQueries.DeadLetterSummary> letters
+@param List<DeadLetterSummary> letters
 @param boolean isCut
 @template.layout(layout = layout, isLive = true, content = @`
   <h1>Dead letters</h1>
@@ -15,7 +15,7 @@
     <table class="rows">
       <thead><tr><th scope="col">Name</th><th scope="col">Why</th><th scope="col" class="right">Attempts</th><th scope="col">Held for</th><th scope="col">Error</th></tr></thead>
       <tbody>
-      @for(ReportQueries.DeadLetterSummary letter : letters)
+      @for(DeadLetterSummary letter : letters)
         <tr>
           <td data-label="Name"><a class="open name" href="${Links.deadLetter(letter.group(), letter.position())}">${letter.name()}</a> <small>${letter.group().topic()}</small></td>
           <td data-label="Why">${Text.reason(letter.reason())}</td>

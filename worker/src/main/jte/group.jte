@@ -67,7 +67,7 @@
       <table>
         <thead><tr><th scope="col" class="right">Sequence</th><th scope="col">ID</th><th scope="col">Why</th><th scope="col" class="right">Attempts</th><th scope="col">Held for</th><th scope="col">Error</th></tr></thead>
         <tbody>
-        @for(HeldSummary held : detail.held().stream().limit(100).toList())
+        @for(HeldSummary held : detail.heldFirst().stream().limit(100).toList())
           <tr>
             <td data-label="Sequence" class="right">${held.sequence().map(String::valueOf).orElse("–")}</td>
             <td data-label="ID" class="name"><a href="${Links.message(held.dedupKey())}">${Text.id(held.dedupKey())}</a></td>

@@ -58,7 +58,12 @@
   @if(!status.deferred().isEmpty())
     <section>
       <h2>Deferred messages <span class="number">${Text.number(status.deferredMessages())}</span></h2>
-      <p class="more">These are normal work. They wait in the database, so that slow and busy groups delay no others.</p>
+      @if(status.lateGroups().isEmpty())
+        <p class="more">These are normal work. They wait in the database, so that slow and busy groups delay no others.</p>
+      @else
+        !{DeferredGroup late = status.lateGroups().get(0);}
+        <p class="more">Some are late. <a class="name" href="${Links.group(late.key())}">${late.key().name()}</a> has waited longest, and its page shows why.</p>
+      @endif
       <table class="rows">
         <thead><tr><th scope="col">Hot group</th><th scope="col" class="right">Deferred</th><th scope="col" class="right">Oldest</th></tr></thead>
         <tbody>

@@ -50,7 +50,9 @@ public interface Operations {
 
   /**
    * Turns the first held message of a parked group into a dead letter. If the group was parked for
-   * missing sequence numbers, skips those instead.
+   * missing sequence numbers, skips those instead. A paused group loses its first held message too,
+   * and stays paused; but not if it has a gap, or that message has a conflict, may be partly
+   * applied, or has a call with an unknown outcome.
    */
   void skipHead(String messageGroup);
 
@@ -86,8 +88,8 @@ public interface Operations {
   }
 
   /**
-   * Tries each dead letter once, up to 10,000 of them, and waits for the result. They are applied
-   * out of order, because their groups have continued without them.
+   * Tries each dead letter once, and waits for the result. They are applied out of order, because
+   * their groups have continued without them.
    */
   default RedriveResult replayDeadLetters() throws InterruptedException {
     throw new UnsupportedOperationException();

@@ -107,8 +107,9 @@ class ExistingStreamsIT {
       dead.processWithRetries(dead.grouped(plain("b a", "1")));
       dead.processWithRetries(dead.grouped(plain("a b", "2")));
       dead.handlerSucceeds();
-      List<DeadLetters.DeadLetter> letters =
-          new DeadLetters(dead.database().jdbi()).list(ProcessingFixture.CONSUMER_GROUP);
+      List<DeadLetters.DeadLetter> letters = new ArrayList<>();
+      new DeadLetters(dead.database().jdbi())
+          .forEach(ProcessingFixture.CONSUMER_GROUP, letters::add);
 
       for (String id : List.of("a b", "b a")) {
         DeadLetters.DeadLetter letter =

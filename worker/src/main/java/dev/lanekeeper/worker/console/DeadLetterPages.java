@@ -2,6 +2,7 @@ package dev.lanekeeper.worker.console;
 
 import dev.lanekeeper.core.store.GroupKey;
 import dev.lanekeeper.engine.internal.operate.DeadLetters;
+import dev.lanekeeper.engine.internal.store.DeadLetterSummary;
 import dev.lanekeeper.worker.operate.CommandHints;
 import dev.lanekeeper.worker.store.ReportQueries;
 import io.javalin.http.Context;
@@ -30,7 +31,7 @@ final class DeadLetterPages {
   }
 
   void list(Context request) {
-    List<ReportQueries.DeadLetterSummary> found = queries.newestDeadLetters(MAX_ROWS + 1);
+    List<DeadLetterSummary> found = queries.newestDeadLetters(MAX_ROWS + 1);
     pages.show(
         request,
         "dead-letters",

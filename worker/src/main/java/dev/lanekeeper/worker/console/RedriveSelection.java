@@ -16,7 +16,6 @@ import java.util.Optional;
  */
 record RedriveSelection(
     String consumerGroup, BlockedGroups blocked, RedrivePlans plans, Requests requests) {
-  static final int MAX_GROUPS = 200_000;
 
   /**
    * Stores the selected groups as a plan, so that exactly these are redriven.
@@ -29,7 +28,7 @@ record RedriveSelection(
         switch (form.required("of")) {
           case "selected" -> selected(form);
           case "all" ->
-              blocked.parked(consumerGroup, GroupQuery.of(form::text).filter(), MAX_GROUPS);
+              blocked.parked(consumerGroup, GroupQuery.of(form::text).filter(), Integer.MAX_VALUE);
           case "cause" -> ofCause(form);
           case "rest" -> unfinished(form.required("id"));
           default -> throw new BadRequestResponse("the form selects nothing");

@@ -13,6 +13,7 @@ import dev.lanekeeper.core.store.inbox.Fate;
 import dev.lanekeeper.engine.internal.operate.Action;
 import dev.lanekeeper.engine.internal.operate.NextStep;
 import dev.lanekeeper.engine.internal.operate.NextStep.Kind;
+import dev.lanekeeper.engine.internal.operate.SkipHeadAction;
 import dev.lanekeeper.outbox.UnsentEvent;
 import dev.lanekeeper.worker.store.HeldSummary;
 import dev.lanekeeper.worker.store.ReportQueries;
@@ -52,16 +53,8 @@ public final class Explanation {
   private Advice advice() {
     return switch (group.state()) {
       case OPEN -> detail.deferred() > 0 ? busy() : open();
-      case WAITING -> new Advice(waiting());
-      case PAUSED ->
-          new Advice(
-                  group.changedBy()
-                      + " paused it at "
-                      + group.changedAt()
-                      + pauseReason()
-                      + ". "
-                      + heldMessages())
-              .option("To continue it:", suggest(Kind.RESUME));
+      case WAITING -> group.missingSequence().isPresent() ? waiting() : draining();
+      case PAUSED -> paused();
       case ENDED ->
           new Advice(
                   "The last message of its sequence, "
@@ -110,27 +103,73 @@ public final class Explanation {
   }
 
   private Advice busy() {
-    return new Advice(
+    return inProgress(
             "It is not parked: the workers are processing its "
                 + CountText.of(detail.deferred(), "deferred message")
-                + " in order. Messages wait in the database while their group is slow, retries, or receives more than it can process.")
-        .option(
-            "If the number does not fall, 'status' shows whether a handler hangs or no worker runs.")
+                + " in order. Messages wait in the database while their group is slow, retries, or receives more than it can process.",
+            detail.deferredError())
         .option("To see their attempts and errors:", suggest(Kind.FIND));
   }
 
-  private String waiting() {
-    return group.missingSequence().isPresent()
-        ? (detail.gaps().isSingleNumber() ? "It waits for sequence " : "It waits for sequences ")
+  private Advice draining() {
+    return inProgress(
+        "The workers are processing its held messages, and "
+            + group.heldCount()
+            + (group.heldCount() == 1 ? " is" : " are")
+            + " left.",
+        detail.head().flatMap(HeldSummary::lastError));
+  }
+
+  private Advice waiting() {
+    String situation =
+        (detail.gaps().isSingleNumber() ? "It waits for sequence " : "It waits for sequences ")
             + detail.gaps()
             + ", and holds "
             + CountText.of(group.heldCount(), "later message")
-            + ". A missing message is still in the topic, or was never sent. The group"
-            + " is parked when --gap-timeout has passed."
-        : "The workers are processing its held messages, and "
-            + group.heldCount()
-            + (group.heldCount() == 1 ? " is" : " are")
-            + " left. If the number stays the same, no worker runs.";
+            + ".";
+    return detail.deferredError().isPresent()
+        ? inProgress(situation, detail.deferredError())
+        : new Advice(
+            situation
+                + " A missing message is still in the topic, or was never sent. The group"
+                + " is parked when --gap-timeout has passed.");
+  }
+
+  /** Describes a group that workers process, with the last error of its next message. */
+  private Advice inProgress(String situation, Optional<String> error) {
+    Advice advice =
+        new Advice(situation + lastError("The next message has failed, and is retried", error))
+            .option(
+                "If the number does not fall, 'status' shows whether a handler hangs, and which workers run.");
+    return error.isEmpty()
+        ? advice
+        : advice.option(
+            "Fix the cause. Or, to continue without this message, pause the group, and look at it again:",
+            suggest(Kind.PAUSE));
+  }
+
+  private Advice paused() {
+    Optional<String> error = detail.head().flatMap(HeldSummary::lastError);
+    Advice advice =
+        new Advice(
+                group.changedBy()
+                    + " paused it at "
+                    + group.changedAt()
+                    + pauseReason()
+                    + ". "
+                    + heldMessages()
+                    + lastError("The first has failed", error))
+            .option("To continue it:", suggest(Kind.RESUME));
+    boolean isSkippable =
+        detail
+            .firstMessage()
+            .filter(
+                head -> SkipHeadAction.obstacleWhilePaused(head, group.lastSequence()).isEmpty())
+            .isPresent();
+    return error.isPresent() && isSkippable && !detail.hasOtherContent()
+        ? advice.option(
+            "To continue without that message, first run:", detail.onHead(Kind.SKIP_HEAD))
+        : advice;
   }
 
   private Advice parked() {
@@ -388,6 +427,13 @@ public final class Explanation {
         .findFirst()
         .map(action -> ", because: " + action.reason())
         .orElse("");
+  }
+
+  /**
+   * Returns a sentence that must end the situation: the console may hide all after an HTTP status.
+   */
+  private static String lastError(String introduction, Optional<String> error) {
+    return error.map(text -> " " + introduction + ": " + ErrorText.brief(text)).orElse("");
   }
 
   private static String sentence(String error) {

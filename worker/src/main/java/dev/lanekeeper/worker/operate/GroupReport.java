@@ -22,9 +22,11 @@ import dev.lanekeeper.worker.store.ReportQueries;
 import dev.lanekeeper.worker.store.ReportQueries.Group;
 import dev.lanekeeper.worker.store.ReportQueries.SettledContent;
 import dev.lanekeeper.worker.store.StoredErrors;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 
@@ -32,6 +34,11 @@ import org.jdbi.v3.core.Jdbi;
 public final class GroupReport {
   /** The most unsent events of one topic that a report lists. */
   static final int MAX_UNSENT = 10;
+
+  /**
+   * The most dead letters that a report lists. Unlike held messages, a group can have any number.
+   */
+  private static final int MAX_DEAD_LETTERS = 1000;
 
   private final Jdbi jdbi;
   private final OperatorActions actions = new OperatorActions();
@@ -44,7 +51,10 @@ public final class GroupReport {
   /**
    * A group with its stored messages and the latest operator actions on it. Immutable.
    *
+   * @param held all held messages and replaced originals, and the first dead letters
+   * @param hasMoreDeadLetters whether dead letters are left out
    * @param deferred the number of deferred messages
+   * @param deferredError the last error of the first deferred message
    * @param firstMessage the head (the held message that blocks the group), with its payload
    * @param originalPayload the payload with which the head arrived, if it was corrected
    * @param hint suggested settings for decoding the head, if it is undecodable
@@ -56,7 +66,9 @@ public final class GroupReport {
   public record Detail(
       Group group,
       List<HeldSummary> held,
+      boolean hasMoreDeadLetters,
       int deferred,
+      Optional<String> deferredError,
       Optional<HeldMessage> firstMessage,
       Optional<byte[]> originalPayload,
       Optional<ProducerHints.Hint> hint,
@@ -74,6 +86,11 @@ public final class GroupReport {
               .flatMap(message -> message.sequence().stream())
               .sorted()
               .toList());
+    }
+
+    /** Returns {@link #held} with the held messages first, for a page that shows only a part. */
+    public List<HeldSummary> heldFirst() {
+      return held.stream().sorted(Comparator.comparing(message -> !message.isHeld())).toList();
     }
 
     /** Returns a suggestion that expects the current head. */
@@ -161,10 +178,17 @@ public final class GroupReport {
         head.filter(message -> message.reason() == Reason.CONFLICT)
             .flatMap(message -> ReportQueries.contradictedBy(handle, group.key(), message));
 
+    List<HeldSummary> dead = ReportQueries.dead(handle, group.key(), MAX_DEAD_LETTERS + 1);
     return new Detail(
         group,
-        ReportQueries.held(handle, group.key()),
+        Stream.concat(
+                ReportQueries.held(handle, group.key()).stream(),
+                dead.stream().limit(MAX_DEAD_LETTERS))
+            .sorted(HeldSummary.ORDER)
+            .toList(),
+        dead.size() > MAX_DEAD_LETTERS,
         deferred,
+        ReportQueries.deferredError(handle, group.key()),
         head,
         head.flatMap(message -> new OriginalPayloads().find(handle, group.key(), message)),
         head.flatMap(message -> hint(handle, group.key(), message)),

@@ -28,6 +28,11 @@ public record HeldSummary(
     String messageId,
     String fingerprint,
     boolean isCorrected) {
+  /** The order of processing. Messages without a sequence number come first. */
+  public static final Comparator<HeldSummary> ORDER =
+      Comparator.comparingLong((HeldSummary row) -> row.sequence.orElse(Long.MIN_VALUE))
+          .thenComparingLong(HeldSummary::position);
+
   private static final String HISTORY = "history";
 
   /**

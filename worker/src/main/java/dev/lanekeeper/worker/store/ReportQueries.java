@@ -8,6 +8,7 @@ import dev.lanekeeper.core.store.group.GroupState;
 import dev.lanekeeper.core.store.held.HeldMessage;
 import dev.lanekeeper.core.store.inbox.Fate;
 import dev.lanekeeper.engine.internal.operate.OperatorActions;
+import dev.lanekeeper.engine.internal.store.DeadLetterSummary;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Collection;
@@ -50,7 +51,7 @@ public record ReportQueries(Jdbi jdbi, String consumerGroup) {
           + """
              where known.consumer_group = :consumer_group and known.state in (<states>)
              order by known.changed_at
-             fetch first 10000 rows only
+             fetch first :max_rows rows only
             """;
 
   private static final String ONE =
@@ -61,15 +62,36 @@ public record ReportQueries(Jdbi jdbi, String consumerGroup) {
                and known.name = :message_group
             """;
 
-  private static final String HELD =
+  private static final String STORED =
       """
       select position, case when why = 'replaced' and status = 'dead' then 'history' else status end as status,
              why as reason, false as is_corrected, source, event_id as id, sequence, attempts, last_error, held_at,
              message_id, fingerprint
         from held_message
        where consumer_group = :consumer_group and topic = :topic and message_group = :message_group
-       order by sequence nulls first, position
-       fetch first 1000 rows only
+      """;
+
+  /** The held messages, and the originals of corrected ones. */
+  private static final String HELD =
+      STORED + "   and (status = 'held' or (status = 'dead' and why = 'replaced'))";
+
+  private static final String DEAD =
+      STORED
+          + """
+               and status <> 'held' and (status <> 'dead' or why <> 'replaced')
+             order by sequence nulls first, position
+             fetch first :max_rows rows only
+            """;
+
+  private static final String ERROR_OF_FIRST_DEFERRED =
+      """
+      select (select last_error from attempt tried
+               where tried.consumer_group = waiting.consumer_group
+                 and tried.source = waiting.source and tried.event_id = waiting.event_id)
+        from deferred_message waiting
+       where consumer_group = :consumer_group and topic = :topic and message_group = :message_group
+       order by position
+       fetch first 1 row only
       """;
 
   private static final String HAS_ROWS =
@@ -101,16 +123,6 @@ public record ReportQueries(Jdbi jdbi, String consumerGroup) {
         from operator_action
        where consumer_group = :consumer_group and number < :before
        order by number desc
-       fetch first :max_rows rows only
-      """;
-
-  private static final String NEWEST_DEAD_LETTERS =
-      """
-      select consumer_group, topic, message_group as name, position, why as reason,
-             source, event_id as id, attempts, last_error, held_at
-        from held_message
-       where consumer_group = :consumer_group and status = 'dead' and why <> 'replaced'
-       order by held_at desc, message_group, position
        fetch first :max_rows rows only
       """;
 
@@ -157,21 +169,6 @@ public record ReportQueries(Jdbi jdbi, String consumerGroup) {
     }
   }
 
-  /** A dead letter without its payload. Immutable. */
-  public record DeadLetterSummary(
-      @Nested GroupKey group,
-      long position,
-      String reason,
-      @Nested DedupKey dedupKey,
-      int attempts,
-      Optional<String> lastError,
-      Instant heldAt) {
-    /** Returns the name by which commands refer to the dead letter. */
-    public String name() {
-      return group.name() + "/" + position;
-    }
-  }
-
   /**
    * The content of a message in the inbox. Immutable.
    *
@@ -184,20 +181,33 @@ public record ReportQueries(Jdbi jdbi, String consumerGroup) {
     }
   }
 
-  /** Returns up to 10,000 groups in these states, least recently changed first. */
-  public List<Group> groups(Collection<GroupState> states) {
-    return list(
-        Group.class, LIST, Map.of("states", states.stream().map(GroupState::label).toList()));
+  /** Returns groups in these states, least recently changed first. */
+  public List<Group> groups(Collection<GroupState> states, int limit) {
+    List<String> labels = states.stream().map(GroupState::label).toList();
+    return list(Group.class, LIST, Map.of("states", labels, "max_rows", limit));
   }
 
   public static Optional<Group> group(Handle handle, GroupKey key) {
     return Rows.of(Columns.bindGroup(handle.createQuery(ONE), key), Group.class).findOne();
   }
 
-  /** Returns the first held messages, dead letters and replaced originals of a group. */
+  /** Returns all held messages of a group, and the originals of corrected ones, in any order. */
   public static List<HeldSummary> held(Handle handle, GroupKey key) {
     Query query = Columns.bindGroup(handle.createQuery(HELD), key);
     return HeldSummary.withoutOutdatedErrors(Rows.of(query, HeldSummary.class).list());
+  }
+
+  /** Returns the first dead letters of a group, including discarded ones. */
+  public static List<HeldSummary> dead(Handle handle, GroupKey key, int limit) {
+    Query query = Columns.bindGroup(handle.createQuery(DEAD), key).bind("max_rows", limit);
+    return Rows.of(query, HeldSummary.class).list();
+  }
+
+  /** Returns the last error of a group's first deferred message, if one is recorded. */
+  public static Optional<String> deferredError(Handle handle, GroupKey key) {
+    return Columns.bindGroup(handle.createQuery(ERROR_OF_FIRST_DEFERRED), key)
+        .mapTo(String.class)
+        .findOne();
   }
 
   /**
@@ -236,7 +246,7 @@ public record ReportQueries(Jdbi jdbi, String consumerGroup) {
   }
 
   public List<DeadLetterSummary> newestDeadLetters(int limit) {
-    return list(DeadLetterSummary.class, NEWEST_DEAD_LETTERS, Map.of("max_rows", limit));
+    return DeadLetterSummary.newest(jdbi, consumerGroup, limit);
   }
 
   private <T> List<T> list(Class<T> type, String sql, Map<String, ?> parameters) {

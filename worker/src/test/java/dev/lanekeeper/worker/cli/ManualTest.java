@@ -134,6 +134,12 @@ class ManualTest {
   }
 
   @Test
+  void stepsForLeavingAlsoApplyToANewConsumerGroupOrSchema() throws IOException {
+    assertThat(read("worker/docs/upgrades.md"))
+        .containsPattern("\\(#leave\\) also apply to .*consumer group.*`--schema`");
+  }
+
+  @Test
   void linksLeadToFilesAndSections() throws IOException {
     List<String> broken = new ArrayList<>();
     for (Path page : Checkout.files(".md")) {

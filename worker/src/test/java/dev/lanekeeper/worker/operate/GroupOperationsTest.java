@@ -403,7 +403,7 @@ class GroupOperationsTest {
     assertThat(counts.held()).isEqualTo(3);
     assertThat(
             new ReportQueries(fixture.database().jdbi(), ProcessingFixture.CONSUMER_GROUP)
-                .groups(EnumSet.of(GroupState.PARKED)))
+                .groups(EnumSet.of(GroupState.PARKED), 10))
         .extracting(group -> group.key().name())
         .containsExactly("A");
   }

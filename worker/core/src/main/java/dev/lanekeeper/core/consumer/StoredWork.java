@@ -4,6 +4,7 @@ import static dev.lanekeeper.core.consumer.Task.SECOND;
 import static dev.lanekeeper.core.consumer.Task.background;
 import static dev.lanekeeper.core.consumer.Task.urgent;
 
+import dev.lanekeeper.common.output.CountText;
 import dev.lanekeeper.core.lane.LaneScheduler;
 import dev.lanekeeper.core.process.Deferrals;
 import dev.lanekeeper.core.process.GapTimeout;
@@ -17,6 +18,7 @@ import dev.lanekeeper.core.store.group.GroupState;
 import dev.lanekeeper.core.store.group.LongestBlockedGroup;
 import dev.lanekeeper.core.telemetry.ConsumerEvents;
 import dev.lanekeeper.core.telemetry.HeadOfLine;
+import dev.lanekeeper.core.telemetry.LogEvent;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -98,6 +100,21 @@ final class StoredWork {
   HeadOfLine slowest() {
     return HeadOfLine.of(
         lanes.slowest(HeadOfLine.MAX_GROUPS), slowestHeld, deferrals.backlog().groups());
+  }
+
+  /** Logs the last known number of deferred messages. A stop must not wait for the database. */
+  void logDeferred() {
+    long deferred = deferrals.count();
+    if (deferred > 0) {
+      LogEvent.STOPPED_WITH_DEFERRED
+          .line()
+          .addKeyValue("count", deferred)
+          .log(
+              "consumer group {} had {} at the last count. The broker does not deliver them again, so"
+                  + " only a worker with the same consumer group and schema applies them",
+              member.consumerGroup(),
+              CountText.of(deferred, "deferred message"));
+    }
   }
 
   /** Parked groups alone change rarely, so idle consumers seldom count them. */

@@ -463,6 +463,7 @@ public final class WorkerRuntime {
         Thread.currentThread().interrupt();
       }
     }
+    stored.logDeferred();
     if (!drained && !fatalError.isDone()) {
       LogEvent.CUT_OFF
           .line()

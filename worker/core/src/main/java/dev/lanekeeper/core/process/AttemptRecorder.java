@@ -143,10 +143,15 @@ final class AttemptRecorder {
     suspects.leave(attempt);
   }
 
-  /** Releases a recorded attempt that does not count. Idempotent. */
-  void release(Attempt attempt) {
+  /**
+   * Releases a recorded attempt that does not count. Idempotent.
+   *
+   * @param error replaces the message's last error
+   */
+  void release(Attempt attempt, Optional<String> error) {
     MessageTransaction.run(
-        jdbi, handle -> new Attempts(attempt.message()).release(handle, attempt.number(), self));
+        jdbi,
+        handle -> new Attempts(attempt.message()).release(handle, attempt.number(), error, self));
   }
 
   /** Records that an attempt has failed, and that its message is not given up. */

@@ -333,6 +333,11 @@ public final class Deferrals {
     return backlog;
   }
 
+  /** Returns how many messages the last refresh found, and this process has stored since. */
+  public long count() {
+    return totalMessages.get();
+  }
+
   /** Returns whether the last refresh found no message, and this process has stored none since. */
   public boolean isEmpty() {
     return totalMessages.get() == 0;

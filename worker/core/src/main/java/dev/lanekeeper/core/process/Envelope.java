@@ -45,6 +45,10 @@ public record Envelope(
     return new Envelope(key, raw, source, lease, isSuspect || soFar.counted() > 0, 1, soFar);
   }
 
+  Envelope asSuspect() {
+    return new Envelope(key, raw, source, lease, true, 1, failures);
+  }
+
   Envelope limitedTo(int messages) {
     return new Envelope(key, raw, source, lease, isSuspect, messages, failures);
   }

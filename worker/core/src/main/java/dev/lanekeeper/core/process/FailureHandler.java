@@ -36,6 +36,9 @@ final class FailureHandler {
   /** A few deadlocks or lock timeouts of one message are normal under load. */
   private static final int UNREPORTED_LOCK_FAILURES = 2;
 
+  /** From this failure in a row that uses no attempt, a message's error is logged and recorded. */
+  private static final int FIRST_REPORTED_WAIT = 5;
+
   /** A larger batch is divided into four, so that less work is rolled back again. */
   private static final int MAX_HALVED = 32;
 
@@ -142,7 +145,7 @@ final class FailureHandler {
 
   private Outcome judge(Attempt attempt, Exception thrown) {
     if (thrown instanceof BehindDeferredException || thrown instanceof LostLeaseException) {
-      release(attempt, thrown);
+      release(attempt, Optional.empty(), thrown);
       return thrown instanceof LostLeaseException
           ? new Outcome.Unprocessed()
           : new Outcome.BehindDeferred();
@@ -171,7 +174,7 @@ final class FailureHandler {
           && classifier.isCausedBy(EnvironmentFailure.CONTENTION, failure)) {
         listeners.notifyListeners(it -> it.waitsForLock(attempt.message().decoded(), failure));
       }
-      release(attempt, thrown);
+      release(attempt, errorToRecord(attempt, failure), thrown);
       return waitFor(attempt, before, timeouts, failure, thrown);
     }
     run.failed(attempt.envelope(), failure);
@@ -225,13 +228,44 @@ final class FailureHandler {
     Failures after =
         new Failures(
             soFar.counted(), soFar.lastError(), waits, timeouts, isTooLarge(soFar, failure));
-    return new Outcome.TryAgain(delay(failure, waits), cause, attempt.envelope().after(after));
+    Envelope next = attempt.envelope().after(after);
+    return new Outcome.TryAgain(
+        delay(failure, waits),
+        cause,
+        attempt.hasHandlerStarted() ? reportWait(attempt, next, failure) : next);
+  }
+
+  /**
+   * Logs a handler that keeps failing without using an attempt, and returns the envelope for its
+   * retry. A deferred message becomes a suspect, because such an attempt has a row that can carry
+   * the error. Its success deletes that row, also in a worker that has taken the group over.
+   */
+  private Envelope reportWait(Attempt attempt, Envelope next, Throwable failure) {
+    int waits = next.failures().waits();
+    if (waits >= FIRST_REPORTED_WAIT && !breaker.isOpen()) {
+      listeners.notifyListeners(it -> it.keepsFailing(attempt.message().decoded(), waits, failure));
+    }
+    return waits + 1 >= FIRST_REPORTED_WAIT && next.lease().isDeferred() ? next.asSuspect() : next;
+  }
+
+  /**
+   * Returns the error of a failure that uses no attempt, if operators need it. A message that was
+   * given up keeps the error that explains why.
+   */
+  private static Optional<String> errorToRecord(Attempt attempt, Throwable failure) {
+    Envelope envelope = attempt.envelope();
+    boolean hasOwnError =
+        envelope.source() instanceof Source.Stored stored
+            && !(stored instanceof Source.Held && stored.row().message().reason().isWaiting());
+    return hasOwnError || envelope.failures().waits() + 1 < FIRST_REPORTED_WAIT
+        ? Optional.empty()
+        : Optional.of(ErrorText.of(failure));
   }
 
   /** Undoes the record of an attempt that does not count, now or when the database is back. */
-  private void release(Attempt attempt, Exception failure) {
+  private void release(Attempt attempt, Optional<String> error, Exception failure) {
     if (attempt.isRecorded()) {
-      pendingWrites.add(attempt.key(), () -> attempts.release(attempt));
+      pendingWrites.add(attempt.key(), () -> attempts.release(attempt, error));
       try {
         pendingWrites.flush(attempt.key());
       } catch (RuntimeException unavailable) {

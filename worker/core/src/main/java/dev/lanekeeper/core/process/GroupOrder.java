@@ -220,8 +220,11 @@ final class GroupOrder {
   private Outcome settle(Handle handle, Attempt attempt, MessageGroup group, Decision decision) {
     store.write(handle, attempt.message(), group, decision, 0);
     updateReason(handle, attempt, decision);
-    if (decision.outcome() instanceof Outcome.Duplicate && attempt.envelope().isSuspect()) {
-      // The worker that applied the message may not have known of the recorded attempt.
+    if ((decision.outcome() instanceof Outcome.Duplicate
+            || decision.outcome() instanceof Outcome.Held)
+        && attempt.envelope().isSuspect()) {
+      // The worker that applied a duplicate may not have known of the recorded attempt. A held
+      // message has its attempts in its own row, and an operator may skip it.
       new Attempts(attempt.message()).delete(handle);
     }
     removeDeferred(handle, List.of(attempt));

@@ -167,9 +167,9 @@ public final class GroupStore {
       // for missing numbers, or this message would overtake them.
       new HeldKeys().stopWaitingForGaps(handle, message.key());
     }
-    int started = new Attempts(message).read(handle).started();
-    HELD.store(handle, message, HeldStatus.HELD, reason, started, Optional.empty());
-    HISTORY.record(handle, message, GroupEvent.HELD, reason.label(), started, "");
+    Attempts.Recorded tried = new Attempts(message).read(handle);
+    HELD.store(handle, message, HeldStatus.HELD, reason, tried.started(), tried.lastError());
+    HISTORY.record(handle, message, GroupEvent.HELD, reason.label(), tried.started(), "");
     handle.afterCommit(() -> faults.passed(Step.HELD));
   }
 

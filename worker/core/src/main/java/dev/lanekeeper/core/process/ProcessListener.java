@@ -49,6 +49,12 @@ public interface ProcessListener {
   default void failed(FailureClassifier.Kind kind, Throwable cause) {}
 
   /**
+   * Called when a handler fails for a message that has failed several times in a row without using
+   * an attempt, unless an outage is reported.
+   */
+  default void keepsFailing(DecodedMessage message, int failures, Throwable cause) {}
+
+  /**
    * Called when one of the worker's own statements failed with a permanent error. The message is
    * retried, but an operator must fix the cause. Called once for each message.
    */

@@ -45,39 +45,36 @@ public record MessageQueries(Jdbi jdbi, String consumerGroup) {
           + UNKNOWN_EFFECT
           + "%')))\n";
 
-  private static final String DEAD_LETTERS =
-      """
-      select *
-        from held_message
-       where consumer_group = :consumer_group and status = 'dead' and why <> 'replaced'
-       order by held_at, position
-       fetch first 10000 rows only
-      """;
-
   private static final String DEAD_LETTER =
       "select * from held_message\n"
           + HeldMessages.AT_POSITION
           + "   and status in ('dead', 'discarded')";
 
-  private static final String EFFECTS =
+  private static final String EFFECT_COLUMNS =
       """
       select consumer_group, source, event_id as id, topic, message_group as name,
-             idempotency_key, state, epoch, owner, claimed_until, result, changed_at,
-             (state = 'in_progress' and claimed_until > current_timestamp) as is_claimed
-        from effect
-       where consumer_group = :consumer_group
+             idempotency_key, state, epoch, owner, claimed_until, changed_at,
+             (state = 'in_progress' and claimed_until > current_timestamp) as is_claimed,
       """;
 
   private static final String EFFECTS_IN_STATES =
-      EFFECTS
+      EFFECT_COLUMNS
           + """
-               and state in (<states>)
+                   null as result
+              from effect
+             where consumer_group = :consumer_group and state in (<states>)
              order by changed_at
              fetch first :max_rows rows only
             """;
 
   private static final String EFFECTS_BY_KEY =
-      EFFECTS + "   and idempotency_key like :beginning fetch first 2 rows only";
+      EFFECT_COLUMNS
+          + """
+                   result
+              from effect
+             where consumer_group = :consumer_group and idempotency_key like :beginning
+             fetch first 2 rows only
+            """;
 
   private static final String REPEATABLE =
       """
@@ -108,17 +105,6 @@ public record MessageQueries(Jdbi jdbi, String consumerGroup) {
 
   private record Oldest(Instant settledAt, Instant now) {}
 
-  /** Returns all dead letters, the oldest first, 10,000 at most. */
-  public List<HeldRow> deadLetters() {
-    return jdbi.withHandle(
-        handle ->
-            handle
-                .createQuery(DEAD_LETTERS)
-                .bind("consumer_group", consumerGroup)
-                .map((row, context) -> HeldRow.read(row))
-                .list());
-  }
-
   /** Finds a dead letter, including discarded ones and the originals of corrected messages. */
   public static Optional<DeadRow> deadLetter(Handle handle, GroupKey key, long position) {
     return Columns.bindGroup(handle.createQuery(DEAD_LETTER), key)
@@ -129,11 +115,7 @@ public record MessageQueries(Jdbi jdbi, String consumerGroup) {
         .findOne();
   }
 
-  /** Returns up to 10,000 effects in these states, least recently changed first. */
-  public List<EffectRow> effects(Collection<EffectState> states) {
-    return effects(states, 10_000);
-  }
-
+  /** Returns effects in these states, least recently changed first, without their results. */
   public List<EffectRow> effects(Collection<EffectState> states, int limit) {
     List<String> labels = states.stream().map(EffectState::label).toList();
     return list(EffectRow.class, EFFECTS_IN_STATES, Map.of("states", labels, "max_rows", limit));

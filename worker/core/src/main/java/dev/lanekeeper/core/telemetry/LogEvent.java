@@ -82,6 +82,9 @@ public enum LogEvent {
   LOCK_WAIT(
       Level.WARN,
       "a handler keeps waiting for the database, probably for a lock; at most once a minute"),
+  KEEPS_FAILING(
+      Level.WARN,
+      "a message has failed `count` times in a row without using an attempt; from the fifth failure, at most once a minute, and not during an outage"),
   UNDECIDED(Level.ERROR, "a message can be neither applied nor held; logged once for each message"),
   CONNECTION_LOST(
       Level.WARN,
@@ -109,6 +112,9 @@ public enum LogEvent {
       Level.WARN, "the topic's offsets have started again; nothing is lost in the database"),
   QUEUE_TRUNCATED(
       Level.ERROR, "the broker has lost the last messages of `queue`, so the worker goes back"),
+  STOPPED_WITH_DEFERRED(
+      Level.INFO,
+      "the worker has stopped, and its consumer group had `count` deferred messages at the last count"),
   MESSAGES_LEFT(
       Level.WARN,
       "a worker in pull mode stops, and a listener without Lanekeeper would overtake `count` stored messages"),

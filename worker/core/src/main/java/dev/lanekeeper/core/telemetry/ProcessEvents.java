@@ -81,6 +81,7 @@ public final class ProcessEvents implements ProcessListener {
   private final LogThrottle connectionLostLimiter;
   private final LogThrottle lockWaitLimiter;
   private final LogThrottle refusalLimiter;
+  private final LogThrottle keepsFailingLimiter;
   private final Set<String> loggedFullGroups = ConcurrentHashMap.newKeySet();
   private volatile boolean hasAppliedByQueue;
   private volatile boolean hasAppliedByGroup;
@@ -100,6 +101,7 @@ public final class ProcessEvents implements ProcessListener {
     this.connectionLostLimiter = new LogThrottle(activity.clock());
     this.lockWaitLimiter = new LogThrottle(activity.clock());
     this.refusalLimiter = new LogThrottle(activity.clock());
+    this.keepsFailingLimiter = new LogThrottle(activity.clock());
     this.counters =
         Counters.of(
             registry,
@@ -316,6 +318,24 @@ public final class ProcessEvents implements ProcessListener {
               "connection lost: event_id={}: {}. The message is tried again",
               message.message().dedupKey().id(),
               ErrorText.brief(cause));
+    }
+  }
+
+  @Override
+  public void keepsFailing(DecodedMessage message, int failures, Throwable cause) {
+    if (keepsFailingLimiter.isDue()) {
+      RawMessage raw = message.raw();
+      MessageFields.add(LogEvent.KEEPS_FAILING.line(), message)
+          .addKeyValue("count", failures)
+          .log(
+              "keeps failing: topic={} message_group={} message_id={} event_id={}: it has failed {} times in a"
+                  + " row, and is retried without a limit (ops/README.md#messages-are-late): {}",
+              raw.topic(),
+              raw.messageGroup(),
+              raw.messageId(),
+              message.message().dedupKey().id(),
+              failures,
+              Passwords.masked(ErrorText.brief(cause)));
     }
   }
 

@@ -6,7 +6,6 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
-import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -38,7 +37,7 @@ public final class Table {
   public void print(PrintWriter out, OutputFormat format) {
     switch (format) {
       case TABLE -> text(out);
-      case JSON -> out.println(json());
+      case JSON -> json(out);
     }
   }
 
@@ -76,14 +75,18 @@ public final class Table {
     return value instanceof BigDecimal decimal ? decimal.toPlainString() : value.toString();
   }
 
-  private ArrayNode json() {
-    ArrayNode array = JsonNodeFactory.instance.arrayNode();
+  /** Prints one row at a time, so that a long table is not in memory three times. */
+  private void json(PrintWriter out) {
+    out.print('[');
+    String separator = "";
     for (List<Object> row : rows) {
-      ObjectNode object = array.addObject();
+      ObjectNode object = JsonNodeFactory.instance.objectNode();
       IntStream.range(0, columns.size())
           .forEach(column -> put(object, columns.get(column), row.get(column)));
+      out.print(separator + object);
+      separator = ",";
     }
-    return array;
+    out.println(']');
   }
 
   private static void put(ObjectNode object, String name, Object value) {

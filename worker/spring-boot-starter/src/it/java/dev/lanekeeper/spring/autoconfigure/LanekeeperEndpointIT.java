@@ -107,6 +107,10 @@ class LanekeeperEndpointIT {
             "topic=shop, group=first, reason=rejected, error=no price list,"
                 + " waitingSeconds=36\\d\\d, heldMessages=2, eventId=")
         .doesNotContain("second,", "secret");
+    assertThat(endpoint.parked("points", null, null, null, 1).getBody())
+        .containsEntry("more", true);
+    assertThat(endpoint.parked("points", null, null, null, 100).getBody())
+        .containsOnlyKeys("parked");
     assertThat(endpoint.parked("points", null, "first", true, null).getBody().toString())
         .contains("payload={\"secret\":\"invalid\"}");
     assertRefused(

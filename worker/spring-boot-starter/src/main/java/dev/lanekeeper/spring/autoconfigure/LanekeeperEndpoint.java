@@ -70,12 +70,15 @@ class LanekeeperEndpoint {
           Refusal.unless(
               max >= 1 && max <= MAX_LIMIT, 400, "limit has to be from 1 to " + MAX_LIMIT);
           List<Map<String, Object>> parked = new ArrayList<>();
+          boolean hasMore = false;
           for (LaneConsumer consumer : consumers(consumerGroup, topic)) {
             Operations operations = consumer.operations(ANONYMOUS, "");
-            for (ParkedGroupDetails details :
+            List<ParkedGroupDetails> found =
                 group == null
-                    ? operations.parkedGroups(max)
-                    : operations.parkedGroup(group).stream().toList()) {
+                    ? operations.parkedGroups(max + 1)
+                    : operations.parkedGroup(group).stream().toList();
+            hasMore |= found.size() > max;
+            for (ParkedGroupDetails details : found.stream().limit(max).toList()) {
               Map<String, Object> fields = describe(consumer, details);
               if (showsPayload) {
                 operations.payload(details.name()).ifPresent(body -> putPayload(fields, body));
@@ -83,7 +86,7 @@ class LanekeeperEndpoint {
               parked.add(fields);
             }
           }
-          return Map.of("parked", parked);
+          return hasMore ? Map.of("parked", parked, "more", true) : Map.of("parked", parked);
         });
   }
 

@@ -4,15 +4,18 @@ import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.output.OutputFormat;
 import dev.lanekeeper.core.store.consumer.ConsumerNames;
+import dev.lanekeeper.core.store.consumer.TopicConsumer;
 import dev.lanekeeper.engine.internal.operate.ConsumerOperations;
 import dev.lanekeeper.engine.internal.operate.ConsumerStatus;
 import dev.lanekeeper.engine.internal.operate.request.Requests;
+import dev.lanekeeper.engine.internal.store.LeftBehind;
 import dev.lanekeeper.outbox.OutboxBacklog;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.worker.cli.groups.ConsumerGroupOptions;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Optional;
+import org.jdbi.v3.core.Jdbi;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -63,6 +66,18 @@ final class ConsumerSelection {
         .withHandle(handle -> ConsumerNames.distinguishingTopic(handle, status.consumerGroup()));
   }
 
+  /** Returns what other consumer groups have left of the topics of a stored name. */
+  private List<LeftBehind> leftBehind(Jdbi jdbi, String name) {
+    List<TopicConsumer> topics =
+        isAll()
+            ? jdbi.withHandle(new ConsumerNames(ConsumerNames.groupOf(name))::topics)
+            : groupOptions.topics(jdbi);
+    return topics.stream()
+        .filter(topic -> topic.name().equals(name))
+        .flatMap(topic -> jdbi.withHandle(handle -> LeftBehind.find(handle, topic)).stream())
+        .toList();
+  }
+
   /**
    * Prints the states of consumer groups. With {@code --all} or several topics, JSON output is an
    * array.
@@ -78,7 +93,8 @@ final class ConsumerSelection {
                         status,
                         topicOf(database, status),
                         new Requests(database, status.consumerGroup()).open(),
-                        outbox))
+                        outbox,
+                        leftBehind(database.reading(), status.consumerGroup())))
             .toList();
     if (views.isEmpty()) {
       spec.commandLine()

@@ -12,6 +12,7 @@ import dev.lanekeeper.core.store.deferred.DeferredGroup;
 import dev.lanekeeper.engine.internal.operate.ConsumerStatus;
 import dev.lanekeeper.engine.internal.operate.request.Request;
 import dev.lanekeeper.engine.internal.operate.request.RequestProgress;
+import dev.lanekeeper.engine.internal.store.LeftBehind;
 import dev.lanekeeper.outbox.OutboxBacklog;
 import dev.lanekeeper.program.output.Table;
 import java.io.PrintWriter;
@@ -28,6 +29,7 @@ final class StatusView {
   private final Optional<String> topic;
   private final List<RequestProgress> requests;
   private final List<OutboxBacklog> outbox;
+  private final List<LeftBehind> leftBehind;
 
   /**
    * @param topic the topic of the status, if its consumer group has several
@@ -36,7 +38,9 @@ final class StatusView {
       ConsumerStatus status,
       Optional<String> topic,
       List<RequestProgress> requests,
-      List<OutboxBacklog> outbox) {
+      List<OutboxBacklog> outbox,
+      List<LeftBehind> leftBehind) {
+    this.leftBehind = leftBehind;
     this.outbox = outbox;
     this.status = status;
     this.topic = topic;
@@ -55,6 +59,10 @@ final class StatusView {
             + status.pause().map(StatusView::describe).orElse(" is not paused"));
     for (Condition condition : status.conditions(outbox)) {
       out.println(BodyText.escape((condition.summary() + ". " + condition.detail()).strip()));
+    }
+    for (LeftBehind left : leftBehind) {
+      out.println(
+          "warning: " + left.describe() + ": " + LeftBehind.CONSEQUENCE + "; " + LeftBehind.REMEDY);
     }
     status
         .backlog()
@@ -237,6 +245,15 @@ final class StatusView {
     requests.forEach(progress -> putRequest(rows.addObject(), progress));
     ArrayNode topics = json.putArray("outbox");
     outbox.forEach(backlog -> putOutbox(topics.addObject(), backlog));
+    ArrayNode others = json.putArray("left_behind");
+    for (LeftBehind left : leftBehind) {
+      others
+          .addObject()
+          .put("consumer_group", left.consumerGroup())
+          .put("topic", left.topic())
+          .put("deferred", left.deferred())
+          .put("unordered", left.unordered());
+    }
     return json;
   }
 }

@@ -20,6 +20,9 @@ import picocli.CommandLine.Mixin;
 
 /** A command that works on the database of one consumer group. */
 public abstract class ConsumerGroupCommand extends ProgramCommand {
+  /** The limit of a list whose rows grow with the messages that succeed. */
+  private static final int MAX_ROUTINE_ROWS = 10_000;
+
   @Mixin protected ConsumerGroupOptions groupOptions = new ConsumerGroupOptions();
 
   protected final String consumerGroup() {
@@ -48,6 +51,38 @@ public abstract class ConsumerGroupCommand extends ProgramCommand {
             groupOptions.names(jdbi).stream()
                 .flatMap(name -> query.apply(jdbi, name).stream())
                 .toList());
+  }
+
+  /** A query for the first rows of a stored name. */
+  interface LimitedQuery<T> {
+    List<T> first(Jdbi jdbi, String name, int rows);
+  }
+
+  /**
+   * Reads like {@link #readEach}, and warns if rows are left out.
+   *
+   * @param isRoutine whether the rows grow with the messages that succeed, and can be millions.
+   *     Only such a list has a limit
+   */
+  final <T> List<T> readList(boolean isRoutine, LimitedQuery<T> query) throws Exception {
+    if (!isRoutine) {
+      return readEach((jdbi, name) -> query.first(jdbi, name, Integer.MAX_VALUE));
+    }
+    return readEach(
+        (jdbi, name) -> {
+          List<T> rows = query.first(jdbi, name, MAX_ROUTINE_ROWS + 1);
+          if (rows.size() <= MAX_ROUTINE_ROWS) {
+            return rows;
+          }
+          err()
+              .println(
+                  "warning: the list is not complete: it has only the oldest "
+                      + MAX_ROUTINE_ROWS
+                      + " rows of "
+                      + name
+                      + ". A list of the default states has no limit");
+          return rows.subList(0, MAX_ROUTINE_ROWS);
+        });
   }
 
   /** Returns the dead letter of the given name, in the selected topic that has one. */

@@ -16,8 +16,14 @@ final class ExportDeadLetters extends ConsumerGroupCommand {
 
   @Override
   public Integer call() throws Exception {
-    readEach((jdbi, name) -> new DeadLetters(jdbi).list(name))
-        .forEach(letter -> out().println(DeadLetterJson.of(letter)));
-    return ExitCode.OK.code();
+    return groupOptions.read(
+        spec,
+        database -> {
+          DeadLetters letters = new DeadLetters(database.reading());
+          for (String name : groupOptions.names(database.reading())) {
+            letters.forEach(name, letter -> out().println(DeadLetterJson.of(letter)));
+          }
+          return ExitCode.OK.code();
+        });
   }
 }

@@ -43,6 +43,7 @@ final class GroupJson {
     detail.originalPayload().ifPresent(original -> putBody(json.putObject("original"), original));
     ArrayNode messages = json.putArray("messages");
     detail.held().forEach(held -> put(messages.addObject(), held));
+    json.put("more_dead_letters", detail.hasMoreDeadLetters());
     ArrayNode actions = json.putArray("actions");
     detail.actions().forEach(action -> put(actions.addObject(), action));
     out.println(json);

@@ -1,8 +1,8 @@
 package dev.lanekeeper.worker.cli.groups;
 
-import dev.lanekeeper.core.message.ErrorText;
 import dev.lanekeeper.core.message.IdText;
 import dev.lanekeeper.engine.internal.operate.DeadLetters;
+import dev.lanekeeper.engine.internal.store.DeadLetterSummary;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.output.Table;
 import java.util.List;
@@ -22,17 +22,16 @@ final class ListDeadLetters extends ConsumerGroupCommand {
 
   @Override
   public Integer call() throws Exception {
-    List<DeadLetters.DeadLetter> letters =
-        readEach((jdbi, name) -> new DeadLetters(jdbi).list(name));
+    List<DeadLetterSummary> letters = readEach((jdbi, name) -> new DeadLetters(jdbi).list(name));
     Table table = new Table("name", "topic", "id", "why", "attempts", "error");
-    for (DeadLetters.DeadLetter letter : letters) {
+    for (DeadLetterSummary letter : letters) {
       table.row(
           letter.name(),
-          letter.key().topic(),
+          letter.group().topic(),
           IdText.of(letter.dedupKey(), output.format()),
-          letter.message().reason().label(),
-          letter.message().attempts(),
-          letter.message().lastError().map(ErrorText::brief).orElse(""));
+          letter.reason(),
+          letter.attempts(),
+          letter.lastError().orElse(""));
     }
     return succeed(table, output);
   }

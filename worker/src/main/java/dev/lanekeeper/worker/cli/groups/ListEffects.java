@@ -23,7 +23,7 @@ import picocli.CommandLine.Option;
     description = {
       "List the effects that are unknown or in progress.",
       "",
-      "The effect whose last change is oldest comes first."
+      "The effect whose last change is oldest comes first. A list with done or failed effects ends after 10,000 of a topic, with a warning."
     },
     footer = {
       "  java -jar worker.jar effects list",
@@ -46,7 +46,9 @@ final class ListEffects extends ConsumerGroupCommand {
   public Integer call() throws Exception {
     Set<EffectState> wanted = states.isEmpty() ? OPEN : EnumSet.copyOf(states);
     List<EffectRow> effects =
-        readEach((jdbi, name) -> new MessageQueries(jdbi, name).effects(wanted));
+        readList(
+            !OPEN.containsAll(wanted),
+            (jdbi, name, rows) -> new MessageQueries(jdbi, name).effects(wanted, rows));
     Table table = new Table("key", "state", "topic", "group", "id", "owner", "since");
     for (EffectRow effect : effects) {
       table.row(

@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
     description = {
       "List the message groups that are waiting, parked or paused.",
       "",
-      "In each topic, the group whose last change is oldest comes first."
+      "In each topic, the group whose last change is oldest comes first. A list with open or ended groups ends after 10,000 of a topic, with a warning."
     },
     footer = {
       "  java -jar worker.jar groups list",
@@ -43,7 +43,7 @@ final class ListGroups extends ConsumerGroupCommand {
       names = "--by-error",
       fallbackValue = "true",
       description =
-          "Show one line for all groups with the same reason and error. In errors, * stands for IDs, numbers and quoted text.")
+          "Show one line for all groups with the same reason and error. In errors, * stands for IDs, numbers, and quoted text outside JSON.")
   private boolean byError;
 
   @Override
@@ -72,7 +72,9 @@ final class ListGroups extends ConsumerGroupCommand {
 
   private Table all(Set<GroupState> wanted) throws Exception {
     List<ReportQueries.Group> groups =
-        readEach((jdbi, name) -> new ReportQueries(jdbi, name).groups(wanted));
+        readList(
+            !BLOCKED_STATES.containsAll(wanted),
+            (jdbi, name, rows) -> new ReportQueries(jdbi, name).groups(wanted, rows));
     Table table =
         new Table(
             "group", "topic", "state", "reason", "last_sequence", "held", "since", "by", "missing");

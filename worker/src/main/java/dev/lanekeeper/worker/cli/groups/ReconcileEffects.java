@@ -76,7 +76,7 @@ final class ReconcileEffects extends RequestCommand {
 
   private static Stream<EffectRow> unclaimed(Jdbi jdbi, TopicConsumer topic) {
     return new MessageQueries(jdbi, topic.name())
-        .effects(ListEffects.OPEN).stream()
+        .effects(ListEffects.OPEN, Integer.MAX_VALUE).stream()
             .filter(effect -> effect.group().topic().equals(topic.topic()) && !effect.isClaimed());
   }
 }

@@ -67,7 +67,7 @@ final class RedriveGroups extends RequestCommand {
       names = "--error-like",
       paramLabel = "TEXT",
       description =
-          "With --all-parked, process only groups with this error. Use a text from 'groups list --by-error', or a part of the error.")
+          "With --all-parked, process only groups with this error. " + SelectedCauses.RULE)
   private @Nullable String errorLike;
 
   @Option(
@@ -111,6 +111,15 @@ final class RedriveGroups extends RequestCommand {
   @Override
   Integer run(Database database, LocalHandler handler) throws InterruptedException {
     List<BlockedGroup> groups = selected(database);
+    Integer exitCode = redrive(database, handler, groups);
+    if (errorLike != null) {
+      SelectedCauses.print(groups, err());
+    }
+    return exitCode;
+  }
+
+  private Integer redrive(Database database, LocalHandler handler, List<BlockedGroup> groups)
+      throws InterruptedException {
     TopicTable table =
         new TopicTable(
             groupOptions.topics(database.reading()).size(),

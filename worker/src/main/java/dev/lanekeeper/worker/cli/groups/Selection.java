@@ -40,13 +40,13 @@ final class Selection {
       names = "--error-like",
       paramLabel = "TEXT",
       description =
-          "Select all parked groups with this error instead of one group. Use a text from 'groups list --by-error', or a part of the error.")
+          "Select all parked groups with this error instead of one group. " + SelectedCauses.RULE)
   private @Nullable String errorLike;
 
   @Option(
       names = "--dry-run",
       fallbackValue = "true",
-      description = "With --error-like, only list the groups.")
+      description = "With --error-like, only list the groups and their errors.")
   private boolean dryRun;
 
   /**
@@ -113,19 +113,15 @@ final class Selection {
                             Optional.ofNullable(errorLike))
                         .stream())
             .toList();
-    if (dryRun) {
-      print(
-          command,
-          topics.size(),
-          selected.stream()
-              .map(group -> new SelectedGroups.Result(group.key(), true, "selected"))
-              .toList());
-      return ExitCode.OK.code();
-    }
     List<SelectedGroups.Result> results =
-        new SelectedGroups(database.jdbi(), groupOptions.hints(command))
-            .execute(selected, action, operator);
+        dryRun
+            ? selected.stream()
+                .map(group -> new SelectedGroups.Result(group.key(), true, "selected"))
+                .toList()
+            : new SelectedGroups(database.jdbi(), groupOptions.hints(command))
+                .execute(selected, action, operator);
     print(command, topics.size(), results);
+    SelectedCauses.print(selected, command.commandLine().getErr());
     return results.stream().allMatch(SelectedGroups.Result::isDone)
         ? ExitCode.OK.code()
         : ExitCode.DATA.code();
@@ -135,5 +131,6 @@ final class Selection {
     TopicTable table = new TopicTable(topics, "group", "result");
     results.forEach(result -> table.row(result.key().topic(), result.key().name(), result.text()));
     table.print(command.commandLine().getOut(), output.format());
+    command.commandLine().getOut().flush();
   }
 }

@@ -63,6 +63,10 @@ final class ShowGroup extends MessageGroupCommand {
       out.println();
       held(detail).print(out, OutputFormat.TABLE);
     }
+    if (detail.hasMoreDeadLetters()) {
+      out.println(
+          "The group has more dead letters; 'dead-letters list' shows all that are not discarded.");
+    }
     if (!detail.actions().isEmpty()) {
       out.println();
       actions(detail).print(out, OutputFormat.TABLE);

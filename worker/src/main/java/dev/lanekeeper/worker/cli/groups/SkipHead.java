@@ -12,7 +12,7 @@ import picocli.CommandLine.Option;
     description = {
       "Continue a parked group without its first message.",
       "",
-      "The message becomes a dead letter. If the group is parked because of a gap, it continues without the missing messages."
+      "The message becomes a dead letter. If the group is parked because of a gap, it continues without the missing messages. For a message that is retried without a limit, pause its group first. That group stays paused."
     },
     footer = {
       "  java -jar worker.jar groups skip-head order-17 --reason duplicate",

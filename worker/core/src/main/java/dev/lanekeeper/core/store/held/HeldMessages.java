@@ -111,6 +111,12 @@ public final class HeldMessages {
           + ALL_HELD
           + "   and source = :source and event_id = :event_id fetch first 1 row only";
 
+  private static final String ANY_CONFLICT_WITH_KEY =
+      "select 1 from held_message\n"
+          + ALL_HELD
+          + "   and source = :source and event_id = :event_id and why = 'conflict'"
+          + " fetch first 1 row only";
+
   private static final String REMOVE = "delete from held_message\n" + AT_POSITION;
 
   private static final String REPLACE_BODY =
@@ -202,7 +208,16 @@ public final class HeldMessages {
 
   /** Returns whether a message with this key still waits to be applied. */
   public boolean isHeld(Handle handle, GroupKey key, DedupKey dedupKey) {
-    return Columns.bindGroup(handle.createQuery(ANY_WITH_KEY), key)
+    return exists(handle, ANY_WITH_KEY, key, dedupKey);
+  }
+
+  /** Returns whether a message with this key is held because of a conflict. */
+  public boolean hasConflict(Handle handle, GroupKey key, DedupKey dedupKey) {
+    return exists(handle, ANY_CONFLICT_WITH_KEY, key, dedupKey);
+  }
+
+  private static boolean exists(Handle handle, String sql, GroupKey key, DedupKey dedupKey) {
+    return Columns.bindGroup(handle.createQuery(sql), key)
         .bind("source", dedupKey.source())
         .bind("event_id", dedupKey.id())
         .mapTo(Integer.class)

@@ -47,6 +47,11 @@ public enum Reason {
     return label;
   }
 
+  /** Returns whether the message only waits for its turn, as opposed to having been given up. */
+  public boolean isWaiting() {
+    return this == EARLY || this == BEHIND;
+  }
+
   public static Reason ofLabel(String label) {
     return valueOf(label.toUpperCase(Locale.ROOT).replace(' ', '_'));
   }

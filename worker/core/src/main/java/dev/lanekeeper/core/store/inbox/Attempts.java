@@ -57,6 +57,7 @@ public record Attempts(IncomingMessage message) {
       """
       update attempt
          set started = :started - 1,
+             last_error = coalesce(:last_error, last_error),
              started_by = null
        where consumer_group = :consumer_group
          and source = :source
@@ -136,11 +137,11 @@ public record Attempts(IncomingMessage message) {
   }
 
   /** Removes a started attempt from the count, unless another process has started one since. */
-  public void release(Handle handle, int number, String process) {
+  public void release(Handle handle, int number, Optional<String> error, String process) {
     if (message.isHeld()) {
-      endHeld(handle, number, number - 1, Optional.empty(), process);
+      endHeld(handle, number, number - 1, error, process);
     } else {
-      update(handle, RELEASE, number, Optional.empty(), process).execute();
+      update(handle, RELEASE, number, error, process).execute();
     }
   }
 

@@ -186,6 +186,7 @@ public final class Doctor {
             List.of(
                 new PoolCheck(database, context),
                 new InboxCheck(database, context),
+                new LeftBehindCheck(database, context),
                 new PostgresSequenceCheck(database, context.consumerName())));
     // StartOffsetCheck uses the database to guess whether a new consumer group may skip messages.
     // It is not needed if a NameServer address is configured, because SkippedMessagesCheck asks the

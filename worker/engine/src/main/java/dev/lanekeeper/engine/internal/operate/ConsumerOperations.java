@@ -6,6 +6,7 @@ import dev.lanekeeper.core.store.consumer.CommitLoss;
 import dev.lanekeeper.core.store.consumer.CommitLosses;
 import dev.lanekeeper.core.store.consumer.ConsumerGroups;
 import dev.lanekeeper.core.store.consumer.ConsumerPauses;
+import dev.lanekeeper.core.store.consumer.WorkerRow;
 import dev.lanekeeper.core.store.consumer.WorkerRows;
 import dev.lanekeeper.core.store.deferred.DeferredMessages;
 import dev.lanekeeper.core.store.sql.Dialect;
@@ -101,15 +102,18 @@ public final class ConsumerOperations {
   /** Returns the state of a consumer group. */
   public ConsumerStatus status(String consumerGroup) {
     return jdbi.inTransaction(
-        handle ->
-            new ConsumerStatus(
-                consumerGroup,
-                pauses.current(handle, consumerGroup),
-                workers.list(handle, consumerGroup),
-                new CommitLosses(consumerGroup).list(handle),
-                new ConsumerGroups().parkedGroups(handle, consumerGroup),
-                new DeferredMessages().groups(handle, consumerGroup),
-                Dialect.of(handle).now(handle)));
+        handle -> {
+          List<WorkerRow> listed = workers.list(handle, consumerGroup);
+          return new ConsumerStatus(
+              consumerGroup,
+              pauses.current(handle, consumerGroup),
+              listed,
+              new CommitLosses(consumerGroup).list(handle),
+              new ConsumerGroups().parkedGroups(handle, consumerGroup),
+              new DeferredMessages().groups(handle, consumerGroup),
+              UnattendedMessages.count(handle, consumerGroup, listed),
+              Dialect.of(handle).now(handle));
+        });
   }
 
   /**

@@ -1,6 +1,7 @@
 package dev.lanekeeper.engine.internal.operate;
 
 import dev.lanekeeper.common.output.CountText;
+import dev.lanekeeper.common.output.DurationText;
 import dev.lanekeeper.core.store.consumer.CommitLoss;
 import dev.lanekeeper.core.store.consumer.Condition;
 import dev.lanekeeper.core.store.consumer.ConsumerPause;
@@ -15,6 +16,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -28,8 +30,9 @@ import java.util.stream.Stream;
  *
  * @param workers the workers that have not stopped cleanly, latest heartbeat first
  * @param parked the number of parked groups
- * @param deferred the groups with deferred messages, which are normal and are not reported as a
- *     condition
+ * @param deferred the groups with deferred messages, longest waiting first. They are normal, unless
+ *     they are late
+ * @param unattended the messages in the database; empty if a worker is alive
  * @param now the database's time
  */
 public record ConsumerStatus(
@@ -39,6 +42,7 @@ public record ConsumerStatus(
     List<CommitLoss> losses,
     long parked,
     List<DeferredGroup> deferred,
+    Optional<UnattendedMessages> unattended,
     Instant now) {
 
   /** Orders consumer groups by their most urgent condition. */
@@ -49,6 +53,9 @@ public record ConsumerStatus(
 
   /** The maximum age of a heartbeat that counts as recent. Allows for two missed heartbeats. */
   private static final Duration MAX_HEARTBEAT_AGE = Duration.ofSeconds(20);
+
+  /** A deferred message that has waited longer is late. */
+  private static final Duration MAX_DEFERRED_AGE = Duration.ofMinutes(5);
 
   private static final int MAX_HOT_GROUPS = 5;
 
@@ -82,6 +89,13 @@ public record ConsumerStatus(
         .toList();
   }
 
+  /** Returns the groups whose oldest deferred message is late, longest waiting first. */
+  public List<DeferredGroup> lateGroups() {
+    return deferred.stream()
+        .filter(group -> group.oldest().compareTo(MAX_DEFERRED_AGE) > 0)
+        .toList();
+  }
+
   /** Returns the most urgent condition. */
   public Condition headline() {
     return conditions().get(0);
@@ -102,7 +116,8 @@ public record ConsumerStatus(
             parkedGroups().stream(),
             RunningHandlers.of(workersWithRecentHeartbeat()).condition().stream(),
             stuckOutbox(outbox).stream(),
-            pause.map(ConsumerStatus::paused).stream())
+            pause.map(current -> paused()).stream(),
+            lateMessages().stream())
         .flatMap(Function.identity())
         .forEach(condition -> byKind.putIfAbsent(condition.kind(), condition));
     return byKind.isEmpty()
@@ -147,7 +162,7 @@ public record ConsumerStatus(
                     new Condition(
                         Condition.Kind.NO_WORKER,
                         "No worker is running",
-                        "Messages wait in the broker until a worker starts.")));
+                        "Messages wait in the broker until a worker starts." + inDatabase())));
   }
 
   private static Condition staleHeartbeat(WorkerRow worker) {
@@ -189,8 +204,42 @@ public record ConsumerStatus(
         : "No send to topic " + backlog.topic() + " has failed.";
   }
 
-  private static Condition paused(ConsumerPause pause) {
+  private Optional<Condition> lateMessages() {
+    List<DeferredGroup> late = lateGroups();
+    if (late.isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new Condition(
+            Condition.Kind.LATE,
+            "Messages are late",
+            "A deferred message of group "
+                + late.get(0).key().name()
+                + " has waited for "
+                + DurationText.of(late.get(0).oldest())
+                + (late.size() > 1 ? ", the longest of " + late.size() + " late groups" : "")
+                + ". See ops/README.md#messages-are-late."));
+  }
+
+  private String inDatabase() {
+    return unattended
+        .filter(stored -> stored.total() > 0)
+        .map(
+            stored ->
+                String.format(
+                    Locale.ROOT,
+                    " The database has %d more: %d deferred, %d unordered, %d held.",
+                    stored.total(),
+                    stored.deferred(),
+                    stored.unordered(),
+                    stored.held()))
+        .orElse("");
+  }
+
+  private Condition paused() {
     return new Condition(
-        Condition.Kind.PAUSED, "Processing is paused", "Messages wait in the broker.");
+        Condition.Kind.PAUSED,
+        "Processing is paused",
+        "Messages wait in the broker." + inDatabase());
   }
 }

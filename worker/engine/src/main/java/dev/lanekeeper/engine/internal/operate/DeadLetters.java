@@ -1,16 +1,18 @@
 package dev.lanekeeper.engine.internal.operate;
 
 import dev.lanekeeper.api.DedupKey;
-import dev.lanekeeper.core.message.RawMessage;
 import dev.lanekeeper.core.store.GroupKey;
 import dev.lanekeeper.core.store.MessageQueries;
 import dev.lanekeeper.core.store.held.HeldMessage;
 import dev.lanekeeper.core.store.held.HeldRow;
 import dev.lanekeeper.core.store.held.Reason;
+import dev.lanekeeper.engine.internal.store.DeadLetterSummary;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 
 /** Reads the dead letters of a consumer group. Thread-safe. */
@@ -53,17 +55,25 @@ public final class DeadLetters {
     }
   }
 
-  /** Returns all dead letters, the oldest first, 10,000 at most. */
-  public List<DeadLetter> list(String consumerGroup) {
-    return new MessageQueries(jdbi, consumerGroup)
-        .deadLetters().stream()
-            .map(row -> new DeadLetter(key(consumerGroup, row), row, Optional.empty()))
-            .toList();
+  /** Returns all dead letters without their payloads, the oldest first. */
+  public List<DeadLetterSummary> list(String consumerGroup) {
+    return DeadLetterSummary.all(jdbi, consumerGroup);
   }
 
-  private static GroupKey key(String consumerGroup, HeldRow row) {
-    RawMessage raw = row.message().raw();
-    return new GroupKey(consumerGroup, raw.topic(), raw.messageGroup());
+  /**
+   * Reads all dead letters, the oldest first. Payloads can have megabytes, so they are read one at
+   * a time, and no transaction is open during the action. Leaves out those that are replayed or
+   * discarded meanwhile.
+   */
+  public void forEach(String consumerGroup, Consumer<DeadLetter> action) {
+    List<DeadLetterSummary> letters = list(consumerGroup);
+    try (Handle handle = jdbi.open()) {
+      for (DeadLetterSummary listed : letters) {
+        find(handle, listed.group(), listed.position())
+            .filter(letter -> letter.discarded().isEmpty())
+            .ifPresent(action);
+      }
+    }
   }
 
   /**
@@ -76,11 +86,11 @@ public final class DeadLetters {
     }
     GroupKey key = new GroupKey(consumerGroup, topic, parts.group(1));
     long position = Long.parseLong(parts.group(2));
-    return jdbi.withHandle(
-        handle ->
-            MessageQueries.deadLetter(handle, key, position)
-                .map(
-                    dead ->
-                        new DeadLetter(key, dead.row(), actions.find(handle, dead.discardedBy()))));
+    return jdbi.withHandle(handle -> find(handle, key, position));
+  }
+
+  private Optional<DeadLetter> find(Handle handle, GroupKey key, long position) {
+    return MessageQueries.deadLetter(handle, key, position)
+        .map(dead -> new DeadLetter(key, dead.row(), actions.find(handle, dead.discardedBy())));
   }
 }

@@ -2,6 +2,8 @@ package dev.lanekeeper.engine.internal.operate;
 
 import dev.lanekeeper.core.process.GroupStore;
 import dev.lanekeeper.core.store.GroupKey;
+import dev.lanekeeper.core.store.group.GroupState;
+import dev.lanekeeper.core.store.group.MessageGroup;
 import java.util.Optional;
 import org.jdbi.v3.core.Jdbi;
 
@@ -41,11 +43,20 @@ public final class GroupOperations {
           action.expectedHead().check(group, action.kind());
           action.allowedStates().check(group);
           OperatorAction.Change<R> change = action.apply(group);
-          Optional<String> author = Optional.of(operator.author());
-          change.next().ifPresent(next -> GroupStore.change(handle, key, next, author));
+          change.next().ifPresent(next -> write(group, next, operator));
           long number = log.record(handle, key, action.kind(), operator, change.messages());
           action.recordedAs(number, group);
           return change.result();
         });
+  }
+
+  /**
+   * Writes the group's next row. A group that stays paused keeps the author and time of its pause.
+   */
+  private static void write(LockedGroup group, MessageGroup next, Operator operator) {
+    boolean staysPaused =
+        group.row().state() == GroupState.PAUSED && next.state() == GroupState.PAUSED;
+    Optional<String> author = staysPaused ? Optional.empty() : Optional.of(operator.author());
+    GroupStore.change(group.handle(), group.key(), next, author);
   }
 }

@@ -57,6 +57,21 @@ final class HeadEffectCheck {
               + " correction as a new message: "
               + group.hint(NextStep.Kind.REDRIVE));
     }
+    requireNotOpen(group, key, effect);
+  }
+
+  /**
+   * Checks that it is known whether the head's effect happened.
+   *
+   * @throws NotPossibleException if the call is claimed, or its outcome is unknown
+   */
+  static void requireKnownOutcome(LockedGroup group, DedupKey head) {
+    requireUnclaimed(group, head);
+    EffectKey key = keyOf(group, head);
+    requireNotOpen(group, key, EFFECTS.find(group.handle(), key));
+  }
+
+  private static void requireNotOpen(LockedGroup group, EffectKey key, Optional<Effect> effect) {
     if (effect.isPresent() && effect.get().isOpen()) {
       Hints hints = group.hints();
       throw new NotPossibleException(

@@ -2,6 +2,7 @@ package dev.lanekeeper.engine.internal.operate;
 
 import dev.lanekeeper.core.store.GroupKey;
 import dev.lanekeeper.core.store.blocked.GroupHeads;
+import dev.lanekeeper.core.store.group.GroupState;
 import dev.lanekeeper.core.store.group.MessageGroup;
 import dev.lanekeeper.core.store.group.MessageGroups;
 import dev.lanekeeper.core.store.held.HeldRow;
@@ -35,16 +36,19 @@ public record LockedGroup(Handle handle, GroupKey key, MessageGroup row, Hints h
   /**
    * Reads the held message that blocks the group.
    *
-   * @throws NotPossibleException if the group is not parked, or holds no message
+   * @throws NotPossibleException if the group is neither parked nor paused, or holds no message
    */
   public HeldRow head() {
-    OperatorAction.AllowedStates.PARKED.check(this);
+    OperatorAction.AllowedStates.WITH_HEAD.check(this);
     return new GroupHeads()
         .head(handle, key, row.reason().orElse(""))
         .orElseThrow(
             () ->
                 new NotPossibleException(
-                    key + " holds no message; open it with: " + hint(NextStep.Kind.REDRIVE)));
+                    row.state() == GroupState.PAUSED
+                        ? key
+                            + " is paused, and holds no message. A worker holds a retried message when its next attempt is due"
+                        : key + " holds no message; open it with: " + hint(NextStep.Kind.REDRIVE)));
   }
 
   String hint(NextStep.Kind kind) {

@@ -55,6 +55,9 @@ public sealed interface OperatorAction<R>
         new AllowedStates(
             GroupAction.UNPARK::isPossibleIn, ", not parked; it has no head to act on");
 
+    static final AllowedStates WITH_HEAD =
+        new AllowedStates(PARKED.states.or(GroupState.PAUSED::equals), PARKED.refusal);
+
     void check(LockedGroup group) {
       GroupState state = group.row().state();
       NotPossibleException.unless(

@@ -2,6 +2,7 @@ package dev.lanekeeper.engine.internal.operate;
 
 import dev.lanekeeper.common.output.CountText;
 import dev.lanekeeper.core.store.group.GroupAction;
+import dev.lanekeeper.core.store.group.GroupState;
 import dev.lanekeeper.core.store.group.MessageGroup;
 import dev.lanekeeper.core.store.held.HeldMessage;
 import dev.lanekeeper.core.store.held.HeldMessages;
@@ -15,8 +16,9 @@ import java.util.Optional;
 
 /**
  * Turns the head of a parked group into a dead letter, or skips the missing messages of a gap.
- * Workers then process the remaining held messages. The result describes what was skipped.
- * Immutable.
+ * Workers then process the remaining held messages. The head of a paused group can be skipped too,
+ * which is the way out for a message that is retried without a limit; that group stays paused. The
+ * result describes what was skipped. Immutable.
  *
  * @param allConflicts whether to skip all conflicts of a group that is parked for one
  */
@@ -37,7 +39,7 @@ public record SkipHeadAction(ExpectedHead expectedHead, boolean allConflicts)
 
   @Override
   public AllowedStates allowedStates() {
-    return AllowedStates.PARKED;
+    return AllowedStates.WITH_HEAD;
   }
 
   @Override
@@ -46,7 +48,39 @@ public record SkipHeadAction(ExpectedHead expectedHead, boolean allConflicts)
     if (allConflicts) {
       return skipConflicts(group);
     }
+    if (group.row().state() == GroupState.PAUSED) {
+      requireSkippableWhilePaused(group, head.message());
+    }
     return group.row().isParkedFor(Reason.GAP) ? skipGap(group, head) : skipMessage(group, head);
+  }
+
+  /**
+   * Returns why the head of a paused group must not be skipped, as far as its own row shows. A
+   * pause erases why the group was parked, so the operator may not know of a gap, a conflict or a
+   * partial commit.
+   */
+  public static Optional<String> obstacleWhilePaused(HeldMessage head, long lastSequence) {
+    if (head.reason() == Reason.CONFLICT || head.reason() == Reason.PARTLY_APPLIED) {
+      return Optional.of("its head is held for the reason '" + head.reason().label() + "'");
+    }
+    return head.isConsecutive() && head.sequence().orElseThrow() != lastSequence + 1
+        ? Optional.of("it waits for sequence " + (lastSequence + 1))
+        : Optional.empty();
+  }
+
+  private static void requireSkippableWhilePaused(LockedGroup group, HeldMessage head) {
+    Optional<String> obstacle = obstacleWhilePaused(head, group.row().lastSequence());
+    if (obstacle.isEmpty() && HELD.hasConflict(group.handle(), group.key(), head.dedupKey())) {
+      obstacle = Optional.of("a later message conflicts with its head");
+    }
+    if (obstacle.isPresent()) {
+      throw new NotPossibleException(
+          group.key()
+              + " is paused, and "
+              + obstacle.get()
+              + "; that can be skipped only while the group is parked");
+    }
+    HeadEffectCheck.requireKnownOutcome(group, head.dedupKey());
   }
 
   private static Change<String> skipConflicts(LockedGroup group) {
@@ -112,6 +146,8 @@ public record SkipHeadAction(ExpectedHead expectedHead, boolean allConflicts)
   }
 
   private static Change<String> unpark(MessageGroup row, int messages, String description) {
-    return new Change<>(Optional.of(row.after(GroupAction.UNPARK)), messages, description);
+    return row.state() == GroupState.PAUSED
+        ? new Change<>(Optional.of(row), messages, description + "; the group stays paused")
+        : new Change<>(Optional.of(row.after(GroupAction.UNPARK)), messages, description);
   }
 }

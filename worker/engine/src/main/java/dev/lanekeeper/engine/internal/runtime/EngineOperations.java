@@ -6,6 +6,7 @@ import dev.lanekeeper.common.settings.Spelling;
 import dev.lanekeeper.core.config.StoredAdvice;
 import dev.lanekeeper.core.store.GroupKey;
 import dev.lanekeeper.core.store.blocked.BlockedGroup;
+import dev.lanekeeper.core.store.group.GroupQueries;
 import dev.lanekeeper.engine.Operations;
 import dev.lanekeeper.engine.ParkedGroupDetails;
 import dev.lanekeeper.engine.RedriveResult;
@@ -152,14 +153,14 @@ record EngineOperations(EngineConsumer consumer, Operator operator, Spelling spe
   }
 
   private RedriveResult replayDeadLetters(SqlDatabase database) throws InterruptedException {
-    DeadLetters letters = new DeadLetters(database.reading());
     List<RequestItem> items =
-        letters.list(consumer.storedName()).stream().map(RequestItem::of).toList();
+        new DeadLetters(database.reading())
+            .list(consumer.storedName()).stream().map(RequestItem::of).toList();
     List<ItemResult> results =
         items.isEmpty() ? List.of() : request(database, Request.Kind.REPLAY, items);
     List<ItemOutcome> failed =
         results.stream().map(ItemResult::outcome).filter(outcome -> !outcome.isDone()).toList();
-    int left = letters.list(consumer.storedName()).size();
+    long left = new GroupQueries(database.reading(), consumer.storedName()).counts().dead();
     String reason =
         failed.isEmpty() ? "replay again" : StoredAdvice.render(failed.get(0).detail(), spelling);
     return new Redriven(

@@ -6,6 +6,7 @@ import dev.lanekeeper.core.message.ErrorText;
 import dev.lanekeeper.core.store.GroupKey;
 import dev.lanekeeper.core.store.blocked.BlockedGroup;
 import dev.lanekeeper.core.store.blocked.GroupHeads;
+import dev.lanekeeper.core.store.consumer.TopicConsumer;
 import dev.lanekeeper.core.store.group.GroupState;
 import dev.lanekeeper.core.store.sql.Dialect;
 import dev.lanekeeper.engine.ParkedGroupDetails;
@@ -38,13 +39,11 @@ record ParkedGroups(String consumerGroup, String topic, Spelling spelling) {
       implements ParkedGroupDetails {}
 
   List<ParkedGroupDetails> oldest(Handle handle, int limit) {
-    List<BlockedGroup> groups = new BlockedSearch().find(handle, consumerGroup, PARKED, limit);
-    Instant now = Dialect.of(handle).now(handle);
     // A consumer group that has moved to a new topic may have parked groups in the old one.
-    return groups.stream()
-        .filter(group -> group.key().topic().equals(topic))
-        .map(group -> details(group, now))
-        .toList();
+    List<BlockedGroup> groups =
+        new BlockedSearch().find(handle, new TopicConsumer(consumerGroup, topic), PARKED, limit);
+    Instant now = Dialect.of(handle).now(handle);
+    return groups.stream().map(group -> details(group, now)).toList();
   }
 
   Optional<ParkedGroupDetails> find(Handle handle, String name) {

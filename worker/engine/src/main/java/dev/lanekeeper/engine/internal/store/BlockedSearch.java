@@ -4,6 +4,7 @@ import dev.lanekeeper.common.jdbc.Rows;
 import dev.lanekeeper.core.store.blocked.BlockedGroup;
 import dev.lanekeeper.core.store.blocked.GroupHeads;
 import dev.lanekeeper.core.store.consumer.ConsumerGroups;
+import dev.lanekeeper.core.store.consumer.TopicConsumer;
 import dev.lanekeeper.core.store.group.GroupState;
 import java.sql.Timestamp;
 import java.time.Duration;
@@ -49,6 +50,8 @@ public final class BlockedSearch {
          and name >= :name
          and name < :name_end
       """;
+
+  private static final String TOPIC = " and topic = :topic\n";
 
   private static final String REASON =
       """
@@ -111,10 +114,10 @@ public final class BlockedSearch {
     }
   }
 
-  /** Returns the matching groups, oldest first. A search by name is sorted by name. */
-  public List<BlockedGroup> find(Handle handle, String consumerGroup, Filter filter, int limit) {
+  /** Returns the matching groups of a topic, oldest first. A search by name is sorted by name. */
+  public List<BlockedGroup> find(Handle handle, TopicConsumer topic, Filter filter, int limit) {
     List<BlockedGroup> found = new ArrayList<>();
-    forEach(handle, consumerGroup, filter, limit, found::add);
+    forEach(handle, topic.name(), Optional.of(topic.topic()), filter, limit, found::add);
     return found;
   }
 
@@ -125,10 +128,21 @@ public final class BlockedSearch {
       Filter filter,
       int limit,
       Consumer<BlockedGroup> reader) {
+    forEach(handle, consumerGroup, Optional.empty(), filter, limit, reader);
+  }
+
+  private void forEach(
+      Handle handle,
+      String consumerGroup,
+      Optional<String> topic,
+      Filter filter,
+      int limit,
+      Consumer<BlockedGroup> reader) {
     String order = filter.name().isPresent() ? " order by topic, name\n" : " order by changed_at\n";
     String groups =
         GROUPS
             + (BLOCKED_STATES.containsAll(filter.states()) ? BLOCKED : "")
+            + topic.map(name -> TOPIC).orElse("")
             + filter.name().map(name -> NAMED).orElse("")
             + filter.reason().map(reason -> REASON).orElse("")
             + filter.longerThan().map(age -> OLDER).orElse("")
@@ -142,6 +156,7 @@ public final class BlockedSearch {
             .bind("consumer_group", consumerGroup)
             .bind("max_rows", limit)
             .bindList("states", filter.states().stream().map(GroupState::label).toList());
+    topic.ifPresent(name -> query.bind("topic", name));
     filter.reason().ifPresent(reason -> query.bind("reason", reason));
     filter.longerThan().ifPresent(age -> query.bind("seconds", age.toSeconds()));
 

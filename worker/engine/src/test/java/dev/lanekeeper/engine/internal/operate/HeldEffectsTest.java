@@ -277,8 +277,8 @@ class HeldEffectsTest {
     new GroupOperations(fixture.database().jdbi())
         .execute(key("A"), new SkipHeadAction(ExpectedHead.ANY), OPERATOR);
     return new DeadLetters(fixture.database().jdbi())
-        .list(ProcessingFixture.CONSUMER_GROUP)
-        .get(0)
+        .find(ProcessingFixture.CONSUMER_GROUP, "test", "A/1")
+        .orElseThrow()
         .row();
   }
 

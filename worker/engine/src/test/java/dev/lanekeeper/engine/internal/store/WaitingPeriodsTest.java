@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.core.config.OnExhausted;
+import dev.lanekeeper.core.store.consumer.TopicConsumer;
 import dev.lanekeeper.core.store.group.FirstSequence;
 import dev.lanekeeper.core.store.group.GroupState;
 import dev.lanekeeper.testing.EachDatabase;
@@ -70,7 +71,9 @@ class WaitingPeriodsTest {
         .database()
         .reading()
         .withHandle(
-            handle -> new BlockedSearch().find(handle, CONSUMER_GROUP, WAITING.in(period), 9))
+            handle ->
+                new BlockedSearch()
+                    .find(handle, new TopicConsumer(CONSUMER_GROUP, "test"), WAITING.in(period), 9))
         .stream()
         .map(group -> group.key().name())
         .toList();

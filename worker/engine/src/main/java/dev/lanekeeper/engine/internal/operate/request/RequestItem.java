@@ -4,6 +4,7 @@ import dev.lanekeeper.core.store.GroupKey;
 import dev.lanekeeper.core.store.blocked.BlockedGroup;
 import dev.lanekeeper.core.store.effect.EffectRow;
 import dev.lanekeeper.engine.internal.operate.DeadLetters;
+import dev.lanekeeper.engine.internal.store.DeadLetterSummary;
 import java.util.Optional;
 import org.jdbi.v3.core.mapper.Nested;
 
@@ -22,6 +23,10 @@ public record RequestItem(@Nested GroupKey group, String target, Optional<String
 
   public static RequestItem of(DeadLetters.DeadLetter letter) {
     return new RequestItem(letter.key(), letter.name(), Optional.empty());
+  }
+
+  public static RequestItem of(DeadLetterSummary letter) {
+    return new RequestItem(letter.group(), letter.name(), Optional.empty());
   }
 
   public static RequestItem of(EffectRow effect) {

@@ -1,0 +1,71 @@
+package dev.lanekeeper.engine.internal.store;
+
+import dev.lanekeeper.common.jdbc.Rows;
+import dev.lanekeeper.common.output.CountText;
+import dev.lanekeeper.core.store.consumer.ConsumerNames;
+import dev.lanekeeper.core.store.consumer.TopicConsumer;
+import dev.lanekeeper.core.store.consumer.WorkerRow;
+import dev.lanekeeper.core.store.consumer.WorkerRows;
+import java.util.List;
+import java.util.Map;
+import java.util.StringJoiner;
+import org.jdbi.v3.core.Handle;
+
+/**
+ * The acknowledged messages of a topic that wait for a consumer group without a live worker. That
+ * service may only be stopped. But if its workers continue under another name, they overtake these
+ * messages and never apply them. Immutable.
+ *
+ * @param name the name under which the messages are stored; see {@link ConsumerNames}
+ */
+public record LeftBehind(String name, String topic, long deferred, long unordered) {
+  public static final String CONSEQUENCE =
+      "only a worker of that consumer group applies them, and workers under a new name overtake them";
+
+  public static final String REMEDY =
+      "unless that service is only stopped, see worker/docs/upgrades.md#change-the-consumer-group-or-schema";
+
+  /** Reads all deferred and unordered messages, of which workers store only a limited number. */
+  private static final String OF_OTHERS =
+      """
+      select consumer_group as name, topic, sum(deferred) as deferred, sum(unordered) as unordered
+        from (select consumer_group, topic, 1 as deferred, 0 as unordered from deferred_message
+              union all
+              select consumer_group, topic, 0 as deferred, 1 as unordered from unordered_message) waiting
+       where topic = :topic and consumer_group <> :consumer_group
+       group by consumer_group, topic
+       order by consumer_group
+      """;
+
+  /** Returns what other consumer groups have left of a consumer's topic. */
+  public static List<LeftBehind> find(Handle handle, TopicConsumer consumer) {
+    Map<String, String> topic = Map.of("topic", consumer.topic());
+    return Rows.list(handle, consumer.name(), LeftBehind.class, OF_OTHERS, topic).stream()
+        .filter(
+            other ->
+                new WorkerRows().list(handle, other.name).stream().noneMatch(WorkerRow::isAlive))
+        .toList();
+  }
+
+  /** Returns the consumer group, as RocketMQ knows it. */
+  public String consumerGroup() {
+    return ConsumerNames.groupOf(name);
+  }
+
+  public String describe() {
+    StringJoiner messages = new StringJoiner(" and ");
+    if (deferred > 0) {
+      messages.add(CountText.of(deferred, "deferred message"));
+    }
+    if (unordered > 0) {
+      messages.add(CountText.of(unordered, "unordered message"));
+    }
+    return "consumer group "
+        + consumerGroup()
+        + " has "
+        + messages
+        + " of topic "
+        + topic
+        + ", but no worker";
+  }
+}

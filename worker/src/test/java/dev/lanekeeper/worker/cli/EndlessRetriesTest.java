@@ -1,0 +1,278 @@
+package dev.lanekeeper.worker.cli;
+
+import static dev.lanekeeper.testing.Messages.unsequenced;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import dev.lanekeeper.api.EnvironmentException;
+import dev.lanekeeper.api.Message;
+import dev.lanekeeper.api.RejectedMessageException;
+import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.common.settings.Spelling;
+import dev.lanekeeper.core.config.OnExhausted;
+import dev.lanekeeper.core.config.OnUnknownEffect;
+import dev.lanekeeper.core.fault.FaultPoints;
+import dev.lanekeeper.core.gate.Gate;
+import dev.lanekeeper.core.process.Listeners;
+import dev.lanekeeper.core.process.Outcome;
+import dev.lanekeeper.core.process.Processing;
+import dev.lanekeeper.core.process.SuspectSlot;
+import dev.lanekeeper.core.process.effect.ScriptedEffectHandler;
+import dev.lanekeeper.core.process.failure.CircuitBreaker;
+import dev.lanekeeper.core.store.group.FirstSequence;
+import dev.lanekeeper.core.store.sql.Dialect;
+import dev.lanekeeper.core.telemetry.Activity;
+import dev.lanekeeper.core.telemetry.ProcessEvents;
+import dev.lanekeeper.core.trace.MessageTraces;
+import dev.lanekeeper.testing.DeferredRows;
+import dev.lanekeeper.testing.EachDatabase;
+import dev.lanekeeper.testing.ProcessingFixture;
+import dev.lanekeeper.testing.RetriedMessage;
+import dev.lanekeeper.testing.TestDelivery;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jdbi.v3.core.Handle;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.slf4j.LoggerFactory;
+
+/** A message that is retried without a limit shows its error. */
+@ParameterizedClass
+@EachDatabase
+class EndlessRetriesTest {
+  private static final String ERROR = "the tax service of A is down";
+
+  private final Logger logger = (Logger) LoggerFactory.getLogger("dev.lanekeeper.events");
+  private final ListAppender<ILoggingEvent> written = new ListAppender<>();
+  private final AtomicLong nanos = new AtomicLong();
+  private final ProcessEvents events =
+      new ProcessEvents(new SimpleMeterRegistry(), Spelling.COMMAND_LINE, new Activity(nanos::get));
+  private final DatabaseProduct product;
+  @AutoClose private final ProcessingFixture fixture;
+
+  EndlessRetriesTest(DatabaseProduct product) {
+    this.product = product;
+    fixture = new ProcessingFixture(product, OnExhausted.PARK, FirstSequence.ONE);
+    fixture.observe(events);
+    fixture.handlerDoes(EndlessRetriesTest::serviceIsDown);
+    DeferredRows.add(fixture, unsequenced("A", "1"), unsequenced("A", "2"));
+    written.start();
+    logger.addAppender(written);
+  }
+
+  @AfterEach
+  void stopListening() {
+    logger.detachAppender(written);
+  }
+
+  @SuppressWarnings("DoNotCallSuggester")
+  private static Optional<String> serviceIsDown(Message message, Handle handle) {
+    throw new EnvironmentException(ERROR);
+  }
+
+  @Test
+  void logNamesGroupAndErrorFromTheFifthFailureAndOnceAMinute() {
+    RetriedMessage message = first().fails(4);
+    assertThat(lines()).isEmpty();
+
+    message.fails(3);
+    assertThat(lines()).singleElement().asString().contains("message_group=A", "5 times", ERROR);
+
+    nanos.addAndGet(Duration.ofMinutes(1).toNanos());
+    message.fails(2);
+    assertThat(lines()).hasSize(2).last().asString().contains("8 times");
+  }
+
+  @Test
+  void reportedOutageAddsNoLines() {
+    CircuitBreaker breaker =
+        new CircuitBreaker(
+            CircuitBreaker.Side.SETTLING,
+            new Gate(),
+            Duration.ZERO,
+            nanos::get,
+            CircuitBreaker.Listener.NONE);
+    breaker.failed(new EnvironmentException(ERROR));
+    RetriedMessage message = RetriedMessage.deferred(workerWith(breaker), "A").fails(6);
+    assertThat(lines()).isEmpty();
+
+    breaker.succeeded();
+    message.fails(1);
+    assertThat(lines()).hasSize(1);
+  }
+
+  @Test
+  void unusableDatabaseIsLeftToTheOutageReport() {
+    RetriedMessage message = first();
+    fixture.database().jdbi().useHandle(handle -> handle.execute("drop table inbox"));
+
+    message.fails(6);
+
+    assertThat(lines()).isEmpty();
+  }
+
+  @Test
+  void findAndExplainShowTheErrorAndNoAttemptCounts() {
+    first().fails(5);
+
+    assertThat(run("find", "/test/A#1", "--output=json"))
+        .contains("\"attempts\":0", "\"last_error\":\"" + ERROR);
+    assertThat(run("groups", "explain", "A")).contains(ERROR, "groups pause");
+  }
+
+  @Test
+  void errorOfACallThatAsksForADelayIsShownUntilTheCallSucceeds() {
+    ScriptedEffectHandler caller = new ScriptedEffectHandler();
+    caller.failure =
+        Optional.of(new EnvironmentException("answered 429", Duration.ofSeconds(1), null));
+    fixture.useEffectHandler(caller, OnUnknownEffect.AUTO);
+    RetriedMessage message = first().fails(5);
+    assertThat(lines()).singleElement().asString().contains("answered 429");
+    assertThat(run("groups", "explain", "A")).contains("answered 429");
+
+    caller.failure = Optional.empty();
+    assertThat(message.attempt()).isInstanceOf(Outcome.Applied.class);
+    assertThat(recordedErrors()).isEmpty();
+  }
+
+  @Test
+  void rowGoesWhenTheMessageSucceeds() {
+    RetriedMessage message = first().fails(6);
+    assertThat(recordedErrors()).containsExactly(ERROR);
+
+    fixture.handlerSucceeds();
+    assertThat(message.attempt()).isInstanceOf(Outcome.Applied.class);
+    assertThat(recordedErrors()).isEmpty();
+    assertThat(fixture.query("select attempts from inbox")).containsExactly("1");
+  }
+
+  @Test
+  void rowGoesWhenAnotherWorkerAppliesTheMessage() {
+    first().fails(5);
+    assertThat(recordedErrors()).containsExactly(ERROR);
+    fixture.processing().deferrals().releaseAll();
+
+    fixture.handlerSucceeds();
+    assertThat(RetriedMessage.takenOver(fixture.newProcess(), "A").attempt())
+        .isInstanceOf(Outcome.Applied.class);
+    assertThat(recordedErrors()).isEmpty();
+  }
+
+  /** In pull mode, the next worker would not know that the row exists. */
+  @Test
+  void messageThatIsOnlyInTheBrokerIsLoggedAndGetsNoRow() {
+    TestDelivery delivery = TestDelivery.first();
+    for (int i = 0; i < 6; i++) {
+      fixture.process(unsequenced("B", "1"), delivery);
+    }
+
+    assertThat(lines()).singleElement().asString().contains("message_group=B");
+    assertThat(recordedErrors()).isEmpty();
+  }
+
+  @Test
+  void messageThatIsParkedLaterHasItsOwnErrorAndAllAttempts() {
+    RetriedMessage message = first().fails(6);
+    fixture.handlerFails();
+
+    assertThat(message.fails(ProcessingFixture.MAX_ATTEMPTS - 1).attempt())
+        .isInstanceOf(Outcome.Parked.class);
+    assertThat(run("groups", "explain", "A"))
+        .contains("the handler is broken")
+        .doesNotContain(ERROR);
+    assertThat(recordedErrors()).isEmpty();
+  }
+
+  @Test
+  void parkedMessageKeepsItsOwnErrorWhileItIsRetried() {
+    fixture.handlerDoes(
+        (message, handle) -> {
+          throw new RejectedMessageException("no currency");
+        });
+    fixture.process(unsequenced("B", "1"));
+    run("groups", "pause", "B", "--reason=test");
+    run("groups", "resume", "B");
+    fixture.handlerDoes(EndlessRetriesTest::serviceIsDown);
+
+    RetriedMessage.held(fixture.processing(), "B").fails(6);
+
+    assertThat(fixture.query("select last_error from held_message"))
+        .singleElement()
+        .asString()
+        .startsWith("no currency");
+  }
+
+  @Test
+  void resumedGroupShowsItsErrorAndDoesNotBlameTheWorkers() {
+    run("groups", "pause", "B", "--reason=test");
+    fixture.process(unsequenced("B", "1"));
+    run("groups", "resume", "B");
+    assertThat(run("groups", "explain", "B")).doesNotContain("no worker runs");
+
+    RetriedMessage.held(fixture.processing(), "B").fails(5);
+
+    assertThat(run("groups", "explain", "B")).contains(ERROR).doesNotContain("no worker runs");
+  }
+
+  @Test
+  void statusNamesTheGroupWhoseMessageIsOlderThanFiveMinutes() {
+    deferredSince(4);
+    assertThat(run("status")).doesNotContain("late");
+
+    deferredSince(6);
+    assertThat(run("status"))
+        .containsPattern("Messages are late\\. .* group A has waited for 6 min");
+    assertThat(run("status", "--output=json")).contains("\"kind\":\"late\"");
+  }
+
+  private void deferredSince(int minutes) {
+    String sql =
+        "update deferred_message set received_at = current_timestamp - interval '%d' minute";
+    fixture.database().jdbi().useHandle(handle -> handle.execute(sql.formatted(minutes)));
+  }
+
+  private Processing workerWith(CircuitBreaker breaker) {
+    return Processing.of(
+        fixture.database().jdbi(),
+        fixture.database().jdbi(),
+        Dialect.of(product),
+        fixture.processing().processor().decoder(),
+        EndlessRetriesTest::serviceIsDown,
+        fixture.processing().rules(),
+        Listeners.of(events),
+        breaker,
+        MessageTraces.OFF,
+        FaultPoints.NONE,
+        new SuspectSlot(System::nanoTime),
+        "other",
+        System::nanoTime);
+  }
+
+  private RetriedMessage first() {
+    return RetriedMessage.deferred(fixture.processing(), "A");
+  }
+
+  private List<String> recordedErrors() {
+    return fixture.query("select last_error from attempt");
+  }
+
+  private List<String> lines() {
+    return written.list.stream()
+        .map(ILoggingEvent::getFormattedMessage)
+        .filter(line -> line.startsWith("keeps failing"))
+        .toList();
+  }
+
+  private String run(String... arguments) {
+    CommandRun run = CommandRun.of(fixture, (message, handle) -> Optional.empty(), arguments);
+    assertThat(run.exitCode()).as(run.err()).isZero();
+    return run.out();
+  }
+}

@@ -1,0 +1,61 @@
+package dev.lanekeeper.worker.console;
+
+import static dev.lanekeeper.testing.Messages.unsequenced;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lanekeeper.api.EnvironmentException;
+import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.core.store.held.HeldStatus;
+import dev.lanekeeper.core.store.held.Reason;
+import dev.lanekeeper.testing.ManyRows;
+import dev.lanekeeper.testing.ProcessingFixture;
+import dev.lanekeeper.testing.RetriedMessage;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+/** The console shows why messages wait. */
+class WaitingPagesTest {
+  @AutoClose private final StuckShop shop = new StuckShop(DatabaseProduct.H2);
+  private final ProcessingFixture fixture = shop.fixture();
+  private final FormClient client = new FormClient(shop.url());
+
+  @Test
+  void errorOfARetriedMessageIsShownAsText() throws Exception {
+    fixture.handlerDoes(
+        (message, handle) -> {
+          throw new EnvironmentException("answered 429: <b>slow down</b>");
+        });
+    RetriedMessage.deferred(fixture.processing(), "busy").fails(5);
+
+    for (String page : List.of("group?topic=test&name=busy", "message?source=/test/busy&id=1")) {
+      assertThat(client.get(page)).contains("answered 429: &lt;b&gt;slow down");
+    }
+  }
+
+  @Test
+  void lateMessagesAreNoNormalWork() throws Exception {
+    fixture
+        .database()
+        .jdbi()
+        .useHandle(
+            handle ->
+                handle.execute(
+                    "update deferred_message set received_at = current_timestamp - interval '6' minute"));
+
+    assertThat(client.get(""))
+        .contains("Messages are late", "group busy has waited")
+        .doesNotContain("normal work");
+  }
+
+  @Test
+  void heldMessagesComeBeforeOldDeadLetters() throws Exception {
+    fixture.process(unsequenced("A", "applied"));
+    new ManyRows(fixture.database()).inGroupA(100, HeldStatus.DEAD, Reason.REJECTED);
+    fixture.handlerFails();
+    fixture.processWithRetries(unsequenced("A", "head"));
+
+    assertThat(client.get("group?topic=test&name=A"))
+        .containsSubsequence("Held messages", "#head<", "#e1<", "The first 100 are shown");
+  }
+}
