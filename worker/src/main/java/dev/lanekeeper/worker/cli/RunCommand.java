@@ -163,6 +163,11 @@ final class RunCommand extends ProgramCommand implements ValidatingCommand {
     }
   }
 
+  @Override
+  public Map<String, String> dependentDefaults() {
+    return handling.dependentDefaults();
+  }
+
   /** Reports the problems of the first topic that has any, because most settings are common. */
   private void checkTopics(List<TopicSettings> topics) {
     for (TopicSettings topic : topics) {

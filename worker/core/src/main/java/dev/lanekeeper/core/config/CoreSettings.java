@@ -208,9 +208,11 @@ public final class CoreSettings {
           PROCESSING,
           Setting.of("max-attempts", ValueType.COUNT)
               .byDefault("5")
+              .applicationHelp(
+                  "How many times to run the handler for one message. Attempts are counted across restarts. The first two attempts that crash a worker may not count.")
               .help(
                   Section.FAILURES,
-                  "How many times to run the handler for one message. Attempts are counted across restarts. The first two attempts that crash a worker may not count."));
+                  "How many times to run the handler for one message. Attempts are counted across restarts. The first two attempts that crash a worker may not count. If 'http' is the only handler, the default is 12."));
 
   public static final Setting<OnExhausted> ON_EXHAUSTED =
       add(

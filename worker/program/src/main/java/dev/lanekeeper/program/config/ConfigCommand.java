@@ -30,7 +30,8 @@ public final class ConfigCommand extends ParentCommand {
         new CommandLine(new ConfigCommand())
             .addSubcommand(
                 withExamples(
-                    withOptions(options, new ShowSettings(), option -> option.toBuilder().build()),
+                    withOptions(
+                        options, new ShowSettings(owner), option -> option.toBuilder().build()),
                     config + "show",
                     config + "show --origin"))
             .addSubcommand(

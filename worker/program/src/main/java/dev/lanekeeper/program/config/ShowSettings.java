@@ -7,6 +7,7 @@ import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.output.Table;
 import dev.lanekeeper.program.settings.GivenSetting;
 import dev.lanekeeper.program.settings.Settings;
+import dev.lanekeeper.program.settings.ValidatingCommand;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -29,6 +30,8 @@ final class ShowSettings extends ProgramCommand {
   private static final Set<String> OWN_OPTIONS =
       Set.of("--config", "--verbose", "--output", "--origin");
 
+  private final ValidatingCommand owner;
+
   @Mixin private OutputOptions output = new OutputOptions();
 
   @Option(
@@ -36,6 +39,10 @@ final class ShowSettings extends ProgramCommand {
       fallbackValue = "true",
       description = "Also print where each value comes from.")
   private boolean origin;
+
+  ShowSettings(ValidatingCommand owner) {
+    this.owner = owner;
+  }
 
   @Override
   public Integer call() {
@@ -76,9 +83,11 @@ final class ShowSettings extends ProgramCommand {
     if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
       return new GivenSetting(name, flagValue(option), "flag");
     }
+    String byDefault =
+        owner.dependentDefaults().getOrDefault(name, OptionText.of(option).defaultValue());
     return settings()
         .flatMap(it -> it.find(option))
-        .orElseGet(() -> new GivenSetting(name, OptionText.of(option).defaultValue(), "default"));
+        .orElseGet(() -> new GivenSetting(name, byDefault, "default"));
   }
 
   private static String flagValue(OptionSpec option) {

@@ -29,4 +29,9 @@ public interface ValidatingCommand {
   default List<String> checkCode(Problems problems, Settings settings) {
     return List.of();
   }
+
+  /** Returns the defaults that the parsed options replace, by the names of their settings. */
+  default Map<String, String> dependentDefaults() {
+    return Map.of();
+  }
 }

@@ -10,6 +10,7 @@ import dev.lanekeeper.api.TryAgainException;
 import dev.lanekeeper.api.UnknownOutcomeException;
 import dev.lanekeeper.common.output.DurationText;
 import dev.lanekeeper.core.process.effect.CallTimeouts;
+import dev.lanekeeper.core.process.failure.DefaultAttempts;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,7 +27,13 @@ import org.apache.hc.core5.http.HttpResponse;
  * a response is lost, the request is repeated with the same key. {@link EndpointResponse}
  * interprets the responses. Thread-safe.
  */
-public final class HttpHandler implements EffectHandler, AutoCloseable {
+public final class HttpHandler implements EffectHandler, DefaultAttempts, AutoCloseable {
+  /**
+   * A gateway answers 502 while its endpoint restarts. With the default delays, these attempts last
+   * about a minute.
+   */
+  public static final int DEFAULT_ATTEMPTS = 12;
+
   private static final int MAX_REDIRECTS = 3;
 
   private final HttpSettings settings;
@@ -146,6 +153,11 @@ public final class HttpHandler implements EffectHandler, AutoCloseable {
   @Override
   public boolean isIdempotent() {
     return true;
+  }
+
+  @Override
+  public int defaultAttempts() {
+    return DEFAULT_ATTEMPTS;
   }
 
   @Override
