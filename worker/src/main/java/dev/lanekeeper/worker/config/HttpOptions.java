@@ -59,7 +59,7 @@ public final class HttpOptions {
       names = "--http-secret-file",
       paramLabel = "FILE",
       description =
-          "The file with the secret that signs the requests (Standard Webhooks). It contains whsec_ and base64, or any text of at least 24 bytes. Without this option, requests are not signed.")
+          "The file with the secret that signs the requests (Standard Webhooks). It contains whsec_ and base64. Any other text of at least 24 bytes is used as it is, which the libraries of that standard do not expect. Without this option, requests are not signed.")
   private @Nullable Path secretFile;
 
   @Option(

@@ -12,6 +12,7 @@ import dev.lanekeeper.common.broker.BoundedClose;
 import dev.lanekeeper.common.output.DurationText;
 import dev.lanekeeper.engine.internal.runtime.ApplicationHandler;
 import dev.lanekeeper.engine.internal.runtime.HandlerScope;
+import dev.lanekeeper.worker.handler.http.HttpProvider;
 import dev.lanekeeper.worker.monitor.MessageLogContext;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -39,6 +40,18 @@ record HandlerCandidate(
   static final int MIN_API_VERSION = 1;
 
   private static final String NAME_PATTERN = "[a-z0-9][a-z0-9-]{0,63}";
+
+  private static final String MAKE_SECRET =
+      "echo \"whsec_$(head -c 32 /dev/urandom | base64)\" > FILE";
+
+  private static final HandlerWarning PLAIN_SECRET_WARNING =
+      new HandlerWarning(
+          "the secret in --http-secret-file does not start with whsec_, so it is used as text."
+              + " The libraries of Standard Webhooks decode it as base64, and refuse the signature."
+              + " Make a secret for both sides with: "
+              + MAKE_SECRET,
+          "an endpoint with such a library answers 401, which parks every group",
+          MAKE_SECRET);
 
   /**
    * Creates a candidate with the name and message types that a {@link HandlerProvider} declares.
@@ -80,9 +93,15 @@ record HandlerCandidate(
   }
 
   Stream<HandlerWarning> warnings() {
-    return Stream.concat(
-        duplicateWarning().stream(),
-        provider instanceof HandlerClass type ? type.constructorWarnings() : Stream.empty());
+    return Stream.concat(duplicateWarning().stream(), providerWarnings(provider));
+  }
+
+  /** Returns the warnings that do not depend on where a provider was found. */
+  static Stream<HandlerWarning> providerWarnings(HandlerProvider provider) {
+    if (provider instanceof HttpProvider http) {
+      return http.hasPlainSecret() ? Stream.of(PLAIN_SECRET_WARNING) : Stream.empty();
+    }
+    return provider instanceof HandlerClass type ? type.constructorWarnings() : Stream.empty();
   }
 
   /** Returns a warning if several jars contain the handler, as those of two releases do. */

@@ -86,9 +86,13 @@ public final class TopicHandlers implements AutoCloseable {
     boolean areAllChecked = true;
     for (String name : names) {
       Optional<String> obstacle = obstacleToCheck(name);
+      Optional<HandlerProvider> builtInProvider = builtIn(name);
       if (obstacle.isEmpty()) {
         problems.collect(() -> check(name).forEach(warnings::add));
-      } else if (!isBuiltIn(name)) {
+      } else if (builtInProvider.isPresent()) {
+        HandlerCandidate.providerWarnings(builtInProvider.get())
+            .forEach(warning -> warnings.add(warning.text()));
+      } else {
         warnings.add("handler '" + name + "' was not checked, because " + obstacle.get());
         areAllChecked = false;
       }
@@ -124,8 +128,8 @@ public final class TopicHandlers implements AutoCloseable {
             .map(file -> file + " is not on this machine");
   }
 
-  private boolean isBuiltIn(String name) {
-    return builtIn.stream().anyMatch(provider -> provider.name().equals(name));
+  private Optional<HandlerProvider> builtIn(String name) {
+    return builtIn.stream().filter(provider -> provider.name().equals(name)).findFirst();
   }
 
   /**

@@ -49,4 +49,9 @@ public record HttpProvider(Set<String> types, Supplier<HttpSettings> settings)
         + url.getRawPath()
         + (resolved.signature().isPresent() ? " signed" : "");
   }
+
+  /** Returns whether requests are signed with a secret that lacks the prefix {@code whsec_}. */
+  public boolean hasPlainSecret() {
+    return settings.get().signature().filter(Signature::isPlainText).isPresent();
+  }
 }

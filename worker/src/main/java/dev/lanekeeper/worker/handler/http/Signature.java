@@ -22,9 +22,11 @@ public final class Signature {
   private static final int MIN_SECRET_BYTES = 24;
 
   private final SecretKeySpec secret;
+  private final boolean isPlainText;
 
-  private Signature(byte[] secret) {
+  private Signature(byte[] secret, boolean isPlainText) {
     this.secret = new SecretKeySpec(secret, ALGORITHM);
+    this.isPlainText = isPlainText;
   }
 
   /**
@@ -33,10 +35,9 @@ public final class Signature {
    * @throws IllegalArgumentException if it is shorter than 24 bytes, or the base64 is invalid
    */
   public static Signature of(String text) {
+    boolean isPlainText = !text.startsWith(BASE64_PREFIX);
     byte[] secret =
-        text.startsWith(BASE64_PREFIX)
-            ? decoded(text.substring(BASE64_PREFIX.length()))
-            : text.getBytes(UTF_8);
+        isPlainText ? text.getBytes(UTF_8) : decoded(text.substring(BASE64_PREFIX.length()));
     if (secret.length < MIN_SECRET_BYTES) {
       throw new IllegalArgumentException(
           String.format(
@@ -45,7 +46,12 @@ public final class Signature {
               secret.length,
               MIN_SECRET_BYTES));
     }
-    return new Signature(secret);
+    return new Signature(secret, isPlainText);
+  }
+
+  /** Returns whether the secret is used as UTF-8, although the standard's libraries decode it. */
+  boolean isPlainText() {
+    return isPlainText;
   }
 
   private static byte[] decoded(String base64) {
