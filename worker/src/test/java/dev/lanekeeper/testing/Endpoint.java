@@ -162,6 +162,15 @@ public final class Endpoint implements AutoCloseable {
     };
   }
 
+  /** Responds with the status and the text, without an effect. */
+  public static Behaviour text(int status, String text) {
+    return (endpoint, exchange) -> {
+      byte[] body = text.getBytes(UTF_8);
+      exchange.sendResponseHeaders(status, body.length);
+      exchange.getResponseBody().write(body);
+    };
+  }
+
   /** Applies the effect and drops the connection without a response. */
   public static Behaviour actAndDrop() {
     return (endpoint, exchange) -> endpoint.applyEffect(exchange);

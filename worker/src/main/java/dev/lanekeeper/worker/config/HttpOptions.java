@@ -5,6 +5,8 @@ import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.settings.Section;
 import dev.lanekeeper.program.help.InSection;
 import dev.lanekeeper.program.settings.SecretFile;
+import dev.lanekeeper.worker.handler.http.ContentTypes;
+import dev.lanekeeper.worker.handler.http.HeadersFile;
 import dev.lanekeeper.worker.handler.http.HttpProvider;
 import dev.lanekeeper.worker.handler.http.HttpSettings;
 import dev.lanekeeper.worker.handler.http.Signature;
@@ -38,6 +40,20 @@ public final class HttpOptions {
       description =
           "The CloudEvents types for the handler 'http' when you use several handlers. If it is the only handler, it gets every message.")
   private List<String> types = new ArrayList<>();
+
+  @Option(
+      names = "--http-content-type",
+      paramLabel = "TYPE",
+      description =
+          "The Content-Type for messages that declare none, such as application/json. Without this option, they are posted as application/octet-stream.")
+  private @Nullable String contentType;
+
+  @Option(
+      names = "--http-headers-file",
+      paramLabel = "FILE",
+      description =
+          "A file with further headers for each request, in lines such as 'Authorization: Bearer TOKEN'. The values are secrets. A changed file applies to the next request.")
+  private @Nullable Path headersFile;
 
   @Option(
       names = "--http-response-timeout",
@@ -109,12 +125,18 @@ public final class HttpOptions {
     require(
         retryStatuses.stream().allMatch(status -> status >= 400 && status <= 599),
         "--http-retry-statuses takes statuses from 400 to 599, such as 401,404");
+    require(
+        contentType == null || ContentTypes.isValid(contentType),
+        "--http-content-type has to be a media type such as application/json");
     return new HttpSettings(
         target(),
         connectTimeout,
         responseTimeout,
         resultLimit,
         Set.copyOf(retryStatuses),
+        Optional.ofNullable(contentType),
+        Optional.ofNullable(headersFile)
+            .map(path -> HeadersFile.of(new SecretFile("--http-headers-file", path))),
         Optional.ofNullable(secretFile).map(HttpOptions::signature),
         allowPrivate);
   }

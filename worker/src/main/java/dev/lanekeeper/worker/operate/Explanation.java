@@ -18,6 +18,7 @@ import dev.lanekeeper.outbox.UnsentEvent;
 import dev.lanekeeper.worker.store.HeldSummary;
 import dev.lanekeeper.worker.store.ReportQueries;
 import dev.lanekeeper.worker.store.StoredErrors;
+import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Optional;
 
@@ -304,16 +305,26 @@ public final class Explanation {
   }
 
   private Advice refusedRequest(String name, String error, int status) {
-    return new Advice(
-            "The request for " + name + " was refused: " + sentence(error) + heldMessages())
-        .option(
-            "The cause may be a gateway, a deployment or credentials. Fix it, then:",
-            suggest(Kind.REDRIVE))
-        .option(
-            "To retry this status in future, also with --redrive-after, start the workers with --http-retry-statuses "
-                + status
-                + ".")
-        .option("Or, to continue without it:", detail.onHead(Kind.SKIP_HEAD));
+    Advice advice =
+        new Advice("The request for " + name + " was refused: " + sentence(error) + heldMessages());
+    if (status == HttpURLConnection.HTTP_UNSUPPORTED_TYPE) {
+      advice
+          .option(
+              "The endpoint does not accept the content type. By default, a message that declares none is posted as application/octet-stream.")
+          .option(
+              "If it declares none and is JSON, restart the workers with --http-content-type application/json. Otherwise let the endpoint accept its type. Then:",
+              suggest(Kind.REDRIVE));
+    } else {
+      advice
+          .option(
+              "The cause may be a gateway, a deployment or credentials. Fix it, then:",
+              suggest(Kind.REDRIVE))
+          .option(
+              "To retry this status in future, also with --redrive-after, start the workers with --http-retry-statuses "
+                  + status
+                  + ".");
+    }
+    return advice.option("Or, to continue without it:", detail.onHead(Kind.SKIP_HEAD));
   }
 
   private Advice withOtherRules(Advice advice, ProducerHints.Hint hint) {

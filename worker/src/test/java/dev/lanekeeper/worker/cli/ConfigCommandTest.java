@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.program.Program;
 import dev.lanekeeper.testing.HandlerJar;
+import dev.lanekeeper.testing.Tool;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -111,6 +112,54 @@ class ConfigCommandTest {
     assertThat(wrong.exitCode()).isEqualTo(78);
     assertThat(wrong.err()).contains("the text after whsec_ is not base64");
     assertThat(wrong.out() + wrong.err()).doesNotContain(PASSWORD);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "--handler=http, 12 default",
+    "--handler=ledger, 5 default",
+    "'--handler=http,ledger', 5 default",
+    "--handler=http --max-attempts=5, 5 flag"
+  })
+  void showHasTheAttemptsOfTheSelectedHandler(String options, String row) {
+    Result shown = run(Map.of(), ("show --origin " + options).split(" ", -1));
+
+    assertThat(shown.row("max-attempts")).isEqualTo(row);
+  }
+
+  @Test
+  void warningOfAPlainSigningSecretHasACommandThatMakesAGoodOne() throws Exception {
+    Path secret = Files.writeString(folder.resolve("FILE"), PASSWORD.repeat(3));
+    String[] check = {
+      "check", "--handler=http", "--http-url=https://shop.example/", "--http-secret-file=" + secret
+    };
+
+    Result plain = run(Map.of(), check);
+    assertThat(plain.exitCode()).isZero();
+    assertThat(plain.err()).contains("warning: ", "whsec_", "base64").doesNotContain(PASSWORD);
+
+    String command = plain.err().substring(plain.err().indexOf("echo "));
+    Tool.onThePath("sh", "dash").run(folder, "-c", command);
+    assertThat(secret).content().matches("whsec_[A-Za-z0-9+/]{43}=\n");
+    assertThat(run(Map.of(), check).err()).isEmpty();
+  }
+
+  @Test
+  void valuesOfTheHeadersFileAreNeverShown() throws IOException {
+    Path headers = Files.writeString(folder.resolve("headers"), "Host: " + PASSWORD);
+    Map<String, String> environment =
+        Map.of(
+            "LANEKEEPER_HANDLER", "http",
+            "LANEKEEPER_HTTP_URL", "https://shop.example/",
+            "LANEKEEPER_HTTP_HEADERS_FILE", headers.toString());
+
+    Result shown = run(environment, "show");
+    Result checked = run(environment, "check", "--verbose");
+
+    assertThat(shown.row("http-headers-file")).isEqualTo(headers.toString());
+    assertThat(checked.exitCode()).isEqualTo(78);
+    assertThat(checked.err()).contains(headers + " cannot be used: line 1");
+    assertThat(shown.out() + shown.err() + checked.out() + checked.err()).doesNotContain(PASSWORD);
   }
 
   @Test

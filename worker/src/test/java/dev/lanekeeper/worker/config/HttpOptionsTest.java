@@ -43,6 +43,8 @@ class HttpOptionsTest {
     "--http-connect-timeout=0s, have to be above 0",
     "--http-retry-statuses=200, takes statuses from 400 to 599",
     "--http-result-limit=1000001, has to be 0 to 1000000",
+    "--http-content-type=json, has to be a media type such as application/json",
+    "--http-headers-file=nowhere, --http-headers-file nowhere cannot be used: there is no such file",
     "--http-secret-file=nowhere, --http-secret-file nowhere cannot be used: there is no such file"
   })
   void wrongSettingsAreRefused(String option, String message) {

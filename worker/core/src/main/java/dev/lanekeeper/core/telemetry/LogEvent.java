@@ -101,6 +101,8 @@ public enum LogEvent {
       "a call outside the database ended with an unknown result; `"
           + CoreSettings.ON_UNKNOWN_EFFECT
           + "` decides"),
+  UNTYPED_JSON(
+      Level.WARN, "the HTTP handler posts a JSON body as `application/octet-stream`; logged once"),
   OUTAGE_BEGAN(Level.WARN, "an outage began; `side` is `settling` or `receiving`"),
   OUTAGE_ENDED(Level.INFO, "the outage ended after `seconds`"),
   CONSUMER_PAUSED(Level.INFO, "an operator paused the consumer group"),

@@ -443,6 +443,8 @@ class HttpHandlerIT {
                         timeout,
                         resultLimit,
                         Set.of(RETRIED_STATUS),
+                        Optional.empty(),
+                        Optional.empty(),
                         Optional.of(Signature.of(SECRET)),
                         true))
             .create();

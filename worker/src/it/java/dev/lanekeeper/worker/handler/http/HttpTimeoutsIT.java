@@ -203,6 +203,14 @@ class HttpTimeoutsIT {
 
   private static HttpSettings settings(URI url, Duration connectTimeout, Duration responseTimeout) {
     return new HttpSettings(
-        url, connectTimeout, responseTimeout, 1_000_000, Set.of(), Optional.empty(), true);
+        url,
+        connectTimeout,
+        responseTimeout,
+        1_000_000,
+        Set.of(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        true);
   }
 }

@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.apache.hc.core5.http.Header;
 import org.apache.hc.core5.http.HttpResponse;
 
@@ -30,13 +31,20 @@ final class EndpointResponse {
   private final HttpResponse head;
   private final int status;
   private final ResponseBody body;
+  private final SecretHeaders secrets;
   private final Supplier<Instant> wallClock;
 
-  EndpointResponse(URI target, HttpResponse head, ResponseBody body, Supplier<Instant> wallClock) {
+  EndpointResponse(
+      URI target,
+      HttpResponse head,
+      ResponseBody body,
+      SecretHeaders secrets,
+      Supplier<Instant> wallClock) {
     this.target = target;
     this.head = head;
     this.status = head.getCode();
     this.body = body;
+    this.secrets = secrets;
     this.wallClock = wallClock;
   }
 
@@ -125,10 +133,19 @@ final class EndpointResponse {
     throw unknownOutcome;
   }
 
-  /** Describes the response without the URL's query, which may contain a secret. */
+  /**
+   * Describes the response in one line, because logs and reports show only the first line of an
+   * error. Leaves out the URL's query, which may contain a secret.
+   */
   @Override
   public String toString() {
-    String text = body.text().strip();
+    String text =
+        secrets
+            .maskedIn(body.text())
+            .lines()
+            .map(String::strip)
+            .filter(line -> !line.isEmpty())
+            .collect(Collectors.joining(" "));
     String shown =
         text.length() > MAX_DISPLAYED_LENGTH
             ? text.substring(0, MAX_DISPLAYED_LENGTH) + "..."

@@ -22,7 +22,7 @@ import org.apache.hc.core5.http.message.BasicHttpRequest;
 
 /**
  * Builds HTTP requests with the CloudEvents 1.0 HTTP binding in binary mode. The body is passed on
- * unchanged. Immutable and thread-safe.
+ * unchanged. Thread-safe.
  *
  * <p>Values from a message are percent-encoded (section 3.1.3.2 of the binding) or validated before
  * they enter a header, so a message cannot inject headers.
@@ -50,14 +50,15 @@ final class EventRequest {
   private static final String TRACE_PARENT =
       "[0-9a-f]{2}-[0-9a-f]{32}-[0-9a-f]{16}-[0-9a-f]{2}(-[!-~]{1,200})?";
   private static final String TRACE_STATE = "[ -~]{1,512}";
-  private static final String MEDIA_TYPE = "[!-~]+/[!-~]+( *;[ -~]*)?";
-  private static final String DEFAULT_CONTENT_TYPE = "application/octet-stream";
   private static final String DEFAULT_TYPE = "dev.lanekeeper.message.v1";
 
+  private final ContentTypes contentTypes;
   private final Optional<Signature> signature;
   private final Supplier<Instant> wallClock;
 
-  EventRequest(Optional<Signature> signature, Supplier<Instant> wallClock) {
+  EventRequest(
+      ContentTypes contentTypes, Optional<Signature> signature, Supplier<Instant> wallClock) {
+    this.contentTypes = contentTypes;
     this.signature = signature;
     this.wallClock = wallClock;
   }
@@ -65,7 +66,7 @@ final class EventRequest {
   /** Returns the request line and headers. The caller sends the message's body. */
   HttpRequest of(URI target, Message message, IdempotencyKey key) {
     HttpRequest request = new BasicHttpRequest(Method.POST, target);
-    request.addHeader("Content-Type", contentType(message));
+    request.addHeader("Content-Type", contentTypes.of(message));
     request.addHeader("User-Agent", "lanekeeper");
     request.addHeader("Idempotency-Key", key.quoted());
     attributes(message).forEach((name, value) -> request.addHeader(PREFIX + name, encoded(value)));
@@ -99,13 +100,6 @@ final class EventRequest {
                   .ifPresent(state -> headers.put("tracestate", state));
             });
     return headers;
-  }
-
-  private static String contentType(Message message) {
-    return message
-        .contentType()
-        .filter(type -> type.matches(MEDIA_TYPE))
-        .orElse(DEFAULT_CONTENT_TYPE);
   }
 
   private static Map<String, String> attributes(Message message) {

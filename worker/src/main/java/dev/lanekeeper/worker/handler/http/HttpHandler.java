@@ -8,6 +8,7 @@ import dev.lanekeeper.api.IdempotencyKey;
 import dev.lanekeeper.api.Message;
 import dev.lanekeeper.api.TryAgainException;
 import dev.lanekeeper.api.UnknownOutcomeException;
+import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.output.DurationText;
 import dev.lanekeeper.core.process.effect.CallTimeouts;
 import dev.lanekeeper.core.process.failure.DefaultAttempts;
@@ -49,7 +50,7 @@ public final class HttpHandler implements EffectHandler, DefaultAttempts, AutoCl
    * @param addressPolicy decides which addresses may be called
    * @param nanoTime a monotonic clock, in nanoseconds
    * @param wallClock the clock for times that are exchanged with the endpoint
-   * @throws dev.lanekeeper.common.ProgramException when the endpoint may not be called
+   * @throws ProgramException when the endpoint may not be called
    */
   HttpHandler(
       HttpSettings settings,
@@ -59,7 +60,8 @@ public final class HttpHandler implements EffectHandler, DefaultAttempts, AutoCl
     this.settings = settings;
     this.nanoTime = nanoTime;
     this.wallClock = wallClock;
-    this.requests = new EventRequest(settings.signature(), wallClock);
+    this.requests =
+        new EventRequest(new ContentTypes(settings.contentType()), settings.signature(), wallClock);
     this.addressPolicy = addressPolicy;
     addressPolicy.requireAllowedAtStart(settings.url());
     // No HTTP proxy is used, so requests go to the address that addressPolicy has checked.
@@ -76,6 +78,7 @@ public final class HttpHandler implements EffectHandler, DefaultAttempts, AutoCl
   @Override
   public Optional<String> call(Message message, IdempotencyKey key) throws InterruptedException {
     long deadline = nanoTime.getAsLong() + settings.responseTimeout().toNanos();
+    SecretHeaders secrets = currentHeaders();
     URI target = settings.url();
     for (int redirects = 0; ; redirects++) {
       addressPolicy.requireAllowed(target);
@@ -84,7 +87,7 @@ public final class HttpHandler implements EffectHandler, DefaultAttempts, AutoCl
         throw deadlineExceeded(redirects);
       }
       EndpointResponse response =
-          send(target, requests.of(target, message, key), message.body(), remaining);
+          send(target, requests.of(target, message, key), secrets, message.body(), remaining);
       if (!response.isRedirect()) {
         return response.result(settings.retriedStatuses());
       }
@@ -92,6 +95,18 @@ public final class HttpHandler implements EffectHandler, DefaultAttempts, AutoCl
         throw new TryAgainException(response + ", after " + redirects + " redirects", null, null);
       }
       target = response.redirectTarget();
+    }
+  }
+
+  /**
+   * Reads the headers file for each call, so that a new token needs no restart. The file can be
+   * unusable while it is replaced, which must not cost the message an attempt.
+   */
+  private SecretHeaders currentHeaders() {
+    try {
+      return settings.headersFile().map(HeadersFile::read).orElse(SecretHeaders.NONE);
+    } catch (ProgramException unusable) {
+      throw new EnvironmentException(unusable.getMessage());
     }
   }
 
@@ -108,14 +123,16 @@ public final class HttpHandler implements EffectHandler, DefaultAttempts, AutoCl
             host + " redirected for longer than " + DurationText.of(limit), null, null);
   }
 
-  private EndpointResponse send(URI target, HttpRequest request, byte[] body, Duration remaining)
+  private EndpointResponse send(
+      URI target, HttpRequest request, SecretHeaders secrets, byte[] body, Duration remaining)
       throws InterruptedException {
+    secrets.addTo(request);
     Exchange exchange = new Exchange(settings.resultLimit());
     transport.send(request, body, exchange);
     try {
       HttpResponse head = exchange.head(remaining);
       ResponseBody responseBody = exchange.body(settings.responseTimeout());
-      return new EndpointResponse(target, head, responseBody, wallClock);
+      return new EndpointResponse(target, head, responseBody, secrets, wallClock);
     } catch (TimeoutException timeout) {
       throw failure(exchange, " within " + DurationText.of(settings.responseTimeout()), timeout);
     } catch (ExecutionException failure) {

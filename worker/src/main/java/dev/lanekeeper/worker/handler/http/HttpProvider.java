@@ -37,8 +37,8 @@ public record HttpProvider(Set<String> types, Supplier<HttpSettings> settings)
   }
 
   /**
-   * Describes where and how requests are sent. Leaves out the URL's query, which can contain a
-   * token.
+   * Describes where and how requests are sent. Leaves out the URL's query and the headers, which
+   * can contain a token.
    */
   public String destination() {
     HttpSettings resolved = settings.get();
@@ -47,7 +47,9 @@ public record HttpProvider(Set<String> types, Supplier<HttpSettings> settings)
         + "://"
         + url.getRawAuthority()
         + url.getRawPath()
-        + (resolved.signature().isPresent() ? " signed" : "");
+        + (resolved.signature().isPresent() ? " signed" : "")
+        + resolved.contentType().map(type -> " as " + type).orElse("")
+        + (resolved.headersFile().isPresent() ? " with headers" : "");
   }
 
   /** Returns whether requests are signed with a secret that lacks the prefix {@code whsec_}. */

@@ -14,6 +14,8 @@ import java.util.Set;
  *     again to the body
  * @param resultLimit how many bytes of a response are kept
  * @param retriedStatuses the statuses that fail an attempt instead of rejecting the message
+ * @param contentType the media type of messages that declare none, if one is configured
+ * @param headersFile has further headers for each request, if it is configured
  * @param signature signs each request, if a secret is configured
  * @param allowPrivate whether addresses that are not public may be called
  */
@@ -23,5 +25,7 @@ public record HttpSettings(
     Duration responseTimeout,
     int resultLimit,
     Set<Integer> retriedStatuses,
+    Optional<String> contentType,
+    Optional<HeadersFile> headersFile,
     Optional<Signature> signature,
     boolean allowPrivate) {}

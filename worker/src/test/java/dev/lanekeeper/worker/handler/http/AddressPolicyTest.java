@@ -116,7 +116,16 @@ class AddressPolicyTest {
   private static HttpHandler handler(URI url, AddressPolicy.Resolver resolver) {
     Duration timeout = Duration.ofSeconds(20);
     return new HttpHandler(
-        new HttpSettings(url, timeout, timeout, 100, Set.of(), Optional.empty(), false),
+        new HttpSettings(
+            url,
+            timeout,
+            timeout,
+            100,
+            Set.of(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            false),
         new AddressPolicy(false, resolver),
         System::nanoTime,
         Instant::now);
