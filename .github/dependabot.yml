@@ -13,6 +13,10 @@ updates:
     # Later versions do not run on JDK 17.
     ignore:
       - dependency-name: com.google.errorprone:error_prone_core
+  - package-ecosystem: npm
+    directory: /worker/samples/node
+    schedule:
+      interval: monthly
   - package-ecosystem: github-actions
     directory: /
     schedule:

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lanekeeper.api.HandlerSettings;
 import dev.lanekeeper.api.JsonBody;
 import dev.lanekeeper.api.Message;
+import dev.lanekeeper.api.MessageAttributes;
 import dev.lanekeeper.core.store.consumer.Condition;
 import dev.lanekeeper.core.store.held.Reason;
 import dev.lanekeeper.testing.Checkout;
@@ -110,6 +111,33 @@ class ManualTest {
   void guideShowsTheFilesOfItsSample() throws IOException {
     for (String file : List.of("Wallet.java", "Signer.java", "worker.properties")) {
       assertThat(read("worker/docs/first-handler.md")).contains(read("ops/wallet/" + file));
+    }
+  }
+
+  @Test
+  void pageOnHttpShowsTheWholeSampleEndpoint() throws IOException {
+    assertThat(new ManualPage("worker/docs/http.md").examples("js"))
+        .containsExactly(read("worker/samples/node/endpoint.js"));
+  }
+
+  /** Links from outside the project lead to this section. */
+  @Test
+  void formerSectionOnHttpLeadsToItsPage() throws IOException {
+    assertThat(matches("(?s)\n## The HTTP handler\n(.+?)\n## ", read("worker/docs/handlers.md")))
+        .singleElement()
+        .asString()
+        .contains("](http.md)");
+  }
+
+  @Test
+  void pageOnSendingHasTheWireNameOfEachConstant() throws Exception {
+    String page = read("worker/docs/sending.md");
+    List<String> listed = matches("(?m)^\\| `([A-Z_]+)` ", page);
+
+    assertThat(listed).containsAll(matches("MessageAttributes\\.(\\w+)", page));
+    for (String constant : listed) {
+      Object name = MessageAttributes.class.getField(constant).get(null);
+      assertThat(page).contains("| `" + constant + "` | `" + name + "` |");
     }
   }
 

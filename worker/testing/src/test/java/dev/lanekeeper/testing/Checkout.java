@@ -18,7 +18,8 @@ public final class Checkout {
   public static final Path ROOT = root(Path.of("").toAbsolutePath());
 
   /** Folders with the output of builds and runs, or with the files of earlier versions. */
-  private static final Set<String> SKIPPED = Set.of(".git", "target", "data", "released");
+  private static final Set<String> SKIPPED =
+      Set.of(".git", "target", "node_modules", "data", "released");
 
   private Checkout() {}
 

@@ -1,12 +1,15 @@
 package dev.lanekeeper.worker.handler.http;
 
+import static dev.lanekeeper.testing.Messages.inGroup;
 import static dev.lanekeeper.testing.Messages.redelivered;
 import static dev.lanekeeper.testing.Messages.sequenced;
 import static dev.lanekeeper.testing.Messages.with;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lanekeeper.api.DedupKey;
 import dev.lanekeeper.api.EffectHandler;
+import dev.lanekeeper.api.MessageBuilder;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.core.config.OnExhausted;
 import dev.lanekeeper.core.config.OnUnknownEffect;
@@ -16,21 +19,26 @@ import dev.lanekeeper.core.process.failure.FailureClassifier;
 import dev.lanekeeper.core.store.group.FirstSequence;
 import dev.lanekeeper.core.store.held.Reason;
 import dev.lanekeeper.core.store.inbox.Fate;
+import dev.lanekeeper.core.telemetry.ProcessEvents;
 import dev.lanekeeper.core.trace.MessageTraces;
+import dev.lanekeeper.testing.Checkout;
 import dev.lanekeeper.testing.Endpoint;
 import dev.lanekeeper.testing.ProcessingFixture;
 import dev.lanekeeper.testing.RecordedSpans;
+import dev.lanekeeper.testing.RecordedStream;
 import dev.lanekeeper.testing.TestDelivery;
 import dev.lanekeeper.worker.operate.CommandHints;
 import dev.lanekeeper.worker.operate.Explanation;
 import dev.lanekeeper.worker.operate.GroupReport;
 import io.opentelemetry.sdk.trace.data.SpanData;
 import java.net.URI;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.AfterEach;
@@ -109,6 +117,81 @@ class HttpHandlerIT {
     assertThat(header(request, "ce-region")).isEqualTo("eu");
     assertThat(header(request, "ce-tenant")).isEqualTo("7");
     assertThat(request.headers()).doesNotContainKeys("Ce-contenttype", "Ce-datacontenttype");
+  }
+
+  @Test
+  void propertyThatIsNoAttributeIsNotPassedOn() throws Exception {
+    MessageBuilder event =
+        new MessageBuilder("A", new DedupKey("/test/A", "1"), "test.v1")
+            .property("CE_specversion", "1.0")
+            .property("tenant7", "7")
+            .property("tenant", "");
+    for (String name : List.of("tenantId", "tenant-id", "tenant_id", "tenant" + "0".repeat(59))) {
+      event.property(name, "7");
+    }
+    try (ConfiguredHandler handler = new ConfiguredHandler(endpoint)) {
+      handler.post(event.build());
+    }
+
+    assertThat(endpoint.requests().get(0).headers().keySet())
+        .filteredOn(name -> name.matches("(?i).*tenant.*"))
+        .containsExactly("Ce-tenant7");
+  }
+
+  @Test
+  void plainMessageHasOnlyItsKeysAsHeaders() {
+    fixture.uses(RecordedStream.rules("--dedup-key key"));
+    RawMessage message = inGroup("kö 7", RecordedStream.plain("p-1", "{}"));
+    fixture.process(with(with(message, "tenant", "7"), "sequence", "001"));
+
+    Endpoint.Request request = endpoint.requests().get(0);
+    assertThat(request.headers().keySet())
+        .filteredOn(name -> name.matches("(?i)ce-.*|.*tenant"))
+        .containsExactlyInAnyOrder(
+            "Ce-id", "Ce-partitionkey", "Ce-sequence", "Ce-source", "Ce-specversion", "Ce-type");
+    assertThat(header(request, "ce-partitionkey")).isEqualTo("k%C3%B6%207");
+    assertThat(header(request, "ce-sequence")).isEqualTo("1");
+  }
+
+  /** Otherwise a repeat would become a conflict as soon as the option is set. */
+  @Test
+  void contentTypeOptionChangesNoFingerprint() {
+    fixture.uses(RecordedStream.rules("--dedup-key key"));
+    RawMessage message = RecordedStream.plain("p-1", "{ 'b': 1, 'a': 2 }");
+    fixture.process(inGroup("A", message));
+    try (ConfiguredHandler typed =
+        new ConfiguredHandler(endpoint, "--http-content-type=application/json")) {
+      fixture.useEffectHandler(typed.handler(), OnUnknownEffect.AUTO);
+      fixture.process(inGroup("B", message));
+    }
+
+    assertThat(endpoint.requests())
+        .extracting(request -> header(request, "Content-Type"))
+        .containsExactly("application/octet-stream", "application/json");
+    assertThat(fixture.query("select count(*) from inbox group by fingerprint"))
+        .containsExactly("2");
+  }
+
+  /** A worker that is killed during the call leaves this claim, and the next one waits for it. */
+  @Test
+  void callIsClaimedForAsLongAsTheManualSays() throws Exception {
+    List<String> seconds = new CopyOnWriteArrayList<>();
+    endpoint.answers(
+        (server, exchange) -> {
+          seconds.addAll(
+              fixture.query(
+                  "select round(datediff(millisecond, changed_at, claimed_until) / 1000.0) from effect"));
+          Endpoint.status(200).answer(server, exchange);
+        });
+    try (ConfiguredHandler byDefault = new ConfiguredHandler(endpoint)) {
+      fixture.useEffectHandler(byDefault.handler(), OnUnknownEffect.AUTO);
+      fixture.process(sequenced("A", 1));
+    }
+
+    assertThat(seconds).containsExactly("65");
+    assertThat(Files.readAllLines(Checkout.ROOT.resolve("worker/docs/failures.md")))
+        .anyMatch(row -> row.matches("\\| a worker is killed during .*\\| 65 s .*"));
+    assertThat(Checkout.ROOT.resolve("worker/docs/http.md")).content(UTF_8).contains("65 s");
   }
 
   @Test
@@ -315,12 +398,47 @@ class HttpHandlerIT {
     endpoint.answers(Endpoint.status(status));
     fixture.process(sequenced("A", 1));
 
-    GroupReport.Detail group =
-        new GroupReport(fixture.database().jdbi()).show(ProcessingFixture.key("A")).orElseThrow();
-
-    assertThat(Explanation.of(group, CommandHints.PLAIN))
+    assertThat(explanation("A"))
         .contains("groups redrive", "--http-retry-statuses " + status)
-        .doesNotContain("never succeed");
+        .doesNotContain("never succeed", "--http-content-type");
+  }
+
+  @Test
+  void refusedContentTypeIsExplainedWithItsOption() {
+    endpoint.answers(Endpoint.status(415));
+    fixture.process(sequenced("A", 1));
+
+    assertThat(explanation("A"))
+        .contains("--http-content-type application/json", "groups redrive", "groups skip-head")
+        .doesNotContain("gateway");
+  }
+
+  @Test
+  void indentedResponseShowsItsReasonInTheLogAndTheExplanation() {
+    endpoint.answers(Endpoint.text(422, "{\r\n  \"code\": 7,\n\n\t\"error\": \"no stock\"\n}\n"));
+    fixture.observe(ProcessEvents.withoutMetrics());
+    String error = "/hook answered 422: { \"code\": 7, \"error\": \"no stock\" }";
+
+    try (RecordedWarnings log = new RecordedWarnings("dev.lanekeeper.events")) {
+      fixture.process(sequenced("A", 1));
+      assertThat(log.lines()).anySatisfy(line -> assertThat(line).contains(error));
+    }
+    assertThat(explanation("A")).contains(error);
+  }
+
+  @Test
+  void indentedResultIsStoredUnchanged() {
+    endpoint.answers(Endpoint.text(200, "{\n  \"receipt\": 7\n}\n"));
+    fixture.process(sequenced("A", 1));
+
+    assertThat(fixture.query("select result from inbox"))
+        .containsExactly("{\n  \"receipt\": 7\n}\n");
+  }
+
+  private String explanation(String group) {
+    return Explanation.of(
+        new GroupReport(fixture.database().jdbi()).show(ProcessingFixture.key(group)).orElseThrow(),
+        CommandHints.PLAIN);
   }
 
   @Test
