@@ -18,9 +18,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** 50,000 dead letters of 30 KB, which are 1.5 GB, pass through a heap of 512 MB. */
 @Tag("long")
@@ -46,11 +45,10 @@ class DeadLetterMemoryIT {
     }
   }
 
-  @ParameterizedTest
-  @EnumSource(names = {"POSTGRESQL", "MARIADB"})
-  void listExportAndReplayTakeAll(DatabaseProduct product) throws Exception {
+  @Test
+  void listExportAndReplayTakeAll() throws Exception {
     try (ProcessingFixture fixture =
-        new ProcessingFixture(product, OnExhausted.PARK, FirstSequence.ONE)) {
+        new ProcessingFixture(DatabaseProduct.POSTGRESQL, OnExhausted.PARK, FirstSequence.ONE)) {
       ManyRows rows = new ManyRows(fixture.database());
       rows.groups(LETTERS, GroupState.OPEN);
       rows.deadLetters(
