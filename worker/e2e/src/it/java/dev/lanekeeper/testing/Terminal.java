@@ -39,7 +39,7 @@ public final class Terminal implements AutoCloseable {
             Path.of(System.getProperty("java.home"), "bin").toString(),
             (path, java) -> java + ":" + path);
     StartedProcesses.add("shell");
-    return new Terminal(builder.start(), output);
+    return new Terminal(Reaper.add(builder.start()), output);
   }
 
   /** Waits for the last line to finish, and returns the exit code. */

@@ -53,7 +53,7 @@ public final class JavaProcess implements RunningProgram {
       builder.environment().keySet().removeIf(name -> name.startsWith("OTEL_"));
       builder.environment().putAll(environment);
       StartedProcesses.add(firstJar(arguments));
-      return new JavaProcess(builder.start(), arguments, stdout, stderr);
+      return new JavaProcess(Reaper.add(builder.start()), arguments, stdout, stderr);
     } catch (IOException failure) {
       throw new UncheckedIOException(failure);
     }

@@ -78,7 +78,7 @@ public final class LocalTestBroker implements TestBroker {
   public static LocalTestBroker startWith(String... more) {
     List<String> options = List.of(more);
     try {
-      Path data = Files.createTempDirectory("lanekeeper-broker");
+      Path data = Reaper.newFolder("lanekeeper-broker");
       return new LocalTestBroker(data, options, launch(data, options, "0", "0", "0"));
     } catch (IOException failure) {
       throw new UncheckedIOException(failure);
@@ -103,9 +103,10 @@ public final class LocalTestBroker implements TestBroker {
     command.addAll(options);
     command.add("--with-parent");
     StartedProcesses.add("local-broker.jar");
-    return new ProcessBuilder(command)
-        .redirectError(ProcessBuilder.Redirect.appendTo(data.resolve("stderr.txt").toFile()))
-        .start();
+    return Reaper.add(
+        new ProcessBuilder(command)
+            .redirectError(ProcessBuilder.Redirect.appendTo(data.resolve("stderr.txt").toFile()))
+            .start());
   }
 
   private static Map<String, String> readReadyLine(BufferedReader responses) throws IOException {
@@ -147,7 +148,7 @@ public final class LocalTestBroker implements TestBroker {
 
   /** Copies the data folder as a crash of the host would leave it now. */
   public synchronized Path snapshot() throws IOException, InterruptedException {
-    Path copy = Files.createTempDirectory("lanekeeper-snapshot").resolve("data");
+    Path copy = Reaper.newFolder("lanekeeper-snapshot").resolve("data");
     String pid = Long.toString(process.pid());
     Tool.at(Path.of("kill")).run(data, "-STOP", pid);
     try {

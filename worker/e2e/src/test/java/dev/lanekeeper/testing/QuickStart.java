@@ -90,7 +90,7 @@ final class QuickStart {
   /** Sends a ledger through the programs, so that each loads the classes that it needs. */
   private static void createArchives() {
     try {
-      Path folder = Files.createTempDirectory("class-archives");
+      Path folder = Reaper.newFolder("class-archives");
       Path ledger = TestLedger.interleaved(2, 2, 1).write(folder.resolve("ledger.csv"));
       Process broker =
           start(
@@ -132,8 +132,7 @@ final class QuickStart {
             .redirectError(ProcessBuilder.Redirect.DISCARD)
             .start();
     StartedProcesses.add(jar.getFileName().toString());
-    Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
-    return process;
+    return Reaper.add(process);
   }
 
   private static void awaitArchive(Path jar, Process process)

@@ -76,8 +76,8 @@ public final class MariaDbProcess extends DB {
     Path kept = programFolder();
     StartedProcesses.add("MariaDB");
     try {
-      Path own = Files.createTempDirectory(Files.createDirectories(kept), "run");
-      Path pidFile = own.resolve("pid");
+      Path own = Reaper.add(Files.createTempDirectory(Files.createDirectories(kept), "run"));
+      Path pidFile = own.resolve("mariadb.pid");
       DBConfigurationBuilder configuration =
           DBConfigurationBuilder.newBuilder()
               .setPort(0)

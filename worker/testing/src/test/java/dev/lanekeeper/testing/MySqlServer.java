@@ -3,7 +3,6 @@ package dev.lanekeeper.testing;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -40,7 +39,7 @@ public final class MySqlServer implements AutoCloseable {
     TestOptions.require(
         !program.run(Path.of("."), "--version").contains("MariaDB"),
         "MySQL's mysqld on the path, not MariaDB's");
-    Path folder = Files.createTempDirectory("lanekeeper-mysql");
+    Path folder = Reaper.newFolder("lanekeeper-mysql");
     String user = "--user=" + System.getProperty("user.name");
     String data = "--datadir=" + folder.resolve("mysql");
     program.run(folder, "--no-defaults", "--initialize-insecure", user, data);
@@ -60,7 +59,6 @@ public final class MySqlServer implements AutoCloseable {
     Process process = program.start(folder, all.toArray(String[]::new));
     StartedProcesses.add("MySQL");
     MySqlServer server = new MySqlServer(folder, process, port);
-    Runtime.getRuntime().addShutdownHook(new Thread(server::close));
     await()
         .atMost(Duration.ofMinutes(2))
         .ignoreExceptionsInstanceOf(SQLException.class)

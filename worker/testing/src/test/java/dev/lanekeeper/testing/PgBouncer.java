@@ -70,7 +70,7 @@ public final class PgBouncer implements AutoCloseable {
     Path log = folder.resolve("pgbouncer.log");
     Process process =
         new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start();
-    Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
+    Reaper.add(process);
     await()
         .atMost(Duration.ofSeconds(30))
         .until(() -> Files.readString(log).contains("process up"));

@@ -3,13 +3,19 @@ package dev.lanekeeper.testing;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.ArrayDeque;
+import java.util.Deque;
 
 /** A PostgreSQL with new data, which ends with this JVM. Thread-safe. */
 public final class PostgresProcess {
+  /** Older databases are dropped, except templates. Set it only if tests run one at a time. */
+  private static final int MAX_DATABASES =
+      Integer.getInteger("test.kept-databases", Integer.MAX_VALUE);
+
   private final EmbeddedPostgres server;
+  private final Deque<String> databases = new ArrayDeque<>();
 
   private PostgresProcess(EmbeddedPostgres server) {
     this.server = server;
@@ -18,7 +24,7 @@ public final class PostgresProcess {
   /** Starts one on a free port; returns when it answers. */
   public static PostgresProcess launch() {
     try {
-      Path data = Files.createTempDirectory("lanekeeper-postgres");
+      Path data = Reaper.newFolder("lanekeeper-postgres");
       EmbeddedPostgres server =
           EmbeddedPostgres.builder()
               .setDataDirectory(data)
@@ -32,7 +38,6 @@ public final class PostgresProcess {
               .setServerConfig("max_wal_senders", "0")
               .start();
       StartedProcesses.add("PostgreSQL");
-      Runtime.getRuntime().addShutdownHook(new Thread(() -> end(server, data)));
       return new PostgresProcess(server);
     } catch (IOException failure) {
       throw new UncheckedIOException(failure);
@@ -44,26 +49,20 @@ public final class PostgresProcess {
    *
    * @param template the database that it is a copy of
    */
-  public String create(String name, String template) {
+  public synchronized String create(String name, String template) {
     try (var connection = server.getPostgresDatabase().getConnection();
         var statement = connection.createStatement()) {
-      statement.execute("create database " + name + " template " + template);
+      // Copying the files takes less than half the time of the default, which logs each page.
+      statement.execute(
+          "create database " + name + " template " + template + " strategy file_copy");
+      databases.remove(template);
+      databases.add(name);
+      if (databases.size() > MAX_DATABASES) {
+        statement.execute("drop database " + databases.remove() + " with (force)");
+      }
       return server.getJdbcUrl("postgres", name);
     } catch (SQLException failure) {
       throw new IllegalStateException(failure);
-    }
-  }
-
-  /**
-   * Leaves the files to another process: each database has hundreds, and to delete them all takes
-   * longer than Surefire waits for a JVM to end.
-   */
-  private static void end(EmbeddedPostgres server, Path data) {
-    try {
-      server.close();
-      new ProcessBuilder("rm", "-rf", data.toString()).start();
-    } catch (IOException failure) {
-      throw new UncheckedIOException(failure);
     }
   }
 }

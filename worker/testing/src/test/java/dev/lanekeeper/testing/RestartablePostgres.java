@@ -39,7 +39,7 @@ public final class RestartablePostgres implements RestartableServer {
   /** Starts a server on a free port and a new data folder. */
   public static RestartablePostgres start() {
     try {
-      Path data = Files.createTempDirectory("lanekeeper-postgres");
+      Path data = Reaper.newFolder("lanekeeper-postgres");
       int port;
       String program;
       // EmbeddedPostgres unpacks the binaries and creates the data folder, but always disables
@@ -51,7 +51,6 @@ public final class RestartablePostgres implements RestartableServer {
         program = ProcessHandle.of(pid).orElseThrow().info().command().orElseThrow();
       }
       RestartablePostgres server = new RestartablePostgres(data, program, port);
-      Runtime.getRuntime().addShutdownHook(new Thread(server::close));
       server.awaitReady();
       return server;
     } catch (IOException failure) {
@@ -65,7 +64,7 @@ public final class RestartablePostgres implements RestartableServer {
    * @param programs the folder of its programs
    */
   public static RestartablePostgres start(Path programs) throws IOException, InterruptedException {
-    Path data = Files.createTempDirectory("lanekeeper-postgres");
+    Path data = Reaper.newFolder("lanekeeper-postgres");
     List<String> create = new ArrayList<>(asUser());
     create.addAll(List.of(programs.resolve("initdb").toString(), "-D", data.toString()));
     create.addAll(List.of("-U", "postgres", "-A", "trust", "-E", "UTF8", "--no-locale"));
@@ -77,14 +76,13 @@ public final class RestartablePostgres implements RestartableServer {
     assertThat(process.waitFor()).as("initdb").isZero();
     RestartablePostgres server =
         new RestartablePostgres(data, programs.resolve("postgres").toString(), Tool.freePort());
-    Runtime.getRuntime().addShutdownHook(new Thread(server::close));
     server.awaitReady();
     return server;
   }
 
   /** Starts a streaming replica from a copy of this server's files. This server restarts. */
   RestartablePostgres startReplica() throws IOException, InterruptedException {
-    Path copy = Files.createTempDirectory("lanekeeper-postgres");
+    Path copy = Reaper.newFolder("lanekeeper-postgres");
     stopGracefully();
     FileUtils.copyDirectory(data.toFile(), copy.toFile());
     startAgain();
@@ -93,7 +91,6 @@ public final class RestartablePostgres implements RestartableServer {
         copy.resolve("postgresql.auto.conf"),
         "primary_conninfo = 'host=127.0.0.1 user=postgres port=" + port + "'\n");
     RestartablePostgres replica = new RestartablePostgres(copy, program, Tool.freePort());
-    Runtime.getRuntime().addShutdownHook(new Thread(replica::close));
     replica.awaitReady();
     return replica;
   }
