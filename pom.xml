@@ -652,6 +652,53 @@
         <maven.test.skip>true</maven.test.skip>
       </properties>
     </profile>
+    <!-- Mutation tests; see ops/mutate. -->
+    <profile>
+      <id>mutate</id>
+      <properties>
+        <threads>2</threads>
+        <!-- The first test of a JVM starts PostgreSQL. That must not count as a hang. -->
+        <timeoutConstant>25000</timeoutConstant>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.pitest</groupId>
+            <artifactId>pitest-maven</artifactId>
+            <version>1.30.2</version>
+            <dependencies>
+              <dependency>
+                <groupId>org.pitest</groupId>
+                <artifactId>pitest-junit5-plugin</artifactId>
+                <version>1.2.3</version>
+              </dependency>
+            </dependencies>
+            <executions>
+              <execution>
+                <phase>test-compile</phase>
+                <goals>
+                  <goal>mutationCoverage</goal>
+                </goals>
+              </execution>
+            </executions>
+            <configuration>
+              <targetTests>*Test</targetTests>
+              <failWhenNoMutations>false</failWhenNoMutations>
+              <outputFormats>XML</outputFormats>
+              <verbosity>NO_SPINNER</verbosity>
+              <jvmArgs>
+                <jvmArg>-Xmx1g</jvmArg>
+                <jvmArg>-Dtest.tier=basic</jvmArg>
+                <!-- One JVM runs thousands of tests, whose databases would fill the disk. -->
+                <jvmArg>-Dtest.kept-databases=8</jvmArg>
+                <jvmArg>-Dlogback.configurationFile=engine-tests-log.xml</jvmArg>
+                <jvmArg>-Drocketmq.logback.configurationFile=dev/lanekeeper/program/broker/client-log-off.xml</jvmArg>
+              </jvmArgs>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- Adds sources and Javadoc, and publishes poms without parent, build and test dependencies. -->
     <profile>
       <id>release</id>
