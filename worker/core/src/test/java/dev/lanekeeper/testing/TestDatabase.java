@@ -11,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.Arrays;
-import java.util.List;
 import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
@@ -263,15 +262,6 @@ public enum TestDatabase {
   /** Returns the display name. */
   String title() {
     return title;
-  }
-
-  /** Returns the arguments for {@link EachDatabase}. */
-  static List<DatabaseProduct> engines() {
-    String selected = TestOptions.usesMySql() ? "mariadb" : TestOptions.database().orElse("");
-    return Arrays.stream(values())
-        .map(database -> database.product)
-        .filter(product -> selected.isEmpty() || product.name().equalsIgnoreCase(selected))
-        .toList();
   }
 
   public static TestDatabase of(DatabaseProduct product) {

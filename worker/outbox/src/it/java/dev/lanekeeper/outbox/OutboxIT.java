@@ -78,26 +78,6 @@ class OutboxIT {
   }
 
   @Test
-  void marksOfARelayPresumedDeadNeitherGoBackNorSkip() {
-    fixture.write("A", 5);
-    List<OutboxRow> sentByTheZombie = fixture.unsent().subList(0, 3);
-
-    fixture.mark(fixture.unsent().subList(0, 2));
-    assertThat(outbox.query("select last_sequence from outbox_sent")).containsExactly("2");
-    fixture.mark(sentByTheZombie);
-    assertThat(outbox.query("select last_sequence from outbox_sent")).containsExactly("3");
-    fixture.mark(fixture.unsent());
-    List<String> times = outbox.query("select sent_at from outbox order by sequence");
-    fixture.mark(sentByTheZombie);
-
-    assertThat(outbox.query("select last_sequence from outbox_sent")).containsExactly("5");
-    assertThat(outbox.query("select sent_at from outbox order by sequence")).isEqualTo(times);
-    outbox.execute("delete from outbox where sequence = 1");
-    fixture.mark(sentByTheZombie);
-    assertThat(outbox.query("select last_sequence from outbox_sent")).containsExactly("5");
-  }
-
-  @Test
   void rowsSentLongAgoAreRemovedAndTheirGroupContinues() throws Exception {
     fixture.write("A", OutboxPurge.BATCH_SIZE + 3);
     fixture.relay("r", 100).run();

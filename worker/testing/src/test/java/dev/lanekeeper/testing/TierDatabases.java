@@ -23,7 +23,9 @@ class TierDatabases implements ArgumentsProvider {
   @Override
   public Stream<Arguments> provideArguments(
       ParameterDeclarations parameters, ExtensionContext test) {
-    return TestDatabase.engines().stream()
+    String selected = TestOptions.usesMySql() ? "mariadb" : TestOptions.database().orElse("");
+    return Stream.of(DatabaseProduct.values())
+        .filter(product -> selected.isEmpty() || product.name().equalsIgnoreCase(selected))
         .filter(product -> TestOptions.database().isPresent() || includes(product, test))
         .map(Arguments::of);
   }

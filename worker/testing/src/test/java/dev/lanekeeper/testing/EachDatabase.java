@@ -10,8 +10,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.provider.ArgumentsSource;
 
 /**
- * Makes a parameterized test a part of the conformance suite: it runs on each {@link TestDatabase},
- * whose engine is its argument.
+ * Makes a parameterized test a part of the conformance suite: it runs on each database, whose
+ * product is its argument.
  */
 @Target({TYPE, METHOD})
 @Retention(RUNTIME)

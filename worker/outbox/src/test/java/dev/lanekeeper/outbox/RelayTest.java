@@ -3,16 +3,21 @@ package dev.lanekeeper.outbox;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.fail;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.common.send.EventMessage;
+import dev.lanekeeper.common.send.MessageSender;
+import dev.lanekeeper.testing.EachDatabase;
 import dev.lanekeeper.testing.RecordingSender;
 import java.sql.Timestamp;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
@@ -21,18 +26,17 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests which outbox rows are sent and in what order, on every database. */
 @ParameterizedClass
-@EnumSource(DatabaseProduct.class)
+@EachDatabase
 @Timeout(120)
-class RelayIT {
+class RelayTest {
   @AutoClose private final RelayFixture fixture;
   private final TestOutbox outbox;
   private final RecordingSender sender;
 
-  RelayIT(DatabaseProduct product) {
+  RelayTest(DatabaseProduct product) {
     fixture = new RelayFixture(product);
     outbox = fixture.outbox();
     sender = fixture.sender();
@@ -175,5 +179,54 @@ class RelayIT {
     assertThat(sender.sent()).hasSize(2);
     assertThat(sender.sent().get(0).dedupKey()).isEqualTo(sender.sent().get(1).dedupKey());
     assertThat(sender.sent().get(0).body()).isEqualTo(sender.sent().get(1).body());
+  }
+
+  @Test
+  void marksOfARelayPresumedDeadNeitherGoBackNorSkip() {
+    fixture.write("A", 5);
+    List<OutboxRow> sentByTheZombie = fixture.unsent().subList(0, 3);
+
+    fixture.mark(fixture.unsent().subList(0, 2));
+    assertThat(outbox.query("select last_sequence from outbox_sent")).containsExactly("2");
+    fixture.mark(sentByTheZombie);
+    assertThat(outbox.query("select last_sequence from outbox_sent")).containsExactly("3");
+    fixture.mark(fixture.unsent());
+    List<String> times = outbox.query("select sent_at from outbox order by sequence");
+    fixture.mark(sentByTheZombie);
+
+    assertThat(outbox.query("select last_sequence from outbox_sent")).containsExactly("5");
+    assertThat(outbox.query("select sent_at from outbox order by sequence")).isEqualTo(times);
+    outbox.execute("delete from outbox where sequence = 1");
+    fixture.mark(sentByTheZombie);
+    assertThat(outbox.query("select last_sequence from outbox_sent")).containsExactly("5");
+  }
+
+  /** An embedded relay ends like this, after its application has begun to stop. */
+  @Test
+  void relayThatMayNotPollSendsAllPagesAndFreesItsLease() throws Exception {
+    fixture.write("A", 12);
+    Executor later = CompletableFuture.delayedExecutor(5, TimeUnit.MILLISECONDS);
+    MessageSender slow = message -> sender.send(message).thenApplyAsync(stored -> stored, later);
+
+    fixture.relayThrough("r", slow).run((time, unit) -> fail("polls"), () -> false);
+
+    assertThat(sender.sequences())
+        .isEqualTo(Map.of("A", LongStream.rangeClosed(1, 12).boxed().toList()));
+    assertThat(outbox.query("select holder from outbox_relay where held_until > current_timestamp"))
+        .isEmpty();
+  }
+
+  /** The first page has only rows whose predecessors were written later. */
+  @Test
+  void pageWithoutAReadyRowDoesNotHideLaterRows() throws Exception {
+    for (int sequence : List.of(2, 1)) {
+      for (String group : List.of("A", "B")) {
+        outbox.jdbi().useHandle(handle -> TestOutbox.writeNumbered(handle, group, sequence));
+      }
+    }
+
+    fixture.relay("r", 2).run();
+
+    assertThat(sender.sequences()).isEqualTo(Map.of("A", List.of(1L, 2L), "B", List.of(1L, 2L)));
   }
 }

@@ -8,6 +8,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.testing.EachDatabase;
 import dev.lanekeeper.testing.RecordingSender;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,21 +19,20 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.slf4j.LoggerFactory;
 
 /** Two relays, of which one or both cannot send. Their leases last 30 s. */
 @ParameterizedClass
-@EnumSource(DatabaseProduct.class)
+@EachDatabase
 @Isolated("reads the log")
-class RelayHandoverIT {
+class RelayHandoverTest {
   private static final Duration LESS_THAN_THE_LEASE = Duration.ofSeconds(25);
 
   private final Logger logger = (Logger) LoggerFactory.getLogger("dev.lanekeeper");
   private final ListAppender<ILoggingEvent> log = new ListAppender<>();
   @AutoClose private final RelayFixture fixture;
 
-  RelayHandoverIT(DatabaseProduct product) {
+  RelayHandoverTest(DatabaseProduct product) {
     fixture = new RelayFixture(product);
     fixture.write("A", 3);
   }

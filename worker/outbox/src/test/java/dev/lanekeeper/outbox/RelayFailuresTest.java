@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.testing.EachDatabase;
 import dev.lanekeeper.testing.RecordingSender;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,18 +24,17 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** The relay during outages, takeovers and invalid rows, on every database. */
 @ParameterizedClass
-@EnumSource(DatabaseProduct.class)
+@EachDatabase
 @Timeout(120)
-class RelayFailuresIT {
+class RelayFailuresTest {
   @AutoClose private final RelayFixture fixture;
   private final TestOutbox outbox;
   private final RecordingSender sender;
 
-  RelayFailuresIT(DatabaseProduct product) {
+  RelayFailuresTest(DatabaseProduct product) {
     fixture = new RelayFixture(product);
     outbox = fixture.outbox();
     sender = fixture.sender();
@@ -158,6 +158,19 @@ class RelayFailuresIT {
     outbox.execute("update outbox set tag = 'ab' where message_group = 'A' and sequence = 2");
     fixture.relay("r", 10).run();
     assertThat(sender.sequences().get("A")).containsExactly(1L, 2L, 3L);
+  }
+
+  @Test
+  void rowThatTheBrokerRefusesHoldsBackItsGroupOnly() throws Exception {
+    fixture.write("A", 2);
+    fixture.write("B", 2);
+    sender.fails(1, new BadRequestException(41301, "r", "the body is too large"));
+
+    fixture.relay("r", 10).run();
+
+    assertThat(sender.names()).containsExactly("A 1", "B 1", "B 2");
+    assertThat(outbox.query("select message_group from outbox where sent_at is null"))
+        .containsExactly("A", "A");
   }
 
   @Test
