@@ -1,6 +1,10 @@
 package dev.lanekeeper.common.settings;
 
+import java.util.Comparator;
+import java.util.List;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Masks credentials in URLs before they are printed, such as {@code //user:password@host}, {@code
@@ -8,16 +12,33 @@ import java.util.regex.Pattern;
  * parameter, because drivers disagree on where a value ends. Stateless.
  */
 public final class Passwords {
-  private static final Pattern USER_INFO = Pattern.compile("(//[^/?\\s:@]*):[^\\s?]*@");
+  /** A password may contain a question mark, unless it begins like a port before a query. */
+  private static final Pattern USER_INFO =
+      Pattern.compile("//(?!\\[)[^/?\\s:]*:((?!\\d+[/?,;])\\S*|[^\\s?]*)@");
+
   private static final Pattern SECRET_PARAMETER =
       Pattern.compile(
-          "(?i)((?:password|passwd|pwd|secret|token|api[-_]?key|signature)\\w*\\s*=)(?!\\*\\*\\*).*");
+          "(?i)(?:password|passwd|pwd|secret|token|api[-_]?key|signature)\\w*\\s*=(?!\\*\\*\\*)(.*)");
 
   private Passwords() {}
 
   /** Returns the text with three asterisks in place of each password. */
   public static String masked(String text) {
-    String withoutUserInfo = USER_INFO.matcher(text).replaceAll("$1:***@");
-    return SECRET_PARAMETER.matcher(withoutUserInfo).replaceAll("$1***");
+    // Both patterns read the original text, because masking one match can hide the start of
+    // another.
+    List<MatchResult> secrets =
+        Stream.of(USER_INFO, SECRET_PARAMETER)
+            .flatMap(pattern -> pattern.matcher(text).results())
+            .sorted(Comparator.comparingInt(secret -> secret.start(1)))
+            .toList();
+    StringBuilder masked = new StringBuilder();
+    int end = 0;
+    for (MatchResult secret : secrets) {
+      if (secret.start(1) > end) {
+        masked.append(text, end, secret.start(1)).append("***");
+      }
+      end = Math.max(end, secret.end(1));
+    }
+    return masked.append(text, end, text.length()).toString();
   }
 }
