@@ -15,7 +15,9 @@ import java.util.Locale;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.exc.StreamConstraintsException;
 import tools.jackson.core.json.JsonFactory;
 import tools.jackson.databind.JsonNode;
 
@@ -31,9 +33,9 @@ import tools.jackson.databind.JsonNode;
  * that names the pointer. Check optional values with {@link #has} or {@link #isEmpty}.
  */
 public final class JsonBody {
-  private static final JsonTrees JSON =
-      new JsonTrees(
-          JsonFactory.builder().enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION).build());
+  private static final JsonFactory PARSERS =
+      JsonFactory.builder().enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION).build();
+  private static final JsonTrees JSON = new JsonTrees(PARSERS);
 
   /** Arithmetic with a number such as {@code 1e999999999} would exhaust the heap. */
   private static final int MAX_DIGITS = 1_000;
@@ -59,6 +61,16 @@ public final class JsonBody {
   JsonBody(byte[] body) {
     try {
       root = JSON.read(body);
+    } catch (StreamConstraintsException tooLarge) {
+      StreamReadConstraints limits = PARSERS.streamReadConstraints();
+      throw new UnexpectedBodyException(
+          String.format(
+              Locale.ROOT,
+              "the body exceeds a limit of json(): %d levels, numbers of %d digits, or names of %d"
+                  + " bytes; read body() with a parser of your own",
+              limits.getMaxNestingDepth(),
+              limits.getMaxNumberLength(),
+              limits.getMaxNameLength()));
     } catch (JacksonException | NumberFormatException malformed) {
       // The parser's message quotes the body, which does not belong in logs.
       throw new UnexpectedBodyException(

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.ZoneId;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -129,6 +130,24 @@ class JsonBodyTest {
       })
   void eachRejectionOfATimestampShowsAValidOne(String value) {
     assertRejected(parse("{\"at\": " + value + "}")::timestamp, "/at", "2026-03-08T09:30:15Z");
+  }
+
+  @Test
+  void bodyBeyondTheParsersLimitsIsNotCalledInvalid() {
+    assertThat(parse("[".repeat(500) + "]".repeat(500)).size("")).isOne();
+    assertThat(parse("9".repeat(1_000)).decimal("").precision()).isEqualTo(1_000);
+    assertThat(parse("{\"" + "n".repeat(50_000) + "\": 1}").has("")).isTrue();
+
+    for (String body :
+        List.of(
+            "[".repeat(501) + "]".repeat(501),
+            "9".repeat(1_001),
+            "{\"" + "n".repeat(50_001) + "\": 1}")) {
+      assertThatThrownBy(() -> parse(body))
+          .isInstanceOf(RejectedMessageException.class)
+          .hasMessageContainingAll("500 levels", "1000 digits", "50000 bytes")
+          .hasMessageNotContaining("not valid");
+    }
   }
 
   private static JsonBody cell(String text) {
