@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cloudevents.core.builder.CloudEventBuilder;
 import java.net.URI;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Tests the message limits of RocketMQ 5.5.0 and its client 5.2.0. */
@@ -48,6 +49,18 @@ class MessageLimitsTest {
   }
 
   @Test
+  void messageHas128PropertiesAtMost() {
+    EventMessage message = message("g", "t", "k", "s", 1);
+    while (message.properties().size() < 128) {
+      message = message.withProperties(Map.of("p" + message.properties().size(), "v"));
+    }
+
+    assertThat(MessageLimits.problem(message, 1000)).isEmpty();
+    assertThat(MessageLimits.problem(message.withProperties(Map.of("more", "v")), 1000))
+        .contains("129 properties; at most 128");
+  }
+
+  @Test
   void bodyIsNonEmptyAndWithinTheBrokersLimit() {
     assertThat(problem("g", "t", "k", "s", 0)).startsWith("body: empty");
     assertThat(problem("g", "t", "k", "s", 1000)).isEmpty();
@@ -56,20 +69,23 @@ class MessageLimitsTest {
   }
 
   private static String problem(String group, String tag, String key, String subject, int bytes) {
-    EventMessage message =
-        EventMessage.of(
-            CloudEventBuilder.v1()
-                .withId("1")
-                .withSource(URI.create("/s"))
-                .withType("t")
-                .withSubject(subject)
-                .withDataContentType("text/plain")
-                .build(),
-            group,
-            1,
-            tag,
-            key,
-            new byte[bytes]);
-    return MessageLimits.problem(message, 1000).orElse("");
+    return MessageLimits.problem(message(group, tag, key, subject, bytes), 1000).orElse("");
+  }
+
+  private static EventMessage message(
+      String group, String tag, String key, String subject, int bytes) {
+    return EventMessage.of(
+        CloudEventBuilder.v1()
+            .withId("1")
+            .withSource(URI.create("/s"))
+            .withType("t")
+            .withSubject(subject)
+            .withDataContentType("text/plain")
+            .build(),
+        group,
+        1,
+        tag,
+        key,
+        new byte[bytes]);
   }
 }

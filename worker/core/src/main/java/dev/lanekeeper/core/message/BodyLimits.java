@@ -21,6 +21,10 @@ public final class BodyLimits {
 
   /** Returns the limit for the deferred messages of one consumer. */
   public static long deferred() {
-    return Math.min(MAX_DEFERRED_BYTES, Runtime.getRuntime().maxMemory() / DEFERRED_HEAP_DIVISOR);
+    return deferred(Runtime.getRuntime().maxMemory());
+  }
+
+  static long deferred(long heapBytes) {
+    return Math.min(MAX_DEFERRED_BYTES, heapBytes / DEFERRED_HEAP_DIVISOR);
   }
 }

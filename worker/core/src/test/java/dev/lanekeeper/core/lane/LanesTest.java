@@ -3,6 +3,8 @@ package dev.lanekeeper.core.lane;
 import static dev.lanekeeper.testing.Messages.sequenced;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lanekeeper.core.message.BodyLimits;
+import dev.lanekeeper.core.message.RawMessage;
 import dev.lanekeeper.core.process.Envelope;
 import dev.lanekeeper.core.process.MessageLease;
 import dev.lanekeeper.core.process.Outcome;
@@ -18,6 +20,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The decisions of the lanes, with a clock that the test advances. */
 class LanesTest {
@@ -136,6 +140,30 @@ class LanesTest {
     assertThat(takeMessages().tasks()).containsExactly(suspect);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"A", "B"})
+  void noMessageJoinsABatchWhoseBodiesHaveReachedOneMegabyte(String laterGroup) {
+    List<MessageTask> received =
+        List.of(sized("A", (1 << 20) - 1), sized(laterGroup, 1), sized(laterGroup, 1));
+    lanes.add(received);
+
+    assertThat(takeMessages().tasks()).isEqualTo(received.subList(0, 2));
+  }
+
+  @Test
+  void nothingIsDeferredWhileDeferredBodiesFillTheirMemory() {
+    List<MessageTask> received =
+        List.of(sized("A", (int) BodyLimits.deferred() - 1), sized("B", 1), sized("C", 1));
+    lanes.add(received);
+    defer(received.subList(0, 1));
+    defer(received.subList(1, 2));
+
+    assertThat(lanes.toDefer(received.subList(2, 3))).isEmpty();
+
+    lanes.end((Lanes.Turn.Messages) lanes.take(1).orElseThrow(), new Outcome.Applied(false));
+    assertThat(lanes.toDefer(received.subList(2, 3))).hasSize(1);
+  }
+
   @Test
   void heldMessagesComeBeforeLaterDeliveries() {
     List<MessageTask> received = receive("A", 2);
@@ -184,6 +212,13 @@ class LanesTest {
     GroupKey key = new GroupKey("consumers", topic, group);
     return new MessageTask(
         Envelope.of(key, sequenced(group, 1), lease, isSuspect), DeliveryTrace.NONE);
+  }
+
+  private static MessageTask sized(String group, int bytes) {
+    RawMessage raw = sequenced(group, 1).withBody(new byte[bytes]);
+    GroupKey key = new GroupKey("consumers", "test", group);
+    return new MessageTask(
+        Envelope.of(key, raw, MessageLease.unlimited(), false), DeliveryTrace.NONE);
   }
 
   private void applyBatchIn(Duration time) {
