@@ -8,6 +8,7 @@ import java.util.Optional;
 import org.testcontainers.DockerClientFactory;
 import org.testcontainers.containers.ContainerFetchException;
 import org.testcontainers.images.RemoteDockerImage;
+import org.testcontainers.shaded.org.awaitility.core.ConditionTimeoutException;
 import org.testcontainers.utility.DockerImageName;
 
 /** Decides whether this machine can run a test with containers. */
@@ -26,11 +27,19 @@ public final class DockerImages {
         new RemoteDockerImage(DockerImageName.parse(image)).get();
       }
       return Optional.empty();
-    } catch (ContainerFetchException | DockerException | DockerClientException failure) {
+    } catch (ContainerFetchException
+        | DockerException
+        | DockerClientException
+        | ConditionTimeoutException failure) {
       List<Throwable> causes = Causes.of(failure);
+      Throwable cause = causes.get(causes.size() - 1);
+      // Testcontainers repeats a pull for two minutes if the engine cannot reach its registry.
+      String reason =
+          cause instanceof ConditionTimeoutException
+              ? "it cannot reach the registry"
+              : cause.getMessage();
       return Optional.of(
-          "Docker cannot pull the images for %s: %s"
-              .formatted(String.join(", ", images), causes.get(causes.size() - 1).getMessage()));
+          "Docker cannot pull the images for %s: %s".formatted(String.join(", ", images), reason));
     }
   }
 }

@@ -15,8 +15,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The README's test command survives a Docker engine that cannot pull images. */
 class UnavailableImageIT {
@@ -31,11 +32,13 @@ class UnavailableImageIT {
     System.exit(0);
   }
 
-  @Test
-  void refusedPullIsAReasonToSkip(@TempDir Path folder) throws Exception {
+  /** An engine that cannot reach its registry answers 500, and Testcontainers tries again. */
+  @ParameterizedTest
+  @CsvSource({"404, access denied", "500, cannot reach"})
+  void failedPullIsAReasonToSkip(int status, String reason, @TempDir Path folder) throws Exception {
     HttpServer docker =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    docker.createContext("/", UnavailableImageIT::respond);
+    docker.createContext("/", exchange -> answer(exchange, status));
     docker.start();
     try (JavaProcess test =
         JavaProcess.start(
@@ -44,7 +47,9 @@ class UnavailableImageIT {
                 "DOCKER_HOST",
                 "tcp://127.0.0.1:" + docker.getAddress().getPort(),
                 "DOCKER_CONFIG",
-                folder.toString()),
+                folder.toString(),
+                "TESTCONTAINERS_PULL_TIMEOUT",
+                status == 500 ? "1" : "120"),
             List.of(
                 "-Duser.home=" + folder,
                 "-Dlanekeeper.image.rocketmq=apache/rocketmq:0",
@@ -55,18 +60,18 @@ class UnavailableImageIT {
 
       assertThat(result.stdout())
           .as(result::stderr)
-          .containsPattern("reason: Docker cannot pull .*rocketmq:0.*access denied");
+          .containsPattern("reason: Docker cannot pull .*rocketmq:0.*" + reason);
     } finally {
       docker.stop(0);
     }
   }
 
-  private static void respond(HttpExchange exchange) throws IOException {
+  private static void answer(HttpExchange exchange, int pullStatus) throws IOException {
     String path = exchange.getRequestURI().getPath();
     if (path.matches(".*/(images|containers)/json")) {
       respond(exchange, 200, "[]");
     } else if (path.contains("/images/")) {
-      respond(exchange, 404, "pull access denied");
+      respond(exchange, path.endsWith("/create") ? pullStatus : 404, "pull access denied");
     } else {
       respond(exchange, 200, ENGINE);
     }
