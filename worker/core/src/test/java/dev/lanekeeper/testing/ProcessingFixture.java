@@ -44,6 +44,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import javax.sql.DataSource;
 import org.jdbi.v3.core.Handle;
@@ -83,6 +84,7 @@ public final class ProcessingFixture implements AutoCloseable {
   private volatile Processing processing;
 
   private final AtomicInteger runs = new AtomicInteger();
+  private final AtomicLong skippedNanos = new AtomicLong();
   private final List<FailureClassifier.Kind> failures = new CopyOnWriteArrayList<>();
   private final List<Throwable> causes = new CopyOnWriteArrayList<>();
   private final List<Throwable> lockWaits = new CopyOnWriteArrayList<>();
@@ -200,7 +202,12 @@ public final class ProcessingFixture implements AutoCloseable {
         FaultPoints.NONE,
         suspects,
         UUID.randomUUID().toString(),
-        System::nanoTime);
+        () -> System.nanoTime() + skippedNanos.get());
+  }
+
+  /** Advances the clock that measures handlers and calls. */
+  public void skip(Duration time) {
+    skippedNanos.addAndGet(time.toNanos());
   }
 
   private final class Handler implements MessageHandler {
@@ -463,6 +470,10 @@ public final class ProcessingFixture implements AutoCloseable {
   /** Returns the first column of a query. */
   public List<String> query(String sql) {
     return TestDatabases.query(database.reading(), sql);
+  }
+
+  public void execute(String sql) {
+    database.jdbi().useHandle(handle -> handle.execute(sql));
   }
 
   /** Returns the causes of {@link #failures}. */

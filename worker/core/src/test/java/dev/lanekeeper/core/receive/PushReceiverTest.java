@@ -28,6 +28,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the leases and the receive sizes of push mode, with one handler and a manual clock. */
 class PushReceiverTest {
@@ -88,9 +89,14 @@ class PushReceiverTest {
     assertThat(consumer.calls()).hasSize(6).allMatch(call -> call.matches("change .* " + LEASE));
   }
 
-  @Test
-  void leaseThatIsGivenUpIsShortenedAndNotExtended() throws InterruptedException {
+  /** An outage pauses the receiver before its leases are given up. */
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void leaseThatIsGivenUpIsShortenedAndNotExtended(boolean isPaused) throws InterruptedException {
     receiveAndBlock();
+    if (isPaused) {
+      receiver.pause();
+    }
 
     receiver.giveUpLeases();
     timer.advance(LEASE);

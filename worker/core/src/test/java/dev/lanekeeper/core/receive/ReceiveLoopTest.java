@@ -255,6 +255,7 @@ class ReceiveLoopTest {
   @Test
   void leasesAreGivenUpWhileTheirHandlerHangs() throws Exception {
     receiveTwo();
+    receiver.pause(); // As in an outage.
 
     receiver.giveUpLeases();
     assertThat(consumer.calls()).containsExactly("change handle-0 PT6S", "change handle-0 PT6S");

@@ -54,12 +54,15 @@ class ReturnsTest {
   @AutoClose("shutdownNow")
   private final ManualTimer timer = new ManualTimer();
 
+  @AutoClose("shutdownNow")
+  private final HurriedTimer retryTimer = new HurriedTimer();
+
   private final ScriptedConsumer consumer = new ScriptedConsumer();
   private final BrokerCalls calls = BrokerCalls.of(consumer, (batch, unused) -> batch, TIMEOUT);
   private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
   private final Gate gate = new Gate();
   private final ReceiveSwitch receiving =
-      new ReceiveSwitch(new ClientWatchdog(timer::nanoTime), timer);
+      new ReceiveSwitch(new ClientWatchdog(timer::nanoTime), retryTimer);
   private final LaneScheduler lanes =
       new LaneScheduler(
           ProcessingFixture.CONSUMER_GROUP,
@@ -216,6 +219,17 @@ class ReturnsTest {
 
     assertThat(batch.hasLeases()).isTrue();
     assertThat(consumer.calls()).isEmpty();
+  }
+
+  /** With {@code --until-idle}, the worker would otherwise end and leave the message behind. */
+  @Test
+  void workerIsNotIdleWhileAReturnedMessageIsHidden() throws InterruptedException {
+    events.received(1);
+    returns.handBack(overtaking(5), ReturnReason.OVERTAKING);
+
+    events.receiveStarted();
+
+    assertThat(events.idleTimer().isIdleFor(Duration.ofNanos(-1))).isFalse();
   }
 
   private Future<?> keep(QueueBatch batch) {

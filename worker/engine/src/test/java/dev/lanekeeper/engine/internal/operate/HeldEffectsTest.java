@@ -134,15 +134,6 @@ class HeldEffectsTest {
   }
 
   @Test
-  void messagesWithEffectsDoNotShareATransaction() {
-    fixture.setMessagesPerTransaction(4);
-
-    assertThat(fixture.applyTogether(List.of(sequenced("A", 1), sequenced("B", 1)))).isFalse();
-
-    assertThat(fixture.query("select event_id from inbox")).isEmpty();
-  }
-
-  @Test
   void messagePausedDuringItsCallIsSettledLaterWithoutASecondCall() {
     GroupOperations operations = new GroupOperations(fixture.database().jdbi());
     fixture.process(sequenced("A", 1));

@@ -1,8 +1,12 @@
 package org.apache.rocketmq.client.java.impl.consumer;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.InstanceOfAssertFactories.type;
 
 import apache.rocketmq.v2.Broker;
+import apache.rocketmq.v2.ChangeInvisibleDurationRequest;
+import apache.rocketmq.v2.ChangeInvisibleDurationResponse;
 import apache.rocketmq.v2.Code;
 import apache.rocketmq.v2.Message;
 import apache.rocketmq.v2.MessageQueue;
@@ -23,15 +27,19 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
 import org.apache.rocketmq.client.apis.ClientConfiguration;
 import org.apache.rocketmq.client.apis.consumer.FilterExpression;
 import org.apache.rocketmq.client.apis.message.MessageView;
 import org.apache.rocketmq.client.java.impl.ClientManagerImpl;
+import org.apache.rocketmq.client.java.message.MessageViewImpl;
 import org.apache.rocketmq.client.java.route.Endpoints;
 import org.apache.rocketmq.client.java.route.MessageQueueImpl;
 import org.apache.rocketmq.client.java.rpc.RpcClient;
 import org.apache.rocketmq.shaded.com.google.common.util.concurrent.Futures;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests the requests of a consumer that is not connected. The test calls it as the client would.
@@ -54,7 +62,7 @@ class OrderedPushConsumerTest implements PushClient.Listener, PushClient.Call {
   private static final ReceiveMessageResponse MESSAGE =
       ReceiveMessageResponse.newBuilder().setMessage(Message.getDefaultInstance()).build();
 
-  private final List<ReceiveMessageRequest> requests = new CopyOnWriteArrayList<>();
+  private final List<Object> requests = new CopyOnWriteArrayList<>();
   private final List<MessageView> messages = new CopyOnWriteArrayList<>();
   private final List<Throwable> failures = new CopyOnWriteArrayList<>();
   private final OrderedPushConsumer consumer =
@@ -100,24 +108,68 @@ class OrderedPushConsumerTest implements PushClient.Listener, PushClient.Call {
     assertThat(failures).hasSize(1);
   }
 
+  /** An extension asks for the length of the lease, and a return for less. */
+  @ParameterizedTest
+  @ValueSource(strings = {"PT12S", "PT6S"})
+  void newInvisibleTimeReachesTheProxyAndReplacesTheHandle(Duration time) throws Exception {
+    MessageViewImpl message = receiveMessage();
+    proxyAnswers(
+        ChangeInvisibleDurationResponse.newBuilder()
+            .setStatus(OK.getStatus())
+            .setReceiptHandle("new")
+            .build());
+
+    consumer.changeInvisibleTime(message, time).get();
+
+    assertThat(requests)
+        .singleElement(type(ChangeInvisibleDurationRequest.class))
+        .returns("old", ChangeInvisibleDurationRequest::getReceiptHandle)
+        .returns(time.toSeconds(), request -> request.getInvisibleDuration().getSeconds());
+    assertThat(message.getReceiptHandle()).isEqualTo("new");
+  }
+
+  @Test
+  void refusedExtensionFailsAndKeepsTheHandle() throws Exception {
+    MessageViewImpl message = receiveMessage();
+    proxyAnswers(
+        ChangeInvisibleDurationResponse.newBuilder()
+            .setStatus(Status.newBuilder().setCode(Code.INTERNAL_SERVER_ERROR))
+            .build());
+
+    assertThatThrownBy(consumer.changeInvisibleTime(message, LEASE)::get)
+        .isInstanceOf(ExecutionException.class);
+    assertThat(message.getReceiptHandle()).isEqualTo("old");
+  }
+
   /** Makes one call that gets these responses, and returns its request. */
   private ReceiveMessageRequest receive(ReceiveMessageResponse... responses) throws Exception {
-    RpcClient connection =
-        Proxies.proxy(
-            RpcClient.class,
-            (proxy, method, arguments) -> {
-              requests.add((ReceiveMessageRequest) arguments[1]);
-              return Futures.immediateFuture(List.of(responses));
-            });
-    Field connections = ClientManagerImpl.class.getDeclaredField("rpcClientTable");
-    connections.setAccessible(true);
-    connections.set(consumer.getClientManager(), Map.of(new Endpoints(PROXY), connection));
+    proxyAnswers(List.of(responses));
 
     ReceiveMessageRequest request =
         consumer.wrapReceiveMessageRequest(
             32, QUEUE, FilterExpression.SUB_ALL, LONG_POLL, "attempt");
     Futures.successfulAsList(List.of(consumer.receiveMessage(request, QUEUE, LONG_POLL))).get();
-    return requests.remove(0);
+    return (ReceiveMessageRequest) requests.remove(0);
+  }
+
+  private MessageViewImpl receiveMessage() throws Exception {
+    receive(OK, MESSAGE);
+    MessageViewImpl message = (MessageViewImpl) messages.get(0);
+    message.setReceiptHandle("old");
+    return message;
+  }
+
+  private void proxyAnswers(Object response) throws ReflectiveOperationException {
+    RpcClient connection =
+        Proxies.proxy(
+            RpcClient.class,
+            (proxy, method, arguments) -> {
+              requests.add(arguments[1]);
+              return Futures.immediateFuture(response);
+            });
+    Field connections = ClientManagerImpl.class.getDeclaredField("rpcClientTable");
+    connections.setAccessible(true);
+    connections.set(consumer.getClientManager(), Map.of(new Endpoints(PROXY), connection));
   }
 
   @Override
