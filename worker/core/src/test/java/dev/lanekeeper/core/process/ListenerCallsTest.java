@@ -123,6 +123,25 @@ class ListenerCallsTest implements ListenerHandler {
     assertThat(fixture.process(FIRST)).isInstanceOf(Outcome.Applied.class);
   }
 
+  /** A team switches from a listener to a handler, and both kinds of workers run for a while. */
+  @Test
+  void transactionalHandlerWaitsForTheClaimOnADeferredMessage() {
+    claim(List.of(), FIRST);
+    Envelope deferred = TestDelivery.first().envelope(FIRST);
+    fixture.processing().deferrals().refresh();
+    fixture
+        .processing()
+        .deferrals()
+        .store(List.of(new Deferrals.Request(deferred, Duration.ZERO)), 1);
+    deferred.lease().markDeferred();
+    fixture.useTransactionalHandler();
+
+    assertThat(fixture.processing().processor().process(List.of(deferred), HandlerSlot.NONE))
+        .isInstanceOf(Outcome.TryAgain.class);
+
+    assertThat(fixture.runs()).isZero();
+  }
+
   private List<ListenerCalls.Call> claim(List<ListenerCalls.Call> returned, RawMessage... wanted) {
     List<Envelope> envelopes = Stream.of(wanted).map(TestDelivery.first()::envelope).toList();
     return calls().exchange(returned, envelopes).orElseThrow().claimed();

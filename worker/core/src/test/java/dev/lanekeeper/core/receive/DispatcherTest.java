@@ -267,7 +267,7 @@ class DispatcherTest implements DeliveryCalls, DeliveryFilter {
 
     assertThat(dispatcher.close(TIMEOUT)).isFalse();
 
-    assertSettled("acknowledge A1", "return A2");
+    assertThat(calls).containsExactly("acknowledge A1", "return A2");
   }
 
   @Test
