@@ -19,6 +19,7 @@ import dev.lanekeeper.testing.TestDelivery;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.jdbi.v3.core.statement.SqlLogger;
 import org.jdbi.v3.core.statement.StatementContext;
@@ -32,6 +33,8 @@ class ConcurrentChangesTest {
   @AutoClose
   private final ProcessingFixture fixture =
       new ProcessingFixture(DatabaseProduct.POSTGRESQL, OnExhausted.PARK, FirstSequence.ONE);
+
+  private final AtomicInteger closedLetters = new AtomicInteger();
 
   /** Counting it twice would open the group before its last held message. */
   @Test
@@ -83,6 +86,7 @@ class ConcurrentChangesTest {
     assertThat(replay(letter)).isFalse();
     fixture.execute("update held_message set status = 'dead'");
     assertThat(replay(letter)).isTrue();
+    assertThat(closedLetters).hasValue(1);
     assertThat(replay(letter)).isFalse();
 
     assertThat(fixture.effects("A")).containsExactly("1", "2");
@@ -138,6 +142,9 @@ class ConcurrentChangesTest {
   }
 
   private boolean replay(HeldRow letter) throws Exception {
-    return fixture.processing().redrives().replay(key("A"), letter, HandlerSlot.NONE, handle -> {});
+    return fixture
+        .processing()
+        .redrives()
+        .replay(key("A"), letter, HandlerSlot.NONE, handle -> closedLetters.incrementAndGet());
   }
 }

@@ -69,13 +69,14 @@ class ReorderCheckTest {
   @EachDatabase
   void redriveForAnotherReasonStopsAtALateMessage(DatabaseProduct product) {
     try (ProcessingFixture fixture = fixture(product, OnReordered.PARK)) {
+      deliver(fixture, "b2");
       fixture.handlerFails();
-      deliver(fixture, "b2", "a1");
+      deliver(fixture, "b3", "a1");
       fixture.handlerSucceeds();
 
       fixture.redrive("A");
 
-      assertThat(fixture.effects("A")).containsExactly("b2");
+      assertThat(fixture.effects("A")).containsExactly("b2", "b3");
       assertThat(fixture.query("select reason from message_group")).containsExactly("reordered");
       assertReported(fixture, "a1");
     }

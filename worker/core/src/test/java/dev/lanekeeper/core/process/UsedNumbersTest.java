@@ -141,7 +141,10 @@ class UsedNumbersTest {
     use("none");
 
     fixture.process(unsequenced("A", "new"));
-    fixture.redrive("A");
+    // The group continues without a redrive, which would order the messages itself.
+    fixture.execute("update message_group set state = 'waiting', reason = null");
+    fixture.execute("update held_message set attempts = 0");
+    fixture.drain("A");
 
     assertThat(fixture.effects("A")).containsExactly("1", "2", "second sender", "new");
   }

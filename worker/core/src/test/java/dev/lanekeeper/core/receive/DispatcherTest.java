@@ -188,7 +188,17 @@ class DispatcherTest implements DeliveryCalls, DeliveryFilter {
     dispatch(1, "A1", "A2", "A3");
 
     assertSettled();
+    assertThat(dispatcher.awaitsRedelivery()).isFalse();
     assertThat(bodies).isEmpty();
+  }
+
+  @Test
+  void messageWithoutItsBodyIsNotProcessedBesideOneThatTheFilterHasTaken() {
+    filteredIds.add("B1");
+
+    dispatch(1, "B1", "A1", "A2", "A3");
+
+    assertSettled("acknowledge A1", "acknowledge A2", "return A3");
   }
 
   @Test
