@@ -32,13 +32,13 @@ public final class Passwords {
             .sorted(Comparator.comparingInt(secret -> secret.start(1)))
             .toList();
     StringBuilder masked = new StringBuilder();
-    int end = 0;
+    int position = 0;
     for (MatchResult secret : secrets) {
-      if (secret.start(1) > end) {
-        masked.append(text, end, secret.start(1)).append("***");
+      if (secret.start(1) > position) {
+        masked.append(text, position, secret.start(1)).append("***");
       }
-      end = Math.max(end, secret.end(1));
+      position = Math.max(position, secret.end(1));
     }
-    return masked.append(text, end, text.length()).toString();
+    return masked.append(text.substring(position)).toString();
   }
 }
