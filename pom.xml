@@ -686,6 +686,8 @@
               <failWhenNoMutations>false</failWhenNoMutations>
               <outputFormats>XML</outputFormats>
               <verbosity>NO_SPINNER</verbosity>
+              <!-- By default, all mutants of a class share one thread. -->
+              <mutationUnitSize>25</mutationUnitSize>
               <jvmArgs>
                 <jvmArg>-Xmx1g</jvmArg>
                 <jvmArg>-Dtest.tier=basic</jvmArg>
