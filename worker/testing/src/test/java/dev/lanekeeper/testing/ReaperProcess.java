@@ -7,7 +7,6 @@ import java.io.File;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -60,24 +59,23 @@ final class ReaperProcess {
     processes.forEach(ReaperProcess::kill);
     for (File folder : folders) {
       for (File file : filesIn(folder)) {
-        server(file.toPath()).ifPresent(ReaperProcess::stop);
+        server(folder, file).ifPresent(ReaperProcess::stop);
       }
       delete(folder);
     }
   }
 
   /** Returns the server of a pid file, unless its id now belongs to another program. */
-  private static Optional<ProcessHandle> server(Path file) {
+  private static Optional<ProcessHandle> server(File folder, File file) {
     if (!file.toString().endsWith(".pid")) {
       return Optional.empty();
     }
-    try (Stream<String> lines = Files.lines(file)) {
-      String folder = file.getParent().toString();
+    try (Stream<String> lines = Files.lines(file.toPath())) {
       return lines
           .limit(1)
           .filter(line -> line.matches("\\d+"))
           .flatMap(line -> ProcessHandle.of(Long.parseLong(line)).stream())
-          .filter(process -> process.info().commandLine().orElse("").contains(folder))
+          .filter(process -> process.info().commandLine().orElse("").contains(folder.getPath()))
           .findAny();
     } catch (IOException stoppedMeanwhile) {
       return Optional.empty();
