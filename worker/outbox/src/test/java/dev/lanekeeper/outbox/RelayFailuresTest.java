@@ -146,6 +146,17 @@ class RelayFailuresTest {
   }
 
   @Test
+  void relayDiscardsItsConnectionsAfterADatabaseFailure() {
+    fixture.write("A", 1);
+    outbox.execute("alter table outbox rename to away");
+    fixture.onInvalidate(() -> outbox.execute("alter table away rename to outbox"));
+
+    assertThat(fixture.start(fixture.relay("r", 10))).succeedsWithin(Duration.ofMinutes(1));
+
+    assertThat(sender.names()).containsExactly("A 1");
+  }
+
+  @Test
   void rowThatCannotBeSentHoldsBackItsGroupOnly() throws Exception {
     fixture.write("A", 3);
     fixture.write("B", 2);
@@ -259,8 +270,14 @@ class RelayFailuresTest {
     List<String> atRecovery = new ArrayList<>();
     sender.after(8, () -> atRecovery.addAll(outbox.query("select count(sent_at) from outbox")));
 
+    List<Long> sentAt = new ArrayList<>();
+    sender.beforeEach(() -> sentAt.add(System.nanoTime()));
+
     fixture.relay("r", 100).run();
 
+    assertThat(Duration.ofNanos(sentAt.get(7) - sentAt.get(6)))
+        .as("the third pause")
+        .isGreaterThan(Duration.ofMillis(700));
     assertThat(atRecovery).containsExactly("0");
     assertThat(sender.names().subList(0, 8)).containsOnly("g0 1");
     assertThat(outbox.query("select failed_sends from outbox_failure"))

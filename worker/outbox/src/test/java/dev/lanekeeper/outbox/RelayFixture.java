@@ -33,6 +33,7 @@ final class RelayFixture implements AutoCloseable {
   private final AtomicLong skippedNanos = new AtomicLong();
 
   private Optional<Duration> groupRetention = Optional.empty();
+  private Runnable onInvalidate = () -> {};
 
   RelayFixture(DatabaseProduct product) {
     outbox = new TestOutbox(product);
@@ -52,6 +53,11 @@ final class RelayFixture implements AutoCloseable {
 
   void setGroupRetention(Duration time) {
     groupRetention = Optional.of(time);
+  }
+
+  /** Sets an action that runs when a relay discards its connections. */
+  void onInvalidate(Runnable action) {
+    onInvalidate = action;
   }
 
   void write(String group, int rows) {
@@ -110,7 +116,17 @@ final class RelayFixture implements AutoCloseable {
     Database database = Database.openShared(outbox.settings(1));
     databases.add(database);
     return new Relay(
-        () -> database,
+        new OutboxDatabase() {
+          @Override
+          public Database open() {
+            return database;
+          }
+
+          @Override
+          public void invalidate() {
+            onInvalidate.run();
+          }
+        },
         new PageSender(
             sender,
             new SendPolicy(4, 1000, 5, 5, Duration.ZERO, Duration.ZERO),
