@@ -27,11 +27,18 @@ import org.postgresql.ds.PGSimpleDataSource;
  * Thread-safe.
  */
 final class ShiftedDatabase implements AutoCloseable {
+  /**
+   * Like {@code current_timestamp}, the time stays the same within a transaction, because workers
+   * recognize their transaction by it.
+   */
   private static final String CREATE_CLOCK =
       """
       create sequence shift minvalue 0 start 0;
       create function shifted_now() returns timestamptz stable language sql as
-        $$ select current_timestamp + last_value * interval '1 second' from shift $$
+        $$ select current_timestamp + interval '1 second' * cast(
+                    coalesce(nullif(current_setting('simulation.shift', true), ''),
+                             set_config('simulation.shift', cast(last_value as text), true)) as bigint)
+             from shift $$
       """;
 
   private static final String CHANGE_DEFAULTS =
