@@ -10,6 +10,7 @@ import dev.lanekeeper.core.store.consumer.WorkerRow;
 import dev.lanekeeper.core.store.consumer.WorkerRows;
 import dev.lanekeeper.core.store.deferred.DeferredMessages;
 import dev.lanekeeper.core.store.sql.Dialect;
+import dev.lanekeeper.engine.internal.store.UnattendedMessages;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

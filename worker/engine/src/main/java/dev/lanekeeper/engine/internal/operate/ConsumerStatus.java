@@ -9,6 +9,7 @@ import dev.lanekeeper.core.store.consumer.RunningHandlers;
 import dev.lanekeeper.core.store.consumer.WorkerRow;
 import dev.lanekeeper.core.store.consumer.WorkerState;
 import dev.lanekeeper.core.store.deferred.DeferredGroup;
+import dev.lanekeeper.engine.internal.store.UnattendedMessages;
 import dev.lanekeeper.outbox.OutboxBacklog;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,4 +1,4 @@
-package dev.lanekeeper.engine.internal.operate;
+package dev.lanekeeper.engine.internal.store;
 
 import dev.lanekeeper.common.jdbc.Rows;
 import dev.lanekeeper.core.store.consumer.WorkerRow;
@@ -21,7 +21,7 @@ public record UnattendedMessages(long deferred, long unordered, long held) {
       """;
 
   /** Counts the messages, unless one of the consumer group's workers is alive. */
-  static Optional<UnattendedMessages> count(
+  public static Optional<UnattendedMessages> count(
       Handle handle, String consumerGroup, List<WorkerRow> workers) {
     return workers.stream().anyMatch(WorkerRow::isAlive)
         ? Optional.empty()
@@ -29,7 +29,7 @@ public record UnattendedMessages(long deferred, long unordered, long held) {
             Rows.list(handle, consumerGroup, UnattendedMessages.class, COUNT, Map.of()).get(0));
   }
 
-  long total() {
+  public long total() {
     return deferred + unordered + held;
   }
 }
