@@ -139,7 +139,7 @@ class ConfigCommandTest {
     assertThat(plain.err()).contains("warning: ", "whsec_", "base64").doesNotContain(PASSWORD);
 
     String command = plain.err().substring(plain.err().indexOf("echo "));
-    Tool.onThePath("sh", "dash").run(folder, "-c", command);
+    Tool.at(Path.of("sh")).run(folder, "-c", command);
     assertThat(secret).content().matches("whsec_[A-Za-z0-9+/]{43}=\n");
     assertThat(run(Map.of(), check).err()).isEmpty();
   }
