@@ -1,6 +1,7 @@
 package dev.lanekeeper.core.process;
 
 import dev.lanekeeper.api.ConflictingMessageException;
+import dev.lanekeeper.common.settings.Passwords;
 import dev.lanekeeper.core.message.ErrorText;
 import dev.lanekeeper.core.process.effect.UnknownEffectException;
 import dev.lanekeeper.core.process.failure.CircuitBreaker;
@@ -259,7 +260,7 @@ final class FailureHandler {
             && !(stored instanceof Source.Held && stored.row().message().reason().isWaiting());
     return hasOwnError || envelope.failures().waits() + 1 < FIRST_REPORTED_WAIT
         ? Optional.empty()
-        : Optional.of(ErrorText.of(failure));
+        : Optional.of(Passwords.masked(ErrorText.of(failure)));
   }
 
   /** Undoes the record of an attempt that does not count, now or when the database is back. */

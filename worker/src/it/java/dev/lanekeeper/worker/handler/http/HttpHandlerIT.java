@@ -427,6 +427,17 @@ class HttpHandlerIT {
   }
 
   @Test
+  void textResponseKeepsItsLinesSoThatItsFirstOneIsTheCause() {
+    endpoint.answers(Endpoint.text(422, "no such account\ncustomer: Ada"));
+    fixture.process(sequenced("A", 1));
+
+    assertThat(fixture.query("select last_error from held_message"))
+        .singleElement()
+        .asString()
+        .contains("answered 422: no such account\ncustomer: Ada");
+  }
+
+  @Test
   void indentedResultIsStoredUnchanged() {
     endpoint.answers(Endpoint.text(200, "{\n  \"receipt\": 7\n}\n"));
     fixture.process(sequenced("A", 1));

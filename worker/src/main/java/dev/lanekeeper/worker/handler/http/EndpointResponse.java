@@ -134,18 +134,19 @@ final class EndpointResponse {
   }
 
   /**
-   * Describes the response in one line, because logs and reports show only the first line of an
-   * error. Leaves out the URL's query, which may contain a secret.
+   * Describes the response without the URL's query, which may contain a secret. Joins the lines of
+   * JSON, because logs and reports show only the first line of an error.
    */
   @Override
   public String toString() {
-    String text =
-        secrets
-            .maskedIn(body.text())
-            .lines()
-            .map(String::strip)
-            .filter(line -> !line.isEmpty())
-            .collect(Collectors.joining(" "));
+    String text = secrets.maskedIn(body.text()).strip();
+    if (text.startsWith("{") || text.startsWith("[")) {
+      text =
+          text.lines()
+              .map(String::strip)
+              .filter(line -> !line.isEmpty())
+              .collect(Collectors.joining(" "));
+    }
     String shown =
         text.length() > MAX_DISPLAYED_LENGTH
             ? text.substring(0, MAX_DISPLAYED_LENGTH) + "..."

@@ -28,7 +28,7 @@ final class SecretHeaders {
   String maskedIn(String response) {
     List<String> longestFirst =
         headers.stream()
-            .flatMap(header -> Stream.of(header.getValue().split("\\s+")))
+            .flatMap(header -> Stream.of(header.getValue().split("[\\s=;,\"]+")))
             .filter(word -> word.length() >= MIN_MASKED_LENGTH)
             .sorted(comparingInt(String::length).reversed())
             .toList();

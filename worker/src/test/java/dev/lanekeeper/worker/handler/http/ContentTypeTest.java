@@ -79,6 +79,15 @@ class ContentTypeTest {
     assertThat(warnings.lines()).isEmpty();
   }
 
+  @Test
+  void numberThatIsTooLargeToReadIsStillPosted() throws Exception {
+    try (ConfiguredHandler handler = new ConfiguredHandler(endpoint)) {
+      handler.post(plain("{\"x\":1e99999999999}"));
+    }
+
+    assertThat(contentTypes()).containsExactly("application/octet-stream");
+  }
+
   private static Message declaring(String type) {
     return new MessageBuilder("c-7", new DedupKey("/shop", "p-1"), "purchase")
         .body(type, JSON.getBytes(UTF_8))

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -136,6 +137,17 @@ class HeadersFileTest {
       assertThatThrownBy(() -> handler.post(plain("text")))
           .isInstanceOf(RejectedMessageException.class)
           .hasMessageEndingWith("answered 401: tenant 7 has no Bearer token '***'");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"Cookie: session=%s; theme=dark", "Authorization: Token token=\"%s\""})
+  void tokenThatIsOnlyAPartOfItsHeaderIsMaskedToo(String header) throws Exception {
+    endpoint.answers(Endpoint.text(401, "invalid token " + TOKEN));
+
+    try (ConfiguredHandler handler = handlerWith(String.format(Locale.ROOT, header, TOKEN))) {
+      assertThatThrownBy(() -> handler.post(plain("text")))
+          .hasMessageEndingWith("invalid token ***");
     }
   }
 
