@@ -143,6 +143,22 @@ class EndlessRetriesTest {
   }
 
   @Test
+  void recordedErrorHasNoPassword() {
+    fixture.handlerDoes(
+        (message, handle) -> {
+          throw new EnvironmentException("cannot reach https://shop:s3cret@tax.example/rates");
+        });
+
+    first().fails(5);
+
+    assertThat(recordedErrors())
+        .singleElement()
+        .asString()
+        .contains("tax.example")
+        .doesNotContain("s3cret");
+  }
+
+  @Test
   void rowGoesWhenTheMessageSucceeds() {
     RetriedMessage message = first().fails(6);
     assertThat(recordedErrors()).containsExactly(ERROR);
@@ -230,6 +246,14 @@ class EndlessRetriesTest {
     assertThat(run("status"))
         .containsPattern("Messages are late\\. .* group A has waited for 6 min");
     assertThat(run("status", "--output=json")).contains("\"kind\":\"late\"");
+  }
+
+  @Test
+  void messagesOfAPausedConsumerGroupAreNotLate() {
+    deferredSince(6);
+    run("pause", "--reason=test");
+
+    assertThat(run("status", "--output=json")).contains("paused").doesNotContain("\"late\"");
   }
 
   private void deferredSince(int minutes) {

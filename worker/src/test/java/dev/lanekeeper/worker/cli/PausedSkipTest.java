@@ -81,12 +81,13 @@ class PausedSkipTest {
     List<String> commands =
         section
             .lines()
-            .filter(line -> line.startsWith("    java "))
+            .filter(line -> line.strip().startsWith("java "))
             .map(line -> line.split("worker.jar ", -1)[1])
             .toList();
 
     for (String command : commands) {
-      assertThat(run(Runbook.words(command, Map.of("MESSAGE_GROUP", "A"))).exitCode()).isZero();
+      assertThat(run(Runbook.words(command, Map.of("MESSAGE_GROUP", "A", "ID", "1"))).exitCode())
+          .isZero();
       fixture.process(unsequenced("A", "1"));
     }
     fixture.process(unsequenced("A", "2"));

@@ -9,6 +9,7 @@ import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.core.telemetry.LogEvent;
 import dev.lanekeeper.testing.BrokerExtension;
 import dev.lanekeeper.testing.Endpoint;
+import dev.lanekeeper.testing.HealthWatch;
 import dev.lanekeeper.testing.Jars;
 import dev.lanekeeper.testing.LedgerDatabase;
 import dev.lanekeeper.testing.ProgramResult;
@@ -33,6 +34,8 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A worker with the HTTP handler, and messages of a producer that sets no properties. */
 @ExtendWith(BrokerExtension.class)
@@ -118,6 +121,31 @@ class HttpWorkerIT {
     }
 
     assertThat(endpoint.requests()).hasSize(12);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {409, 429, 503})
+  void statusThatIsRetriedWithoutALimitIsShownAndLeavesTheWorkerHealthy(int status) {
+    Stream.generate(() -> Endpoint.status(status, "Retry-After", "1"))
+        .limit(TIMEOUT.toSeconds())
+        .forEach(endpoint::answers);
+    sender.sendPlain("c-7", "p-1", "{}");
+
+    try (RunningProgram worker = programs.worker(database, options("--handler=http"));
+        HealthWatch health = HealthWatch.of(worker)) {
+      awaitRows("select message_group from deferred_message", "c-7");
+      database.execute("update deferred_message set received_at = now() - interval '6' minute");
+      worker.awaitEvent(TIMEOUT, LogEvent.KEEPS_FAILING);
+      awaitRows("select count(last_error) from attempt", "1");
+
+      assertThat(worker.stderr()).containsPattern("keeps failing.*c-7.* " + status);
+      assertThat(programs.groups(database, "explain", "c-7")).contains(" " + status);
+      ProgramResult report = programs.operate(database, "status");
+      assertThat(report.stdout()).contains("Messages are late", "c-7");
+      assertThat(report.exitCode()).isZero();
+      assertThat(health.readiness()).containsOnly(true);
+      assertThat(health.liveness()).containsOnly(true);
+    }
   }
 
   @Test

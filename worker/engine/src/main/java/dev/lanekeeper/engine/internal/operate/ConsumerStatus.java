@@ -207,7 +207,7 @@ public record ConsumerStatus(
 
   private Optional<Condition> lateMessages() {
     List<DeferredGroup> late = lateGroups();
-    if (late.isEmpty()) {
+    if (late.isEmpty() || pause.isPresent()) {
       return Optional.empty();
     }
     return Optional.of(

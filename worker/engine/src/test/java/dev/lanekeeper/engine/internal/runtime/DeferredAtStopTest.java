@@ -45,15 +45,28 @@ class DeferredAtStopTest {
   void stopLogsTheNumberOfDeferredMessages() {
     DeferredRows.add(fixture, unsequenced("A", "1"), unsequenced("A", "2"));
 
-    assertThat(linesOfARun()).singleElement().asString().contains("tests", "2 deferred messages");
+    assertThat(linesOfARun(() -> {}))
+        .singleElement()
+        .asString()
+        .contains("tests", "2 deferred messages");
+  }
+
+  @Test
+  void stopDoesNotAskTheDatabaseForThatNumber() {
+    DeferredRows.add(fixture, unsequenced("A", "1"), unsequenced("A", "2"));
+
+    assertThat(linesOfARun(() -> fixture.execute("drop table deferred_message")))
+        .singleElement()
+        .asString()
+        .contains("2 deferred messages");
   }
 
   @Test
   void stopWithoutDeferredMessagesAddsNoLine() {
-    assertThat(linesOfARun()).isEmpty();
+    assertThat(linesOfARun(() -> {})).isEmpty();
   }
 
-  private List<String> linesOfARun() {
+  private List<String> linesOfARun(Runnable beforeTheStop) {
     MessageHandler waiting =
         (message, handle) -> {
           throw new EnvironmentException("busy", Duration.ofMinutes(1), null);
@@ -64,6 +77,7 @@ class DeferredAtStopTest {
             .consumer("test", "tests", consumer -> consumer.handler(waiting))
             .build()) {
       keeper.start();
+      beforeTheStop.run();
     }
     return written.list.stream()
         .map(ILoggingEvent::getFormattedMessage)
