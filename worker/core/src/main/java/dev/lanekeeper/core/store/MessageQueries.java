@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 import org.jdbi.v3.core.statement.Query;
@@ -49,6 +51,15 @@ public record MessageQueries(Jdbi jdbi, String consumerGroup) {
       "select * from held_message\n"
           + HeldMessages.AT_POSITION
           + "   and status in ('dead', 'discarded')";
+
+  /** One part of a union, so that every database looks the row up by its key. */
+  private static final String DEAD_LETTER_OF_PAGE =
+      """
+      select PLACE as place, dead.*
+        from held_message dead
+       where consumer_group = :consumer_group and topic = :topic_PLACE
+         and message_group = :message_group_PLACE and position = :position_PLACE and status = 'dead'
+      """;
 
   private static final String EFFECT_COLUMNS =
       """
@@ -103,6 +114,9 @@ public record MessageQueries(Jdbi jdbi, String consumerGroup) {
    */
   public record DeadRow(HeldRow row, OptionalLong discardedBy) {}
 
+  /** Identifies a row of {@code held_message}. */
+  public record RowKey(GroupKey group, long position) {}
+
   private record Oldest(Instant settledAt, Instant now) {}
 
   /** Finds a dead letter, including discarded ones and the originals of corrected messages. */
@@ -113,6 +127,28 @@ public record MessageQueries(Jdbi jdbi, String consumerGroup) {
             (row, context) ->
                 new DeadRow(HeldRow.read(row), Columns.optionalLong(row, "discarded_by")))
         .findOne();
+  }
+
+  /** Reads a few dead letters with one query, and returns those that still exist by their index. */
+  public Map<Integer, HeldRow> deadLetters(List<RowKey> keys) {
+    String sql =
+        IntStream.range(0, keys.size())
+            .mapToObj(place -> DEAD_LETTER_OF_PAGE.replace("PLACE", Integer.toString(place)))
+            .collect(Collectors.joining("union all\n"));
+    return jdbi.withHandle(
+        handle -> {
+          Query query = handle.createQuery(sql).bind("consumer_group", consumerGroup);
+          for (int place = 0; place < keys.size(); place++) {
+            RowKey key = keys.get(place);
+            query
+                .bind("topic_" + place, key.group().topic())
+                .bind("message_group_" + place, key.group().name())
+                .bind("position_" + place, key.position());
+          }
+          return query
+              .map((row, context) -> Map.entry(row.getInt("place"), HeldRow.read(row)))
+              .collectToMap(Map.Entry::getKey, Map.Entry::getValue);
+        });
   }
 
   /** Returns effects in these states, least recently changed first, without their results. */

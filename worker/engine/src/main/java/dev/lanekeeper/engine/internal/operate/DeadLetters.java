@@ -3,22 +3,26 @@ package dev.lanekeeper.engine.internal.operate;
 import dev.lanekeeper.api.DedupKey;
 import dev.lanekeeper.core.store.GroupKey;
 import dev.lanekeeper.core.store.MessageQueries;
+import dev.lanekeeper.core.store.MessageQueries.RowKey;
 import dev.lanekeeper.core.store.held.HeldMessage;
 import dev.lanekeeper.core.store.held.HeldRow;
 import dev.lanekeeper.core.store.held.Reason;
 import dev.lanekeeper.engine.internal.store.DeadLetterSummary;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 
 /** Reads the dead letters of a consumer group. Thread-safe. */
 public final class DeadLetters {
 
   private static final Pattern NAME = Pattern.compile("(.*)/([0-9]{1,18})", Pattern.DOTALL);
+
+  /** Pages are small, because a payload can have 4 MiB. */
+  private static final int PAGE_SIZE = 20;
 
   private final Jdbi jdbi;
   private final OperatorActions actions = new OperatorActions();
@@ -61,18 +65,20 @@ public final class DeadLetters {
   }
 
   /**
-   * Reads all dead letters, the oldest first. Payloads can have megabytes, so they are read one at
-   * a time, and no transaction is open during the action. Leaves out those that are replayed or
-   * discarded meanwhile.
+   * Reads all dead letters, the oldest first. No connection is in use during the action. Leaves out
+   * those that are replayed or discarded meanwhile.
    */
   public void forEach(String consumerGroup, Consumer<DeadLetter> action) {
-    List<DeadLetterSummary> letters = list(consumerGroup);
-    try (Handle handle = jdbi.open()) {
-      for (DeadLetterSummary listed : letters) {
-        find(handle, listed.group(), listed.position())
-            .filter(letter -> letter.discarded().isEmpty())
-            .ifPresent(action);
-      }
+    List<RowKey> keys =
+        list(consumerGroup).stream()
+            .map(letter -> new RowKey(letter.group(), letter.position()))
+            .toList();
+    for (int first = 0; first < keys.size(); first += PAGE_SIZE) {
+      List<RowKey> page = keys.subList(first, Math.min(first + PAGE_SIZE, keys.size()));
+      new TreeMap<>(new MessageQueries(jdbi, consumerGroup).deadLetters(page))
+          .forEach(
+              (place, row) ->
+                  action.accept(new DeadLetter(page.get(place).group(), row, Optional.empty())));
     }
   }
 
@@ -86,11 +92,11 @@ public final class DeadLetters {
     }
     GroupKey key = new GroupKey(consumerGroup, topic, parts.group(1));
     long position = Long.parseLong(parts.group(2));
-    return jdbi.withHandle(handle -> find(handle, key, position));
-  }
-
-  private Optional<DeadLetter> find(Handle handle, GroupKey key, long position) {
-    return MessageQueries.deadLetter(handle, key, position)
-        .map(dead -> new DeadLetter(key, dead.row(), actions.find(handle, dead.discardedBy())));
+    return jdbi.withHandle(
+        handle ->
+            MessageQueries.deadLetter(handle, key, position)
+                .map(
+                    dead ->
+                        new DeadLetter(key, dead.row(), actions.find(handle, dead.discardedBy()))));
   }
 }
