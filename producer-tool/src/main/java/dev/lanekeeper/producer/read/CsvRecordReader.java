@@ -34,6 +34,9 @@ final class CsvRecordReader implements RecordReader {
   private boolean ended;
   private long records;
 
+  /** Whether each record so far has one field more than the header, and that field is empty. */
+  private boolean allEndWithSeparator = true;
+
   /**
    * A file's dialect and header, and the objects that read the rows after the header.
    *
@@ -131,6 +134,7 @@ final class CsvRecordReader implements RecordReader {
       return new ParsedRecord.HeaderOrFooter(line);
     }
     records++;
+    allEndWithSeparator &= row.size() == table.width() + 1 && row.get(table.width()).isBlank();
     // Error messages include the record number only if it cannot be derived from the line number,
     // for example after a record that spans several lines.
     boolean onePerLine = row.line() == table.header().line() + records;
@@ -218,6 +222,13 @@ final class CsvRecordReader implements RecordReader {
     String separator = table.dialect().separatorName();
     if (row.size() > table.width()) {
       return problem
+          + (allEndWithSeparator
+              ? "if every row ends with a "
+                  + separator
+                  + ", end the header with a "
+                  + separator
+                  + " too. Otherwise, "
+              : "")
           + (table.dialect().quoting()
               ? "quote a field that holds a " + separator
               : "with --no-quoting, no field may hold a " + separator);

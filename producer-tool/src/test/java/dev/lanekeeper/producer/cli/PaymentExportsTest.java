@@ -166,6 +166,24 @@ class PaymentExportsTest {
         .contains("line 3", "3 fields where the header has 4");
   }
 
+  @Test
+  void headerThatLacksTheLastCommaOfEveryRowIsAdvisedToGetIt() throws IOException {
+    String fields = "--group-field=card --id-field=entry --type=t --no-sequence";
+    String rows = "\n2026-04-01,K-9,p1,3.20,\n2026-04-02,K-9,p2,18.00,\n";
+
+    assertThat(refused(write("a.csv", "date,card,entry,amount" + rows), fields))
+        .contains("line 2", "5 fields where the header has 4", "end the header with a comma too");
+    assertThat(bodies(write("b.csv", "date,card,entry,amount," + rows), fields)).hasSize(2);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"A,1,5\nA,2,3,20\n", "A,1,5\nA,2,3,\n", "A,1,3,20\n", "A,1,3,,\n"})
+  void otherRowWithTooManyFieldsGetsNoAdviceOnTheHeader(String rows) throws IOException {
+    assertThat(refused(write("a.csv", "g,id,n\n" + rows), FIELDS))
+        .contains("quote a field")
+        .doesNotContain("end the header");
+  }
+
   private Path write(String name, String content) throws IOException {
     return Files.writeString(folder.resolve(name), content);
   }
