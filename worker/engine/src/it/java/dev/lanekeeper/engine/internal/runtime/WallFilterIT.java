@@ -165,10 +165,11 @@ class WallFilterIT {
   }
 
   @Test
-  void setUpWaitsForABusyTableAlthoughTheFilterRefusesToLockIt(@TempDir Path folder)
+  void setUpGivesWayInADeadlockAndRetriesAlthoughTheFilterRefusesToLockATable(@TempDir Path folder)
       throws Exception {
     String url = TestDatabases.newMigratedUrl(DatabaseProduct.POSTGRESQL, folder);
-    MessageHandler shop = new Shop(List.of("alter table sales add column note text"));
+    MessageHandler shop =
+        new Shop(List.of("truncate table stock", "alter table sales add column note text"));
     try (ApplicationPool pool = ApplicationPool.open(ApplicationPool.Kind.DRUID_WITH_WALL, url, 4);
         Lanekeeper keeper =
             Lanekeeper.builder(pool.dataSource())
@@ -177,20 +178,24 @@ class WallFilterIT {
                 .build();
         Handle writer = Jdbi.open(url)) {
       writer.execute("create table sales (id int)");
+      writer.execute("create table stock (id int)");
+      writer.execute("set deadlock_timeout = '1min'");
       writer.begin().execute("insert into sales values (1)");
       EngineConsumer consumer = (EngineConsumer) keeper.consumer("shop");
       var start =
           CompletableFuture.runAsync(consumer::setUpHandler, task -> new Thread(task).start());
+      String waiting =
+          "select count(*) from pg_locks where relation = to_regclass('sales') and not granted";
       await()
           .atMost(Duration.ofMinutes(1))
-          .until(
-              () ->
-                  start.isDone()
-                      || (wall(pool).isInited()
-                          && wall(pool).getProvider().getViolationCount() > 1));
+          .until(() -> writer.select(waiting).mapTo(Integer.class).one() > 0);
+      writer.execute("insert into stock values (1)");
       writer.commit();
 
       assertThat(start).succeedsWithin(Duration.ofMinutes(1));
+      assertThat(wall(pool).getProvider().getViolationCount())
+          .as("only the lock is refused")
+          .isOne();
     }
   }
 

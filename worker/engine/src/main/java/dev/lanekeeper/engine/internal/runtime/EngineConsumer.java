@@ -233,7 +233,7 @@ public final class EngineConsumer implements LaneConsumer {
   private WorkerRuntime createWorker() {
     SqlDatabase database = database();
     ConsumerSettings settings = settingsFor(database);
-    new HandlerSetUp(database, expectedName(), shared.time()::nanoTime).run(definition.handler());
+    new HandlerSetUp(database, expectedName()).run(definition.handler());
     String name = register();
     warnOfSecondTopic(database, name, topic(), settings.keyRules().keys());
     if (!host.isDedicated()) {
@@ -393,9 +393,7 @@ public final class EngineConsumer implements LaneConsumer {
   public void setUpHandler() {
     ApiFailures.run(
         definition.spelling(),
-        () ->
-            new HandlerSetUp(database(), expectedName(), shared.time()::nanoTime)
-                .run(definition.handler()));
+        () -> new HandlerSetUp(database(), expectedName()).run(definition.handler()));
   }
 
   /** Returns the database that contains this consumer's tables. */

@@ -13,9 +13,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lets a set-up on PostgreSQL wait longer than a {@link LockBudget} allows. A second connection
- * cancels its statement as soon as it is part of a deadlock, because PostgreSQL could end a writer
- * instead. Thread-safe.
+ * Protects the writers of a table for which a set-up waits on PostgreSQL. A second connection
+ * cancels the set-up's statement as soon as it is part of a deadlock, because PostgreSQL could end
+ * a writer instead. Thread-safe.
  */
 final class DeadlockWatch implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(DeadlockWatch.class);

@@ -8,7 +8,6 @@ import dev.lanekeeper.common.jdbc.SqlDatabase;
 import dev.lanekeeper.common.jdbc.SqlFailures;
 import dev.lanekeeper.common.settings.Passwords;
 import dev.lanekeeper.core.process.failure.FailureClassifier;
-import dev.lanekeeper.core.schedule.Deadline;
 import dev.lanekeeper.core.store.sql.Dialect;
 import dev.lanekeeper.core.store.sql.EnvironmentFailure;
 import java.sql.SQLException;
@@ -20,7 +19,6 @@ import java.util.List;
 import java.util.ListIterator;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.jdbi.v3.core.Handle;
 import org.slf4j.Logger;
@@ -29,11 +27,10 @@ import org.slf4j.LoggerFactory;
 /**
  * Runs a handler's {@linkplain MessageHandler#setUpStatements set-up statements}. They run at each
  * start, so that a dropped table comes back. But a statement that has succeeded before is left out
- * if its table is in use. On PostgreSQL, the others give way to writers within a {@link
- * LockBudget}, and try again until the lock timeout. Then they wait longer, under a {@link
+ * if its table is in use. The others wait up to the lock timeout, on PostgreSQL under a {@link
  * DeadlockWatch}. Thread-safe.
  */
-public record HandlerSetUp(SqlDatabase database, String consumerGroup, LongSupplier nanoTime) {
+public record HandlerSetUp(SqlDatabase database, String consumerGroup) {
   private static final Logger log = LoggerFactory.getLogger(HandlerSetUp.class);
 
   /** Lets the writers that an attempt has blocked catch up. */
@@ -42,22 +39,13 @@ public record HandlerSetUp(SqlDatabase database, String consumerGroup, LongSuppl
   /** On PostgreSQL, "if not exists" fails once if another worker is creating the same table. */
   private static final int MAX_FAILURES = 2;
 
+  /** On PostgreSQL, a step waits this many times for up to the lock timeout. */
+  private static final int MAX_TIMEOUTS = 3;
+
   /**
    * A step fails after this many deadlocks, or after one for each of its tables if that is more.
    */
   private static final int MIN_DEADLOCKS = 5;
-
-  /** How an attempt waits for locks. */
-  private enum Waiting {
-    NONE,
-    /** Within a {@link LockBudget} on PostgreSQL, and up to the lock timeout elsewhere. */
-    USUAL,
-    /**
-     * Up to the lock timeout for each lock, which outlasts long transactions that always overlap. A
-     * {@link DeadlockWatch} protects the writers.
-     */
-    PATIENT
-  }
 
   /** The failure of the statement at an index of its transaction. */
   private record Failure(int index, SQLException cause) {
@@ -144,15 +132,12 @@ public record HandlerSetUp(SqlDatabase database, String consumerGroup, LongSuppl
   private int commitFirst(List<SetUpStatement> unit, boolean isRepeat) {
     boolean isPostgres = database.product() == DatabaseProduct.POSTGRESQL;
     List<SetUpStatement> statements = isPostgres ? unit : unit.subList(0, 1);
-    Deadline deadline = Deadline.after(database.sessionSettings().lockTimeout(), nanoTime);
     int failures = 0;
     int deadlocks = 0;
-    boolean isPatient = false;
     Deque<SetUpStatement.TableName> lockedFirst = new ArrayDeque<>();
     for (int attempt = 1; ; attempt++) {
       boolean mayWait = !isRepeat || (isPostgres && attempt > 1);
-      Waiting waiting = isPatient ? Waiting.PATIENT : mayWait ? Waiting.USUAL : Waiting.NONE;
-      Failure failure = attempt(statements, attempt, waiting, lockedFirst).orElse(null);
+      Failure failure = attempt(statements, mayWait, lockedFirst).orElse(null);
       if (failure == null) {
         return statements.size();
       }
@@ -171,22 +156,15 @@ public record HandlerSetUp(SqlDatabase database, String consumerGroup, LongSuppl
             Passwords.masked(failed.firstLine()));
         return 0;
       }
-      boolean gaveWay = isPostgres && failure.isLocked();
-      if (gaveWay && !deadline.remaining().isZero() && awaitRetry()) {
-        continue;
-      }
-      if (gaveWay && !isPatient && awaitRetry()) {
-        isPatient = true;
-        continue;
-      }
+      boolean gaveWay = isPostgres && (failure.isLocked() || failure.isDeadlock());
       boolean isExhausted =
           failure.isDeadlock()
               ? ++deadlocks >= Math.max(MIN_DEADLOCKS, changedTables(statements).size())
-              : ++failures >= MAX_FAILURES;
-      if (isExhausted || ((gaveWay || failure.isDeadlock()) && !awaitRetry())) {
+              : ++failures >= (gaveWay ? MAX_TIMEOUTS : MAX_FAILURES);
+      if (isExhausted || (gaveWay && !awaitRetry())) {
         throw refusal(failed, failure.cause());
       }
-      if (isPatient && failure.index() > 0) {
+      if (gaveWay && failure.index() > 0) {
         // Writers take this table before the earlier ones, so the next attempt does too.
         // "drop index" names no table, but its replacement does.
         changedTables(statements.subList(failure.index(), statements.size())).stream()
@@ -214,10 +192,14 @@ public record HandlerSetUp(SqlDatabase database, String consumerGroup, LongSuppl
     }
   }
 
+  /**
+   * Runs the statements in one transaction.
+   *
+   * @param firstMayWait whether the first statement waits for its table, as all later ones do
+   */
   private Optional<Failure> attempt(
       List<SetUpStatement> statements,
-      int attempt,
-      Waiting waiting,
+      boolean firstMayWait,
       Collection<SetUpStatement.TableName> lockedFirst) {
     ListIterator<SetUpStatement> remaining = statements.listIterator();
     DeadlockWatch watch = new DeadlockWatch(database.jdbi());
@@ -226,21 +208,15 @@ public record HandlerSetUp(SqlDatabase database, String consumerGroup, LongSuppl
           .jdbi()
           .useTransaction(
               handle -> {
-                LockBudget budget =
-                    waiting == Waiting.USUAL && database.product() == DatabaseProduct.POSTGRESQL
-                        ? begin(handle, statements, attempt)
-                        : null;
-                if (waiting == Waiting.PATIENT) {
+                if (database.product() == DatabaseProduct.POSTGRESQL) {
                   watch.start(handle.getConnection());
-                  for (SetUpStatement.TableName table : lockedFirst) {
-                    session(handle).lock(table, "access exclusive");
-                  }
+                }
+                for (SetUpStatement.TableName table : lockedFirst) {
+                  session(handle).lock(table);
                 }
                 while (remaining.hasNext()) {
-                  if (budget != null) {
-                    budget.limitNextStatement(database.sessionSettings().lockTimeout());
-                  }
-                  session(handle).run(remaining.next(), waiting == Waiting.NONE);
+                  boolean mayWait = firstMayWait || remaining.hasPrevious();
+                  session(handle).run(remaining.next(), mayWait);
                 }
               });
       return Optional.empty();
@@ -248,28 +224,6 @@ public record HandlerSetUp(SqlDatabase database, String consumerGroup, LongSuppl
       return Optional.of(
           new Failure(Math.max(0, remaining.previousIndex()), watch.explain(failure)));
     }
-  }
-
-  /**
-   * Begins an attempt on PostgreSQL. Each retry begins with the next of the tables, because under
-   * steady load, only an attempt that begins with the same table as the writers can succeed.
-   */
-  private LockBudget begin(Handle handle, List<SetUpStatement> statements, int attempt)
-      throws SQLException {
-    List<SetUpStatement.TableName> tables = changedTables(statements);
-    if (attempt == 1 || tables.isEmpty()) {
-      return LockBudget.start(handle.getConnection(), attempt, nanoTime);
-    }
-    SetUpStatement.TableName first = tables.get((attempt - 1) % tables.size());
-    // Autovacuum yields only after deadlock_timeout. Waiting for this mode blocks no reader or
-    // writer.
-    session(handle).lock(first, "share update exclusive");
-    LockBudget budget = LockBudget.start(handle.getConnection(), attempt, nanoTime);
-    if (tables.size() > 1) {
-      budget.limitNextStatement(database.sessionSettings().lockTimeout());
-      session(handle).lock(first, "access exclusive");
-    }
-    return budget;
   }
 
   /** Makes only one attempt, because a failed one can leave an invalid index. */

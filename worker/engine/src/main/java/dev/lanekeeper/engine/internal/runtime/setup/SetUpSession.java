@@ -26,30 +26,31 @@ record SetUpSession(SqlDatabase database, Connection connection) {
         && schemaOf(table).equals(database.schema().map(SchemaName::name).orElse(currentSchema()));
   }
 
-  /** Runs a statement in the current transaction. A repeat does not wait for a table. */
-  void run(SetUpStatement statement, boolean isRepeat) throws SQLException {
+  /** Runs a statement in the current transaction. */
+  void run(SetUpStatement statement, boolean mayWait) throws SQLException {
     Optional<SetUpStatement.Index> index = statement.createdIndex();
     if (index.isPresent()
         && exists(index.get())
         && !(index.get().isConcurrent() && isInvalid(index.get()))) {
       return; // The database would lock the table before it looks for the index.
     }
-    if (isRepeat) {
-      executeWithoutWaiting(statement.sql());
-    } else {
+    if (mayWait) {
       execute(statement.sql());
+    } else {
+      executeWithoutWaiting(statement.sql());
     }
   }
 
   /**
    * Locks a table of PostgreSQL until the end of the transaction, if the user owns such a table.
    */
-  void lock(SetUpStatement.TableName table, String mode) throws SQLException {
+  void lock(SetUpStatement.TableName table) throws SQLException {
     if (hasRow(
         "select 1 from pg_class where oid = to_regclass(?) and relkind in ('r', 'p') and pg_has_role(relowner, 'usage')",
         table.sql())) {
       try {
-        PlainStatements.execute(connection, "lock table " + table.sql() + " in " + mode + " mode");
+        PlainStatements.execute(
+            connection, "lock table " + table.sql() + " in access exclusive mode");
       } catch (SQLException failure) {
         // Druid's firewall refuses this statement, without a state. The set-up can do without the
         // lock.
@@ -118,8 +119,10 @@ record SetUpSession(SqlDatabase database, Connection connection) {
   private void executeWithoutWaiting(String sql) throws SQLException {
     switch (database.product()) {
       case POSTGRESQL -> {
+        String before = PlainStatements.query(connection, "select current_setting('lock_timeout')");
         PlainStatements.execute(connection, "set local lock_timeout = 1");
         execute(sql);
+        PlainStatements.execute(connection, "set local lock_timeout = '" + before + "'");
       }
       case MARIADB -> {
         String before = PlainStatements.query(connection, "select @@lock_wait_timeout");

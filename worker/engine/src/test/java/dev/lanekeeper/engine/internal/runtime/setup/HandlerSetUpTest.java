@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
@@ -207,16 +208,8 @@ class HandlerSetUpTest {
                 + " for each row execute function suppress_redundant_updates_trigger()");
       }
       AtomicBoolean isSelling = new AtomicBoolean(true);
-      var writers =
-          CompletableFuture.allOf(
-              Stream.generate(() -> inNewThread(() -> sell(database, isSelling)))
-                  .limit(3)
-                  .toArray(CompletableFuture<?>[]::new));
+      var writers = startWriters(3, database, isSelling);
       try {
-        await()
-            .until(
-                () -> TestDatabases.query(database.reading(), "select id from sales").size() > 6);
-
         setUp(database, statements.split("\\|", -1));
       } finally {
         isSelling.set(false);
@@ -224,6 +217,20 @@ class HandlerSetUpTest {
 
       assertThat(writers).succeedsWithin(Duration.ofMinutes(1));
     }
+  }
+
+  private static CompletableFuture<?> startWriters(
+      int count, Database database, AtomicBoolean isSelling) {
+    var writers =
+        CompletableFuture.allOf(
+            Stream.generate(() -> inNewThread(() -> sell(database, isSelling)))
+                .limit(count)
+                .toArray(CompletableFuture<?>[]::new));
+    await()
+        .until(
+            () ->
+                TestDatabases.query(database.reading(), "select id from sales").size() > 2 * count);
+    return writers;
   }
 
   private static void sell(Database database, AtomicBoolean isSelling) {
@@ -375,6 +382,21 @@ class HandlerSetUpTest {
   }
 
   @Test
+  void stepOutlastsTwoLockTimeouts(@TempDir Path folder) {
+    String url = TestDatabases.newMigratedUrl(DatabaseProduct.POSTGRESQL, folder);
+    try (Database database = Database.open(TestDatabases.withOptions(url))) {
+      setUp(database, "create sequence tries");
+
+      setUp(
+          database,
+          "do 'begin if nextval(''tries'') <= 2 then raise lock_not_available; end if; end'");
+
+      assertThat(TestDatabases.query(database.reading(), "select last_value from tries"))
+          .containsExactly("3");
+    }
+  }
+
+  @Test
   void writerSurvivesIfItHasWaitedLongerThanTheSetUp() {
     try (Database database = withTimeForABusyMachine();
         Handle writer = database.jdbi().open()) {
@@ -460,6 +482,69 @@ class HandlerSetUpTest {
       assertThat(TestDatabases.query(database.reading(), "select count(note) from stock"))
           .containsExactly("0");
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void slowStatementRunsOnceIfALaterOneHasToWait(boolean isRepeat, @TempDir Path folder) {
+    String url =
+        TestDatabases.newMigratedUrl(DatabaseProduct.POSTGRESQL, folder)
+            + "&options=-c%20deadlock_timeout=50ms";
+    String[] statements = {
+      "drop index if exists by_id", "select nextval('builds'), pg_sleep(0.1)", "truncate stock"
+    };
+    try (Database database = Database.open(TestDatabases.settings(url, Duration.ofMinutes(1)));
+        Handle writer = Jdbi.open(url)) {
+      setUp(database, "create table stock (id int)", "create sequence builds");
+      if (isRepeat) {
+        setUp(database, statements);
+        writer.execute("alter sequence builds restart");
+      }
+      writer.begin().execute("insert into stock values (1)");
+
+      var start = inNewThread(() -> setUp(database, statements));
+      awaitLongWait(start, database);
+      writer.commit();
+
+      assertThat(start).succeedsWithin(Duration.ofMinutes(1));
+      assertThat(TestDatabases.query(database.reading(), "select last_value from builds"))
+          .containsExactly("1");
+    }
+  }
+
+  /** Six writers that each take about 10 ms make over 300 transactions a second. */
+  @Test
+  void triggersAreReplacedUnderLoadAndNoWriterEndsOrMissesOne() {
+    try (Database database = withTimeForABusyMachine()) {
+      setUp(
+          database,
+          CREATE,
+          "create table stock (id int)",
+          "create table booking (id int)",
+          "create function book() returns trigger language plpgsql as 'begin insert into booking values (new.id); return new; end'");
+      replaceTriggers(database, 0);
+      AtomicBoolean isSelling = new AtomicBoolean(true);
+      var writers = startWriters(6, database, isSelling);
+      try {
+        IntStream.rangeClosed(1, 3).forEach(release -> replaceTriggers(database, release));
+      } finally {
+        isSelling.set(false);
+      }
+
+      assertThat(writers).succeedsWithin(Duration.ofMinutes(1));
+      assertThat(TestDatabases.query(database.reading(), "select count(*) from booking"))
+          .isEqualTo(TestDatabases.query(database.reading(), "select 2 * count(*) from sales"));
+    }
+  }
+
+  private static void replaceTriggers(Database database, int release) {
+    String create = "create trigger book after insert on %s for each row execute function book(%d)";
+    setUp(
+        database,
+        "drop trigger if exists book on sales",
+        "drop trigger if exists book on stock",
+        create.formatted("sales", release),
+        create.formatted("stock", release));
   }
 
   @Test
@@ -631,6 +716,6 @@ class HandlerSetUpTest {
   }
 
   private static void setUp(Database database, String... statements) {
-    new HandlerSetUp(database, "shop", System::nanoTime).run(new Shop(List.of(statements)));
+    new HandlerSetUp(database, "shop").run(new Shop(List.of(statements)));
   }
 }
