@@ -96,13 +96,18 @@ public final class TestDatabases {
 
   /** Returns the settings that a command gets from these options. */
   public static DatabaseSettings withOptions(String url, String... options) {
+    return options(url, options).settings(2, Map.of());
+  }
+
+  /** Parses the options of a command. */
+  public static DatabaseOptions options(String url, String... options) {
     DatabaseOptions parsed = new DatabaseOptions();
     new CommandLine(parsed)
         .setCaseInsensitiveEnumValuesAllowed(true)
         .registerConverter(Duration.class, text -> Duration.parse("PT" + text))
         .parseArgs(
             Stream.concat(Stream.of("--db", url), Stream.of(options)).toArray(String[]::new));
-    return parsed.settings(2, Map.of());
+    return parsed;
   }
 
   public static DatabaseSettings settings(String url) {

@@ -81,7 +81,7 @@ public final class RestartablePostgres implements RestartableServer {
   }
 
   /** Starts a streaming replica from a copy of this server's files. This server restarts. */
-  RestartablePostgres startReplica() throws IOException, InterruptedException {
+  public RestartablePostgres startReplica() throws IOException, InterruptedException {
     Path copy = Reaper.newFolder("lanekeeper-postgres");
     stopGracefully();
     FileUtils.copyDirectory(data.toFile(), copy.toFile());

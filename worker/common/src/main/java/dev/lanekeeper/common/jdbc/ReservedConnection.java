@@ -41,6 +41,7 @@ public final class ReservedConnection implements AutoCloseable {
   private long openedAt;
   private boolean isReplacing;
   private boolean hasFailed;
+  private boolean isForOneTurn;
   private volatile boolean isKept = true;
 
   ReservedConnection(SqlDatabase database, DataSource dataSource, LongSupplier nanoTime) {
@@ -111,9 +112,27 @@ public final class ReservedConnection implements AutoCloseable {
     return current;
   }
 
+  /**
+   * If the server refuses the login, borrows from the pool for one turn. Handlers may need all of
+   * it.
+   */
   private Connection open() throws SQLException {
-    return BorrowedConnections.prepare(
-        bypassesPool ? PoolBypass.open(dataSource) : dataSource.getConnection(), setup, TIMEOUT);
+    if (bypassesPool) {
+      try {
+        return prepare(PoolBypass.open(dataSource));
+      } catch (SQLException failure) {
+        if (!SqlFailures.isRefusedLogin(failure)) {
+          throw failure;
+        }
+      }
+    }
+    Connection borrowed = prepare(dataSource.getConnection());
+    isForOneTurn = bypassesPool;
+    return borrowed;
+  }
+
+  private Connection prepare(Connection connection) throws SQLException {
+    return BorrowedConnections.prepare(connection, setup, TIMEOUT);
   }
 
   /**
@@ -137,7 +156,7 @@ public final class ReservedConnection implements AutoCloseable {
 
   private Optional<Connection> openAndTest() {
     try {
-      Connection opened = open();
+      Connection opened = prepare(PoolBypass.open(dataSource));
       if (opened.isValid((int) TIMEOUT.toSeconds())) {
         return Optional.of(opened);
       }
@@ -150,7 +169,7 @@ public final class ReservedConnection implements AutoCloseable {
 
   private void endTurn() {
     try {
-      if (hasFailed || !isKept) {
+      if (hasFailed || isForOneTurn || !isKept) {
         discard();
       }
     } finally {
@@ -168,6 +187,7 @@ public final class ReservedConnection implements AutoCloseable {
     }
     current = null;
     hasFailed = false;
+    isForOneTurn = false;
   }
 
   /** Lends the connection to one handle at a time. */

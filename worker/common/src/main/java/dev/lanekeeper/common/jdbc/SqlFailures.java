@@ -15,6 +15,10 @@ import org.jspecify.annotations.Nullable;
 /** Interprets the exceptions of drivers and pools. Stateless. */
 public final class SqlFailures {
   private static final String CONSTRAINT_VIOLATION_CLASS = "23";
+  private static final String INVALID_AUTHORIZATION_CLASS = "28";
+
+  /** MariaDB's driver has lost its session, and has opened another through a failover URL. */
+  private static final String DRIVER_HAS_RECONNECTED = "25S03";
 
   /** PostgreSQL's crash_shutdown and cannot_connect_now. */
   private static final Set<String> SHUTDOWN_STATES = Set.of("57P02", "57P03");
@@ -26,6 +30,8 @@ public final class SqlFailures {
 
   /** PgBouncer gives all its errors the same state, so only the text tells them apart. */
   private static final String POOLER_LIMIT = "no more connections allowed";
+
+  private static final String POOLER_WRONG_PASSWORD = "authentication failed";
 
   /** MariaDB's ER_CON_COUNT_ERROR, ER_TOO_MANY_USER_CONNECTIONS and ER_USER_LIMIT_REACHED. */
   private static final Set<Integer> CONNECTION_LIMIT_CODES = Set.of(1040, 1203, 1226);
@@ -65,6 +71,17 @@ public final class SqlFailures {
 
   private static String advice(SQLException failure) {
     return isConnectionLimit(failure) ? ConnectionAdvice.LOWER_POOL_SIZE.toString() : "";
+  }
+
+  /** Returns whether the server has refused a login for a reason that spares open connections. */
+  public static boolean isRefusedLogin(SQLException failure) {
+    return isConnectionLimit(failure) || isWrongCredentials(failure);
+  }
+
+  /** Returns whether the server has refused the user or the password. */
+  public static boolean isWrongCredentials(SQLException failure) {
+    return String.valueOf(failure.getSQLState()).startsWith(INVALID_AUTHORIZATION_CLASS)
+        || String.valueOf(failure.getMessage()).contains(POOLER_WRONG_PASSWORD);
   }
 
   /** Returns whether the server has refused a login because it has too many connections. */
@@ -132,7 +149,20 @@ public final class SqlFailures {
     return Causes.of(failure).stream()
         .filter(SQLException.class::isInstance)
         .map(sql -> String.valueOf(((SQLException) sql).getSQLState()))
-        .anyMatch(state -> state.startsWith("08") || state.equals("57P01"));
+        .anyMatch(
+            state ->
+                state.startsWith("08")
+                    || state.equals("57P01")
+                    || state.equals(DRIVER_HAS_RECONNECTED));
+  }
+
+  /** Returns whether the driver has replaced a lost session, so that its connection works again. */
+  public static boolean hasDriverReconnected(Throwable failure) {
+    return Causes.of(failure).stream()
+        .anyMatch(
+            cause ->
+                cause instanceof SQLException sql
+                    && DRIVER_HAS_RECONNECTED.equals(sql.getSQLState()));
   }
 
   /**

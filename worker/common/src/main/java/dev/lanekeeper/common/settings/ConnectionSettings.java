@@ -25,7 +25,7 @@ public final class ConnectionSettings {
           .applicationHelp("The size of the application's pool, if Lanekeeper cannot detect it.")
           .help(
               Section.RARE,
-              "The maximum number of database connections, at least 2. With fewer than {concurrency} + 1, one transaction less than this number runs at the same time. Calls to other services need no connection. With several topics, their defaults are added up.");
+              "Keep a fixed pool of this many database connections, at least 2. By default, the pool grows to its size when needed, and shrinks again. With fewer than {concurrency} + 1, one transaction less than this number runs at the same time. Calls to other services need no connection. With several topics, their defaults are added up.");
 
   public static final Setting<String> SCHEMA =
       Setting.of("schema", ValueType.text("NAME"))

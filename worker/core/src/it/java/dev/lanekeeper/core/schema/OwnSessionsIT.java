@@ -114,7 +114,7 @@ class OwnSessionsIT {
       database.closeIdleConnections();
       database.keepConnections();
 
-      assertThat(database.dataSource().getMinimumIdle()).isEqualTo(2);
+      assertThat(database.dataSource().getMinimumIdle()).isEqualTo(6);
       assertThat(database.dataSource().getIdleTimeout()).isBetween(10_000L, 60_000L);
     }
   }

@@ -6,11 +6,13 @@ import static org.awaitility.Awaitility.await;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.common.jdbc.ReservedConnection;
 import dev.lanekeeper.common.jdbc.SqlDatabase;
+import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.testing.ApplicationPool;
 import dev.lanekeeper.testing.PgBouncer;
 import dev.lanekeeper.testing.TestDatabases;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -41,6 +43,26 @@ class ReservedConnectionIT {
             .isEqualTo(first);
       }
       await().atMost(TIMEOUT).until(() -> session(reserved) != first);
+    }
+  }
+
+  @Test
+  void connectionComesFromThePoolIfThePoolHasTakenItsPlaceAtTheServer() {
+    String url = TestDatabases.newUrl(DatabaseProduct.POSTGRESQL);
+    String user = "limited_" + UUID.randomUUID().toString().substring(0, 8);
+    try (Handle administrator = Jdbi.open(url)) {
+      administrator.execute("create role " + user + " login");
+      try (Database database =
+              Database.open(
+                  TestDatabases.withOptions(url.replaceFirst("user=\\w+", "user=" + user)));
+          ReservedConnection reserved = database.reserve(now::get)) {
+        administrator.execute("alter role " + user + " connection limit 1");
+
+        assertThat(session(reserved)).isPositive();
+        assertThat(database.dataSource().getHikariPoolMXBean().getActiveConnections())
+            .as("handlers may need the connection between two heartbeats")
+            .isZero();
+      }
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.lanekeeper.core.process;
 
+import dev.lanekeeper.common.jdbc.SqlFailures;
 import dev.lanekeeper.core.config.StoredAdvice;
 import dev.lanekeeper.core.message.RawMessage;
 import dev.lanekeeper.core.process.failure.FailureClassifier;
@@ -27,7 +28,9 @@ record ConnectionLosses(Jdbi jdbi, Dialect dialect) {
     RawMessage message = envelope.raw();
     FailureClassifier classifier = new FailureClassifier();
     boolean isLost =
-        MessageTransaction.lostConnection(failure) && classifier.isConnectionFailure(failure);
+        SqlFailures.hasDriverReconnected(failure)
+            || (MessageTransaction.lostConnection(failure)
+                && classifier.isConnectionFailure(failure));
     if (!isLost && !classifier.isPacketTooLarge(failure)) {
       return failure;
     }

@@ -75,7 +75,7 @@ class DefaultPoolIT {
   }
 
   @ParameterizedTest
-  @CsvSource({"--concurrency=16, 19, 2", "--db-pool-size=5, 5, 5"})
+  @CsvSource({"--concurrency=16, 19, 6", "--db-pool-size=5, 5, 5"})
   void onlyAConfiguredPoolIsFixed(String option, int maximum, int minimum) throws Exception {
     try (RunningProgram worker = worker(option);
         HealthWatch health = HealthWatch.of(worker)) {

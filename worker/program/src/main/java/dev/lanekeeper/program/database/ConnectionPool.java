@@ -68,8 +68,7 @@ final class ConnectionPool extends HikariDataSource {
         throw new SQLTransientConnectionException(timeout.getMessage(), UNABLE_TO_CONNECT);
       }
       if (open == 0
-          || !(timeout.getCause() instanceof SQLException refusal
-              && SqlFailures.isConnectionLimit(refusal))) {
+          || !(timeout.getCause() instanceof SQLException refusal && canContinue(open, refusal))) {
         throw timeout;
       }
       String reason = SqlFailures.reason(timeout).orElseThrow();
@@ -81,6 +80,14 @@ final class ConnectionPool extends HikariDataSource {
       throw new SQLTransientConnectionException(
           "all " + open + " connections are in use, and the database refuses more: " + reason);
     }
+  }
+
+  /**
+   * Wrong credentials are an outage once a single connection is left. The heartbeats may keep that
+   * one, so it would never be retired.
+   */
+  private static boolean canContinue(int open, SQLException refusal) {
+    return open > 1 ? SqlFailures.isRefusedLogin(refusal) : SqlFailures.isConnectionLimit(refusal);
   }
 
   /** Closes idle connections, and opens new ones only on demand. */

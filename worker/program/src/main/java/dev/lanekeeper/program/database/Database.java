@@ -27,7 +27,8 @@ public final class Database extends SqlDatabase implements AutoCloseable {
   /** HikariCP looks for idle connections every 30 s, so they can stay that much longer. */
   private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(30);
 
-  private static final int MIN_IDLE_CONNECTIONS = 2;
+  /** A worker continues with these if the server refuses further logins. */
+  private static final int MIN_IDLE_CONNECTIONS = 6;
 
   private final ConnectionPool pool;
   private final Optional<ConnectionFactory> transactions;

@@ -4,6 +4,7 @@ import com.zaxxer.hikari.HikariConfig;
 import dev.lanekeeper.common.Causes;
 import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.common.jdbc.SqlFailures;
 import dev.lanekeeper.common.settings.Passwords;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -64,7 +65,8 @@ final class MariaDbConnector implements Connector {
     pool.setExceptionOverride(
         new ConnectionEviction(
             failure ->
-                failure.getErrorCode() == OPTION_PREVENTS_STATEMENT
+                SqlFailures.hasDriverReconnected(failure)
+                    || failure.getErrorCode() == OPTION_PREVENTS_STATEMENT
                     || failure.getErrorCode() == READ_ONLY_MODE));
   }
 

@@ -37,8 +37,9 @@ final class MariaDbDataSource extends SettingsDataSource {
         }
       }
     }
-    return new org.mariadb.jdbc.Driver()
-        .connect(url.replaceFirst("^" + MYSQL, "jdbc:mariadb:"), properties());
+    return SingleSession.wrap(
+        new org.mariadb.jdbc.Driver()
+            .connect(url.replaceFirst("^" + MYSQL, "jdbc:mariadb:"), properties()));
   }
 
   /** Returns the driver properties. Parameters in the URL override them. */

@@ -3,6 +3,7 @@ package dev.lanekeeper.program.database;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.common.jdbc.SessionSetup;
+import dev.lanekeeper.common.jdbc.SqlFailures;
 import java.io.PrintWriter;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -10,14 +11,19 @@ import java.sql.SQLFeatureNotSupportedException;
 import java.sql.SQLNonTransientConnectionException;
 import java.time.Duration;
 import java.util.Properties;
-import java.util.logging.Logger;
+import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Creates server connections from {@link DatabaseSettings}, reading the password each time.
  * Implementations are thread-safe.
  */
 abstract class SettingsDataSource implements DataSource {
+
+  private static final Logger log = LoggerFactory.getLogger(SettingsDataSource.class);
+
   /**
    * The timeout for connecting and logging in. It is needed because a server that drops packets
    * never responds.
@@ -32,6 +38,7 @@ abstract class SettingsDataSource implements DataSource {
   private final SessionSetup setup;
   private final ParallelLogins logins =
       new ParallelLogins(this::logIn, SPARE_TIMEOUT, System::nanoTime);
+  private final AtomicBoolean areCredentialsAccepted = new AtomicBoolean();
   private volatile boolean shared;
 
   SettingsDataSource(DatabaseProduct product, DatabaseSettings settings) {
@@ -78,7 +85,7 @@ abstract class SettingsDataSource implements DataSource {
   }
 
   private Connection logIn() throws SQLException {
-    Connection connection = connect();
+    Connection connection = connectOrWarn();
     try {
       connection.setNetworkTimeout(
           Runnable::run, (int) settings.session().socketTimeout().toMillis());
@@ -95,6 +102,24 @@ abstract class SettingsDataSource implements DataSource {
       return connection;
     } catch (SQLException | RuntimeException failure) {
       connection.close();
+      throw failure;
+    }
+  }
+
+  /** Warns once if credentials stop working. The open connections would hide that for a while. */
+  private Connection connectOrWarn() throws SQLException {
+    try {
+      Connection connection = connect();
+      areCredentialsAccepted.set(true);
+      return connection;
+    } catch (SQLException failure) {
+      if (SqlFailures.isWrongCredentials(failure) && areCredentialsAccepted.getAndSet(false)) {
+        log.warn(
+            "the database now refuses the user or the password, so only the open connections work,"
+                + " for at most 30 minutes. Put the new password into the file of"
+                + " LANEKEEPER_DB_PASSWORD_FILE, or restart with it: {}",
+            SqlFailures.firstLine(failure.getMessage()));
+      }
       throw failure;
     }
   }
@@ -140,7 +165,7 @@ abstract class SettingsDataSource implements DataSource {
   }
 
   @Override
-  public Logger getParentLogger() throws SQLFeatureNotSupportedException {
+  public java.util.logging.Logger getParentLogger() throws SQLFeatureNotSupportedException {
     throw new SQLFeatureNotSupportedException();
   }
 

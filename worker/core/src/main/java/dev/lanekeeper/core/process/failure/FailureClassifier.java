@@ -187,7 +187,8 @@ public final class FailureClassifier {
       return failure instanceof SQLTransientException || failure instanceof SQLRecoverableException;
     }
     return failure.getErrorCode() != SIGNAL_EXCEPTION
-        && ENVIRONMENT_CLASSES.stream().anyMatch(state::startsWith);
+        && (ENVIRONMENT_CLASSES.stream().anyMatch(state::startsWith)
+            || SqlFailures.hasDriverReconnected(failure));
   }
 
   /** Asks all dialects, which is safe because their error codes do not conflict. */
