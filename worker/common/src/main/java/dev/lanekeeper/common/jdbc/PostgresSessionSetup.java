@@ -20,14 +20,17 @@ import java.util.stream.Collectors;
 final class PostgresSessionSetup implements SessionSetup {
   /**
    * Appends Lanekeeper's schema to the search path, so that handlers can use the outbox table
-   * without a schema prefix, while their own tables take precedence. Uses {@code set_config},
-   * because {@code set search_path} would make the driver discard its prepared statements.
+   * without a schema prefix, while their own tables take precedence. Leaves a path that has the
+   * schema alone, because on PostgreSQL 18 each change makes the driver discard its prepared
+   * statements. On older servers only {@code set search_path} does.
    */
   private static final String APPEND_TO_SEARCH_PATH =
       """
-      select set_config('search_path',
-                        concat_ws(', ', nullif(current_setting('search_path'), ''), quote_ident(%s)),
-                        %b)
+      select case when array_position(current_schemas(false), cast(%1$s as name)) is null
+                  then set_config('search_path',
+                                  concat_ws(', ', nullif(current_setting('search_path'), ''), quote_ident(%1$s)),
+                                  %2$b)
+             end
       """;
 
   /** What {@link #statements} can change in a session. */

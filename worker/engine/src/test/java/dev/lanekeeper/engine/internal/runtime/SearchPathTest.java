@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.common.jdbc.SqlDatabase;
 import dev.lanekeeper.core.message.ErrorText;
 import dev.lanekeeper.core.process.Envelope;
 import dev.lanekeeper.core.process.HandlerSlot;
@@ -16,12 +17,15 @@ import dev.lanekeeper.engine.Lanekeeper;
 import dev.lanekeeper.testing.Messages;
 import dev.lanekeeper.testing.TestDatabases;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /** A handler that selects a tenant's tables with PostgreSQL's search path. */
@@ -54,6 +58,22 @@ class SearchPathTest {
         .singleElement()
         .asString()
         .doesNotContain("--schema");
+  }
+
+  /** On PostgreSQL 18, each change would make the driver discard its prepared statements. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {"public,tenant | public,tenant", "public | public, tenant"})
+  void pathChangesOnlyIfItLacksTheSchema(String configured, String expected) throws SQLException {
+    dataSource.setCurrentSchema(configured);
+    SqlDatabase database =
+        SqlDatabase.borrowing(
+            dataSource,
+            TestDatabases.withOptions(dataSource.getUrl(), "--schema=tenant").session());
+
+    assertThat(TestDatabases.query(database.jdbi(), "select current_setting('search_path')"))
+        .containsExactly(expected);
   }
 
   private List<String> errorsOf(Lanekeeper.Builder builder, String table) {
