@@ -20,6 +20,9 @@ class LibraryTextsTest {
           "(?s)\"{3}.*?\"{3}|\"(?:[^\"\\\\]++|\\\\.)*+\"|'\\\\?.'|//[^\\n]*|/\\*.*?\\*/");
   private static final Pattern OPTION = Pattern.compile("--[a-z%]");
 
+  /** This file has the options of another program. */
+  private static final String DUMP_COMMAND = "BackupCheck.java";
+
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -34,7 +37,11 @@ class LibraryTextsTest {
       })
   void noLiteralContainsAnOption(String module) throws IOException {
     try (Stream<Path> files = Files.walk(Path.of(module, "src/main/java"))) {
-      for (Path file : files.filter(Files::isRegularFile).toList()) {
+      for (Path file :
+          files
+              .filter(Files::isRegularFile)
+              .filter(file -> !file.endsWith(DUMP_COMMAND))
+              .toList()) {
         assertThat(literalsWithOptions(Files.readString(file))).as("%s", file).isEmpty();
       }
     }

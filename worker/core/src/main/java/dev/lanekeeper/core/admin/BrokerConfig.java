@@ -17,6 +17,7 @@ import java.util.Properties;
  * @param resetsOffsets whether the broker resets offsets itself, instead of asking its clients to
  * @param createsGroups whether the broker creates a missing consumer group when it is first used
  * @param allowsSqlFilters whether consumers may filter with SQL92
+ * @param durability what the broker does with a message before it confirms it
  */
 public record BrokerConfig(
     String version,
@@ -24,7 +25,8 @@ public record BrokerConfig(
     boolean authorizes,
     boolean resetsOffsets,
     boolean createsGroups,
-    boolean allowsSqlFilters) {
+    boolean allowsSqlFilters,
+    BrokerDurability durability) {
   private static final int GET_BROKER_CONFIG = 26;
   private static final int ORDINAL_OF_5_0_0 = 413;
 
@@ -39,7 +41,8 @@ public record BrokerConfig(
         Boolean.parseBoolean(settings.getProperty("authorizationEnabled")),
         Boolean.parseBoolean(settings.getProperty("useServerSideResetOffset")),
         Boolean.parseBoolean(settings.getProperty("autoCreateSubscriptionGroup")),
-        Boolean.parseBoolean(settings.getProperty("enablePropertyFilter")));
+        Boolean.parseBoolean(settings.getProperty("enablePropertyFilter")),
+        BrokerDurability.of(settings));
   }
 
   /** Throws if the broker cannot reset the offsets of gRPC clients. */

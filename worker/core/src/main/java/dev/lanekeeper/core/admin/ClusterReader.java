@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -76,6 +78,21 @@ public final class ClusterReader {
     return brokers.request(
         (broker, queues, connection) ->
             BrokerConfig.read(connection).allowsSqlFilters() ? List.of() : List.of(broker));
+  }
+
+  /**
+   * Returns the durability of each of the topic's brokers.
+   *
+   * @throws IOException if a broker is unreachable or refuses the request
+   */
+  public SortedMap<String, BrokerDurability> durabilityByBroker() throws IOException {
+    SortedMap<String, BrokerDurability> byBroker = new TreeMap<>();
+    brokers
+        .request(
+            (broker, queues, connection) ->
+                List.of(Map.entry(broker, BrokerConfig.read(connection).durability())))
+        .forEach(found -> byBroker.put(found.getKey(), found.getValue()));
+    return byBroker;
   }
 
   /**

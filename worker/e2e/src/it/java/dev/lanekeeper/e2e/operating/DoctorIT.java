@@ -64,6 +64,7 @@ class DoctorIT {
     report.assertFinding("ok", "invisible time", "10s");
     report.assertFinding("note", "retention", "getBrokerConfig");
     report.assertFinding("ok", "versions", "rocketmq-client-java 5.");
+    assertThat(report.text()).doesNotContain("broker durability");
     // The check must not create an empty database, which would apply every message again.
     assertThat(folder.toFile().list()).isEmpty();
   }
@@ -259,6 +260,8 @@ class DoctorIT {
     assertThat(report.exitCode()).as(report.text()).isZero();
     report.assertFinding("ok", "retention", "keeps messages for 8760 h");
     report.assertFinding("ok", "start offset", "'doctor' skips no message");
+    report.assertFinding(
+        "warning", "broker durability", "local-broker", "flushDiskType=SYNC_FLUSH");
 
     DoctorReport tooShort = doctor(broker, TOPIC, "doctor", "--name-server", broker.nameServer());
     tooShort.assertFinding("warning", "retention", "8760 h", "--redelivery-horizon 8784h");
@@ -267,6 +270,7 @@ class DoctorIT {
       String closedAddress = closed.address();
       DoctorReport wrong = doctor(broker, TOPIC, "doctor", "--name-server", closedAddress);
       assertThat(wrong.exitCode()).as(wrong.text()).isZero();
+      assertThat(wrong.text()).doesNotContain("broker durability");
       wrong.assertFinding("warning", "retention", "not known: NameServer " + closedAddress);
       wrong.assertFinding("warning", "start offset", "not known: NameServer " + closedAddress);
     }

@@ -39,6 +39,12 @@ class MariaDbDialectIT {
         .contains(expected);
   }
 
+  @ParameterizedTest
+  @CsvSource({"0, false", "OFF, false", "1, true", "ON, true", "NO_LOCK_NO_ADMIN, true"})
+  void readOnlyServerIsRecognizedByNumberOrName(String variable, boolean isReadOnly) {
+    assertThat(MariaDbDialect.isReadOnly(variable)).isEqualTo(isReadOnly);
+  }
+
   @Test
   void duplicateKeyIsNotAnEnvironmentFailure() {
     assertThat(new MariaDbDialect().environmentFailure(new SQLException("", "23000", 1062)))

@@ -273,7 +273,7 @@ final class MariaDbDialect implements Dialect {
   @Override
   public List<Problem> sessionProblems(Handle handle) {
     List<Problem> problems = new ArrayList<>();
-    if (text(handle, "@@global.read_only").equals("1")) {
+    if (isReadOnly(text(handle, "@@global.read_only"))) {
       problems.add(
           new Problem(
               "the server is read-only",
@@ -292,6 +292,11 @@ final class MariaDbDialect implements Dialect {
               "set global binlog_format = 'ROW', and restart the workers"));
     }
     return problems;
+  }
+
+  /** Since version 12, MariaDB has names for this variable's values, such as ON and NO_LOCK. */
+  static boolean isReadOnly(String variable) {
+    return !variable.equals("0") && !variable.equals("OFF");
   }
 
   @Override

@@ -7,7 +7,7 @@ interface Check {
   /** Returns the subject of the check in one or two words. */
   String name();
 
-  /** Runs the check. Returns at least one finding, so that success is always explicit. */
+  /** Runs the check. Returns no finding if it does not apply. */
   List<Finding> examine();
 
   default Finding ok(CharSequence what) {

@@ -73,6 +73,9 @@ public final class Doctor {
       checks.add(new RulesCheck(database, context));
       checks.add(new SpeedCheck(database, context.consumerName()));
       checks.add(new ForecastCheck(database, context));
+      checks.add(new BackupCheck(database));
+      checks.add(new ServerKeyCheck(database));
+      checks.add(new BrokerDurabilityCheck(context));
     }
     checks.addAll(settingChecks(context));
     return new Doctor(checks).examine();
@@ -113,6 +116,7 @@ public final class Doctor {
       BrokerConnection broker, CheckContext context, Finding database) {
     List<Check> checks = brokerChecks(broker, context, false, () -> false, List::of);
     checks.add(new Known(database));
+    checks.add(new BrokerDurabilityCheck(context));
     checks.addAll(settingChecks(context));
     return new Doctor(checks).examine();
   }
@@ -172,6 +176,7 @@ public final class Doctor {
                 new ServerCheck(database),
                 new SchemaCheck(database, context),
                 new SessionCheck(database),
+                new RequireSslCheck(database),
                 new DurabilityCheck(database),
                 new PacketSizeCheck(database),
                 new ClockCheck(database)));

@@ -4,6 +4,7 @@ import static dev.lanekeeper.engine.internal.doctor.DoctorTest.NEEDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.core.admin.BrokerConfig;
+import dev.lanekeeper.core.admin.BrokerDurability;
 import dev.lanekeeper.core.admin.ClusterReader.Member;
 import dev.lanekeeper.core.admin.GroupSettings;
 import dev.lanekeeper.core.admin.ProbeResult;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,7 +24,7 @@ class ClusterChecksTest {
   private static final GroupSettings ORDERED = new GroupSettings(true, 1000);
   private static final GroupSettings UNORDERED = new GroupSettings(false, 16);
   private static final BrokerConfig CURRENT =
-      new BrokerConfig("5.5.0", Duration.ZERO, true, true, false, false);
+      new BrokerConfig("5.5.0", Duration.ZERO, true, true, false, false, BrokerDurability.FLUSHED);
 
   @Test
   void missingBrokerIsNamedButAllowsAStart() {
@@ -69,9 +71,27 @@ class ClusterChecksTest {
   void knownBugsOfOlderServersAreReported(
       String version, boolean authorizes, boolean resetsOffsets, Severity severity, String text) {
     BrokerConfig config =
-        new BrokerConfig(version, Duration.ZERO, authorizes, resetsOffsets, false, false);
+        new BrokerConfig(
+            version,
+            Duration.ZERO,
+            authorizes,
+            resetsOffsets,
+            false,
+            false,
+            BrokerDurability.FLUSHED);
 
     assertShows(cluster(new Member("a", true, config, Optional.of(ORDERED))), severity, text);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"FLUSHED, OK", "REPLICATED, OK", "IN_MEMORY, WARNING", "UNKNOWN,"})
+  void onlyABrokerThatIsKnownToLoseMessagesGetsAWarning(
+      BrokerDurability durability, @Nullable Severity severity) {
+    assertThat(
+            new BrokerDurabilityCheck(NEEDS)
+                .evaluate("broker a", durability)
+                .map(Finding::severity))
+        .isEqualTo(Optional.ofNullable(severity));
   }
 
   @Test

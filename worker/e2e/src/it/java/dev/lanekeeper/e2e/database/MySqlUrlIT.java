@@ -1,0 +1,96 @@
+package dev.lanekeeper.e2e.database;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lanekeeper.testing.BrokerExtension;
+import dev.lanekeeper.testing.DoctorReport;
+import dev.lanekeeper.testing.MySqlServer;
+import dev.lanekeeper.testing.TestBroker;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.Jdbi;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** URLs with which the bundled driver connects to MySQL, but not as their writers expect. */
+@ExtendWith(BrokerExtension.class)
+class MySqlUrlIT {
+
+  private static final String LOGIN = "database login";
+  private static final String TLS = "database TLS";
+
+  private final TestBroker broker;
+  private final MySqlServer server = MySqlServer.shared();
+  private final String url =
+      server.url("mariadb", "urls").replace("user=root", "user=urls&password=s3cret");
+  @AutoClose private final Handle administrator = Jdbi.open(server.url("mariadb", ""));
+
+  MySqlUrlIT(TestBroker broker) throws Exception {
+    this.broker = broker;
+    broker.createTopic("urls", 1);
+    broker.createGroup("urls", true);
+  }
+
+  @BeforeEach
+  void letTheServerCacheTheLogin() {
+    administrator.execute("create database if not exists urls");
+    administrator.execute("create user if not exists urls identified by 's3cret'");
+    administrator.execute("grant all on urls.* to urls");
+    Jdbi.open(url + "&allowPublicKeyRetrieval=true").close();
+  }
+
+  @Test
+  void loginThatWorksOnlyFromTheCacheGetsAWarning() {
+    doctor(url).assertFinding("warning", LOGIN, "fails after a restart", "sslMode=");
+
+    // Removes the login from the cache, as a restart does.
+    administrator.execute("alter user urls identified by 's3cret'");
+    doctor(url).assertFinding("unreachable", "database", "RSA public key");
+  }
+
+  @Test
+  void ignoredRequireSslGetsAWarning() {
+    DoctorReport report = doctor(url + "&allowPublicKeyRetrieval=true&requireSSL=true");
+
+    report.assertFinding("warning", TLS, "no TLS", "requireSSL", "sslMode=");
+    assertThat(report.text()).doesNotContain(LOGIN, "s3cret");
+  }
+
+  @Test
+  void loginsWithTlsOrWithoutAPasswordGetNoWarning() {
+    for (String other :
+        List.of(
+            url + "&sslMode=trust&requireSSL=true",
+            url.replace("jdbc:mariadb:", "jdbc:mysql:"),
+            server.url("mariadb", "urls"))) {
+      assertThat(doctor(other).text())
+          .as(other)
+          .contains("database session")
+          .doesNotContain(LOGIN, TLS);
+    }
+  }
+
+  @Test
+  void secondDatabaseGetsTheDumpCommandForMySql() {
+    String asRoot = server.url("mariadb", "urls");
+
+    assertThat(doctor(asRoot, "--schema=urls").text()).doesNotContain("mysqldump");
+    doctor(asRoot, "--schema=lanekeeper")
+        .assertFinding(
+            "note",
+            "backup",
+            "mysqldump --set-gtid-purged=OFF",
+            "--single-transaction",
+            "urls lanekeeper");
+  }
+
+  private DoctorReport doctor(String databaseUrl, String... options) {
+    Stream<String> usual =
+        Stream.of(
+            "--db", databaseUrl, "--endpoints", broker.endpoints(), "--topic=urls", "--group=urls");
+    return DoctorReport.of(Stream.concat(usual, Stream.of(options)).toArray(String[]::new));
+  }
+}

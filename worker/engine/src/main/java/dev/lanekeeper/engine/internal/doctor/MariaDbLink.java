@@ -1,0 +1,34 @@
+package dev.lanekeeper.engine.internal.doctor;
+
+import java.sql.SQLException;
+import java.util.regex.Pattern;
+import org.jdbi.v3.core.ConnectionException;
+import org.jdbi.v3.core.Handle;
+
+/** Tells how a session is connected to MariaDB or MySQL. Not thread-safe. */
+record MariaDbLink(Handle handle) {
+
+  /**
+   * Returns whether the URL has an option.
+   *
+   * @param option a regular expression for {@code NAME=VALUE}, or for its start
+   */
+  boolean hasOption(String option) {
+    try {
+      return Pattern.compile("[?&](?:" + option + ")", Pattern.CASE_INSENSITIVE)
+          .matcher(handle.getConnection().getMetaData().getURL())
+          .find();
+    } catch (SQLException failure) {
+      throw new ConnectionException(failure);
+    }
+  }
+
+  boolean usesTls() {
+    return handle
+        .select("show session status like 'Ssl_cipher'")
+        .map((row, context) -> row.getString("Value"))
+        .findOne()
+        .filter(cipher -> !cipher.isEmpty())
+        .isPresent();
+  }
+}

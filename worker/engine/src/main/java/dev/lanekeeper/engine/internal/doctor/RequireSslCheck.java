@@ -1,0 +1,37 @@
+package dev.lanekeeper.engine.internal.doctor;
+
+import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.common.jdbc.SqlDatabase;
+import dev.lanekeeper.core.message.ErrorText;
+import java.util.List;
+import org.jdbi.v3.core.JdbiException;
+
+/** Warns if a URL asks for TLS with an option that only MySQL's own driver knows. */
+record RequireSslCheck(SqlDatabase database) implements Check {
+
+  @Override
+  public String name() {
+    return "database TLS";
+  }
+
+  @Override
+  public List<Finding> examine() {
+    try {
+      return database.product() == DatabaseProduct.MARIADB
+              && database.reading().withHandle(handle -> isIgnored(new MariaDbLink(handle)))
+          ? List.of(
+              warning(
+                  "the connection has no TLS, although its URL has requireSSL=true",
+                  "the driver ignores that option, so messages and rows travel unencrypted",
+                  "write sslMode=VERIFY_CA&serverSslCert=ca.pem instead; see worker/docs/databases.md#mariadb-and-mysql"))
+          : List.of();
+    } catch (JdbiException refused) {
+      // An exception would stop the start.
+      return List.of(Finding.notChecked(name(), ErrorText.brief(refused)));
+    }
+  }
+
+  private static boolean isIgnored(MariaDbLink link) {
+    return link.hasOption("requireSSL=true") && !link.usesTls();
+  }
+}
