@@ -141,10 +141,15 @@ class AddedQueuesIT {
                 assertThat(worker.count(LogEvent.QUEUE_START_SKIPPED))
                     .as(worker::stderr)
                     .isEqualTo(2));
-    assertThat(worker.stderr()).contains("rewind --to-restore");
+    assertThat(worker.stderr())
+        .contains("rewind --to-restore", "Do not rewind if an earlier consumer");
     assertThat(worker.count(LogEvent.CONSUMER_PAUSED)).isZero();
     assertThat(applied()).hasSizeLessThan(sent);
 
+    assertThat(
+            programs.operate(database, "rewind", "--to-restore", "--dry-run", nameServer).stderr())
+        .containsPattern("queue \\S+/2 .* goes back to its start.* an earlier consumer")
+        .containsPattern("queue \\S+/3 .* goes back to its start.* an earlier consumer");
     for (String command : List.of("pause", "rewind --to-restore " + nameServer, "resume")) {
       ProgramResult result =
           programs.operate(database, (command + " --reason=queues").split(" ", -1));

@@ -19,6 +19,7 @@ import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import org.jdbi.v3.core.Jdbi;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
@@ -54,6 +55,10 @@ public final class RewindConsumer extends ConsumerGroupCommand {
       - Lost decisions of operators, such as skipped or replaced messages, must be made again.
       - Calls to other services are repeated for lost messages.
       """;
+
+  private static final String TO_START =
+      "warning: queue %s of topic %s goes back to its start. Messages that an earlier consumer has"
+          + " applied are then applied twice, as when this broker was down at the workers' first start";
 
   @Mixin private OperatorOptions operator = new OperatorOptions();
   @Mixin private OutputOptions output = new OutputOptions();
@@ -171,6 +176,9 @@ public final class RewindConsumer extends ConsumerGroupCommand {
         .distinct()
         .forEach(
             warning -> err.println("warning: " + warning + (force ? "" : "; this needs --force")));
+    if (target.restore) {
+      parts.forEach(this::warnOfEarlierConsumers);
+    }
     if (deleted > 0) {
       err.println(
           "The broker has already deleted "
@@ -183,5 +191,13 @@ public final class RewindConsumer extends ConsumerGroupCommand {
               + (target.restore ? "To continue without them, run" : "Use --to-restore, or run")
               + " 'worker.jar resume --accept-loss'.");
     }
+  }
+
+  private void warnOfEarlierConsumers(Part part) {
+    part.plan().steps().stream()
+        .filter(Rewind.Step::goesBackToFirst)
+        .forEach(
+            step ->
+                err().println(String.format(Locale.ROOT, TO_START, step.queue(), part.topic())));
   }
 }

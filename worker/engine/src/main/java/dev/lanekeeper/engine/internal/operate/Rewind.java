@@ -68,14 +68,20 @@ public final class Rewind {
    * The planned reset of one queue. Immutable.
    *
    * @param next the current offset
+   * @param first the offset of the oldest message that the broker still has
    * @param target the offset after the reset
    * @param deleted the number of messages after the checkpoint that the broker no longer has
    */
-  public record Step(String queue, long next, long target, long deleted) {
+  public record Step(String queue, long next, long first, long target, long deleted) {
 
     /** Returns the number of messages that will be redelivered. */
     public long redeliveries() {
       return Math.max(0, next - target);
+    }
+
+    /** Returns whether the queue goes back to the oldest message that the broker still has. */
+    public boolean goesBackToFirst() {
+      return redeliveries() > 0 && target == first;
     }
 
     /** Returns whether the reset asks for all messages that the queue has ever had. */
@@ -170,7 +176,7 @@ public final class Rewind {
     long wanted = Math.min(offset, position.next());
     // The broker does not move a consumer group's offset when it deletes the messages after it.
     long target = Math.max(wanted, position.first());
-    return new Step(position.name(), position.next(), target, target - wanted);
+    return new Step(position.name(), position.next(), position.first(), target, target - wanted);
   }
 
   private List<OffsetReset.Position> positions(Instant time) throws IOException {
