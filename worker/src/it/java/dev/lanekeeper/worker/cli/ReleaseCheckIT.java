@@ -56,6 +56,17 @@ class ReleaseCheckIT {
   }
 
   @Test
+  void passFromAnEarlierCommitIsMarked() throws Exception {
+    assertThat(check("", result("SlowIT", 0, 0))).doesNotContain("earlier");
+    bash("git -c user.name=test -c user.email=test@example.com commit -q --allow-empty -m fix");
+
+    assertThat(check("", result("MainJobIT", 0, 0)))
+        .containsPattern("SlowIT +local +passed .* earlier commit")
+        .doesNotContainPattern("MainJobIT .* earlier")
+        .containsPattern("from an earlier commit than \\w+: 1");
+  }
+
+  @Test
   void classesDoNotOverlap() throws Exception {
     check("");
 
