@@ -24,7 +24,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       containers:
         - name: console
-          image: lanekeeper/worker:0.10.0
+          image: lanekeeper/worker:1.0.0
           args: [console]
           env:
             - {name: LANEKEEPER_HTTP_HOST, value: 0.0.0.0}

@@ -53,7 +53,7 @@ spec:
             matchLabels: {app.kubernetes.io/name: lanekeeper, app.kubernetes.io/component: worker, app.kubernetes.io/instance: ledger-worker}
       containers:
         - name: worker
-          image: lanekeeper/worker:0.10.0
+          image: lanekeeper/worker:1.0.0
           args: [run, --config, /etc/lanekeeper/worker.properties]
           env:
             - {name: LANEKEEPER_HTTP_HOST, value: 0.0.0.0}
@@ -149,3 +149,4 @@ spec:
             matchLabels: {kubernetes.io/metadata.name: databases}
       ports:
         - {protocol: TCP, port: 5432}
+    # Add a rule here for each service that your handler calls.

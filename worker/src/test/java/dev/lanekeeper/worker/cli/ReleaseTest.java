@@ -19,6 +19,8 @@ class ReleaseTest {
       Pattern.compile(
           "(?:lanekeeper-[a-z-]+(?:</artifactId>\\s*<version>|:)|<lanekeeper.version>|lanekeeper/worker:)"
               + "(\\d+\\.\\d+\\.[\\w-]+)");
+  private static final Pattern DATED_VERSION =
+      Pattern.compile("(?m)^## (\\S+) \\(\\d{4}-\\d\\d-\\d\\d\\)$");
   private static final Pattern ARTIFACT = Pattern.compile("(?m)^  <artifactId>(.+?)<");
 
   @ParameterizedTest
@@ -34,10 +36,25 @@ class ReleaseTest {
 
   @Test
   void changelogBeginsWithTheCurrentVersion() throws IOException {
-    String changelog = Files.readString(Checkout.ROOT.resolve("CHANGELOG.md"));
+    assertThat(matches(DATED_VERSION, read("CHANGELOG.md"))).startsWith(Checkout.version());
+  }
 
-    assertThat(matches(Pattern.compile("(?m)^## (\\d.+)"), changelog))
-        .startsWith(Checkout.version());
+  @Test
+  void earlierVersionsKeepTheirDatesAndSteps() throws IOException {
+    String page = read("worker/docs/earlier-versions.md");
+
+    assertThat(matches(DATED_VERSION, page)).hasSize(10).startsWith("0.10.0").endsWith("0.1.0");
+    assertThat(matches(Pattern.compile("(?m)^### (Upgrade steps)"), page)).hasSize(8);
+  }
+
+  @Test
+  void readmeNamesTheVersionAndLinksToThePromise() throws IOException {
+    String link = "(worker/docs/upgrades.md#versions)";
+
+    assertThat(read("README.md").split("\n## ", 2)[0])
+        .contains("version " + Checkout.version(), link);
+    assertThat(read("worker/docs/README.zh-CN.md")).contains(Checkout.version());
+    assertThat(read("CONTRIBUTING.md")).contains(link);
   }
 
   @Test
@@ -58,6 +75,10 @@ class ReleaseTest {
         .containsExactlyInAnyOrderElementsOf(libraries)
         .contains("lanekeeper-engine", "lanekeeper-spring-boot-starter")
         .doesNotContain("lanekeeper-testing");
+  }
+
+  private static String read(String file) throws IOException {
+    return Files.readString(Checkout.ROOT.resolve(file));
   }
 
   private static List<String> matches(Pattern pattern, String text) {

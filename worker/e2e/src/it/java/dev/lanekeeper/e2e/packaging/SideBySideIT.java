@@ -41,7 +41,7 @@ import tools.jackson.databind.json.JsonMapper;
 @ExtendWith(BrokerExtension.class)
 @Tag("long")
 class SideBySideIT {
-  private static final String LAST_RELEASE = "ac6d4371";
+  private static final String LAST_RELEASE = "dbcae23a";
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
   private static final List<String> CUSTOMERS = List.of("a", "b", "c", "d");
 
