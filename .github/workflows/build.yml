@@ -3,6 +3,7 @@ name: Build
 on:
   push:
     branches: [main]
+    tags: ["v*"]
   pull_request:
   schedule:
     - cron: "17 2 * * 0"
@@ -94,3 +95,30 @@ jobs:
         with:
           name: test-logs-long
           path: "**/target/*-reports*/"
+
+  release:
+    if: github.event_name == 'push' && github.ref_type == 'tag'
+    needs: [verify, ci]
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    permissions:
+      contents: write
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      # Without a cache, so that no other run can affect the downloads.
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 17
+      - run: mvn -B -Dquick -Plint package -pl worker,producer-tool -am
+      - name: Attach the downloads to a release
+        env:
+          GH_TOKEN: ${{ github.token }}
+        run: |
+          mkdir downloads
+          cp worker/target/worker.{jar,cdx.json} producer-tool/target/producer-tool.{jar,cdx.json} downloads
+          (cd downloads && sha256sum -- *.jar *.json >SHA256SUMS)
+          gh release create "$GITHUB_REF_NAME" downloads/* --verify-tag --title "Lanekeeper ${GITHUB_REF_NAME#v}" \
+            --notes "See the [changelog]($GITHUB_SERVER_URL/$GITHUB_REPOSITORY/blob/$GITHUB_REF_NAME/CHANGELOG.md)."

@@ -317,4 +317,43 @@ class PackagingIT {
 
     Tool.onThePath("actionlint", "actionlint").run(Checkout.ROOT, workflow.toString());
   }
+
+  @Test
+  void releaseOfATagHasBothJarsTheirChecksumsAndBillsOfMaterials(@TempDir Path folder)
+      throws Exception {
+    JsonNode workflow =
+        yaml.readTree(Checkout.ROOT.resolve(".github/workflows/build.yml").toFile());
+    assertThat(workflow.findValue("tags").toString()).contains("v*");
+    List<String> scripts = workflow.at("/jobs/release/steps").findValuesAsString("run");
+    assertThat(scripts.get(0)).as("only this profile writes bills of materials").contains("-Plint");
+    String standIns =
+        """
+        set -e
+        for name in worker producer-tool; do
+          mkdir -p $name/target; echo $name | tee $name/target/$name.{jar,cdx.json} >/dev/null
+        done
+        gh() { echo "$@"; (cd downloads && sha256sum --check SHA256SUMS); }
+        GITHUB_REF_NAME=v1.2.3
+        """;
+
+    String output = Tool.onThePath("bash", "bash").run(folder, "-c", standIns + scripts.get(1));
+
+    assertThat(output).contains("release create v1.2.3", "downloads/SHA256SUMS");
+    assertThat(
+            List.of("worker.jar", "worker.cdx.json", "producer-tool.jar", "producer-tool.cdx.json"))
+        .allSatisfy(file -> assertThat(output).contains("downloads/" + file, file + ": OK"));
+  }
+
+  @Test
+  void commandsOfTheRunbookFitTheUnitAndThePod() throws IOException {
+    String config = " status --config " + container().at("/args/2").asString();
+
+    assertThat(OPS.resolve("README.md"))
+        .content()
+        .contains("/opt/lanekeeper/lanekeeper" + config, "-jar /opt/lanekeeper/worker.jar" + config)
+        .containsPattern(
+            "kubectl exec deploy/"
+                + manifest("Deployment").at("/metadata/name").asString()
+                + " -- java -Xmx\\d+m ");
+  }
 }

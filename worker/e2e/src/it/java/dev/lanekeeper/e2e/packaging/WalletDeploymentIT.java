@@ -72,6 +72,7 @@ class WalletDeploymentIT {
                     "--man=no",
                     "./lanekeeper-worker.service"))
         .doesNotContain("wallet.conf");
+    assertThat(root.resolve("opt/lanekeeper/lanekeeper")).isExecutable();
     String unit = read("wallet.conf");
     assertCreatesTheHandler(
         variables(
