@@ -24,6 +24,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The pages of the manual agree with each other. */
@@ -165,6 +166,27 @@ class ManualTest {
   void stepsForLeavingAlsoApplyToANewConsumerGroupOrSchema() throws IOException {
     assertThat(read("worker/docs/upgrades.md"))
         .containsPattern("\\(#leave\\) also apply to .*consumer group.*`--schema`");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          SYNC_FLUSH               | README.md worker/docs/production.md ops/README.md
+          back-up-both-databases   | ops/README.md README.md worker/docs/production.md worker/docs/first-handler.md
+          own `mysqldump`          | worker/docs/databases.md
+          --inbox-body hash        | worker/docs/production.md ops/benchmark/sizing.md sql/README.md
+          up to 1.5 times as long  | worker/docs/clusters.md
+          currentSchema=           | worker/docs/library.md
+          KotlinMapperFactory()    | worker/docs/recipes.md
+          `egress`                 | ops/wallet/README.md
+          `minReadySeconds`        | ops/wallet/README.md worker/docs/failures.md
+          """)
+  void precautionIsOnEachPageThatNeedsIt(String precaution, String pages) throws IOException {
+    for (String page : pages.split(" ", -1)) {
+      assertThat(read(page)).as(page).contains(precaution);
+    }
   }
 
   @Test

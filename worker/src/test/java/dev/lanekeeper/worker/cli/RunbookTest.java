@@ -88,7 +88,8 @@ class RunbookTest {
     Path file = Files.writeString(folder.resolve("file"), "");
     String[] words =
         Runbook.words(
-            command, Map.of("MESSAGE_GROUP", "A", "NAME", "A/1", "FILE", file.toString()));
+            command,
+            Map.of("MESSAGE_GROUP", "A", "NAME", "A/1", "ID", "1", "FILE", file.toString()));
     return CommandRun.of(fixture, (message, handle) -> Optional.empty(), words);
   }
 }

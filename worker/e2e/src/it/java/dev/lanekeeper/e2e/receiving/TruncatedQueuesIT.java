@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.core.telemetry.LogEvent;
+import dev.lanekeeper.testing.Checkout;
 import dev.lanekeeper.testing.HealthWatch;
 import dev.lanekeeper.testing.Incident;
 import dev.lanekeeper.testing.Jars;
@@ -13,14 +14,18 @@ import dev.lanekeeper.testing.JavaProcess;
 import dev.lanekeeper.testing.LedgerDatabase;
 import dev.lanekeeper.testing.LocalTestBroker;
 import dev.lanekeeper.testing.PlainStream;
+import dev.lanekeeper.testing.ProgramResult;
 import dev.lanekeeper.testing.RunningProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -32,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class TruncatedQueuesIT {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
+  private static final Pattern COMMAND = Pattern.compile("(?m)^ +java -jar worker\\.jar (.+)$");
   private static final String PULL = "--mode=pull";
 
   /** The cases whose workers get signals. */
@@ -74,6 +80,8 @@ class TruncatedQueuesIT {
     broker.crashBackTo(snapshot);
     // A replica copies offsets separately, so they can be newer than its messages.
     broker.storeOffset(stopped.name, stopped.name, 40);
+    // The snapshot's offsets can be older, and a worker that has lost its lock continues there.
+    List.of(grown, filtered).forEach(each -> broker.storeOffset(each.name, each.name, 10));
     List.of(grown, stopped, simple, push).forEach(each -> each.send(40));
     filtered.send(20);
     grown.process().resume();
@@ -118,6 +126,44 @@ class TruncatedQueuesIT {
             each -> assertThat(each.database.query("select evidence from commit_loss")).isEmpty());
   }
 
+  @Incident("a-broker-has-lost-messages")
+  @Test
+  void runbookFetchesWhatSimpleAndPushModeSkipBelowANewerOffset() throws Exception {
+    Case simple = new Case("simple");
+    Case push = new Case("push", "--mode=push");
+    cases.forEach(each -> each.send(10));
+    cases.forEach(Case::awaitStored);
+    Path snapshot = broker.snapshot();
+    Instant beforeTheCrash = Instant.now();
+    cases.forEach(each -> each.send(12));
+    cases.forEach(Case::awaitStored);
+    simple.stop();
+    push.stop();
+
+    broker.crashBackTo(snapshot);
+    cases.forEach(each -> broker.storeOffset(each.name, each.name, 22));
+    cases.forEach(each -> each.send(40));
+    cases.forEach(Case::start);
+    for (Case each : cases) {
+      await(each.name)
+          .atMost(TIMEOUT)
+          .until(() -> broker.lag(each.name, each.name) == 0 && each.stream.deferred() == 0);
+      assertThat(each.stream.pending())
+          .as(each.name)
+          .isBetween(1, 12); // A send can be stored twice.
+      each.followRunbook(beforeTheCrash);
+    }
+
+    for (Case each : cases) {
+      await(each.name).atMost(TIMEOUT).until(() -> each.stream.pending() == 0);
+      await(each.name).atMost(TIMEOUT).until(() -> broker.lag(each.name, each.name) == 0);
+      assertThat(each.database.query("select id from done where part = 1"))
+          .hasSize(62)
+          .doesNotHaveDuplicates();
+      assertThat(each.database.query("select evidence from commit_loss")).isEmpty();
+    }
+  }
+
   @Test
   void messagesOfAnOldListenerAreNotRepeated() throws Exception {
     Case tiered = new Case("tiered", 50, PULL);
@@ -157,6 +203,13 @@ class TruncatedQueuesIT {
     truncated.worker.awaitEvent(TIMEOUT, LogEvent.QUEUE_TRUNCATED);
   }
 
+  private static String section(String title) throws IOException {
+    return Stream.of(Files.readString(Checkout.ROOT.resolve("ops/README.md")).split("\n## ", -1))
+        .filter(text -> text.startsWith(title + "\n"))
+        .findFirst()
+        .orElseThrow();
+  }
+
   /** A topic with one queue, and its worker. */
   private final class Case {
     final String name;
@@ -194,6 +247,20 @@ class TruncatedQueuesIT {
           FROZEN.contains(name)
               ? stream.workerProcess(Jars.worker(), options)
               : stream.worker(options);
+    }
+
+    private void followRunbook(Instant time) throws IOException {
+      assertThat(section("A broker has lost messages")).contains("](#rewind)");
+      for (MatchResult command : COMMAND.matcher(section("Rewind")).results().toList()) {
+        String[] words =
+            command
+                .group(1)
+                .replace("TIME", time.toString())
+                .replace("NAMESERVER:9876", broker.nameServer())
+                .split(" ", -1);
+        ProgramResult result = stream.programs().operate(database, words);
+        assertThat(result.exitCode()).as(result.stderr()).isZero();
+      }
     }
 
     JavaProcess process() {
