@@ -1,7 +1,6 @@
 package dev.lanekeeper.e2e.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.core.fault.Step;
 import dev.lanekeeper.core.telemetry.LogEvent;
@@ -57,13 +56,8 @@ final class Crashes {
       bed.operator.run("groups", "redrive", first.group());
     }
     bed.awaitApplied(round.before());
-    // If two workers had a message, the other one deletes its record when it finds the duplicate.
-    await()
-        .atMost(TestBed.TIMEOUT)
-        .untilAsserted(
-            () ->
-                assertThat(database.query("select event_id from attempt"))
-                    .doesNotContainAnyElementsOf(TestBed.ids(round.before())));
+    assertThat(database.query("select event_id from attempt"))
+        .doesNotContainAnyElementsOf(TestBed.ids(round.before()));
   }
 
   private JavaProcess startDying(Step step, Event first) throws InterruptedException {
