@@ -58,6 +58,14 @@ public final class TestDelivery {
     return delivery;
   }
 
+  /** Returns the delivery of a deferred message to a worker that has taken its group over. */
+  public static TestDelivery takenOver(DeferredCopy row) {
+    TestDelivery delivery = repeated();
+    delivery.lease.setCopy(row);
+    delivery.lease.markDeferred();
+    return delivery;
+  }
+
   /** Returns the request to defer a message that was delivered for the first time. */
   public static Deferrals.Request toDefer(RawMessage message) {
     return new Deferrals.Request(first().envelope(message), Duration.ZERO);

@@ -146,6 +146,9 @@ final class GroupOrder {
       Handle handle, Attempt attempt, Function<NextMessage, Optional<Outcome>> action) {
     MessageGroup group = lock(handle, attempt);
     if (!isStillWaiting(handle, attempt, group)) {
+      if (attempt.envelope().lease().isDeferred()) {
+        deleteRecordedAttempts(handle, attempt);
+      }
       return Optional.of(new Outcome.Unprocessed());
     }
     Decision decision = decide(handle, attempt.envelope().source(), attempt.message(), group);
@@ -220,15 +223,23 @@ final class GroupOrder {
   private Outcome settle(Handle handle, Attempt attempt, MessageGroup group, Decision decision) {
     store.write(handle, attempt.message(), group, decision, 0);
     updateReason(handle, attempt, decision);
-    if ((decision.outcome() instanceof Outcome.Duplicate
-            || decision.outcome() instanceof Outcome.Held)
-        && attempt.envelope().isSuspect()) {
-      // The worker that applied a duplicate may not have known of the recorded attempt. A held
-      // message has its attempts in its own row, and an operator may skip it.
-      new Attempts(attempt.message()).delete(handle);
+    if (decision.outcome() instanceof Outcome.Duplicate
+        || decision.outcome() instanceof Outcome.Held) {
+      deleteRecordedAttempts(handle, attempt);
     }
     removeDeferred(handle, List.of(attempt));
     return decision.outcome();
+  }
+
+  /**
+   * Deletes the attempts of a message that is held, or that another worker has settled. That worker
+   * may not have known of them. A held message has its attempts in its own row, and an operator may
+   * skip it.
+   */
+  private static void deleteRecordedAttempts(Handle handle, Attempt attempt) {
+    if (attempt.envelope().isSuspect()) {
+      new Attempts(attempt.message()).delete(handle);
+    }
   }
 
   /** Replaces a group's reason once a redrive has processed the messages that parked it. */

@@ -10,8 +10,10 @@ import dev.lanekeeper.core.config.OnExhausted;
 import dev.lanekeeper.core.message.Decoder;
 import dev.lanekeeper.core.message.KeyRules;
 import dev.lanekeeper.core.message.RawMessage;
+import dev.lanekeeper.core.process.Deferrals;
 import dev.lanekeeper.core.process.Outcome;
 import dev.lanekeeper.core.store.IncomingMessage;
+import dev.lanekeeper.core.store.deferred.DeferredCopy;
 import dev.lanekeeper.core.store.group.FirstSequence;
 import dev.lanekeeper.core.store.group.MessageGroups;
 import dev.lanekeeper.core.store.inbox.Attempts;
@@ -187,6 +189,23 @@ class TwoProcessesTest {
     assertThat(first.process(sequenced("A", 1), TestDelivery.repeated()))
         .isInstanceOf(Outcome.Duplicate.class);
 
+    assertThat(first.query("select event_id from attempt")).isEmpty();
+  }
+
+  @Test
+  void recordedAttemptIsDeletedIfTheWorkerThatDeferredTheMessageWins() {
+    RawMessage raw = sequenced("A", 1);
+    Deferrals deferrals = second.processing().deferrals();
+    Deferrals.Request request = TestDelivery.toDefer(raw);
+    deferrals.refresh();
+    assertThat(deferrals.store(List.of(request), Deferrals.UNLIMITED)).isTrue();
+    DeferredCopy row = request.message().lease().copy().orElseThrow();
+    betweenRecordAndRun(() -> second.process(raw, TestDelivery.of(row)));
+
+    assertThat(first.process(raw, TestDelivery.takenOver(row)))
+        .isInstanceOf(Outcome.Unprocessed.class);
+
+    assertThat(first.effects("A")).containsExactly("1");
     assertThat(first.query("select event_id from attempt")).isEmpty();
   }
 
