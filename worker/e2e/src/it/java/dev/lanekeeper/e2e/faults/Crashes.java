@@ -1,6 +1,7 @@
 package dev.lanekeeper.e2e.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.core.fault.Step;
 import dev.lanekeeper.core.telemetry.LogEvent;
@@ -56,12 +57,18 @@ final class Crashes {
       bed.operator.run("groups", "redrive", first.group());
     }
     bed.awaitApplied(round.before());
-    assertThat(database.query("select event_id from attempt"))
-        .doesNotContainAnyElementsOf(TestBed.ids(round.before()));
+    // If two workers race for a message, the loser deletes its record after the winner's commit.
+    await()
+        .atMost(TestBed.TIMEOUT)
+        .untilAsserted(
+            () ->
+                assertThat(database.query("select event_id from attempt"))
+                    .doesNotContainAnyElementsOf(TestBed.ids(round.before())));
   }
 
   private JavaProcess startDying(Step step, Event first) throws InterruptedException {
     String once = step.label() + ":1";
+    String twice = step.label() + ":2";
     return switch (step) {
       case GROUP_LOCKED, ATTEMPT_RECORDED -> workers.startDying(once, "--cautious-start=10m");
       // A deferred message has no lease.
@@ -75,8 +82,10 @@ final class Crashes {
           DEFERRED_LOADED,
           PARKED ->
           workers.startDying(once, INCAUTIOUS);
-      case INBOX_WRITTEN, HANDLER_RAN, COMMITTED, ACKNOWLEDGED, HELD, DRAINED ->
-          workers.startDying(step.label() + ":2", INCAUTIOUS);
+      // A batch passes these steps once, and it may have all events of its topic.
+      case INBOX_WRITTEN, HANDLER_RAN ->
+          workers.startDying(bed.setup.handler() == Setup.Handler.BATCH ? once : twice, INCAUTIOUS);
+      case COMMITTED, ACKNOWLEDGED, HELD, DRAINED -> workers.startDying(twice, INCAUTIOUS);
       case REDRIVEN -> {
         workers.fillUp();
         fixWhenParked(first);

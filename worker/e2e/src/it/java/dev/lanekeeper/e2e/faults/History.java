@@ -288,7 +288,7 @@ final class History {
 
   /** The bad worker starts first, so that it certainly gets messages. */
   private void releaseOnOne(Scenario.Round round) throws InterruptedException {
-    deploy(1, workers.badRelease());
+    deployBadRelease(1);
     sendUntilFailing(round.before());
     long standbys = workers.countInLogs(STANDBY);
     workers.add(1);
@@ -299,7 +299,7 @@ final class History {
   }
 
   private void releaseOnBoth(Scenario.Round round) throws InterruptedException {
-    deploy(WORKERS, workers.badRelease());
+    deployBadRelease(WORKERS);
     sendUntilFailing(round.before());
     bed.send(round.during());
     bed.awaitThat(
@@ -309,6 +309,16 @@ final class History {
                 .containsAll(TestBed.ids(round.during())));
     deploy(WORKERS, workers.goodRelease());
     bed.awaitApplied(round.during());
+  }
+
+  /**
+   * Lets repaired groups catch up first. The release would park them again, and in a topic where
+   * only a few groups fail, they would rightly wait for an operator.
+   */
+  private void deployBadRelease(int count) throws InterruptedException {
+    bed.awaitThat(
+        () -> database.query("select name from message_group where state = 'waiting'").isEmpty());
+    deploy(count, workers.badRelease());
   }
 
   private void deploy(int count, String release) throws InterruptedException {
