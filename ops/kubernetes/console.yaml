@@ -24,7 +24,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       containers:
         - name: console
-          image: lanekeeper/worker:1.0.0
+          image: lanekeeper/worker:1.1.0
           args: [console]
           env:
             - {name: LANEKEEPER_HTTP_HOST, value: 0.0.0.0}
