@@ -96,8 +96,9 @@ class BenchmarkIT {
 
   @Test
   void soakAppliesEachMessageOnceAndReportsItsFigures() throws Exception {
-    assertThat(run("--retention", "--minutes=1", "--rate=200", "--databases=postgresql"))
-        .contains("| rows of all tables |", "| worker 2, open files |");
+    assertThat(runBriefly("--retention", "--minutes=1"))
+        .contains("rows of all tables |", "worker 2, open files |", "worker 2, connections |")
+        .contains("samples called late | 0 | 0 | 0 | 0 | 0 | 0 |");
   }
 
   private static String[] hotGroup(String... options) {

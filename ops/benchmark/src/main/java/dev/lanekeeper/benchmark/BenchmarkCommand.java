@@ -186,16 +186,16 @@ public final class BenchmarkCommand implements Callable<Integer> {
   @Option(
       names = "--retention",
       description =
-          "Runs only a soak: whether tables, heap, threads and open files stop growing. Takes"
-              + " --databases, --minutes, --rate. Use an idle machine: all retentions are 30 s, and a stall of that length looks like lost commits.")
+          "Soaks two workers: whether tables, heap, threads, open files and connections stop growing, and nothing is called late. Takes"
+              + " --databases, --minutes, --rate, and another --mode than simple in --worker-options. Use an idle machine: all retentions are 30 s, and a stall of that length looks like lost commits.")
   private boolean retention;
 
-  @Option(names = "--minutes", defaultValue = "30", description = "The duration of --retention.")
+  @Option(names = "--minutes", defaultValue = "60", description = "The duration of --retention.")
   private int minutes;
 
   @Option(
       names = "--rate",
-      defaultValue = "1000",
+      defaultValue = "200",
       description = "The messages a second of --retention, if the workers can apply that many.")
   private int rate;
 
@@ -404,7 +404,7 @@ public final class BenchmarkCommand implements Callable<Integer> {
       requireJar("--producer-jar", producerJar);
     }
     requireJar("--broker-jar", brokerJar);
-    if (!isolation && !retention) {
+    if (!isolation) {
       requireJar("--worker-jar", workerJar);
     }
   }

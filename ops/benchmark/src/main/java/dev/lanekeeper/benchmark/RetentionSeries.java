@@ -9,13 +9,17 @@ import dev.lanekeeper.benchmark.throughput.Soak;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
- * Runs a soak, and compares the means of its last third with those of its middle third.
+ * Runs a soak in six periods. The first is a warm-up, so growth is the mean of the last period
+ * divided by that of the second.
  *
  * @param rate the highest number of messages a second
  */
@@ -25,7 +29,11 @@ record RetentionSeries(
     Duration duration,
     int rate,
     Goals goals) {
-  private static final double MAX_GROWTH = 1.2;
+  private static final int PERIODS = 6;
+  private static final double MAX_GROWTH_OF_WORKERS = 1.05;
+
+  /** The number of rows swings with each purge. */
+  private static final double MAX_GROWTH_OF_TABLES = 1.2;
 
   /** Not a divisor of the minute for which the purge rests, so that samples meet all its phases. */
   private static final Duration SAMPLE_INTERVAL = Duration.ofSeconds(13);
@@ -33,78 +41,90 @@ record RetentionSeries(
   /** The rows of a smaller table vary by chance, so they count only in the sum. */
   private static final int MIN_ROWS = 1000;
 
-  private static final String TABLE = "rows of the table ";
+  private static final String ROWS = "rows of ";
+  private static final String TABLE = ROWS + "the table ";
 
   /** Returns a Markdown table. */
   String run(List<DatabaseProduct> products) throws Exception {
-    Table table = new Table("database | figure | middle third | last third");
+    Table table = new Table("database, figure | warm-up | 2nd | 3rd | 4th | 5th | 6th period");
     for (DatabaseProduct product : products) {
       try (Soak soak = new Soak(environment, product, settings)) {
-        measure(Deployment.displayName(product), soak, table);
+        measure(Deployment.displayName(product) + ", ", soak, table);
       }
     }
     return table.below(
         format("%d minutes; %s.", duration.toMinutes(), environment.conditions().text()));
   }
 
-  private void measure(String database, Soak soak, Table table) throws Exception {
-    runThird(soak);
-    Third middle = runThird(soak);
-    Third last = runThird(soak);
+  private void measure(String prefix, Soak soak, Table table) throws Exception {
+    List<Period> periods = new ArrayList<>();
+    while (periods.size() < PERIODS) {
+      periods.add(runPeriod(soak));
+    }
     List<String> violations = soak.violations();
     if (!violations.isEmpty()) {
-      throw new IllegalStateException(database + ": " + String.join("; ", violations));
+      throw new IllegalStateException(prefix + String.join("; ", violations));
     }
-    table.row(
-        database, "messages/s", format("%,d", middle.perSecond), format("%,d", last.perSecond));
+    table.row(row(prefix + "messages/s", periods, period -> format("%,d", period.perSecond)));
+    table.row(row(prefix + "samples called late", periods, period -> format("%d", period.late)));
+    goals.atMost(
+        0, periods.stream().mapToInt(period -> period.late).sum(), prefix + "samples called late");
+
+    Period last = periods.get(PERIODS - 1);
     for (String figure : last.samples.keySet()) {
       if (!figure.startsWith(TABLE) || last.mean(figure) >= MIN_ROWS) {
-        table.row(
-            database,
-            figure,
-            format("%,.0f", middle.mean(figure)),
-            format("%,.0f", last.mean(figure)));
+        table.row(row(prefix + figure, periods, period -> format("%,.1f", period.mean(figure))));
         goals.atMost(
-            MAX_GROWTH,
-            last.mean(figure) / middle.mean(figure),
-            database + ", growth of " + figure);
+            figure.startsWith(ROWS) ? MAX_GROWTH_OF_TABLES : MAX_GROWTH_OF_WORKERS,
+            last.mean(figure) / periods.get(1).mean(figure),
+            prefix + "growth of " + figure);
       }
     }
   }
 
-  private Third runThird(Soak soak) throws Exception {
-    Third third = new Third();
+  private static Object[] row(String name, List<Period> periods, Function<Period, String> cell) {
+    return Stream.concat(Stream.of(name), periods.stream().map(cell)).toArray();
+  }
+
+  private Period runPeriod(Soak soak) throws Exception {
+    Period period = new Period();
     long sentBefore = soak.sent();
     long start = System.nanoTime();
-    long nextSample = SAMPLE_INTERVAL.toNanos() / 2;
-    for (long elapsed = 0; elapsed < duration.toNanos() / 3; elapsed = System.nanoTime() - start) {
+    long length = duration.toNanos() / PERIODS;
+    long nextSample = 0;
+    for (long elapsed = 0; elapsed < length; elapsed = System.nanoTime() - start) {
       soak.sendUpTo(sentBefore + (long) (rate * (elapsed / 1e9)));
       if (elapsed >= nextSample) {
-        third.sample(soak);
+        period.sample(soak);
         nextSample = System.nanoTime() - start + SAMPLE_INTERVAL.toNanos();
       }
     }
-    third.perSecond = 3 * (soak.sent() - sentBefore) / duration.toSeconds();
+    period.perSecond = PERIODS * (soak.sent() - sentBefore) / duration.toSeconds();
     environment.report(
         "%,d messages are sent; rows: %s",
         soak.sent(), soak.rows().entrySet().stream().filter(rows -> rows.getValue() > 0).toList());
-    return third;
+    return period;
   }
 
-  private static final class Third {
+  private static final class Period {
     private final Map<String, DoubleSummaryStatistics> samples = new TreeMap<>();
     private long perSecond;
+    private int late;
 
     void sample(Soak soak) throws IOException, InterruptedException {
+      if (soak.isCalledLate()) {
+        late++;
+      }
       Map<String, Long> rows = soak.rows();
       rows.forEach((table, count) -> figure(TABLE + table).accept(count.doubleValue()));
-      figure("rows of all tables")
+      figure(ROWS + "all tables")
           .accept(rows.values().stream().mapToDouble(Long::doubleValue).sum());
       for (JavaProcess worker : soak.workers()) {
         String name = "worker " + (soak.workers().indexOf(worker) + 1);
         figure(name + ", MiB of heap after collection").accept(worker.liveHeapMib());
         figure(name + ", threads").accept((double) worker.threads());
         figure(name + ", open files").accept((double) worker.openFiles());
+        figure(name + ", connections").accept((double) worker.sockets());
       }
     }
 

@@ -169,6 +169,21 @@ public record JavaProcess(Process process, Path log) implements AutoCloseable {
     return countEntries("fd");
   }
 
+  /** Counts the open sockets, which include the connections to broker and database. */
+  public long sockets() throws IOException {
+    try (Stream<Path> files = Files.list(Path.of("/proc", pid(), "fd"))) {
+      return files.filter(JavaProcess::isSocket).count();
+    }
+  }
+
+  private static boolean isSocket(Path descriptor) {
+    try {
+      return Files.readSymbolicLink(descriptor).toString().startsWith("socket:");
+    } catch (IOException closed) {
+      return false;
+    }
+  }
+
   private long countEntries(String folder) throws IOException {
     try (Stream<Path> entries = Files.list(Path.of("/proc", pid(), folder))) {
       return entries.count();

@@ -21,8 +21,8 @@ import org.apache.rocketmq.common.message.MessageQueue;
 public final class Backlog implements AutoCloseable {
 
   static final int NUMBER_LENGTH = 10;
+  static final int MESSAGES_PER_ORDER = 4;
   private static final int BATCH_SIZE = 50;
-  private static final int MESSAGES_PER_ORDER = 4;
   private static final int BATCHES_PER_DUPLICATE = 20;
   private static final String PADDING = "x".repeat(200);
 

@@ -44,6 +44,28 @@ public final class ConsumerGroup implements AutoCloseable {
     public Settings withWorkerJar(Path jar) {
       return new Settings(jar, serviceJar, queues, concurrency, heap, workerOptions, delay);
     }
+
+    /** Returns the arguments of {@code java} for a worker with the benchmark's handlers. */
+    List<String> workerArguments(
+        BenchmarkEnvironment environment, String topic, String group, String url)
+        throws URISyntaxException {
+      List<String> arguments = new ArrayList<>();
+      Collections.addAll(
+          arguments,
+          "-jar",
+          workerJar.toString(),
+          "run",
+          "--name-server=" + environment.nameServer(),
+          "--endpoints=" + environment.endpoints(),
+          "--topic=" + topic,
+          "--group=" + group,
+          "--db=" + url,
+          "--dedup-key=key",
+          "--handlers-path="
+              + Path.of(getClass().getProtectionDomain().getCodeSource().getLocation().toURI()));
+      arguments.addAll(workerOptions);
+      return arguments;
+    }
   }
 
   private final BenchmarkEnvironment environment;
@@ -155,23 +177,8 @@ public final class ConsumerGroup implements AutoCloseable {
   }
 
   private List<String> workerArguments(int httpPort) throws URISyntaxException {
-    List<String> arguments = new ArrayList<>();
-    Collections.addAll(
-        arguments,
-        "-jar",
-        settings.workerJar().toString(),
-        "run",
-        "--http-port=" + httpPort,
-        "--name-server=" + environment.nameServer(),
-        "--endpoints=" + environment.endpoints(),
-        "--topic=" + topic.name(),
-        "--group=" + name,
-        "--db=" + url,
-        "--dedup-key=key",
-        "--concurrency=" + concurrency(),
-        "--handlers-path="
-            + Path.of(getClass().getProtectionDomain().getCodeSource().getLocation().toURI()));
-    arguments.addAll(settings.workerOptions());
+    List<String> arguments = settings.workerArguments(environment, topic.name(), name, url);
+    Collections.addAll(arguments, "--http-port=" + httpPort, "--concurrency=" + concurrency());
     return arguments;
   }
 

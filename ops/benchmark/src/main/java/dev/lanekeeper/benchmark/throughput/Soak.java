@@ -4,6 +4,7 @@ import dev.lanekeeper.benchmark.environment.BenchmarkEnvironment;
 import dev.lanekeeper.benchmark.environment.DatabaseServer;
 import dev.lanekeeper.benchmark.environment.JavaProcess;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.engine.internal.operate.ConsumerOperations;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,13 +18,22 @@ import java.util.stream.Collectors;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 
-/** Two {@link SoakWorker}s with their topics and database. Not thread-safe. */
+/**
+ * Two workers with the {@link SoakHandler}, their topics and their database. Apart from short
+ * retentions and automatic redrives, they have the default settings. Not thread-safe.
+ */
 public final class Soak implements AutoCloseable {
   private static final int WORKERS = 2;
   private static final int MAX_BACKLOG = 50_000;
   private static final Duration DRAIN_TIMEOUT = Duration.ofMinutes(5);
+  private static final String RETENTION = "30s";
+
+  /** Leaves out the outbox, because {@code worker.jar} cannot shorten its retention. */
   private static final String TABLES =
-      "select table_name from information_schema.tables where table_schema in ('public', ?)";
+      """
+      select table_name from information_schema.tables
+       where table_schema in ('public', ?) and table_name not like 'outbox%'
+      """;
 
   private static final String REPEATS =
       "select min(applied_at), max(applied_at) from done group by number having count(*) > 1";
@@ -41,6 +51,7 @@ public final class Soak implements AutoCloseable {
   private final String name;
   private final Backlog backlog;
   private final Handle database;
+  private final ConsumerOperations operations;
   private final List<String> tables;
   private long sent;
   private long lastSendTime = System.nanoTime();
@@ -57,17 +68,20 @@ public final class Soak implements AutoCloseable {
     this.tables = database.select(TABLES, name).mapTo(String.class).list();
     database.execute(InsertHandlers.CREATE_TABLE);
     database.execute("alter table done add column applied_at timestamp default current_timestamp");
+    this.operations = new ConsumerOperations(Jdbi.create(url));
     List<String> arguments = JavaProcess.consumerOptions(settings.heap());
+    arguments.add(
+        "-D" + SoakHandler.EVENTS_PROPERTY + "=" + environment.createTopic(settings.queues()));
+    arguments.addAll(settings.workerArguments(environment, name, name, url));
     Collections.addAll(
         arguments,
-        "-cp",
-        System.getProperty("java.class.path"),
-        SoakWorker.class.getName(),
-        environment.nameServer(),
-        name,
-        environment.createTopic(settings.queues()),
-        url,
-        Integer.toString(settings.concurrency()));
+        "--http-port=0",
+        "--concurrency=" + settings.concurrency(),
+        "--handler=" + SoakHandler.NAME,
+        "--redrive-after=20s,20s,20s",
+        "--redelivery-horizon=" + RETENTION,
+        "--inbox-retention=" + RETENTION,
+        "--group-retention=" + RETENTION);
     for (int number = 0; number < WORKERS; number++) {
       Path log = environment.file(name + "-" + number + ".log");
       workers.add(
@@ -102,6 +116,11 @@ public final class Soak implements AutoCloseable {
         .collect(Collectors.toMap(table -> table, table -> query("select count(*) from " + table)));
   }
 
+  /** Returns whether {@code status} would say that messages are late. */
+  public boolean isCalledLate() {
+    return operations.status(name).longestWait().isLate();
+  }
+
   public List<JavaProcess> workers() {
     return List.copyOf(workers);
   }
@@ -109,11 +128,12 @@ public final class Soak implements AutoCloseable {
   /** Waits for the remaining messages, and describes what is wrong in the handler's table. */
   public List<String> violations() throws InterruptedException {
     String applied = "select count(distinct number) from done";
+    long expected = sent - Backlog.MESSAGES_PER_ORDER; // The first group stays parked.
     long start = System.nanoTime();
-    while (query(applied) < sent && System.nanoTime() - start < DRAIN_TIMEOUT.toNanos()) {
+    while (query(applied) < expected && System.nanoTime() - start < DRAIN_TIMEOUT.toNanos()) {
       TimeUnit.SECONDS.sleep(1);
     }
-    long missing = sent - query(applied);
+    long missing = expected - query(applied);
     long reordered = query(REORDERED);
     List<Long> repeatedAfter =
         database
@@ -138,7 +158,7 @@ public final class Soak implements AutoCloseable {
               "%d repeated, the soonest after %ds with a retention of %s",
               repeatedAfter.size(),
               Collections.min(repeatedAfter),
-              SoakWorker.RETENTION));
+              RETENTION));
     }
     return violations;
   }
