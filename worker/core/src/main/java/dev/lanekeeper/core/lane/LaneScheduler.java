@@ -49,7 +49,7 @@ public final class LaneScheduler {
   private final BatchPolicy batches;
   private final TurnRunner runner;
   private final SideTasks sideTasks;
-  private final StoreTimes storeTimes = new StoreTimes();
+  private final StoreTimes storeTimes;
 
   /**
    * Creates the scheduler.
@@ -73,6 +73,7 @@ public final class LaneScheduler {
     this.crashDetection = crashDetection;
     this.settings = settings;
     this.nanoTime = nanoTime;
+    this.storeTimes = new StoreTimes(nanoTime);
     this.capacity =
         new Capacity(
             threads.getMaximumPoolSize(), settings.connections(), settings.budget(), nanoTime);
