@@ -23,29 +23,30 @@ class ReleaseCheckIT {
     Files.writeString(folder.resolve("LeaseIT.java"), "@Tag(\"proxy\")");
     Files.writeString(folder.resolve("QuickIT.java"), "");
     Files.writeString(folder.resolve("mvn"), "#!/bin/sh\necho \"$*\" >>calls; cat lines");
+    Files.writeString(folder.resolve("micromamba"), "#!/bin/sh\necho \"$*\" >>installs");
     bash(
-        "chmod +x mvn; git init -q; git add .; git -c user.name=test -c user.email=test@example.com commit -qm test");
+        "chmod +x mvn micromamba; git init -q; git add .; git -c user.name=test -c user.email=test@example.com commit -qm test");
   }
 
   @Test
   void continuesWithTheClassesThatHaveNotPassed() throws Exception {
     assertThat(check("", result("SlowIT", 0, 0), result("LeaseIT", 1, 0)))
         .containsPattern("SlowIT +local +passed +" + bash("git rev-parse --short HEAD").strip())
-        .contains("1 passed, 1 failed, 0 skipped, 1 pending", "exit 1");
+        .contains("3 passed, 1 failed, 0 skipped, 1 pending", "exit 1");
 
     assertThat(check("", result("MainJobIT", 0, 0), result("LeaseIT", 0, 0)))
-        .contains("3 passed", "exit 0");
+        .contains("5 passed", "exit 0");
     assertThat(folder.resolve("calls"))
         .content()
         .contains("MainJobIT", "LeaseIT")
-        .doesNotContain("SlowIT", "QuickIT");
+        .doesNotContain("SlowIT", "QuickIT", "databases");
   }
 
   @Test
   void classWithASkippedTestIsNoPass() throws Exception {
     assertThat(
             check("", result("SlowIT", 0, 0), result("LeaseIT", 0, 0), result("MainJobIT", 0, 1)))
-        .contains("2 passed, 0 failed, 1 skipped", "exit 1");
+        .contains("4 passed, 0 failed, 1 skipped", "exit 1");
   }
 
   @Test
@@ -63,7 +64,7 @@ class ReleaseCheckIT {
     assertThat(check("", result("MainJobIT", 0, 0)))
         .containsPattern("SlowIT +local +passed .* earlier commit")
         .doesNotContainPattern("MainJobIT .* earlier")
-        .containsPattern("from an earlier commit than \\w+: 1");
+        .containsPattern("from an earlier commit than \\w+: 3");
   }
 
   @Test
@@ -71,11 +72,34 @@ class ReleaseCheckIT {
     check("");
 
     assertThat(Files.readAllLines(folder.resolve("calls")))
+        .filteredOn(call -> call.contains("-Dit.test"))
         .isNotEmpty()
         .allSatisfy(
             call ->
                 assertThat(call)
                     .contains("-T1", "-DforkCount=1", "-Dit.forks=1", "-DreuseForks=false"));
+  }
+
+  @Test
+  void databasesAreTestedOnTheOldestServersThatTheManualNames() throws Exception {
+    check("databases");
+
+    assertThat(Files.readAllLines(folder.resolve("calls")))
+        .satisfiesExactly(
+            call -> assertThat(call).contains("=postgresql", "postgres.binaries.version=13."),
+            call -> assertThat(call).contains("-Dtest.database=mysql"))
+        .allSatisfy(call -> assertThat(call).contains("-Dit.tags=databases"));
+    assertThat(folder.resolve("installs")).content().contains("mysql-server=8.0.19");
+    assertThat(Checkout.ROOT.resolve("README.md"))
+        .content()
+        .contains("PostgreSQL 13", "MySQL 8.0.19");
+  }
+
+  @Test
+  void failedBuildOnAnOldServerIsNoPass() throws Exception {
+    Files.writeString(folder.resolve("mvn"), "#!/bin/sh\nexit 1");
+
+    assertThat(check("databases")).contains("0 passed, 2 failed", "exit 1");
   }
 
   private static String result(String name, int failures, int skipped) {

@@ -52,9 +52,10 @@ public final class PostgresProcess {
   public synchronized String create(String name, String template) {
     try (var connection = server.getPostgresDatabase().getConnection();
         var statement = connection.createStatement()) {
-      // Copying the files takes less than half the time of the default, which logs each page.
-      statement.execute(
-          "create database " + name + " template " + template + " strategy file_copy");
+      // Copying the files takes less than half the time of the newer default, which logs each page.
+      String strategy =
+          connection.getMetaData().getDatabaseMajorVersion() < 15 ? "" : " strategy file_copy";
+      statement.execute("create database " + name + " template " + template + strategy);
       databases.remove(template);
       databases.add(name);
       if (databases.size() > MAX_DATABASES) {
