@@ -23,7 +23,8 @@ import org.jdbi.v3.core.Jdbi;
  *
  * <p>The worker is no longer failing once those groups have continued, perhaps in other workers.
  * That proves nothing about this worker, so it stays <em>suspect</em> until it applies a message,
- * and the next group that fails makes it failing again.
+ * and the next group that fails makes it failing again. Then only its own success ends that, or a
+ * healthy worker that takes over its messages would hide a bad release.
  */
 public final class FailureRun {
   /** How many different groups must fail. */
@@ -51,6 +52,7 @@ public final class FailureRun {
   private final OpenFailures openFailures;
   private OptionalLong manyGroupsSince = OptionalLong.empty();
   private long failuresAtLastCheck;
+  private boolean wasRepaired;
   private volatile long failures;
   private volatile long receivedFailures;
   private volatile boolean isSuspect;
@@ -92,6 +94,7 @@ public final class FailureRun {
     failures = 0;
     receivedFailures = 0;
     failuresAtLastCheck = 0;
+    wasRepaired = false;
     isSuspect = false;
   }
 
@@ -104,13 +107,14 @@ public final class FailureRun {
     Map<GroupKey, Failure> groups;
     synchronized (this) {
       counted = failures;
-      groups = counted == failuresAtLastCheck ? errors() : Map.of();
+      groups = counted == failuresAtLastCheck && !wasRepaired ? errors() : Map.of();
       failuresAtLastCheck = counted;
     }
     if (!groups.isEmpty() && !isAnyOpen(groups)) {
       synchronized (this) {
         if (failures == counted) {
           errors.clear();
+          wasRepaired = true;
         }
       }
     }

@@ -108,6 +108,35 @@ class RepairedFailuresTest {
   }
 
   @Test
+  void workerThatFailsAgainStaysFailingWhileAnotherOneAppliesItsMessages() {
+    parkAll(fixture);
+    GROUPS.forEach(this::redriveElsewhere);
+    assertThat(isStillFailing(run)).isFalse();
+    fixture.handlerFails();
+    fixture.process(sequenced("next", 1));
+
+    applyElsewhere("next");
+
+    assertThat(isStillFailing(run)).isTrue();
+  }
+
+  @Test
+  void successLetsTheNextRunEndByARepairAgain() {
+    parkAll(fixture);
+    GROUPS.forEach(this::redriveElsewhere);
+    assertThat(isStillFailing(run)).isFalse();
+    fixture.process(sequenced("healthy", 1));
+    fixture.handlerFails();
+    GROUPS.forEach(group -> fixture.process(sequenced(group, 2)));
+    beginFailing(run);
+    assertThat(isStillFailing(run)).isTrue();
+
+    fixture.execute("update message_group set state = 'paused'");
+
+    assertThat(isStillFailing(run)).isFalse();
+  }
+
+  @Test
   void longStandbyEndsHalfAMinuteAfterTheRepair() {
     Gate gate = new Gate();
     var peer = new WorkerRow.Identity("tests", "test", "host", 1, "1.0", "simple", List.of());

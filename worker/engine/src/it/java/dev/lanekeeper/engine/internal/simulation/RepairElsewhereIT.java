@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A healthy worker applies the messages that have failed in another one. */
 class RepairElsewhereIT {
   private static final String FAILING = "select id from worker where health like '%\"failing\"%'";
+  private static final Duration ALERT_DELAY = Duration.ofMinutes(1);
 
   @Test
   void workerIsNoLongerFailingButStillNotReady(@TempDir Path folder) throws Exception {
@@ -33,6 +34,30 @@ class RepairElsewhereIT {
 
           assertThat(simulation.count(LogEvent.FAILING_ENDED)).isOne();
           assertThat(failing.isReady()).isFalse();
+        });
+  }
+
+  @Test
+  void badReleaseBesideAHealthyWorkerIsFailingLongEnoughForItsAlert(@TempDir Path folder)
+      throws Exception {
+    Simulation.run(
+        folder,
+        new Setup(Mode.SIMPLE, Map.of(), 4, 2, Setup.STOCK_RETRIES, 1, 0),
+        simulation -> {
+          simulation.start(true);
+          IntStream.range(0, FailureRun.MIN_GROUPS).forEach(i -> simulation.send("order-" + i));
+          stepUntil(simulation, () -> !simulation.database.query(FAILING).isEmpty());
+          simulation.start(false);
+
+          Duration lastQuiet = simulation.elapsed();
+          while (simulation.elapsed().minus(lastQuiet).compareTo(ALERT_DELAY) <= 0) {
+            assertThat(simulation.elapsed()).isLessThan(Duration.ofMinutes(4));
+            simulation.send("order-at-" + simulation.elapsed().toSeconds());
+            simulation.step();
+            if (simulation.database.query(FAILING).isEmpty()) {
+              lastQuiet = simulation.elapsed();
+            }
+          }
         });
   }
 
