@@ -13,6 +13,8 @@ final class MessageTask implements LaneTask {
   private final CompletableFuture<Outcome> outcome = new CompletableFuture<>();
   private final CompletableFuture<Boolean> endedOrBlocked = new CompletableFuture<>();
   private Envelope envelope;
+
+  /** Only a delivered message keeps it, because thousands of deferred ones can wait for a retry. */
   private Optional<Throwable> lastFailure = Optional.empty();
 
   MessageTask(Envelope envelope) {
@@ -31,7 +33,7 @@ final class MessageTask implements LaneTask {
   /** Takes the envelope for the retry, and keeps the cause for operators. */
   void update(Outcome.TryAgain retry) {
     envelope = retry.next();
-    lastFailure = Optional.of(retry.cause());
+    lastFailure = isDelivered() ? Optional.of(retry.cause()) : Optional.empty();
   }
 
   /** Describes a delivered message; empty if its broker has reported no store time. */
@@ -94,6 +96,7 @@ final class MessageTask implements LaneTask {
 
   /** Sets the outcome, unless the message has one. */
   void complete(Outcome result) {
+    lastFailure = Optional.empty();
     outcome.complete(result);
     endedOrBlocked.complete(true);
   }
