@@ -87,7 +87,12 @@ final class StoredWork {
             .onlyIf(() -> member.has(Kind.NEXT_HELD)),
         // During a pause too, because they end the claims on calls that have not started.
         background("pending writes", SECOND.multipliedBy(2), pendingWrites::flush).always(),
-        new Task("blocked groups", false, this::countInterval, this::parkOverdueGaps, this::count)
+        new Task(
+                "blocked groups",
+                false,
+                () -> countInterval(counts),
+                this::parkOverdueGaps,
+                this::count)
             .onlyIf(() -> isDue.getAsBoolean() || areCountsChanging()));
   }
 
@@ -156,7 +161,7 @@ final class StoredWork {
     }
   }
 
-  private Duration countInterval() {
+  static Duration countInterval(GroupCounts counts) {
     return Duration.ofSeconds(Math.min(2 + counts.held() / COUNTED_PER_SECOND, MAX_COUNT_SECONDS));
   }
 

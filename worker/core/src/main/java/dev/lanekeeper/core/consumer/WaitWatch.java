@@ -1,7 +1,6 @@
 package dev.lanekeeper.core.consumer;
 
 import static dev.lanekeeper.core.consumer.Task.SECOND;
-import static dev.lanekeeper.core.consumer.Task.background;
 import static dev.lanekeeper.core.consumer.Task.urgent;
 
 import dev.lanekeeper.common.jdbc.SqlFailures;
@@ -21,6 +20,7 @@ import dev.lanekeeper.core.store.group.GroupCounts;
 import dev.lanekeeper.core.store.group.GroupState;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -35,7 +35,7 @@ import org.jdbi.v3.core.JdbiException;
  */
 final class WaitWatch {
 
-  private static final Duration DATABASE_INTERVAL = Duration.ofSeconds(5);
+  private static final Duration MIN_DATABASE_INTERVAL = Duration.ofSeconds(5);
 
   /** A message that was received later can be older, so one group for each place is too few. */
   private static final int MAX_GROUPS = 1000;
@@ -87,7 +87,7 @@ final class WaitWatch {
   /** Messages also grow older while the handler's service is down, so the tasks always run. */
   List<Task> tasks() {
     return List.of(
-        background("the age of stored messages", DATABASE_INTERVAL, this::readDatabase)
+        new Task("the age of stored messages", false, this::databaseInterval, this::readDatabase)
             .always()
             .onlyIf(() -> shouldReadDatabase() || inDatabase.isPresent()),
         urgent("the oldest message", SECOND, this::update).always());
@@ -99,6 +99,10 @@ final class WaitWatch {
 
   long oldestSeconds() {
     return report.oldest().map(message -> message.age().toSeconds()).orElse(0L);
+  }
+
+  private Duration databaseInterval() {
+    return Collections.max(List.of(MIN_DATABASE_INTERVAL, StoredWork.countInterval(counts.get())));
   }
 
   private boolean shouldReadDatabase() {
