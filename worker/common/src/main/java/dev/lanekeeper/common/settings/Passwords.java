@@ -15,9 +15,12 @@ public final class Passwords {
   /** Other brackets enclose a list of MySQL's hosts, which can have passwords. */
   private static final String IPV6_ADDRESS = "\\[[\\p{XDigit}:.]+(?:%\\w+)?]";
 
+  /** A bracket ends a port only in such a list. */
+  private static final String PORT = "\\d+[/?,;]|(?<=//\\[[^/\\s]{1,255})\\d+]";
+
   /** A password may contain a question mark, unless it begins like a port before a query. */
   private static final Pattern USER_INFO =
-      Pattern.compile("//(?:" + IPV6_ADDRESS + "|[^/?\\s:])*+:((?!\\d+[/?,;\\]])\\S*|[^\\s?]*)@");
+      Pattern.compile("//(?:" + IPV6_ADDRESS + "|[^/?\\s:])*+:((?!" + PORT + ")\\S*|[^\\s?]*)@");
 
   private static final Pattern SECRET_PARAMETER =
       Pattern.compile(

@@ -68,6 +68,13 @@ class PasswordsTest {
     assertThat(Passwords.masked(url)).isEqualTo(url);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"123]Z?Z", "123]/Z?Z"})
+  void bracketEndsAPortOnlyInAListOfHosts(String password) {
+    assertThat(Passwords.masked("jdbc:mysql://shop:" + password + "@db.example/shop"))
+        .isEqualTo("jdbc:mysql://shop:***@db.example/shop");
+  }
+
   private String password() {
     StringBuilder password = new StringBuilder(SECRET);
     for (int pieces = random.nextInt(5); pieces > 0; pieces--) {
