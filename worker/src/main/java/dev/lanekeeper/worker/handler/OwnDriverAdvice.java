@@ -8,6 +8,7 @@ import dev.lanekeeper.core.message.ErrorText;
 import dev.lanekeeper.engine.BatchInterceptor;
 import dev.lanekeeper.engine.MessageInterceptor.Invocation;
 import java.util.List;
+import org.postgresql.util.PSQLException;
 
 /**
  * Explains the failures of a handler that brings its own PostgreSQL driver, and uses its classes on
@@ -17,6 +18,9 @@ import java.util.List;
 final class OwnDriverAdvice implements BatchInterceptor {
   private static final String ADVICE =
       "the handler brings its own PostgreSQL driver, whose classes do not fit the worker's connection; remove the driver from its jars (in Maven, with the scope provided): ";
+
+  /** A handler may quote an error of the database without passing it on as the cause. */
+  private static final String QUOTED_DATABASE_ERROR = PSQLException.class.getName() + ":";
 
   @Override
   public void intercept(Message message, Invocation next) throws Exception {
@@ -44,6 +48,7 @@ final class OwnDriverAdvice implements BatchInterceptor {
   private static boolean namesDriverClass(Exception failure) {
     List<Throwable> causes = Causes.of(failure);
     return String.valueOf(causes.get(causes.size() - 1).getMessage())
+        .replace(QUOTED_DATABASE_ERROR, "")
         .contains(SharedClassLoader.POSTGRES_DRIVER);
   }
 }

@@ -99,6 +99,24 @@ class PostgresHandlersTest {
   }
 
   @Test
+  void ownDriverIsNotBlamedForAnErrorOfTheDatabaseThatTheHandlerQuotes() throws Exception {
+    addOwnDriver();
+    String failure =
+        """
+        try {
+          handle.getConnection().prepareStatement("select * from missing").execute();
+        } catch (java.sql.SQLException failure) {
+          throw new IllegalStateException("lookup failed: " + failure);
+        }
+        """;
+
+    assertThat(errorsOf(Form.JAR, "Jsonb", jsonbThatRuns(failure), "{}"))
+        .singleElement()
+        .asString()
+        .startsWith("lookup failed: ");
+  }
+
+  @Test
   void errorOfOurStatementInTheRoleOfTheHandlerNamesTheCure() throws IOException {
     createTenantRole();
 

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,6 +37,14 @@ class PackagedDriversIT {
       return java.util.Optional.of(
           java.sql.DriverManager.getDriver("jdbc:mysql://localhost/archive").getClass().getName() + " "
               + java.sql.DriverManager.getDriver("jdbc:postgresql://localhost/archive").getClass().getName());
+      """;
+
+  /** Returns the name of the class loader whose driver Jdbi has used. */
+  private static final String OPEN_H2 =
+      """
+      try (var archive = org.jdbi.v3.core.Jdbi.open("jdbc:h2:mem:")) {
+        return java.util.Optional.of(archive.getConnection().getClass().getClassLoader().getName());
+      }
       """;
 
   private final Path folder;
@@ -79,6 +88,18 @@ class PackagedDriversIT {
 
     assertThat(database.query("select result from inbox"))
         .containsExactly("com.mysql.cj.jdbc.Driver org.postgresql.Driver");
+  }
+
+  @Test
+  void jdbiKeepsTheDriverOfTheWorkerIfTheHandlerHasOneToo() throws Exception {
+    LedgerDatabase database = new LedgerDatabase(DatabaseProduct.POSTGRESQL, folder);
+    Path lib = folder.resolve("lib");
+    new HandlerJar(folder).handler("archive", List.of(), OPEN_H2).build("lib/archive.jar");
+    Files.copy(Jars.of(org.h2.Driver.class), lib.resolve("h2.jar"));
+
+    apply(database, "--handler=archive", "--handlers-path=" + lib, "--dedup-key=key");
+
+    assertThat(database.query("select result from inbox")).containsExactly("app");
   }
 
   private void apply(LedgerDatabase database, String... options) throws InterruptedException {
