@@ -137,7 +137,7 @@ final class EndpointResponse {
     String answer = StoredErrors.httpAnswer(target, status);
     if (!location().isEmpty()) {
       String withoutQuery = Passwords.masked(location()).replaceFirst("[?#].*", "");
-      return answer + ", which redirects to " + shortened(secrets.maskedIn(withoutQuery));
+      return answer + ": it redirects to " + shortened(secrets.maskedIn(withoutQuery));
     }
     String text = displayedBody();
     return text.isEmpty() ? answer : answer + ": " + text;

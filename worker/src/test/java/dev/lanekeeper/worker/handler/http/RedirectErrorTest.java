@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lanekeeper.api.TryAgainException;
 import dev.lanekeeper.api.UnknownOutcomeException;
+import dev.lanekeeper.core.message.ErrorText;
 import dev.lanekeeper.testing.Endpoint;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -31,7 +32,11 @@ class RedirectErrorTest {
     assertThatThrownBy(() -> handler.post(plain("text")))
         .isInstanceOf(UnknownOutcomeException.class)
         .hasMessageEndingWith(
-            "/hook answered " + status + ", which redirects to " + shown.replace("HOST", host));
+            "/hook answered " + status + ": it redirects to " + shown.replace("HOST", host))
+        .satisfies(
+            error ->
+                assertThat(ErrorText.withoutResponse(ErrorText.brief(error)))
+                    .doesNotContain("redirects"));
     assertThat(endpoint.requests()).hasSize(1);
   }
 
