@@ -29,7 +29,8 @@ record EndpointsCheck(BrokerResponses responses, Tls tls) implements Check {
       return ok(response.address() + " answers, " + tls.describe());
     }
     if (failed.kind() == ClientFailure.INVALID_HOST) {
-      return error(failed.reason(), "nothing can be received", HostNames.REMEDY);
+      return Finding.unreachable(
+          name(), failed.reason(), "nothing can be received", HostNames.REMEDY);
     }
     if (failed.kind() == ClientFailure.UNTRUSTED) {
       return error(
