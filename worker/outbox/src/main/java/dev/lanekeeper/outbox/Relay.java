@@ -44,7 +44,7 @@ public final class Relay {
   private final BlockedGroups blocked;
   private final OutboxMaintenance maintenance;
   private final LongSupplier nanoTime;
-  private Set<String> groupsWithCopies = Set.of();
+  private Set<String> groupsNotDurable = Set.of();
   private Optional<OutboxRow> handedOver = Optional.empty();
   private long sent;
   private boolean idle;
@@ -176,16 +176,9 @@ public final class Relay {
     maintenance.purge();
     Optional<PageSender.FailedRow> failed = transientFailure(result);
     if (failed.isPresent()) {
-      backOff(failed.get(), hasReachedBroker(result));
+      backOff(failed.get(), !result.confirmed().isEmpty() || !groupsNotDurable.isEmpty());
     }
     return true;
-  }
-
-  /** A timeout proves nothing: only this relay may be cut off. */
-  private static boolean hasReachedBroker(PageSender.Result result) {
-    return !result.confirmed().isEmpty()
-        || result.failures().stream()
-            .anyMatch(failed -> ClientFailure.of(failed.cause()) == ClientFailure.NOT_DURABLE);
   }
 
   /**
@@ -219,19 +212,22 @@ public final class Relay {
     brokerBackoff.reset();
   }
 
-  /** Sends a page, or only one of its rows while each attempt may leave a copy at the broker. */
+  /**
+   * Sends a page, or only one of its rows while each attempt leaves a copy at the broker. A timeout
+   * does not count as that, because one frozen broker would then stop the groups of all others.
+   */
   private PageSender.Result send(List<OutboxRow> readyRows) {
     long deadline = nanoTime.getAsLong() + settings.lease().toNanos() / PAGES_PER_LEASE;
     PageSender withinLease = pageSender.until(() -> nanoTime.getAsLong() - deadline > 0);
     PageSender.Result result =
         readyRows.stream()
-            .filter(row -> groupsWithCopies.contains(row.messageGroup()))
+            .filter(row -> groupsNotDurable.contains(row.messageGroup()))
             .findFirst()
             .map(pageSender::sendOnce)
             .orElseGet(() -> withinLease.send(readyRows));
-    groupsWithCopies =
+    groupsNotDurable =
         result.failures().stream()
-            .filter(failed -> ClientFailure.of(failed.cause()).mayStoreCopies())
+            .filter(failed -> ClientFailure.of(failed.cause()) == ClientFailure.NOT_DURABLE)
             .map(failed -> failed.row().messageGroup())
             .collect(Collectors.toSet());
     return result;

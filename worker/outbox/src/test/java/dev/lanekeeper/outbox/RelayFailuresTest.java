@@ -2,7 +2,9 @@ package dev.lanekeeper.outbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
+import dev.lanekeeper.api.Receipt;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.testing.EachDatabase;
@@ -11,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -288,16 +291,32 @@ class RelayFailuresTest {
   }
 
   @Test
-  void timeoutsRepeatOneRowAndNameReplicas() throws Exception {
-    IntStream.range(0, 10).forEach(group -> fixture.write("g" + group, 1));
+  void groupWhoseBrokerNeverAnswersDoesNotStopTheOthers() {
+    fixture.write("frozen", 1);
+    var unused =
+        fixture.start(
+            fixture.relayThrough(
+                "r",
+                message ->
+                    message.messageGroup().equals("frozen")
+                        ? new CompletableFuture<Receipt.Stored>()
+                            .orTimeout(100, TimeUnit.MILLISECONDS)
+                        : sender.send(message)));
+    await().until(() -> !outbox.query("select last_error from outbox_failure").isEmpty());
+
+    fixture.write("healthy", 1);
+
+    await().atMost(Duration.ofSeconds(30)).until(() -> fixture.unsent().size() == 1);
+    assertThat(sender.names()).containsExactly("healthy 1");
+  }
+
+  @Test
+  void timeoutNamesReplicas() throws Exception {
+    fixture.write("A", 1);
     sender.fails(6, new TimeoutException());
-    List<String> atRecovery = new ArrayList<>();
-    sender.after(8, () -> atRecovery.addAll(outbox.query("select count(sent_at) from outbox")));
 
     fixture.relay("r", 100).run();
 
-    assertThat(atRecovery).as("rows marked before the others are sent").containsExactly("1");
-    assertThat(sender.names().subList(0, 7)).containsOnly("g0 1");
     assertThat(outbox.query("select last_error from outbox_failure"))
         .singleElement()
         .asString()
