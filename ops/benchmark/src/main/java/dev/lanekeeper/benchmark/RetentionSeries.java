@@ -91,7 +91,7 @@ record RetentionSeries(
     long sentBefore = soak.sent();
     long start = System.nanoTime();
     long length = duration.toNanos() / PERIODS;
-    long nextSample = 0;
+    long nextSample = SAMPLE_INTERVAL.toNanos() / 2;
     for (long elapsed = 0; elapsed < length; elapsed = System.nanoTime() - start) {
       soak.sendUpTo(sentBefore + (long) (rate * (elapsed / 1e9)));
       if (elapsed >= nextSample) {

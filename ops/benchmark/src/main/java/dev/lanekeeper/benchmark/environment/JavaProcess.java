@@ -20,6 +20,8 @@ import java.util.stream.Stream;
 public record JavaProcess(Process process, Path log) implements AutoCloseable {
   private static final Path JDK_BIN = Path.of(System.getProperty("java.home"), "bin");
 
+  private static final Pattern HISTOGRAM_TOTAL = Pattern.compile("(?m)^Total +\\d+ +(\\d+)");
+
   /** Enough for the stack trace of a program, and for the log of a child that it quotes. */
   private static final int LOG_LINES = 100;
 
@@ -154,11 +156,17 @@ public record JavaProcess(Process process, Path log) implements AutoCloseable {
     return MachineUsage.compilerCpuSeconds(process.toHandle());
   }
 
-  /** Runs a full garbage collection and returns the remaining heap usage in MiB. */
+  /**
+   * Runs a full garbage collection and returns the size of the remaining objects in MiB. The heap's
+   * usage would include what a busy process has allocated since.
+   */
   public double liveHeapMib() throws IOException, InterruptedException {
-    String jcmd = JDK_BIN.resolve("jcmd").toString();
-    run(jcmd, pid(), "GC.run");
-    return mib("\\bused (\\d+)K", run(jcmd, pid(), "GC.heap_info"));
+    String histogram = run(JDK_BIN.resolve("jcmd").toString(), pid(), "GC.class_histogram");
+    Matcher total = HISTOGRAM_TOTAL.matcher(histogram);
+    if (!total.find()) {
+      throw new IllegalStateException("no total in " + histogram);
+    }
+    return Long.parseLong(total.group(1)) / (1024.0 * 1024);
   }
 
   public long threads() throws IOException {
@@ -192,14 +200,6 @@ public record JavaProcess(Process process, Path log) implements AutoCloseable {
 
   private String pid() {
     return Long.toString(process.pid());
-  }
-
-  private static double mib(String pattern, String text) {
-    Matcher kib = Pattern.compile(pattern).matcher(text);
-    if (!kib.find()) {
-      throw new IllegalStateException("no " + pattern + " in " + text);
-    }
-    return Long.parseLong(kib.group(1)) / 1024.0;
   }
 
   private static String run(String... command) throws IOException, InterruptedException {
