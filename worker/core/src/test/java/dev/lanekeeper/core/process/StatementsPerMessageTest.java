@@ -68,12 +68,19 @@ class StatementsPerMessageTest {
   private int statementsOf(RawMessage message) {
     statements.set(0);
     assertThat(fixture.process(message)).isInstanceOf(Outcome.Applied.class);
-    // Savepoints are plain JDBC statements, which Jdbi does not log. PostgreSQL needs no query.
+    int all = statements.get();
+    // Savepoints are plain JDBC statements, which Jdbi does not log.
     int checkStatements =
         switch (Dialect.of(product).transactionCheck()) {
-          case SAVEPOINT, INBOX_ROW -> 0;
+          case SAVEPOINT -> 0;
+          case INBOX_ROW -> reportsEndOfTransaction() ? 0 : 1;
           case TABLE_LOCK -> 2;
         };
-    return statements.get() - HANDLER_STATEMENTS - checkStatements;
+    return all - HANDLER_STATEMENTS - checkStatements;
+  }
+
+  /** PostgreSQL does that since version 14 (ops/adr/0002). */
+  private boolean reportsEndOfTransaction() {
+    return Integer.parseInt(fixture.query("show server_version_num").get(0)) >= 140_000;
   }
 }
