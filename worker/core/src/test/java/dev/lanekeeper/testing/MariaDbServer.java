@@ -123,9 +123,18 @@ final class MariaDbServer {
     }
     create(name);
     for (String table : tables) {
-      run("create table " + name + "." + table + " like " + MIGRATED + "." + table);
+      run("create table " + name + "." + table + " " + definition(table));
     }
     return handOut(name);
+  }
+
+  /** With {@code like}, MySQL 8.0.19 refuses a default that is an expression. */
+  private String definition(String table) {
+    if (!TestOptions.usesMySql()) {
+      return "like " + MIGRATED + "." + table;
+    }
+    String statement = query("show create table %s." + table, MIGRATED).get(0);
+    return statement.substring(statement.indexOf('('));
   }
 
   /** Copies the migration history into a database with empty tables, and returns its JDBC URL. */
@@ -158,12 +167,13 @@ final class MariaDbServer {
     }
   }
 
+  /** Returns the last column of each row. */
   private synchronized List<String> query(String sql, String database) {
     try (Statement statement = connection().createStatement();
         ResultSet rows = statement.executeQuery(String.format(Locale.ROOT, sql, database))) {
       List<String> values = new ArrayList<>();
       while (rows.next()) {
-        values.add(rows.getString(1));
+        values.add(rows.getString(rows.getMetaData().getColumnCount()));
       }
       return values;
     } catch (SQLException failure) {
