@@ -781,6 +781,11 @@ class HandlerSetUpTest {
   void triggerOfTheManualSurvivesFurtherStarts(DatabaseProduct product) {
     assumeThat(product).as("H2's triggers are Java classes").isNotEqualTo(DatabaseProduct.H2);
     try (Database database = TestDatabases.create(product)) {
+      String version = TestDatabases.query(database.reading(), "select version()").get(0);
+      assumeThat(version)
+          .as("the oldest servers lack these statements")
+          .doesNotStartWith("PostgreSQL 13.")
+          .doesNotStartWith("8.0.19");
       String booking = "insert into booking values (new.id)";
       setUp(database, CREATE, "create table booking (id int)");
       if (product == DatabaseProduct.POSTGRESQL) {
@@ -790,11 +795,7 @@ class HandlerSetUpTest {
                 + booking
                 + "; return new; end'");
       }
-      boolean isMySql =
-          product == DatabaseProduct.MARIADB
-              && !TestDatabases.query(database.reading(), "select version()")
-                  .get(0)
-                  .contains("MariaDB");
+      boolean isMySql = product == DatabaseProduct.MARIADB && !version.contains("MariaDB");
       String trigger =
           "%s book after insert on sales for each row %s"
               .formatted(
