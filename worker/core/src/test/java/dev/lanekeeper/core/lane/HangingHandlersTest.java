@@ -89,6 +89,21 @@ class HangingHandlersTest {
     assertThat(fixture.effects("A")).containsExactly("1");
   }
 
+  /** A retry would find the inbox row, and take the half-applied message for a duplicate. */
+  @Test
+  void handlerThatCommitsAndThenHangsParksItsGroup() throws Exception {
+    assumeThatThePoolEvictsAbortedConnections();
+    hang("A").commit();
+
+    watchdog.check(TIMED_OUT);
+
+    worker.awaitIdle();
+    assertThat(fixture.query("select last_error from held_message"))
+        .singleElement()
+        .asString()
+        .contains("may be partly applied");
+  }
+
   @Test
   void attemptFailsWhenItsTransactionHasEnded() throws Exception {
     assumeThat(fixture.database().isEmbedded()).as("H2 has no idle timeout").isFalse();

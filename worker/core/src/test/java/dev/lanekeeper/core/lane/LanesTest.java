@@ -3,6 +3,8 @@ package dev.lanekeeper.core.lane;
 import static dev.lanekeeper.testing.Messages.sequenced;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.core.config.OnExhausted;
 import dev.lanekeeper.core.message.BodyLimits;
 import dev.lanekeeper.core.message.RawMessage;
 import dev.lanekeeper.core.process.Envelope;
@@ -11,6 +13,9 @@ import dev.lanekeeper.core.process.Outcome;
 import dev.lanekeeper.core.process.WaitingMessages;
 import dev.lanekeeper.core.store.GroupKey;
 import dev.lanekeeper.core.store.deferred.DeferredCopy;
+import dev.lanekeeper.core.store.group.FirstSequence;
+import dev.lanekeeper.testing.ProcessingFixture;
+import dev.lanekeeper.testing.TestDelivery;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -171,6 +176,39 @@ class LanesTest {
 
     assertThat(lanes.take(1))
         .contains(new Lanes.Turn.Loads(LaneTask.Load.HELD, List.of(received.get(0).key())));
+  }
+
+  /** Another worker may have applied it, or an operator may have paused its group. */
+  @Test
+  void heldMessageThatIsNotProcessedLeavesItsLaneToLaterDeliveries() {
+    GroupKey key = ProcessingFixture.key("A");
+    MessageTask delivered = new MessageTask(TestDelivery.first().envelope(sequenced("A", 3)));
+    try (ProcessingFixture fixture =
+        new ProcessingFixture(DatabaseProduct.H2, OnExhausted.PARK, FirstSequence.ONE)) {
+      fixture.process(sequenced("A", 2));
+      fixture.process(sequenced("A", 1));
+      Envelope held = fixture.processing().waiting().nextHeld(key).orElseThrow();
+      lanes.add(List.of(new MessageTask(held), delivered));
+    }
+
+    lanes.end((Lanes.Turn.Messages) lanes.take(1).orElseThrow(), new Outcome.Unprocessed());
+
+    assertThat(takeMessages().tasks()).containsExactly(delivered);
+  }
+
+  /** The end of a load removes the first task of each of its lanes. */
+  @Test
+  void loadIsSharedOnlyWithLoadsOfItsKindAndTopic() {
+    GroupKey first = new GroupKey("consumers", "test", "first");
+    GroupKey last = new GroupKey("consumers", "test", "last");
+    lanes.open(first, LaneTask.Load.DEFERRED);
+    receive("delivered", 1);
+    lanes.open(new GroupKey("consumers", "test", "held"), LaneTask.Load.HELD);
+    lanes.open(new GroupKey("consumers", "other", "elsewhere"), LaneTask.Load.DEFERRED);
+    lanes.open(last, LaneTask.Load.DEFERRED);
+
+    assertThat(lanes.take(BATCH))
+        .contains(new Lanes.Turn.Loads(LaneTask.Load.DEFERRED, List.of(first, last)));
   }
 
   /** Otherwise the message would be loaded and attempted again. */

@@ -11,6 +11,7 @@ import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.core.config.OnExhausted;
 import dev.lanekeeper.core.config.OnUnknownEffect;
 import dev.lanekeeper.core.message.RawMessage;
+import dev.lanekeeper.core.process.transaction.RecordingGuard;
 import dev.lanekeeper.core.store.group.FirstSequence;
 import dev.lanekeeper.testing.DeferredRows;
 import dev.lanekeeper.testing.ProcessingFixture;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Test;
 /** A listener commits by itself, so only its claims and records keep it from a second call. */
 class ListenerCallsTest implements ListenerHandler {
   private static final RawMessage FIRST = unsequenced("A", "1");
+  private static final RawMessage SECOND = unsequenced("B", "2");
 
   @AutoClose
   private final ProcessingFixture fixture =
@@ -34,6 +36,7 @@ class ListenerCallsTest implements ListenerHandler {
 
   private final List<String> called = new ArrayList<>();
   private Runnable duringCall = () -> {};
+  private Optional<String> result = Optional.empty();
 
   @BeforeEach
   void listen() {
@@ -52,6 +55,66 @@ class ListenerCallsTest implements ListenerHandler {
     assertThat(called).containsExactly("1", "2");
     assertThat(fixture.query("select event_id from inbox order by 1")).containsExactly("1", "2");
     assertThat(claim(List.of())).isEmpty();
+  }
+
+  @Test
+  void exchangeThatMeetsAConflictRecordsNoCall() {
+    ListenerCalls listener = calls();
+    List<ListenerCalls.Call> returned = claim(List.of(), FIRST, SECOND);
+    returned.forEach(this::invoke);
+    fixture.useTransactionalHandler();
+    fixture.process(unsequenced("B", "2", "other content"));
+
+    assertThat(listener.exchange(returned, List.of())).isEmpty();
+
+    assertThat(fixture.query("select event_id from inbox")).containsExactly("2");
+  }
+
+  @Test
+  void releasedCallIsMadeWithoutWaitingForItsClaim() {
+    claim(List.of(), FIRST).forEach(calls()::release);
+
+    assertThat(fixture.process(FIRST)).isInstanceOf(Outcome.Applied.class);
+
+    assertThat(called).containsExactly("1");
+  }
+
+  /** Otherwise the worker would not notice that a failover has lost the commit. */
+  @Test
+  void guardLearnsOfARecordedCall() {
+    RecordingGuard guard = new RecordingGuard();
+    guard.installIn(fixture.database().jdbi());
+    List<ListenerCalls.Call> returned = claim(List.of(), FIRST);
+    returned.forEach(this::invoke);
+
+    claim(returned);
+
+    assertThat(guard.applied()).containsExactly("1");
+  }
+
+  /** A call without an outcome goes to the next exchange, which would record it as applied. */
+  @Test
+  void failedCallHasAnOutcome() {
+    duringCall =
+        () -> {
+          throw new IllegalStateException("the listener has rolled back");
+        };
+
+    assertThat(calls().call(claim(List.of(), FIRST).get(0), HandlerSlot.NONE))
+        .containsInstanceOf(Outcome.TryAgain.class);
+
+    assertThat(fixture.query("select event_id from inbox")).isEmpty();
+  }
+
+  @Test
+  void callWithAResultIsRecordedAlone() {
+    result = Optional.of("receipt");
+
+    assertThat(calls().call(claim(List.of(), FIRST).get(0), HandlerSlot.NONE))
+        .containsInstanceOf(Outcome.Applied.class);
+
+    assertThat(fixture.process(FIRST)).isEqualTo(new Outcome.Duplicate(result));
+    assertThat(called).containsExactly("1");
   }
 
   @Test
@@ -126,19 +189,29 @@ class ListenerCallsTest implements ListenerHandler {
   @Test
   void transactionalHandlerWaitsForTheClaimOnADeferredMessage() {
     claim(List.of(), FIRST);
-    Envelope deferred = TestDelivery.first().envelope(FIRST);
-    fixture.processing().deferrals().refresh();
-    fixture
-        .processing()
-        .deferrals()
-        .store(List.of(new Deferrals.Request(deferred, Duration.ZERO)), 1);
-    deferred.lease().markDeferred();
-    fixture.useTransactionalHandler();
 
-    assertThat(fixture.processing().processor().process(List.of(deferred), HandlerSlot.NONE))
-        .isInstanceOf(Outcome.TryAgain.class);
+    assertThat(deferAndHandle(FIRST)).isInstanceOf(Outcome.TryAgain.class);
 
     assertThat(fixture.runs()).isZero();
+  }
+
+  @Test
+  void sharedTransactionWaitsForTheClaimOnADeferredMessage() {
+    claim(List.of(), FIRST);
+
+    assertThat(deferAndHandle(FIRST, SECOND)).isInstanceOf(Outcome.Split.class);
+
+    assertThat(fixture.runs()).isZero();
+  }
+
+  private Outcome deferAndHandle(RawMessage... messages) {
+    List<Deferrals.Request> requests = Stream.of(messages).map(TestDelivery::toDefer).toList();
+    fixture.processing().deferrals().refresh();
+    fixture.processing().deferrals().store(requests, 1);
+    List<Envelope> deferred = requests.stream().map(Deferrals.Request::envelope).toList();
+    deferred.forEach(message -> message.lease().markDeferred());
+    fixture.useTransactionalHandler();
+    return fixture.processing().processor().process(deferred, HandlerSlot.NONE);
   }
 
   private List<ListenerCalls.Call> claim(List<ListenerCalls.Call> returned, RawMessage... wanted) {
@@ -158,7 +231,7 @@ class ListenerCallsTest implements ListenerHandler {
   public Optional<String> call(Message message, IdempotencyKey key) {
     called.add(message.dedupKey().id());
     duringCall.run();
-    return Optional.empty();
+    return result;
   }
 
   @Override

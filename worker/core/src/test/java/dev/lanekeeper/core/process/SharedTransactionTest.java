@@ -6,6 +6,7 @@ import static dev.lanekeeper.testing.Messages.with;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.lanekeeper.api.BatchHandler;
 import dev.lanekeeper.api.EffectHandler;
 import dev.lanekeeper.api.IdempotencyKey;
 import dev.lanekeeper.api.Message;
@@ -20,6 +21,7 @@ import dev.lanekeeper.core.store.group.MessageGroups;
 import dev.lanekeeper.testing.EachDatabase;
 import dev.lanekeeper.testing.Messages;
 import dev.lanekeeper.testing.ProcessingFixture;
+import dev.lanekeeper.testing.TestDelivery;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -328,6 +330,36 @@ class SharedTransactionTest {
   void conflictingCopyWithinTheSameTransactionIsExcluded() {
     assertThat(excluded(unsequenced("A", "x"), unsequenced("B", "y"), unsequenced("B", "y", "{}")))
         .containsExactly("B");
+    assertNothingCommitted();
+  }
+
+  @Test
+  void batchHandlerGetsNoMessageWithoutALease() {
+    fixture.useBatchHandler((messages, handle) -> {});
+    List<Envelope> batch =
+        List.of(
+            TestDelivery.first().envelope(sequenced("A", 1)),
+            TestDelivery.withLease(() -> false).envelope(sequenced("B", 1)));
+
+    assertThat(fixture.processing().processor().process(batch, HandlerSlot.NONE))
+        .isInstanceOf(Outcome.Split.class);
+    assertNothingCommitted();
+  }
+
+  @Test
+  void batchHandlerGetsNoMisroutedMessage() {
+    fixture.useBatchHandler(
+        new BatchHandler() {
+          @Override
+          public void handleBatch(List<Message> messages, Handle handle) {}
+
+          @Override
+          public Optional<String> messageGroupOf(Message message) {
+            return Optional.of("A");
+          }
+        });
+
+    assertThat(excluded(sequenced("A", 1), sequenced("B", 1))).containsExactly("B");
     assertNothingCommitted();
   }
 

@@ -5,17 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import dev.lanekeeper.api.EnvironmentException;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.common.jdbc.Proxies;
 import dev.lanekeeper.core.config.OnExhausted;
 import dev.lanekeeper.core.message.Decoder;
 import dev.lanekeeper.core.message.KeyRules;
-import dev.lanekeeper.core.message.QueueOffset;
 import dev.lanekeeper.core.process.Outcome;
 import dev.lanekeeper.core.store.IncomingMessage;
 import dev.lanekeeper.core.store.group.FirstSequence;
-import dev.lanekeeper.core.store.queue.CommitGuard;
 import dev.lanekeeper.core.store.sql.TransactionCheck;
 import dev.lanekeeper.testing.ProcessingFixture;
 import dev.lanekeeper.testing.TestDatabases;
@@ -26,16 +23,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What happens before and after the work of a transaction. */
-class MessageTransactionTest implements CommitGuard {
-  private final List<String> expected = new ArrayList<>();
-  private boolean hasLostCommits;
+class MessageTransactionTest {
 
   /** Later statements on a kept connection would otherwise never commit. */
   @ParameterizedTest
@@ -147,29 +141,15 @@ class MessageTransactionTest implements CommitGuard {
   void guardLearnsOfEachCommitAndStopsMessagesOnceOneIsLost() {
     try (ProcessingFixture fixture =
         new ProcessingFixture(DatabaseProduct.H2, OnExhausted.PARK, FirstSequence.ONE)) {
-      installIn(fixture.database().jdbi());
+      RecordingGuard guard = new RecordingGuard();
+      guard.installIn(fixture.database().jdbi());
       fixture.process(unsequenced("A", "1"));
-      assertThat(expected).containsExactly("1");
+      assertThat(guard.applied()).containsExactly("1");
 
-      hasLostCommits = true;
+      guard.loseCommits();
 
       assertThat(fixture.process(unsequenced("A", "2"))).isInstanceOf(Outcome.TryAgain.class);
       assertThat(fixture.runs()).isOne();
     }
   }
-
-  @Override
-  public void requireNoLoss(Handle handle) {
-    if (hasLostCommits) {
-      throw new EnvironmentException("commits are lost");
-    }
-  }
-
-  @Override
-  public void expectApplied(Handle handle, IncomingMessage message) {
-    expected.add(message.message().dedupKey().id());
-  }
-
-  @Override
-  public void expectSettled(Handle handle, QueueOffset offset) {}
 }
