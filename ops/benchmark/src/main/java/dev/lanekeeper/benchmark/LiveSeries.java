@@ -89,13 +89,16 @@ record LiveSeries(
       for (int round = 1; round <= workload.rounds; round++) {
         for (Row row : turns) {
           row.rounds.add(row.meter.round(perSecond, Duration.ofSeconds(workload.steadySeconds)));
+          LiveMeter.Latency slowest = row.rounds.get(round - 1).slowest();
           environment.report(
-              "round %d, %s: %.0f µs, p50 %.1f ms, p99 %.1f ms",
+              "round %d, %s: %.0f µs, p50 %.1f ms, p99 %.1f ms, at most %.0f ms from %s",
               round,
               row.label(),
               row.micros(Drain::cpu).get(round - 1),
               row.latency(50).get(round - 1),
-              row.latency(99).get(round - 1));
+              row.latency(99).get(round - 1),
+              slowest.millis(),
+              slowest.sentAt());
         }
         Collections.reverse(turns); // A fixed order would bias the results.
       }

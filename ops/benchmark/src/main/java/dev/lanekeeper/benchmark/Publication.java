@@ -8,7 +8,7 @@ import java.util.Locale;
 
 /** The tables of the benchmark's pages, each with the options that measure it. */
 enum Publication {
-  LIVE("--live --warm-up 20000 --steady-seconds 12"),
+  LIVE("--live --warm-up 20000 --steady-seconds 12 --rounds 7"),
   LEDGER("--ledger 30000 --databases postgresql"),
   BACKLOG(
       "--databases postgresql --contenders fifo_known_ids,single,shared,push,push_shared,pull_single,pull_shared"

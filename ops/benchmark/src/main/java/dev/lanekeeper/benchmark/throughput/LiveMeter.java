@@ -4,6 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -17,8 +19,24 @@ import java.util.concurrent.TimeUnit;
 public final class LiveMeter {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
-  /** The cost of a round, and the time of each message from its send to its commit. */
-  public record Round(Drain cost, List<Double> latencyMillis) {}
+  /** The way of a message from its send to its commit. */
+  public record Latency(Instant sentAt, Instant committedAt) {
+    public double millis() {
+      return Duration.between(sentAt, committedAt).toNanos() / 1e6;
+    }
+  }
+
+  /** The cost of a round, and the latency of each message. */
+  public record Round(Drain cost, List<Latency> latencies) {
+    public List<Double> latencyMillis() {
+      return latencies.stream().map(Latency::millis).toList();
+    }
+
+    /** Returns the message by which to find a stall in the logs of the machine. */
+    public Latency slowest() {
+      return Collections.max(latencies, Comparator.comparingDouble(Latency::millis));
+    }
+  }
 
   private final ConsumerGroup group;
 
@@ -72,8 +90,7 @@ public final class LiveMeter {
     return new Round(
         cost,
         group.table().commitsAfter(lastId).stream()
-            .map(row -> Duration.between(requireNonNull(sentAt.get(row.getKey())), row.getValue()))
-            .map(latency -> latency.toNanos() / 1e6)
+            .map(row -> new Latency(requireNonNull(sentAt.get(row.getKey())), row.getValue()))
             .toList());
   }
 }
