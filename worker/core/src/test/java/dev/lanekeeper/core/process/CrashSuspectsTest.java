@@ -74,6 +74,17 @@ class CrashSuspectsTest {
         .isInstanceOf(Outcome.Applied.class);
   }
 
+  /** Otherwise the next worker would wait for this attempt for as long as this worker lives. */
+  @Test
+  void suspectThatLosesItsLeaseGivesItsAttemptBack() {
+    Envelope suspect = TestDelivery.withLease(() -> false).envelope(sequenced("A", 1)).asSuspect();
+
+    assertThat(fixture.processing().processor().process(List.of(suspect), HandlerSlot.NONE))
+        .isInstanceOf(Outcome.Unprocessed.class);
+
+    assertThat(fixture.query("select count(started_by) from attempt")).containsExactly("0");
+  }
+
   private Outcome processInAnotherThread(RawMessage message, TestDelivery state) {
     return CompletableFuture.supplyAsync(() -> fixture.process(message, state)).join();
   }

@@ -30,6 +30,9 @@ class ListenerCallsTest implements ListenerHandler {
   private static final RawMessage FIRST = unsequenced("A", "1");
   private static final RawMessage SECOND = unsequenced("B", "2");
 
+  /** After so many exchanges, the next one does not look for earlier claims. */
+  private static final int LOOKUPS = 100;
+
   @AutoClose
   private final ProcessingFixture fixture =
       new ProcessingFixture(DatabaseProduct.H2, OnExhausted.PARK, FirstSequence.ONE);
@@ -71,6 +74,34 @@ class ListenerCallsTest implements ListenerHandler {
   }
 
   @Test
+  void recordedCallLeavesNoClaimAndNoDeferredRow() {
+    List<ListenerCalls.Call> returned =
+        calls().exchange(List.of(), defer(FIRST)).orElseThrow().claimed();
+    returned.forEach(this::invoke);
+
+    claim(returned);
+
+    assertThat(fixture.query("select state from effect")).containsExactly("done");
+    assertThat(fixture.query("select event_id from deferred_message")).isEmpty();
+  }
+
+  /** A claim that nobody knows of would stop its group until it expires. */
+  @Test
+  void exchangeThatMeetsAnEarlierClaimCommitsNoOther() {
+    claim(List.of(), FIRST);
+    List<Envelope> both = Stream.of(FIRST, SECOND).map(TestDelivery.first()::envelope).toList();
+    for (int i = 0; i < LOOKUPS; i++) {
+      claim(List.of());
+    }
+
+    assertThat(calls().exchange(List.of(), both)).isEmpty();
+
+    assertThat(claim(List.of(), FIRST, SECOND))
+        .map(call -> call.envelope().raw())
+        .containsExactly(SECOND);
+  }
+
+  @Test
   void releasedCallIsMadeWithoutWaitingForItsClaim() {
     claim(List.of(), FIRST).forEach(calls()::release);
 
@@ -104,6 +135,7 @@ class ListenerCallsTest implements ListenerHandler {
         .containsInstanceOf(Outcome.TryAgain.class);
 
     assertThat(fixture.query("select event_id from inbox")).isEmpty();
+    assertThat(fixture.query("select cast(started as varchar) from attempt")).containsExactly("1");
   }
 
   @Test
@@ -205,13 +237,18 @@ class ListenerCallsTest implements ListenerHandler {
   }
 
   private Outcome deferAndHandle(RawMessage... messages) {
+    List<Envelope> deferred = defer(messages);
+    fixture.useTransactionalHandler();
+    return fixture.processing().processor().process(deferred, HandlerSlot.NONE);
+  }
+
+  private List<Envelope> defer(RawMessage... messages) {
     List<Deferrals.Request> requests = Stream.of(messages).map(TestDelivery::toDefer).toList();
     fixture.processing().deferrals().refresh();
     fixture.processing().deferrals().store(requests, 1);
     List<Envelope> deferred = requests.stream().map(Deferrals.Request::envelope).toList();
     deferred.forEach(message -> message.lease().markDeferred());
-    fixture.useTransactionalHandler();
-    return fixture.processing().processor().process(deferred, HandlerSlot.NONE);
+    return deferred;
   }
 
   private List<ListenerCalls.Call> claim(List<ListenerCalls.Call> returned, RawMessage... wanted) {

@@ -86,6 +86,31 @@ class WaitingMessagesTest {
   }
 
   @Test
+  void groupThatIsParkedForAGapContinuesWhenTheGapCloses() {
+    fixture.process(sequenced("A", 2));
+    fixture.backdateGroups();
+    fixture.processing().gapTimeout().parkOverdue();
+    fixture.process(sequenced("A", 1));
+
+    fixture.processing().gapTimeout().resumeClosedGaps();
+
+    fixture.drain("A");
+    assertThat(fixture.effects("A")).containsExactly("1", "2");
+  }
+
+  @Test
+  void waitingGroupContinuesWhenNumbersMayHaveGaps() {
+    fixture.process(sequenced("A", 2));
+    fixture.backdateGroups();
+    fixture.uses(ConsumerRules.DEFAULT.with(Rule.SEQUENCE_RULE, "rising"));
+
+    fixture.processing().gapTimeout().parkOverdue();
+
+    fixture.drain("A");
+    assertThat(fixture.effects("A")).containsExactly("2");
+  }
+
+  @Test
   void heldMessageThatAnotherGroupHasAppliedIsADuplicate() {
     RawMessage event = unsequenced("A", "1");
     park(event);
