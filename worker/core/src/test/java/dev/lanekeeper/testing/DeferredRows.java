@@ -2,6 +2,8 @@ package dev.lanekeeper.testing;
 
 import dev.lanekeeper.api.DedupKey;
 import dev.lanekeeper.core.message.RawMessage;
+import dev.lanekeeper.core.process.Deferrals;
+import dev.lanekeeper.core.process.Envelope;
 import dev.lanekeeper.core.store.deferred.DeferredMessage;
 import dev.lanekeeper.core.store.deferred.DeferredMessages;
 import java.time.Duration;
@@ -20,6 +22,16 @@ public final class DeferredRows {
         .useTransaction(
             handle ->
                 new DeferredMessages().add(handle, ProcessingFixture.CONSUMER_GROUP, deferred));
+  }
+
+  /** Defers delivered messages as the fixture's worker does, and returns them for an attempt. */
+  public static List<Envelope> defer(ProcessingFixture fixture, RawMessage... messages) {
+    List<Deferrals.Request> requests = Stream.of(messages).map(TestDelivery::toDefer).toList();
+    fixture.processing().deferrals().refresh();
+    fixture.processing().deferrals().store(requests, messages.length);
+    List<Envelope> deferred = requests.stream().map(Deferrals.Request::envelope).toList();
+    deferred.forEach(message -> message.lease().markDeferred());
+    return deferred;
   }
 
   private static DeferredMessage deferred(RawMessage raw) {

@@ -76,7 +76,7 @@ class ListenerCallsTest implements ListenerHandler {
   @Test
   void recordedCallLeavesNoClaimAndNoDeferredRow() {
     List<ListenerCalls.Call> returned =
-        calls().exchange(List.of(), defer(FIRST)).orElseThrow().claimed();
+        calls().exchange(List.of(), DeferredRows.defer(fixture, FIRST)).orElseThrow().claimed();
     returned.forEach(this::invoke);
 
     claim(returned);
@@ -237,18 +237,9 @@ class ListenerCallsTest implements ListenerHandler {
   }
 
   private Outcome deferAndHandle(RawMessage... messages) {
-    List<Envelope> deferred = defer(messages);
+    List<Envelope> deferred = DeferredRows.defer(fixture, messages);
     fixture.useTransactionalHandler();
     return fixture.processing().processor().process(deferred, HandlerSlot.NONE);
-  }
-
-  private List<Envelope> defer(RawMessage... messages) {
-    List<Deferrals.Request> requests = Stream.of(messages).map(TestDelivery::toDefer).toList();
-    fixture.processing().deferrals().refresh();
-    fixture.processing().deferrals().store(requests, 1);
-    List<Envelope> deferred = requests.stream().map(Deferrals.Request::envelope).toList();
-    deferred.forEach(message -> message.lease().markDeferred());
-    return deferred;
   }
 
   private List<ListenerCalls.Call> claim(List<ListenerCalls.Call> returned, RawMessage... wanted) {

@@ -18,6 +18,7 @@ import dev.lanekeeper.core.message.RawMessage;
 import dev.lanekeeper.core.process.failure.HandlerTimeoutException;
 import dev.lanekeeper.core.store.group.FirstSequence;
 import dev.lanekeeper.core.store.group.MessageGroups;
+import dev.lanekeeper.testing.DeferredRows;
 import dev.lanekeeper.testing.EachDatabase;
 import dev.lanekeeper.testing.Messages;
 import dev.lanekeeper.testing.ProcessingFixture;
@@ -173,6 +174,17 @@ class SharedTransactionTest {
   }
 
   /** Except on PostgreSQL, the duplicate stops the second of three statements. */
+  @Test
+  void batchOfDeferredDuplicatesLeavesNoRow() {
+    apply(sequenced("A", 1), sequenced("B", 1));
+    List<Envelope> copies = DeferredRows.defer(fixture, sequenced("A", 1), sequenced("B", 1));
+
+    assertThat(fixture.processing().processor().process(copies, HandlerSlot.NONE))
+        .isInstanceOf(Outcome.WithDuplicates.class);
+
+    assertThat(fixture.query("select event_id from deferred_message")).isEmpty();
+  }
+
   @Test
   void duplicateInTheMiddleOfALargeBatchCommitsWithIt() {
     List<String> ids = IntStream.range(0, 130).mapToObj(id -> "" + id).toList();
