@@ -33,12 +33,8 @@ class LanesTest {
   private static final int BATCH = 32;
 
   private final AtomicLong now = new AtomicLong();
-  private final Lanes lanes =
-      new Lanes(
-          new Capacity(4, 4, Capacity.Share.unlimited(), now::get),
-          DEFER_AFTER,
-          () -> {},
-          now::get);
+  private final Capacity capacity = new Capacity(4, 4, Capacity.Share.unlimited(), now::get);
+  private final Lanes lanes = new Lanes(capacity, DEFER_AFTER, () -> {}, now::get);
 
   @Test
   void groupThatAppliesBatchesQuicklyIsNotDeferred() {
@@ -194,6 +190,19 @@ class LanesTest {
     lanes.end((Lanes.Turn.Messages) lanes.take(1).orElseThrow(), new Outcome.Unprocessed());
 
     assertThat(takeMessages().tasks()).containsExactly(delivered);
+  }
+
+  /** Otherwise a worker could have no idle handler after an outage, and never defer again. */
+  @Test
+  void stalledLaneOccupiesAHandlerUntilItWakes() {
+    GroupKey key = receive("A", 1).get(0).key();
+    takeMessages();
+
+    lanes.sleep(key, Duration.ofSeconds(1), /* isStalled= */ true, /* isFull= */ false);
+    assertThat(capacity.idleHandlers()).isEqualTo(3);
+
+    lanes.wake(key);
+    assertThat(capacity.idleHandlers()).isEqualTo(4);
   }
 
   /** The end of a load removes the first task of each of its lanes. */

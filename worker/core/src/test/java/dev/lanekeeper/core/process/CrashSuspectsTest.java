@@ -85,6 +85,27 @@ class CrashSuspectsTest {
     assertThat(fixture.query("select count(started_by) from attempt")).containsExactly("0");
   }
 
+  /** No redelivery shows this crash, so the message could otherwise kill workers without end. */
+  @Test
+  void crashOnAHeldMessageUsesAnAttempt() {
+    fixture.process(sequenced("A", 2));
+    fixture.backdateGroups();
+    fixture.processing().gapTimeout().parkOverdue();
+    fixture.process(sequenced("A", 1));
+    fixture.processing().gapTimeout().resumeClosedGaps();
+    fixture.handlerDoes(
+        (message, handle) -> {
+          throw new Death();
+        });
+
+    for (int crash = 0; crash <= ProcessingFixture.MAX_ATTEMPTS; crash++) {
+      assertThatThrownBy(() -> fixture.drain("A")).isInstanceOf(Death.class);
+      fixture.simulateCrash();
+    }
+
+    assertThat(fixture.drain("A")).singleElement().isInstanceOf(Outcome.Parked.class);
+  }
+
   private Outcome processInAnotherThread(RawMessage message, TestDelivery state) {
     return CompletableFuture.supplyAsync(() -> fixture.process(message, state)).join();
   }

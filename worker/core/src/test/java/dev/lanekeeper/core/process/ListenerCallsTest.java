@@ -87,15 +87,18 @@ class ListenerCallsTest implements ListenerHandler {
 
   /** A claim that nobody knows of would stop its group until it expires. */
   @Test
-  void exchangeThatMeetsAnEarlierClaimCommitsNoOther() {
+  void exchangeThatMeetsAnEarlierClaimCommitsNothing() {
     claim(List.of(), FIRST);
+    List<ListenerCalls.Call> returned = claim(List.of(), unsequenced("C", "3"));
+    returned.forEach(this::invoke);
     List<Envelope> both = Stream.of(FIRST, SECOND).map(TestDelivery.first()::envelope).toList();
     for (int i = 0; i < LOOKUPS; i++) {
       claim(List.of());
     }
 
-    assertThat(calls().exchange(List.of(), both)).isEmpty();
+    assertThat(calls().exchange(returned, both)).isEmpty();
 
+    assertThat(fixture.query("select event_id from inbox")).isEmpty();
     assertThat(claim(List.of(), FIRST, SECOND))
         .map(call -> call.envelope().raw())
         .containsExactly(SECOND);
