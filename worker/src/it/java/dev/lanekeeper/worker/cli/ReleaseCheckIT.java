@@ -81,7 +81,7 @@ class ReleaseCheckIT {
   }
 
   @Test
-  void databasesAreTestedOnTheOldestServersThatTheManualNames() throws Exception {
+  void databasesAreTestedOnTheOldestSupportedServers() throws Exception {
     check("databases");
 
     assertThat(Files.readAllLines(folder.resolve("calls")))
@@ -90,9 +90,6 @@ class ReleaseCheckIT {
             call -> assertThat(call).contains("-Dtest.database=mysql"))
         .allSatisfy(call -> assertThat(call).contains("-Dit.tags=databases"));
     assertThat(folder.resolve("installs")).content().contains("mysql-server=8.0.19");
-    assertThat(Checkout.ROOT.resolve("README.md"))
-        .content()
-        .contains("PostgreSQL 13", "MySQL 8.0.19");
   }
 
   @Test

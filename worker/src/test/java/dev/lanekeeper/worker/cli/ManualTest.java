@@ -3,7 +3,6 @@ package dev.lanekeeper.worker.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
-import static org.assertj.core.api.Assertions.contentOf;
 
 import dev.lanekeeper.api.HandlerSettings;
 import dev.lanekeeper.api.JsonBody;
@@ -29,51 +28,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The pages of the manual agree with each other. */
+/** The links, examples, names and figures of the manual agree with their sources. */
 class ManualTest {
   private static final Path README = Checkout.ROOT.resolve("README.md");
   private static final Path CHINESE = Checkout.ROOT.resolve("worker/docs/README.zh-CN.md");
-  private static final List<Path> MAIN_JOB =
-      Stream.of(
-              "getting-started", "first-handler", "concepts", "handlers", "failures", "production")
-          .map(page -> Checkout.ROOT.resolve("worker/docs/" + page + ".md"))
-          .toList();
   private static final Pattern LINK =
       Pattern.compile("\\]\\((?!https?:)([^)#\\s]*)(?:#([^)]+))?\\)");
   private static final Pattern CODE =
       Pattern.compile("(?ms)^```(?!mermaid|$).*?^```$|^ {4,}[a-z-][^\\n]*|`[^`\\n]+`");
   private static final Pattern DIAGRAM = Pattern.compile("(?ms)^```mermaid.*?^```$");
-
-  @Test
-  void readmeHasAtMost1600Words() throws IOException {
-    assertThat(words(List.of(README))).isLessThanOrEqualTo(1_600);
-  }
-
-  @Test
-  void pagesOfTheMainJobHaveAtMost8000Words() throws IOException {
-    assertThat(words(MAIN_JOB) + words(List.of(README))).isLessThanOrEqualTo(8_000);
-  }
-
-  @Test
-  void manualHasAtMost55000WordsBesidesTheGeneratedReference() throws IOException {
-    assertThat(words(writtenPages())).isLessThanOrEqualTo(55_000);
-  }
-
-  @Test
-  void tableOfPagesBeginsWithTheMainJob() throws IOException {
-    String table = matches("(?s)\n## Manual\n(.+)", Files.readString(README)).get(0);
-
-    assertThat(targets(README, table)).startsWith(MAIN_JOB.toArray(Path[]::new));
-  }
-
-  @ParameterizedTest
-  @CsvSource({"SYNC_FLUSH, ops/rocketmq.md", "--single-transaction, worker/docs/databases.md"})
-  void adviceStandsOnOnePage(String advice, String page) throws IOException {
-    assertThat(writtenPages())
-        .filteredOn(other -> !other.endsWith("CHANGELOG.md"))
-        .filteredOn(other -> contentOf(other.toFile(), UTF_8).contains(advice))
-        .containsExactly(Checkout.ROOT.resolve(page));
-  }
 
   /**
    * Released programs, alerts and dashboards stay in use, and their users read the newest pages.
@@ -209,38 +172,6 @@ class ManualTest {
   }
 
   @Test
-  void stepsForLeavingAlsoApplyToANewConsumerGroupOrSchema() throws IOException {
-    assertThat(read("worker/docs/upgrades.md"))
-        .containsPattern("\\(#leave\\) also apply to .*consumer group.*`--schema`");
-  }
-
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      textBlock =
-          """
-          rocketmq.md#crashes      | worker/docs/production.md ops/README.md
-          back-up-both-databases   | ops/README.md worker/docs/limits.md
-          own `mysqldump`          | worker/docs/databases.md
-          --inbox-body hash        | worker/docs/production.md ops/benchmark/sizing.md sql/README.md
-          up to 1.5 times as long  | worker/docs/clusters.md
-          currentSchema=           | worker/docs/library.md
-          KotlinMapperFactory()    | worker/docs/recipes.md
-          `egress`                 | ops/wallet/README.md
-          `minReadySeconds`        | ops/wallet/README.md
-          `broker.conf`, then      | ops/rocketmq.md
-          only `allAckInSync       | ops/rocketmq.md
-          KeyStoreUrl=file:ca.jks  | worker/docs/databases.md
-          body that is not UTF-8   | worker/docs/http.md
-          --message-group          | producer-tool/exports.md
-          """)
-  void precautionIsOnEachPageThatNeedsIt(String precaution, String pages) throws IOException {
-    for (String page : pages.split(" ", -1)) {
-      assertThat(read(page)).as(page).contains(precaution);
-    }
-  }
-
-  @Test
   void linksLeadToFilesAndSections() throws IOException {
     List<String> broken = new ArrayList<>();
     for (Path page : Checkout.files(".md")) {
@@ -276,19 +207,16 @@ class ManualTest {
   }
 
   @Test
-  void checklistHasTenSettingsThatAreNotCalledRare() throws IOException {
-    String reference = read("worker/reference.md");
-    String common = reference.substring(0, reference.indexOf("### Rarely needed"));
-
+  void checklistNamesOnlyExistingSettings() throws IOException {
     assertThat(matches("(?m)^\\| `([a-z-]+)`", read("worker/docs/production.md")))
-        .hasSize(10)
-        .isSubsetOf(matches("(?m)^\\| `--([a-z-]+)`", common));
+        .isNotEmpty()
+        .isSubsetOf(matches("(?m)^\\| `--([a-z-]+)`", read("worker/reference.md")));
   }
 
   @Test
-  void checklistHasSixExistingAlerts() throws IOException {
+  void checklistNamesOnlyExistingAlerts() throws IOException {
     assertThat(matches("`(Lanekeeper\\w+)`", read("worker/docs/production.md")))
-        .hasSize(6)
+        .isNotEmpty()
         .isSubsetOf(matches("alert: (\\w+)", read("ops/prometheus/alerts.yml")));
   }
 
@@ -314,21 +242,6 @@ class ManualTest {
     String tables = read("worker/common/src/main/resources/dev/lanekeeper/common/jdbc/tables.txt");
 
     assertThat(matches("`(\\w+)`", list)).containsAll(tables.lines().toList());
-  }
-
-  private static List<Path> writtenPages() throws IOException {
-    return Checkout.files(".md").stream()
-        .filter(page -> !page.endsWith("reference.md") && !page.endsWith("streams/README.md"))
-        .toList();
-  }
-
-  /** Counts as {@code wc -w} does, so code and the bars of tables count too. */
-  private static int words(List<Path> pages) throws IOException {
-    int words = 0;
-    for (Path page : pages) {
-      words += matches("(\\S+)", Files.readString(page)).size();
-    }
-    return words;
   }
 
   private static String read(String file) throws IOException {

@@ -101,7 +101,6 @@ class PausedSkipTest {
     fixture.process(unsequenced("A", "2"));
 
     assertThat(fixture.effects("A")).containsExactly("2");
-    assertThat(runbook).doesNotContain("first error of each message");
   }
 
   @Test

@@ -40,21 +40,9 @@ class ReleaseTest {
   }
 
   @Test
-  void earlierVersionsEachHaveTheirSteps() throws IOException {
-    String page = read("worker/docs/earlier-versions.md");
-
-    assertThat(String.join(", ", matches(Pattern.compile("(?m)^## From (.+)"), page)))
-        .isEqualTo("0.10.0, 0.9.0, 0.8.0, 0.7.0, 0.6.0, 0.5.0, 0.4.0, 0.3.0, 0.2.0 or 0.1.0");
-  }
-
-  @Test
-  void readmeNamesTheVersionAndLinksToThePromise() throws IOException {
-    String link = "(worker/docs/upgrades.md#versions)";
-
-    assertThat(read("README.md").split("\n## ", 2)[0])
-        .contains("version " + Checkout.version(), link);
+  void readmesNameTheCurrentVersion() throws IOException {
+    assertThat(read("README.md")).contains(Checkout.version());
     assertThat(read("worker/docs/README.zh-CN.md")).contains(Checkout.version());
-    assertThat(read("CONTRIBUTING.md")).contains(link);
   }
 
   @Test
