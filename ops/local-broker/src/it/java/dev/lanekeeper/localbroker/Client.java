@@ -28,7 +28,7 @@ final class Client {
 
   private static final Duration INVISIBLE = Duration.ofSeconds(30);
   private static final int EMPTY_RECEIVES = 3;
-  private static final int BATCH = 32;
+  private static final int RECEIVE_SIZE = 32;
   private final ClientServiceProvider provider = ClientServiceProvider.loadService();
   private final ClientConfiguration configuration;
 
@@ -97,7 +97,7 @@ final class Client {
             .build()) {
       for (int empty = 0; bodies.size() < count && empty < EMPTY_RECEIVES; ) {
         List<MessageView> messages =
-            consumer.receive(Math.min(BATCH, count - bodies.size()), INVISIBLE);
+            consumer.receive(Math.min(RECEIVE_SIZE, count - bodies.size()), INVISIBLE);
         empty = messages.isEmpty() ? empty + 1 : 0;
         messages.forEach(message -> bodies.add(UTF_8.decode(message.getBody()).toString()));
         acknowledge(consumer, messages);

@@ -74,7 +74,7 @@ final class RelayOptions {
       defaultValue = "30s",
       description =
           "How long the active relay may be silent before another relay takes over, at least 2s. A relay that is stopped in order hands over at once. Default: ${DEFAULT-VALUE}.")
-  private Duration lease = Duration.ZERO;
+  private Duration claimDuration = Duration.ZERO;
 
   @Option(
       names = "--outbox-retention",
@@ -138,8 +138,8 @@ final class RelayOptions {
           batch,
           poll,
           Settings.isGiven(spec.findOption("--lease"))
-              ? lease
-              : RelaySettings.defaultLease(lease, poll),
+              ? claimDuration
+              : RelaySettings.defaultClaimDuration(claimDuration, poll),
           retention,
           Optional.ofNullable(groupRetention),
           Optional.ofNullable(untilIdle));

@@ -11,8 +11,8 @@ import picocli.CommandLine;
 
 class RelayOptionsTest {
   @Test
-  void onlyTheDefaultLeaseFollowsThePollInterval() {
-    assertThat(parse("--poll=1m").lease()).hasMinutes(3);
+  void onlyTheDefaultClaimFollowsThePollInterval() {
+    assertThat(parse("--poll=1m").claimDuration()).hasMinutes(3);
     assertThatThrownBy(() -> parse("--poll=1m", "--lease=30s"))
         .hasMessageContaining("--lease has to be");
   }

@@ -8,7 +8,7 @@ import dev.lanekeeper.core.process.Envelope;
 import dev.lanekeeper.core.process.Outcome;
 import dev.lanekeeper.core.store.group.FirstSequence;
 import dev.lanekeeper.core.store.group.SequencePolicy;
-import dev.lanekeeper.core.store.retention.Batches;
+import dev.lanekeeper.core.store.retention.Chunks;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -26,7 +26,7 @@ public final class TestParts {
       new SequencePolicy(SequenceRule.CONSECUTIVE, FirstSequence.ONE);
 
   /** Lets a purge use only its caller's thread. */
-  public static final Batches SERIAL = Batches.sharing(0, Runnable::run);
+  public static final Chunks SERIAL = Chunks.sharing(0, Runnable::run);
 
   private TestParts() {}
 

@@ -79,7 +79,7 @@ class OutboxIT {
 
   @Test
   void rowsSentLongAgoAreRemovedAndTheirGroupContinues() throws Exception {
-    fixture.write("A", OutboxPurge.BATCH_SIZE + 3);
+    fixture.write("A", OutboxPurge.CHUNK_SIZE + 3);
     fixture.relay("r", 100).run();
     outbox.execute(
         "update outbox set sent_at = timestamp '2020-01-01 00:00:00'" + " where sequence <= 502");

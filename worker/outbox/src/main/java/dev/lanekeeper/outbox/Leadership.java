@@ -9,7 +9,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Tracks whether this outbox relay is the active one for its topic, and logs each change. Only the
- * active relay, which holds a lease in the database, sends the topic's outbox rows. Not
+ * active relay, which holds a claim in the database, sends the topic's outbox rows. Not
  * thread-safe.
  */
 final class Leadership {
@@ -17,7 +17,7 @@ final class Leadership {
 
   private final OutboxDatabase database;
   private final RelaySettings settings;
-  private final RelayLease lease;
+  private final RelayClaim claim;
   private final IdleTimer idleTimer;
   private OptionalLong epoch = OptionalLong.empty();
   private boolean loggedStandby;
@@ -31,24 +31,25 @@ final class Leadership {
   Leadership(OutboxDatabase database, RelaySettings settings, String holder, IdleTimer idleTimer) {
     this.database = database;
     this.settings = settings;
-    this.lease = new RelayLease(settings.topic(), holder, settings.selector(), settings.lease());
+    this.claim =
+        new RelayClaim(settings.topic(), holder, settings.selector(), settings.claimDuration());
     this.idleTimer = idleTimer;
   }
 
-  /** Acquires or renews the lease, and returns whether this relay holds it. */
+  /** Acquires or renews the claim, and returns whether this relay holds it. */
   boolean acquire() throws UnreachableException {
-    RelayLease.Result result;
+    RelayClaim.Result result;
     try {
-      result = database.execute(lease::acquire);
+      result = database.execute(claim::acquire);
     } catch (ProgramException refusal) {
       new FailedSends(database, settings.topic()).add(1, refusal.getMessage());
       throw refusal;
     }
-    if (result instanceof RelayLease.Held held) {
+    if (result instanceof RelayClaim.Held held) {
       becomeActive(held.epoch());
       return true;
     }
-    if (result instanceof RelayLease.HeldByAnother) {
+    if (result instanceof RelayClaim.HeldByAnother) {
       standBy();
     }
     return false;
@@ -72,24 +73,24 @@ final class Leadership {
     if (isInOutage) {
       epoch = OptionalLong.empty();
     } else if (epoch.isPresent()) {
-      onLeaseLost();
+      onClaimLost();
     } else if (!loggedStandby) {
       log.info("another relay of topic {} is active; waiting", settings.topic());
       loggedStandby = true;
     }
   }
 
-  private void onLeaseLost() {
+  private void onClaimLost() {
     log.warn(
-        "another relay of topic {} has taken over, because this one did not renew its lease for"
+        "another relay of topic {} has taken over, because this one did not renew its claim for"
             + " longer than {}. Both may have sent the same messages",
         settings.topic(),
-        DurationText.of(settings.lease()));
+        DurationText.of(settings.claimDuration()));
     epoch = OptionalLong.empty();
     loggedStandby = true;
   }
 
-  /** Returns whether this relay held the lease at its last attempt. */
+  /** Returns whether this relay held the claim at its last attempt. */
   boolean isActive() {
     return epoch.isPresent();
   }
@@ -100,7 +101,7 @@ final class Leadership {
   }
 
   /**
-   * Releases the lease after a failed send. Changes are not logged until {@link #endOutage},
+   * Reclaims the claim after a failed send. Changes are not logged until {@link #endOutage},
    * because the relays take turns while the broker is down for all.
    */
   void handOver() {
@@ -112,13 +113,13 @@ final class Leadership {
     isInOutage = false;
   }
 
-  /** Releases the lease, so that another relay can take over at once. */
+  /** Reclaims the claim, so that another relay can take over at once. */
   void release() {
     if (epoch.isPresent()) {
       try {
-        database.open().jdbi().useHandle(handle -> lease.release(handle, epoch.getAsLong()));
+        database.open().jdbi().useHandle(handle -> claim.release(handle, epoch.getAsLong()));
       } catch (JdbiException | ProgramException failure) {
-        log.debug("the lease could not be released; it ends by itself", failure);
+        log.debug("the claim could not be released; it ends by itself", failure);
       }
     }
   }

@@ -19,7 +19,7 @@ import org.jdbi.v3.core.Jdbi;
  * @param oldestAge the time since the first unsent row was written, by the database's clock
  */
 public record OutboxBacklog(String topic, long unsent, Duration oldestAge, RelayState relay) {
-  /** Longer than the default leases, so that the takeover from a crashed relay is not reported. */
+  /** Longer than the default claims, so that the takeover from a crashed relay is not reported. */
   private static final Duration STUCK_AFTER = Duration.ofMinutes(1);
 
   /** One lookup for each topic. A {@code select distinct} may read every row. */

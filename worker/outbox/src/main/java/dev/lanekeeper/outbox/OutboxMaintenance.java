@@ -23,7 +23,7 @@ final class OutboxMaintenance {
   private final SequenceGaps gaps;
   private final Optional<OutboxPurge> outboxPurge;
   private final Optional<OutboxGroupPurge> groupPurge;
-  private final int batchesPerPage;
+  private final int chunksPerPage;
   private final LongSupplier nanoTime;
   private long nextPurge;
   private long nextGroupPurge;
@@ -43,7 +43,7 @@ final class OutboxMaintenance {
     this.outboxPurge = settings.retention().map(age -> new OutboxPurge(settings.topic(), age));
     this.groupPurge =
         settings.groupRetention().map(age -> new OutboxGroupPurge(settings.topic(), age));
-    this.batchesPerPage = 1 + settings.pageSize() / OutboxPurge.BATCH_SIZE;
+    this.chunksPerPage = 1 + settings.pageSize() / OutboxPurge.CHUNK_SIZE;
     this.nanoTime = nanoTime;
     this.nextPurge = nanoTime.getAsLong();
     this.nextCount = nextPurge;
@@ -60,7 +60,7 @@ final class OutboxMaintenance {
   /** Deletes up to a little more than a page of old rows, and returns whether more may be left. */
   boolean purge() throws UnreachableException {
     boolean hasMore = true;
-    for (int batch = 0; hasMore && batch < batchesPerPage; batch++) {
+    for (int chunk = 0; hasMore && chunk < chunksPerPage; chunk++) {
       boolean hasMoreRows = purgeRows();
       hasMore = purgeGroups() || hasMoreRows;
     }
@@ -73,7 +73,7 @@ final class OutboxMaintenance {
       return false;
     }
     nextPurge = now + PURGE_INTERVAL.toNanos(); // Also after a failure, so that sending continues.
-    boolean hasMore = database.execute(outboxPurge.get()::purge) == OutboxPurge.BATCH_SIZE;
+    boolean hasMore = database.execute(outboxPurge.get()::purge) == OutboxPurge.CHUNK_SIZE;
     if (hasMore) {
       nextPurge = now;
     }

@@ -10,15 +10,15 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.PreparedBatch;
 
 /**
- * Deletes sent outbox rows in small batches once their retention has expired by the database's
+ * Deletes sent outbox rows in small chunks once their retention has expired by the database's
  * clock. It keeps each group's last sent sequence number. A separate query selects the rows,
  * because H2 2.5 deleted one row too many when the row limit was in a subquery of the delete.
  * Thread-safe.
  */
 record OutboxPurge(String topic, Duration retention) {
 
-  /** The maximum number of rows per batch. The value has not been tuned by measurement. */
-  static final int BATCH_SIZE = 500;
+  /** The maximum number of rows per chunk. The value has not been tuned by measurement. */
+  static final int CHUNK_SIZE = 500;
 
   private static final String NOW =
       """
@@ -46,7 +46,7 @@ record OutboxPurge(String topic, Duration retention) {
 
   private record Key(String messageGroup, long sequence) {}
 
-  /** Removes one batch; returns its size. */
+  /** Removes one chunk; returns its size. */
   int purge(Handle handle) {
     return IndexScans.call(
         handle,
@@ -75,7 +75,7 @@ record OutboxPurge(String topic, Duration retention) {
         .createQuery(FIND)
         .bind("topic", topic)
         .bind("before", before)
-        .bind("batch", BATCH_SIZE)
+        .bind("batch", CHUNK_SIZE)
         .map((row, context) -> new Key(row.getString("message_group"), row.getLong("sequence")))
         .list();
   }

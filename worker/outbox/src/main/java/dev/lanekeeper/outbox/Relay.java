@@ -18,13 +18,13 @@ import org.jdbi.v3.core.JdbiException;
 /**
  * Sends the rows of the outbox table to RocketMQ. The relay repeatedly reads a page of rows, sends
  * those that are next in their groups, and marks those that the broker confirms. It sends only
- * while it holds the topic's lease, a database row that allows one active relay per topic. A relay
- * that cannot send leaves the lease to the others. After a crash, at most one page is sent again,
+ * while it holds the topic's claim, a database row that allows one active relay per topic. A relay
+ * that cannot send leaves the claim to the others. After a crash, at most one page is sent again,
  * with the same dedup keys. No transaction is open while it sends or waits. Not thread-safe.
  */
 public final class Relay {
-  /** A page gets a third of the lease. The rest is for its last responses, and for marking it. */
-  private static final int PAGES_PER_LEASE = 3;
+  /** A page gets a third of the claim. The rest is for its last responses, and for marking it. */
+  private static final int PAGES_PER_CLAIM = 3;
 
   /** Limits the pause for other relays, because there may be none. */
   private static final long MAX_HANDOVER_MILLIS = 1000;
@@ -172,7 +172,7 @@ public final class Relay {
           return true;
         });
     reportFailures(result);
-    record(result); // If the lease was lost meanwhile, the next renewal detects it.
+    record(result); // If the claim was lost meanwhile, the next renewal detects it.
     maintenance.purge();
     Optional<PageSender.FailedRow> failed = transientFailure(result);
     if (failed.isPresent()) {
@@ -183,7 +183,7 @@ public final class Relay {
 
   /**
    * Waits after a failed send. Unless the broker has stored something, another relay may try. A
-   * relay that runs until it is idle keeps the lease, because it would never end as a standby.
+   * relay that runs until it is idle keeps the claim, because it would never end as a standby.
    */
   private void backOff(PageSender.FailedRow failed, boolean hasReachedBroker)
       throws InterruptedException, UnreachableException {
@@ -196,7 +196,7 @@ public final class Relay {
       stop.await(
           Math.min(2 * settings.pollInterval().toMillis(), MAX_HANDOVER_MILLIS),
           TimeUnit.MILLISECONDS);
-    } else if (leadership.acquire()) { // The lease could otherwise expire during the backoff.
+    } else if (leadership.acquire()) { // The claim could otherwise expire during the backoff.
       brokerBackoff.awaitRetry(cause);
     }
   }
@@ -217,14 +217,14 @@ public final class Relay {
    * does not count as that, because one frozen broker would then stop the groups of all others.
    */
   private PageSender.Result send(List<OutboxRow> readyRows) {
-    long deadline = nanoTime.getAsLong() + settings.lease().toNanos() / PAGES_PER_LEASE;
-    PageSender withinLease = pageSender.until(() -> nanoTime.getAsLong() - deadline > 0);
+    long deadline = nanoTime.getAsLong() + settings.claimDuration().toNanos() / PAGES_PER_CLAIM;
+    PageSender withinClaim = pageSender.until(() -> nanoTime.getAsLong() - deadline > 0);
     PageSender.Result result =
         readyRows.stream()
             .filter(row -> groupsNotDurable.contains(row.messageGroup()))
             .findFirst()
             .map(pageSender::sendOnce)
-            .orElseGet(() -> withinLease.send(readyRows));
+            .orElseGet(() -> withinClaim.send(readyRows));
     groupsNotDurable =
         result.failures().stream()
             .filter(failed -> ClientFailure.of(failed.cause()) == ClientFailure.NOT_DURABLE)

@@ -15,9 +15,10 @@ import java.util.Optional;
 /**
  * The settings of a relay, which sends outbox rows to RocketMQ. Immutable.
  *
- * @param pageSize the maximum number of rows that are read, sent and marked as sent in one batch
+ * @param pageSize the maximum number of rows that are read, sent and marked as sent at once
  * @param pollInterval the pause if there is nothing to send or another relay is active
- * @param lease the time after which a relay's exclusive right to send expires without renewal
+ * @param claimDuration the time after which a relay's exclusive right to send expires without
+ *     renewal
  * @param retention how long sent rows are kept; empty to keep them forever
  * @param groupRetention how long the counters of a group without rows are kept; empty for ever
  * @param untilIdle the idle time after which an active relay exits; empty for never
@@ -27,7 +28,7 @@ public record RelaySettings(
     QueueSelector selector,
     int pageSize,
     Duration pollInterval,
-    Duration lease,
+    Duration claimDuration,
     Optional<Duration> retention,
     Optional<Duration> groupRetention,
     Optional<Duration> untilIdle) {
@@ -108,17 +109,17 @@ public record RelaySettings(
   public static RelaySettings checked(
       String topic,
       QueueSelector selector,
-      int batch,
+      int pageSize,
       Duration poll,
-      Duration lease,
+      Duration claimDuration,
       Duration retention,
       Optional<Duration> groupRetention,
       Optional<Duration> untilIdle) {
-    RELAY_BATCH.requireInRange(batch);
+    RELAY_BATCH.requireInRange(pageSize);
     RELAY_POLL.requireInRange(poll);
-    RELAY_LEASE.requireInRange(lease);
+    RELAY_LEASE.requireInRange(claimDuration);
     require(
-        lease.compareTo(poll.multipliedBy(2)) > 0,
+        claimDuration.compareTo(poll.multipliedBy(2)) > 0,
         Phrase.format(
             "%s has to be more than twice %s, since it is prolonged that often",
             RELAY_LEASE, RELAY_POLL));
@@ -133,16 +134,18 @@ public record RelaySettings(
     return new RelaySettings(
         topic,
         selector,
-        batch,
+        pageSize,
         poll,
-        lease,
+        claimDuration,
         retention.isZero() ? Optional.empty() : Optional.of(retention),
         groupRetention,
         untilIdle);
   }
 
-  /** Returns a program's usual lease, or three poll intervals if that would be too short. */
-  public static Duration defaultLease(Duration usual, Duration poll) {
+  /**
+   * Returns a program's usual claim duration, or three poll intervals if that would be too short.
+   */
+  public static Duration defaultClaimDuration(Duration usual, Duration poll) {
     return usual.compareTo(poll.multipliedBy(2)) > 0 ? usual : poll.multipliedBy(3);
   }
 

@@ -11,7 +11,7 @@ import org.jdbi.v3.core.statement.Query;
 /**
  * What the database shows of the relays of a topic that has unsent rows. Immutable.
  *
- * @param isRunning false if rows have waited for a minute in which no relay has held the lease or
+ * @param isRunning false if rows have waited for a minute in which no relay has held the claim or
  *     failed
  * @param failedSends the sends that have failed after their retries, while rows have been waiting
  * @param lastError the reason for the last of these failures
@@ -21,7 +21,7 @@ public record RelayState(boolean isRunning, long failedSends, Optional<String> l
       "no relay runs; start 'producer-tool.jar relay' for this database and topic, or a worker whose handler takes the Outbox";
 
   /**
-   * A relay that cannot connect holds no lease. By default, it records a failure at least every 46
+   * A relay that cannot connect holds no claim. By default, it records a failure at least every 46
    * s.
    */
   private static final Duration MAX_SILENCE = Duration.ofMinutes(1);
@@ -34,7 +34,8 @@ public record RelayState(boolean isRunning, long failedSends, Optional<String> l
          and failed_at >= :oldest
       """;
 
-  private static final String LEASE = "select held_until from outbox_relay where topic = :topic";
+  private static final String HELD_UNTIL =
+      "select held_until from outbox_relay where topic = :topic";
 
   private record Failures(long failedSends, String lastError, Instant failedAt) {}
 
@@ -49,7 +50,7 @@ public record RelayState(boolean isRunning, long failedSends, Optional<String> l
     boolean isRunning =
         failures.map(Failures::failedAt).orElse(oldest.writtenAt()).isAfter(limit)
             || handle
-                .createQuery(LEASE)
+                .createQuery(HELD_UNTIL)
                 .bind("topic", topic)
                 .mapTo(Instant.class)
                 .findOne()

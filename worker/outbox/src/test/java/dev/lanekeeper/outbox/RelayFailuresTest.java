@@ -44,7 +44,7 @@ class RelayFailuresTest {
   }
 
   @Test
-  void relayThatLosesItsLeaseWhileItSendsMarksWhatIsConfirmedAndYields() throws Exception {
+  void relayThatLosesItsClaimWhileItSendsMarksWhatIsConfirmedAndYields() throws Exception {
     fixture.write("A", 5);
     sender.after(
         2,
@@ -65,7 +65,7 @@ class RelayFailuresTest {
   }
 
   @Test
-  void relayKeepsItsLeaseWhileAnotherInspectsIt() throws Exception {
+  void relayKeepsItsClaimWhileAnotherInspectsIt() throws Exception {
     fixture.write("A", 4);
     Relay relay = fixture.relay("r", 2);
     CountDownLatch locked = new CountDownLatch(1);
@@ -91,7 +91,7 @@ class RelayFailuresTest {
   }
 
   @Test
-  void relayThatLosesItsLeaseAtEachPageStillSendsAllRows() throws Exception {
+  void relayThatLosesItsClaimAtEachPageStillSendsAllRows() throws Exception {
     fixture.write("A", 6);
     sender.beforeEach(
         () ->

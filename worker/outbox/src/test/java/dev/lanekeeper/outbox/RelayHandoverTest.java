@@ -22,12 +22,12 @@ import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.slf4j.LoggerFactory;
 
-/** Two relays, of which one or both cannot send. Their leases last 30 s. */
+/** Two relays, of which one or both cannot send. Their claims last 30 s. */
 @ParameterizedClass
 @EachDatabase
 @Isolated("reads the log")
 class RelayHandoverTest {
-  private static final Duration LESS_THAN_THE_LEASE = Duration.ofSeconds(25);
+  private static final Duration LESS_THAN_THE_CLAIM = Duration.ofSeconds(25);
 
   private final Logger logger = (Logger) LoggerFactory.getLogger("dev.lanekeeper");
   private final ListAppender<ILoggingEvent> log = new ListAppender<>();
@@ -51,7 +51,7 @@ class RelayHandoverTest {
 
     var unused = fixture.start(fixture.relayThrough("peer", fixture.sender()));
 
-    await().atMost(LESS_THAN_THE_LEASE).until(() -> fixture.unsent().isEmpty());
+    await().atMost(LESS_THAN_THE_CLAIM).until(() -> fixture.unsent().isEmpty());
     assertThat(fixture.sender().names()).containsExactly("A 1", "A 2", "A 3");
   }
 
@@ -65,7 +65,7 @@ class RelayHandoverTest {
 
     var unusedPeer = fixture.start(fixture.relayThrough("peer", fixture.sender()));
 
-    await().atMost(LESS_THAN_THE_LEASE).until(() -> fixture.unsent().isEmpty());
+    await().atMost(LESS_THAN_THE_CLAIM).until(() -> fixture.unsent().isEmpty());
     await().until(() -> List.copyOf(log.list).toString().contains("their replicas"));
   }
 
@@ -79,7 +79,7 @@ class RelayHandoverTest {
     var unused = fixture.start(fixture.relayThrough("standby", new RecordingSender()));
     hasStandby.complete(true);
 
-    assertThat(job).succeedsWithin(LESS_THAN_THE_LEASE);
+    assertThat(job).succeedsWithin(LESS_THAN_THE_CLAIM);
     assertThat(fixture.unsent()).isEmpty();
   }
 
@@ -99,7 +99,7 @@ class RelayHandoverTest {
   }
 
   @Test
-  void slowPageEndsBeforeItsLease() throws InterruptedException {
+  void slowPageEndsBeforeItsClaim() throws InterruptedException {
     List<String> marked = new ArrayList<>();
     fixture
         .sender()

@@ -203,7 +203,7 @@ class RelayTest {
 
   /** An embedded relay ends like this, after its application has begun to stop. */
   @Test
-  void relayThatMayNotPollSendsAllPagesAndFreesItsLease() throws Exception {
+  void relayThatMayNotPollSendsAllPagesAndFreesItsClaim() throws Exception {
     fixture.write("A", 12);
     Executor later = CompletableFuture.delayedExecutor(5, TimeUnit.MILLISECONDS);
     MessageSender slow = message -> sender.send(message).thenApplyAsync(stored -> stored, later);

@@ -293,7 +293,7 @@ final class OrderedConsumer implements AutoCloseable {
     return client.problem().or(failures::problem);
   }
 
-  /** Starts no further batch, but keeps the queues locked. Does not block. */
+  /** Starts no further shipment, but keeps the queues locked. Does not block. */
   synchronized void stopReading() {
     isStopping = true;
     locks.values().forEach(QueueLock::stopReading);
@@ -316,7 +316,7 @@ final class OrderedConsumer implements AutoCloseable {
     return dispatcher.runsListener() && dispatcher.isBusy();
   }
 
-  /** Waits for the current batches, stores the offsets, releases the queues and disconnects. */
+  /** Waits for the current shipments, stores the offsets, releases the queues and disconnects. */
   @Override
   public void close() {
     stopReading();

@@ -67,7 +67,7 @@ final class QueueLock {
     return isValid() && reader.isCaughtUp();
   }
 
-  /** Lets the current batch finish, and starts no further one. */
+  /** Lets the current shipment finish, and starts no further one. */
   void stopReading() {
     reader.stop();
   }

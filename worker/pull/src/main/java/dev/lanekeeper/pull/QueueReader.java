@@ -71,7 +71,7 @@ final class QueueReader {
    *
    * @param threads reads and dispatches messages
    * @param routine continues after a long poll without messages, which is not urgent
-   * @param maxBytes returns the limit on the bodies of one batch
+   * @param maxBytes returns the limit on the bodies of one shipment
    */
   QueueReader(
       BrokerQueue queue,
@@ -139,7 +139,7 @@ final class QueueReader {
       if (first.isPresent() && readFrom(first.get())) {
         var unused =
             queue
-                .beginPull(requireNonNull(position).offset(), batchSize())
+                .beginPull(requireNonNull(position).offset(), receiveSize())
                 .thenAccept(
                     isEmpty -> continueOn(isEmpty ? routine : threads, /* isVerified= */ true));
         return true;
@@ -176,7 +176,7 @@ final class QueueReader {
     while (true) {
       isCaughtUp &= page.messages().isEmpty();
       Position end = page.end();
-      // At the end of the queue, reading later gives a larger batch.
+      // At the end of the queue, reading later gives a larger shipment.
       Future<QueueCursor.Page> ahead = page.hasMore() ? threads.submit(() -> read(end)) : null;
       if (!dispatch(page.messages())) {
         return false;
@@ -191,11 +191,11 @@ final class QueueReader {
   }
 
   private QueueCursor.Page read(Position start) throws IOException, InterruptedException {
-    return cursor.read(start, batchSize(), maxBytes.getAsLong());
+    return cursor.read(start, receiveSize(), maxBytes.getAsLong());
   }
 
-  private int batchSize() {
-    return settings.batch().orElse(Mode.PULL.defaultBatch());
+  private int receiveSize() {
+    return settings.receiveSize().orElse(Mode.PULL.defaultReceiveSize());
   }
 
   private static QueueCursor.Page resultOf(Future<QueueCursor.Page> page)
@@ -236,7 +236,7 @@ final class QueueReader {
     return part;
   }
 
-  /** Removes the messages of a batch as they become durable. */
+  /** Removes the messages of a shipment as they become durable. */
   private final class Progress implements PullDispatcher.LockedQueue {
     private final Deque<MessageExt> rest;
 
@@ -256,7 +256,7 @@ final class QueueReader {
 
     @Override
     public CrashDetection.Past past() {
-      if (finishedMessages >= batchSize()) {
+      if (finishedMessages >= receiveSize()) {
         return CrashDetection.Past.NONE;
       }
       return followsSlowCall ? CrashDetection.Past.MAY_BE_CALLED : CrashDetection.Past.UNKNOWN;
@@ -297,7 +297,7 @@ final class QueueReader {
     return isCaughtUp;
   }
 
-  /** Ends the reader after its current batch. Does not block. */
+  /** Ends the reader after its current shipment. Does not block. */
   void stop() {
     stopped.countDown();
     queue.cancelPulls();

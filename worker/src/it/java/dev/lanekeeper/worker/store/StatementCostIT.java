@@ -20,7 +20,7 @@ import dev.lanekeeper.core.process.Envelope;
 import dev.lanekeeper.core.process.HandlerSlot;
 import dev.lanekeeper.core.process.Outcome;
 import dev.lanekeeper.core.store.consumer.PendingWork;
-import dev.lanekeeper.core.store.retention.Batches;
+import dev.lanekeeper.core.store.retention.Chunks;
 import dev.lanekeeper.core.store.retention.Purge;
 import dev.lanekeeper.core.store.retention.PurgeResult;
 import dev.lanekeeper.core.store.retention.Retention;
@@ -308,7 +308,7 @@ class StatementCostIT {
             "tests",
             "test",
             new Retention(Duration.ofDays(7), Duration.ofDays(90), Optional.empty()),
-            new Batches(BATCH, 0, Runnable::run),
+            new Chunks(BATCH, 0, Runnable::run),
             System::nanoTime);
     purge.measureLag();
     PurgeResult purged = purge.next();

@@ -11,7 +11,7 @@ import org.jdbi.v3.core.mapper.PropagateNull;
 /**
  * The database rows that {@code verify} has found for one sent message. Immutable.
  *
- * @param number the index of the message in the batch that was looked up
+ * @param number the index of the message in the chunk that was looked up
  * @param inbox its row in the inbox
  * @param held its row among the held messages and dead letters
  * @param group its message group

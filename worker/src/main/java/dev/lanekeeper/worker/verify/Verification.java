@@ -19,12 +19,12 @@ import java.util.stream.Collectors;
 import org.jdbi.v3.core.Jdbi;
 
 /**
- * Compares receipts with the inbox in batches of 500, using bounded memory. Takes no locks, so it
+ * Compares receipts with the inbox in chunks of 500, using bounded memory. Takes no locks, so it
  * can run while workers do; messages in flight are then reported as missing. A receipt is the
  * producer's record of one sent message. Not thread-safe.
  */
 public final class Verification {
-  private static final int BATCH_SIZE = 500;
+  private static final int CHUNK_SIZE = 500;
 
   /**
    * The number of {@code long} values kept for each receipt: two for the hash of its dedup key, and
@@ -37,7 +37,7 @@ public final class Verification {
   private final ReceiptKeys keys;
   private final FindingListener findings;
   private final TextDigest digest = new TextDigest();
-  private final List<Receipt> batch = new ArrayList<>(BATCH_SIZE);
+  private final List<Receipt> chunk = new ArrayList<>(CHUNK_SIZE);
 
   /** Receives each discrepancy as it is found. */
   public interface FindingListener {
@@ -69,20 +69,20 @@ public final class Verification {
     try (SortedRows messages = new SortedRows(ROW_WIDTH)) {
       Optional<Receipt> next = source.next();
       while (next.isPresent()) {
-        batch.add(next.get());
+        chunk.add(next.get());
         next = source.next();
-        if (batch.size() == BATCH_SIZE || next.isEmpty()) {
-          compareBatch(messages);
-          batch.clear();
+        if (chunk.size() == CHUNK_SIZE || next.isEmpty()) {
+          compareChunk(messages);
+          chunk.clear();
         }
       }
       return VerificationTotals.of(messages);
     }
   }
 
-  private void compareBatch(SortedRows messages) {
-    Map<Receipt, List<MessageRecord>> records = findBatch();
-    for (Receipt receipt : batch) {
+  private void compareChunk(SortedRows messages) {
+    Map<Receipt, List<MessageRecord>> records = findChunk();
+    for (Receipt receipt : chunk) {
       List<MessageRecord> rows = requireNonNull(records.get(receipt));
       if (rows.get(0).isMissing()) {
         keys.requireComplete(receipt);
@@ -98,9 +98,9 @@ public final class Verification {
   }
 
   /** Looks up each receipt under one key after the other, until its message is found. */
-  private Map<Receipt, List<MessageRecord>> findBatch() {
+  private Map<Receipt, List<MessageRecord>> findChunk() {
     Map<Receipt, List<MessageRecord>> records = new HashMap<>();
-    List<Receipt> open = batch;
+    List<Receipt> open = chunk;
     for (int choice = 0; !open.isEmpty(); choice++) {
       List<Receipt> missing = new ArrayList<>();
       for (List<MessageRecord> rows : find(open, choice)) {

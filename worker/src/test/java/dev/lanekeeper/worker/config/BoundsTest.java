@@ -115,29 +115,29 @@ class BoundsTest {
   }
 
   @Test
-  void configuredLeaseOfTheRelayReplacesTheDefault() {
+  void configuredClaimOfTheRelayReplacesTheDefault() {
     ConsumerSettings configured = new ConsumerSettings(Map.of(RelaySettings.RELAY_LEASE, "1m"));
 
-    assertThat(new OutboxSettings(new ConsumerSettings(Map.of())).relay("orders").lease())
+    assertThat(new OutboxSettings(new ConsumerSettings(Map.of())).relay("orders").claimDuration())
         .hasSeconds(10);
-    assertThat(new OutboxSettings(configured).relay("orders").lease()).hasMinutes(1);
+    assertThat(new OutboxSettings(configured).relay("orders").claimDuration()).hasMinutes(1);
   }
 
   @Test
-  void defaultLeaseOfTheRelayOutlastsSlowRequests() {
+  void defaultClaimOfTheRelayOutlastsSlowRequests() {
     OutboxSettings defaults = new OutboxSettings(new ConsumerSettings(Map.of()));
 
-    assertThat(defaults.relay("orders", REQUEST_TIMEOUT).lease()).hasSeconds(10);
-    assertThat(defaults.relay("orders", Duration.ofSeconds(6)).lease()).hasSeconds(18);
-    assertThat(defaults.relay("orders", Duration.ofSeconds(15)).lease()).hasSeconds(30);
+    assertThat(defaults.relay("orders", REQUEST_TIMEOUT).claimDuration()).hasSeconds(10);
+    assertThat(defaults.relay("orders", Duration.ofSeconds(6)).claimDuration()).hasSeconds(18);
+    assertThat(defaults.relay("orders", Duration.ofSeconds(15)).claimDuration()).hasSeconds(30);
   }
 
   @Test
-  void defaultLeaseOfTheRelayFollowsItsPollInterval() {
+  void defaultClaimOfTheRelayFollowsItsPollInterval() {
     assertThat(
             new OutboxSettings(new ConsumerSettings(Map.of(RelaySettings.RELAY_POLL, "1m")))
                 .relay("orders")
-                .lease())
+                .claimDuration())
         .hasMinutes(3);
   }
 
@@ -162,9 +162,9 @@ class BoundsTest {
   }
 
   @Test
-  void batchSizeIsFixedOnlyIfConfigured() {
-    assertThat(receive().batch()).isEmpty();
-    assertThat(receive("--receive-batch=2").batch()).hasValue(2);
+  void receiveSizeIsFixedOnlyIfConfigured() {
+    assertThat(receive().receiveSize()).isEmpty();
+    assertThat(receive("--receive-batch=2").receiveSize()).hasValue(2);
   }
 
   @Test

@@ -60,7 +60,7 @@ class VerificationTest {
     fixture.close();
   }
 
-  /** Spans more than one batch, with a resend at the end of the first batch. */
+  /** Spans more than one chunk, with a resend at the end of the first chunk. */
   @Test
   void messagesAppliedOnceAndInOrderPass() {
     List<RawMessage> sent = new ArrayList<>();

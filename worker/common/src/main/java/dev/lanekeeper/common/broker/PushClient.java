@@ -16,10 +16,10 @@ public interface PushClient extends DeliveryCalls, AutoCloseable {
     int size();
 
     /**
-     * Accepts a received batch, and must not block. The next receive call for the same queue starts
-     * after the returned future has completed.
+     * Accepts a received shipment, and must not block. The next receive call for the same queue
+     * starts after the returned future has completed.
      */
-    CompletableFuture<Void> received(List<MessageView> batch);
+    CompletableFuture<Void> received(List<MessageView> shipment);
 
     void failed(Throwable cause);
   }

@@ -16,7 +16,7 @@ class ReceiptHandleTest {
   private final Random random = new Random(1);
 
   @Test
-  void orderedDeliveryHasItsOwnOffsetAndNotThatOfItsBatch() {
+  void orderedDeliveryHasItsOwnOffsetAndNotThatOfItsShipment() {
     assertThat(ReceiptHandle.parse("40 1798165917000 30000 999 0 broker-a 3 42 81920"))
         .contains(new ReceiptHandle("broker-a", 3, 42, true, false));
   }

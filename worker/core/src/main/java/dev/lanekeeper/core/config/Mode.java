@@ -36,17 +36,17 @@ public enum Mode {
   }
 
   /** Returns the most messages of one queue that can be in progress at once. */
-  public int maxBatch() {
+  public int maxReceiveSize() {
     return switch (this) {
       case SIMPLE, PUSH -> 32;
       case PULL -> 1024;
     };
   }
 
-  /** Returns the limit of a batch without {@code --receive-batch}. */
-  public int defaultBatch() {
+  /** Returns the limit of a shipment without {@code --receive-batch}. */
+  public int defaultReceiveSize() {
     return switch (this) {
-      case SIMPLE, PUSH -> maxBatch();
+      case SIMPLE, PUSH -> maxReceiveSize();
       case PULL -> 256;
     };
   }

@@ -6,7 +6,7 @@ import dev.lanekeeper.common.jdbc.SqlDatabase;
 import dev.lanekeeper.core.lane.LaneScheduler;
 import dev.lanekeeper.core.schedule.TimeSource;
 import dev.lanekeeper.core.shared.Member;
-import dev.lanekeeper.core.store.retention.Batches;
+import dev.lanekeeper.core.store.retention.Chunks;
 import dev.lanekeeper.core.store.retention.Purge;
 import dev.lanekeeper.core.store.sql.Dialect;
 import dev.lanekeeper.core.telemetry.ConsumerEvents;
@@ -42,7 +42,7 @@ final class Cleanup {
     tasks.add(
         background("statistics of the inbox", STATISTICS_INTERVAL, measureInbox)
             .onlyIf(routine.isDue()));
-    Batches batches = Batches.sharing(consumer.connections(database), lanes::runAsHandler);
+    Chunks chunks = Chunks.sharing(consumer.connections(database), lanes::runAsHandler);
     consumer
         .settings()
         .retention()
@@ -53,7 +53,7 @@ final class Cleanup {
                     member.consumerGroup(),
                     member.id(),
                     retention,
-                    batches,
+                    chunks,
                     time::nanoTime))
         .ifPresent(purge -> tasks.addAll(purging(purge, events, routine::isDue)));
     return tasks;

@@ -66,7 +66,7 @@ final class Receiving {
   }
 
   private boolean hasUnorderedWork() {
-    // Also while the worker keeps a batch, which may be waiting for these messages.
+    // Also while the worker keeps a shipment, which may be waiting for these messages.
     return member.gate().state().processes()
         && !member.gate().has(Hindrance.EARLIER_RULES)
         && (member.has(Kind.UNORDERED) || order.storedCount() > 0);

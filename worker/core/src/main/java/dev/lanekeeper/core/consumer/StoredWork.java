@@ -137,7 +137,8 @@ final class StoredWork {
   }
 
   /**
-   * Frees the deferred groups. The new totals let a kept batch follow as other workers make room.
+   * Frees the deferred groups. The new totals let a kept shipment follow as other workers make
+   * room.
    */
   private void offerDeferred() {
     if (lanes.lanes() == 0) {

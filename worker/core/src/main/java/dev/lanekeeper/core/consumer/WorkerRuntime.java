@@ -266,7 +266,8 @@ public final class WorkerRuntime {
 
   private LaneScheduler lanes(SharedPool pool, Jdbi handlerJdbi, Scheduler scheduler) {
     ConsumerSettings settings = consumer.settings();
-    int batch = consumer.receiveSettings().batch().orElse(settings.mode().defaultBatch());
+    int receiveSize =
+        consumer.receiveSettings().receiveSize().orElse(settings.mode().defaultReceiveSize());
     // A framework takes its connections itself, and an effect gives its own up during the call.
     boolean keepsConnections =
         !isDedicated
@@ -281,7 +282,7 @@ public final class WorkerRuntime {
                 consumer.kind().replacesHangingCalls(),
                 keepsConnections),
         processing,
-        new CrashDetection(time::nanoTime, membership.peers::crashed, batch),
+        new CrashDetection(time::nanoTime, membership.peers::crashed, receiveSize),
         threads.handlers(settings.concurrency()),
         scheduler.timer(),
         time::nanoTime,

@@ -28,6 +28,6 @@ public enum Hindrance {
   PROCESSING_OUTAGE,
   /** The consumer has returned its messages during such an outage, and waits for its next trial. */
   AWAITING_TRIAL,
-  /** The consumer has a batch that it can neither process, store nor return to the broker. */
+  /** The consumer has a shipment that it can neither process, store nor return to the broker. */
   KEEPING
 }

@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 
 /**
  * Decides which messages may have crashed a worker: redelivered ones, and the first unfinished
- * batch of each queue after a worker has disappeared (ops/adr/0003). Thread-safe.
+ * shipment of each queue after a worker has disappeared (ops/adr/0003). Thread-safe.
  */
 public final class CrashDetection {
   /** What a receiver knows about earlier deliveries of a message. */
@@ -27,7 +27,7 @@ public final class CrashDetection {
 
   private final LongSupplier nanoTime;
   private final Supplier<Set<String>> crashed;
-  private final int batchSize;
+  private final int receiveSize;
 
   /** How many new messages of each queue have been finished since the latest crash. */
   private final Map<String, Integer> cleared = new HashMap<>();
@@ -37,12 +37,12 @@ public final class CrashDetection {
   /**
    * @param nanoTime a monotonic clock, in nanoseconds
    * @param crashed returns the workers that have recently disappeared without a clean stop
-   * @param batchSize the most messages of one queue that a worker has in progress
+   * @param receiveSize the most messages of one queue that a worker has in progress
    */
-  public CrashDetection(LongSupplier nanoTime, Supplier<Set<String>> crashed, int batchSize) {
+  public CrashDetection(LongSupplier nanoTime, Supplier<Set<String>> crashed, int receiveSize) {
     this.nanoTime = nanoTime;
     this.crashed = crashed;
-    this.batchSize = batchSize;
+    this.receiveSize = receiveSize;
   }
 
   /**
@@ -80,21 +80,21 @@ public final class CrashDetection {
 
   private boolean isSuspect(RawMessage raw) {
     boolean isQuiet = crashed.get().isEmpty() && knownCrashes.isEmpty();
-    return raw.deliveryAttempt() > 1 || (!isQuiet && isInFirstBatch(raw));
+    return raw.deliveryAttempt() > 1 || (!isQuiet && isInFirstShipment(raw));
   }
 
-  private synchronized boolean isInFirstBatch(RawMessage raw) {
+  private synchronized boolean isInFirstShipment(RawMessage raw) {
     Set<String> current = crashed.get();
     if (!knownCrashes.containsAll(current)) {
       cleared.clear();
     }
     knownCrashes = current;
-    return !current.isEmpty() && raw.queue().map(cleared::get).orElse(0) < batchSize;
+    return !current.isEmpty() && raw.queue().map(cleared::get).orElse(0) < receiveSize;
   }
 
   /**
    * Counts a delivered suspect. Duplicates do not count, because they can precede the unfinished
-   * batch.
+   * shipment.
    */
   public synchronized void ended(RawMessage suspect, Outcome outcome) {
     if (outcome.isDurable() && !(outcome instanceof Outcome.Duplicate)) {

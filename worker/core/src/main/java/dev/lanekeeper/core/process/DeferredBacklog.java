@@ -1,7 +1,7 @@
 package dev.lanekeeper.core.process;
 
+import dev.lanekeeper.core.store.Claims;
 import dev.lanekeeper.core.store.GroupKey;
-import dev.lanekeeper.core.store.Leases;
 import dev.lanekeeper.core.store.deferred.DeferredGroup;
 import java.time.Duration;
 import java.util.List;
@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  *     messages, may be running
  */
 public record DeferredBacklog(
-    List<DeferredGroup> groups, Map<GroupKey, Leases.Status> claims, boolean hasOlderWorker) {
+    List<DeferredGroup> groups, Map<GroupKey, Claims.Status> claims, boolean hasOlderWorker) {
 
   /** The value to use until the deferred messages have been read from the database. */
   static final DeferredBacklog UNKNOWN = new DeferredBacklog(List.of(), Map.of(), true);
@@ -47,10 +47,10 @@ public record DeferredBacklog(
   public List<DeferredGroup> available() {
     Stream<DeferredGroup> expired =
         claims.entrySet().stream()
-            .filter(claim -> claim.getValue() == Leases.Status.EXPIRED)
+            .filter(claim -> claim.getValue() == Claims.Status.EXPIRED)
             .map(claim -> new DeferredGroup(claim.getKey(), 0, 0, Duration.ZERO));
     return Stream.concat(
-            groups.stream().filter(group -> claims.get(group.key()) != Leases.Status.FOREIGN),
+            groups.stream().filter(group -> claims.get(group.key()) != Claims.Status.FOREIGN),
             expired)
         .toList();
   }

@@ -28,17 +28,17 @@ final class BrokerCalls {
   private static final Duration MARGIN = Duration.ofSeconds(2);
 
   private final DeliveryCalls client;
-  private final Optional<BatchAcknowledger> batchAcknowledger;
+  private final Optional<BulkAcknowledger> bulkAcknowledger;
   private final DeliveryFilter filter;
   private final Duration limit;
 
   BrokerCalls(
       DeliveryCalls client,
-      Optional<BatchAcknowledger> batchAcknowledger,
+      Optional<BulkAcknowledger> bulkAcknowledger,
       DeliveryFilter filter,
       Duration requestTimeout) {
     this.client = client;
-    this.batchAcknowledger = batchAcknowledger;
+    this.bulkAcknowledger = bulkAcknowledger;
     this.filter = filter;
     this.limit = requestTimeout.plus(MARGIN);
   }
@@ -59,18 +59,18 @@ final class BrokerCalls {
     return new BrokerCalls(
         calls,
         consumer instanceof ClientImpl client
-            ? Optional.of(new BatchAcknowledger(client, consumer.getConsumerGroup()))
+            ? Optional.of(new BulkAcknowledger(client, consumer.getConsumerGroup()))
             : Optional.empty(),
         filter,
         requestTimeout);
   }
 
   /**
-   * Returns the messages that the {@link DeliveryFilter} admits. Every received batch must go
+   * Returns the messages that the {@link DeliveryFilter} admits. Every received shipment must go
    * through this method before it is processed, acknowledged or returned.
    */
-  List<MessageView> admit(List<MessageView> batch) throws InterruptedException {
-    return filter.admit(batch, client);
+  List<MessageView> admit(List<MessageView> shipment) throws InterruptedException {
+    return filter.admit(shipment, client);
   }
 
   /** See {@link DeliveryFilter#overtaking}. */
@@ -82,8 +82,8 @@ final class BrokerCalls {
   List<CompletableFuture<Void>> acknowledge(List<MessageView> messages) {
     messages.forEach(filter::acknowledging);
     try {
-      return batchAcknowledger.isPresent() && messages.size() > 1
-          ? batchAcknowledger.get().send(messages)
+      return bulkAcknowledger.isPresent() && messages.size() > 1
+          ? bulkAcknowledger.get().send(messages)
           : messages.stream().map(client::acknowledgeAsync).toList();
     } catch (RuntimeException refused) {
       return Collections.nCopies(messages.size(), CompletableFuture.failedFuture(refused));

@@ -9,10 +9,11 @@ import org.apache.rocketmq.client.apis.message.MessageView;
 /** Decides which received messages go to the lanes. Implementations are thread-safe. */
 public interface DeliveryFilter {
   /**
-   * Returns the messages of a batch that the receiver must process and acknowledge. The filter has
-   * already stored and acknowledged the others. May wait for the database.
+   * Returns the messages of a shipment that the receiver must process and acknowledge. The filter
+   * has already stored and acknowledged the others. May wait for the database.
    */
-  List<MessageView> admit(List<MessageView> batch, DeliveryCalls calls) throws InterruptedException;
+  List<MessageView> admit(List<MessageView> shipment, DeliveryCalls calls)
+      throws InterruptedException;
 
   /**
    * Returns the queues whose messages would overtake earlier ones, and must be neither processed

@@ -35,7 +35,7 @@ import org.apache.rocketmq.client.apis.message.MessageView;
 /**
  * Submits received messages to the lanes, and then acknowledges them or passes them to {@link
  * Returns}, in both simple and push mode. A queue with unfinished messages gets its own thread, so
- * it blocks nothing else. The broker delivers one batch of a queue at a time, which bounds the
+ * it blocks nothing else. The broker delivers one shipment of a queue at a time, which bounds the
  * threads. The {@link ReceiveBudget} bounds the memory. Thread-safe.
  *
  * <p>Messages finish in any order, but are acknowledged in the order of receipt. Otherwise, if the
@@ -44,16 +44,18 @@ import org.apache.rocketmq.client.apis.message.MessageView;
  */
 final class Dispatcher {
 
-  /** How often finished messages are acknowledged while the rest of their batch is unfinished. */
+  /**
+   * How often finished messages are acknowledged while the rest of their shipment is unfinished.
+   */
   private static final Duration ACKNOWLEDGE_INTERVAL = Duration.ofMillis(250);
 
   /**
-   * How long the finished queues of a batch wait for the others, to share their acknowledgement.
+   * How long the finished queues of a shipment wait for the others, to share their acknowledgement.
    */
   private static final Duration QUICK_TIME = Duration.ofMillis(15);
 
-  /** How long an unfinished batch delays the next receive call while handlers are idle. */
-  private static final Duration MAX_BATCH_WAIT = Duration.ofMillis(250);
+  /** How long an unfinished shipment delays the next receive call while handlers are idle. */
+  private static final Duration MAX_SHIPMENT_WAIT = Duration.ofMillis(250);
 
   private final ExecutorService threads =
       Executors.newCachedThreadPool(
@@ -63,8 +65,8 @@ final class Dispatcher {
             return thread;
           });
   private final AtomicInteger running = new AtomicInteger();
-  private final Set<QueueBatch> openBatches = ConcurrentHashMap.newKeySet();
-  private final AtomicInteger batchesNearLimit = new AtomicInteger();
+  private final Set<QueueShipment> openShipments = ConcurrentHashMap.newKeySet();
+  private final AtomicInteger shipmentsNearLimit = new AtomicInteger();
   private final Returns returns;
   private final BrokerCalls calls;
   private final ReceiveBudget budget;
@@ -75,7 +77,7 @@ final class Dispatcher {
   private final MessageTraces traces;
   private final LongSupplier nanoTime;
   private final Consumer<Throwable> onFatal;
-  private volatile boolean interruptedBatch;
+  private volatile boolean interruptedShipment;
 
   /**
    * Creates a dispatcher.
@@ -109,7 +111,7 @@ final class Dispatcher {
    * start. The wait normally lasts until the messages are acknowledged, which unlocks their queue.
    * This is faster than receiving earlier: a receive call that finds the queue locked sleeps at the
    * broker, and may keep sleeping for up to 100 ms after the queue is unlocked. After {@link
-   * #MAX_BATCH_WAIT}, the wait also ends if a handler is idle. While all handlers are busy, the
+   * #MAX_SHIPMENT_WAIT}, the wait also ends if a handler is idle. While all handlers are busy, the
    * backlog stays in the broker.
    *
    * @param requestedAt the start of the receive call, for traces
@@ -125,7 +127,7 @@ final class Dispatcher {
     }
     while (true) {
       try {
-        completed.get(MAX_BATCH_WAIT.toMillis(), TimeUnit.MILLISECONDS);
+        completed.get(MAX_SHIPMENT_WAIT.toMillis(), TimeUnit.MILLISECONDS);
         return true;
       } catch (TimeoutException slow) {
         if (lanes.idleHandlers() > 0) {
@@ -138,7 +140,7 @@ final class Dispatcher {
   }
 
   /** Divides the messages that the filter admits by queue, and starts their leases. */
-  private List<QueueBatch> byQueue(List<MessageView> received, Instant requestedAt)
+  private List<QueueShipment> byQueue(List<MessageView> received, Instant requestedAt)
       throws InterruptedException {
     List<MessageView> admitted = calls.admit(received);
     if (admitted.size() < received.size()) {
@@ -151,13 +153,13 @@ final class Dispatcher {
           .computeIfAbsent(MessageViews.queue(view), queue -> new ArrayList<>())
           .add(new Delivery(view, raw, leases.apply(view), traces.received(raw, requestedAt)));
     }
-    Map<Optional<QueueKey>, QueueBatch> batches = new LinkedHashMap<>();
-    queues.forEach((queue, messages) -> batches.put(queue, new QueueBatch(messages, budget)));
-    openBatches.addAll(batches.values()); // First, because the next step can block.
+    Map<Optional<QueueKey>, QueueShipment> shipments = new LinkedHashMap<>();
+    queues.forEach((queue, messages) -> shipments.put(queue, new QueueShipment(messages, budget)));
+    openShipments.addAll(shipments.values()); // First, because the next step can block.
     for (QueueKey queue : calls.overtaking(admitted)) {
-      requireNonNull(batches.get(Optional.of(queue))).markOvertaking();
+      requireNonNull(shipments.get(Optional.of(queue))).markOvertaking();
     }
-    return List.copyOf(batches.values());
+    return List.copyOf(shipments.values());
   }
 
   /** Calls {@link #dispatch} in another thread. */
@@ -174,8 +176,8 @@ final class Dispatcher {
   void handBackLate(List<MessageView> received) {
     start(
         () -> {
-          for (QueueBatch batch : byQueue(received, traces.now())) {
-            finishAsync(batch, () -> returns.handBack(batch, ReturnReason.UNPROCESSED));
+          for (QueueShipment shipment : byQueue(received, traces.now())) {
+            finishAsync(shipment, () -> returns.handBack(shipment, ReturnReason.UNPROCESSED));
           }
         });
   }
@@ -184,15 +186,15 @@ final class Dispatcher {
    * Submits the messages of each queue. The queues that finish quickly are acknowledged in one
    * request, and each of the others gets its own thread.
    */
-  private CompletableFuture<Void> submit(List<QueueBatch> batches) {
+  private CompletableFuture<Void> submit(List<QueueShipment> shipments) {
     List<CompletableFuture<Void>> tasks = new ArrayList<>();
-    List<QueueBatch> ready = new ArrayList<>();
-    for (QueueBatch batch : batches) {
-      batch
+    List<QueueShipment> ready = new ArrayList<>();
+    for (QueueShipment shipment : shipments) {
+      shipment
           .obstacle(lanes.isHalted())
           .ifPresentOrElse(
-              reason -> tasks.add(finishAsync(batch, () -> returns.handBack(batch, reason))),
-              () -> ready.add(batch));
+              reason -> tasks.add(finishAsync(shipment, () -> returns.handBack(shipment, reason))),
+              () -> ready.add(shipment));
     }
     List<Submission> submissions = lanes.submitAll(ready.stream().map(this::envelopes).toList());
     if (submissions.size() > 1) {
@@ -200,13 +202,13 @@ final class Dispatcher {
     }
     List<Delivery> finished = new ArrayList<>();
     for (int i = 0; i < ready.size(); i++) {
-      QueueBatch batch = ready.get(i);
+      QueueShipment shipment = ready.get(i);
       Submission submission = submissions.get(i);
-      if (submission.durableCount() == batch.size()) {
-        finished.addAll(batch.release(batch.remove(batch.size())));
-        openBatches.remove(batch);
+      if (submission.durableCount() == shipment.size()) {
+        finished.addAll(shipment.release(shipment.remove(shipment.size())));
+        openShipments.remove(shipment);
       } else {
-        tasks.add(finishAsync(batch, () -> acknowledgeOrHandBack(batch, submission)));
+        tasks.add(finishAsync(shipment, () -> acknowledgeOrHandBack(shipment, submission)));
       }
     }
     if (!finished.isEmpty()) {
@@ -223,49 +225,52 @@ final class Dispatcher {
     }
   }
 
-  private List<Envelope> envelopes(QueueBatch batch) {
-    return batch.accepted().stream()
+  private List<Envelope> envelopes(QueueShipment shipment) {
+    return shipment.accepted().stream()
         .map(it -> lanes.envelope(it.raw(), it::hasLease).traced(it.trace()))
         .toList();
   }
 
-  /** Acknowledges or returns a batch in its own thread. A kept batch enters its lanes again. */
-  private CompletableFuture<Void> finishAsync(QueueBatch batch, Task firstStep) {
-    int nearLimit = returns.isNearLimit(batch) ? 1 : 0;
-    batchesNearLimit.addAndGet(nearLimit);
+  /**
+   * Acknowledges or returns a shipment in its own thread. A kept shipment enters its lanes again.
+   */
+  private CompletableFuture<Void> finishAsync(QueueShipment shipment, Task firstStep) {
+    int nearLimit = returns.isNearLimit(shipment) ? 1 : 0;
+    shipmentsNearLimit.addAndGet(nearLimit);
     return start(
         () -> {
           try {
             firstStep.run();
-            while (!batch.isEmpty()) {
-              acknowledgeOrHandBack(batch, lanes.submit(envelopes(batch)));
+            while (!shipment.isEmpty()) {
+              acknowledgeOrHandBack(shipment, lanes.submit(envelopes(shipment)));
             }
           } catch (InterruptedException stopped) {
-            if (!batch.isEmpty()) {
-              interruptedBatch = true;
-              returns.handBack(batch, ReturnReason.UNPROCESSED);
+            if (!shipment.isEmpty()) {
+              interruptedShipment = true;
+              returns.handBack(shipment, ReturnReason.UNPROCESSED);
             }
           } finally {
-            batchesNearLimit.addAndGet(-nearLimit);
-            openBatches.remove(batch);
+            shipmentsNearLimit.addAndGet(-nearLimit);
+            openShipments.remove(shipment);
           }
         });
   }
 
-  private void acknowledgeOrHandBack(QueueBatch batch, Submission submission)
+  private void acknowledgeOrHandBack(QueueShipment shipment, Submission submission)
       throws InterruptedException {
     List<Delivery> acknowledged = new ArrayList<>();
     for (boolean ended = false; !ended; ) {
       ended = submission.awaitOrDefer(ACKNOWLEDGE_INTERVAL);
-      List<Delivery> durable = batch.remove(submission.durableCount() - acknowledged.size());
+      List<Delivery> durable = shipment.remove(submission.durableCount() - acknowledged.size());
       acknowledged.addAll(durable);
       if (ended) {
-        batch.release(acknowledged);
+        shipment.release(acknowledged);
       }
       acknowledge(durable);
     }
-    if (!batch.isEmpty()) {
-      returns.handBack(batch, batch.obstacle(lanes.isHalted()).orElse(ReturnReason.UNPROCESSED));
+    if (!shipment.isEmpty()) {
+      returns.handBack(
+          shipment, shipment.obstacle(lanes.isHalted()).orElse(ReturnReason.UNPROCESSED));
     }
   }
 
@@ -287,7 +292,7 @@ final class Dispatcher {
 
   /** See {@link Receiver#giveUpLeases}. */
   void giveUpLeases() {
-    openBatches.forEach(returns::giveUp);
+    openShipments.forEach(returns::giveUp);
   }
 
   /** Returns how many messages the handlers need from the next receive calls. */
@@ -301,7 +306,7 @@ final class Dispatcher {
   }
 
   boolean hasMessagesNearLimit() {
-    return batchesNearLimit.get() > 0;
+    return shipmentsNearLimit.get() > 0;
   }
 
   boolean awaitsRedelivery() {
@@ -369,6 +374,6 @@ final class Dispatcher {
    */
   boolean close(Duration limit) {
     threads.shutdownNow();
-    return awaitIdle(limit) && !interruptedBatch;
+    return awaitIdle(limit) && !interruptedShipment;
   }
 }

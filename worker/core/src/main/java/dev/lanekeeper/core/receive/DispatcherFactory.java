@@ -39,7 +39,7 @@ public record DispatcherFactory(
     return new BrokerCalls(
         client,
         client instanceof ClientImpl impl
-            ? Optional.of(new BatchAcknowledger(impl, consumerGroup))
+            ? Optional.of(new BulkAcknowledger(impl, consumerGroup))
             : Optional.empty(),
         filter,
         requestTimeout);

@@ -48,7 +48,7 @@ public final class OrderFilter implements DeliveryFilter {
    * @param isHalted whether the worker is paused or stopping
    * @param invisibleTime the duration of a lease, during which the broker does not redeliver a
    *     message
-   * @param timer extends leases while a batch cannot be stored
+   * @param timer extends leases while a shipment cannot be stored
    */
   public OrderFilter(
       QueueOrder order,
@@ -66,26 +66,26 @@ public final class OrderFilter implements DeliveryFilter {
   }
 
   @Override
-  public List<MessageView> admit(List<MessageView> batch, DeliveryCalls calls)
+  public List<MessageView> admit(List<MessageView> shipment, DeliveryCalls calls)
       throws InterruptedException {
-    if (batch.isEmpty()) {
-      return batch;
+    if (shipment.isEmpty()) {
+      return shipment;
     }
-    List<ReceiptHandle> handles = handles(batch);
-    if (handles.size() < batch.size()) {
+    List<ReceiptHandle> handles = handles(shipment);
+    if (handles.size() < shipment.size()) {
       if (!unknownFormatLogged.getAndSet(true)) {
         log.warn(
             "this server's receipt handles have an unknown format, so unordered deliveries are not detected");
       }
-      return batch;
+      return shipment;
     }
     if (!handles.stream().allMatch(ReceiptHandle::ordered)) {
-      store(batch, handles, calls);
+      store(shipment, handles, calls);
       order.awaitCapacity(isHalted);
       return List.of();
     }
     hadOrderedDelivery = true;
-    return batch;
+    return shipment;
   }
 
   @Override
@@ -93,8 +93,8 @@ public final class OrderFilter implements DeliveryFilter {
     return order.admit(handles(admitted));
   }
 
-  private static List<ReceiptHandle> handles(List<MessageView> batch) {
-    return batch.stream().flatMap(view -> ReceiptHandle.of(view).stream()).toList();
+  private static List<ReceiptHandle> handles(List<MessageView> shipment) {
+    return shipment.stream().flatMap(view -> ReceiptHandle.of(view).stream()).toList();
   }
 
   @Override
@@ -102,23 +102,23 @@ public final class OrderFilter implements DeliveryFilter {
     ReceiptHandle.of(message).filter(ReceiptHandle::ordered).ifPresent(order::settled);
   }
 
-  private void store(List<MessageView> batch, List<ReceiptHandle> handles, DeliveryCalls calls)
+  private void store(List<MessageView> shipment, List<ReceiptHandle> handles, DeliveryCalls calls)
       throws InterruptedException {
     List<Entry> entries =
-        IntStream.range(0, batch.size())
-            .mapToObj(i -> Entry.of(handles.get(i), MessageViews.raw(batch.get(i))))
+        IntStream.range(0, shipment.size())
+            .mapToObj(i -> Entry.of(handles.get(i), MessageViews.raw(shipment.get(i))))
             .toList();
-    List<Lease> leases = batch.stream().map(message -> lease(message, calls)).toList();
+    List<Lease> leases = shipment.stream().map(message -> lease(message, calls)).toList();
     try {
       order.store(entries);
     } finally {
       awaitAll(leases.stream().map(Lease::release).toList());
     }
-    acknowledge(batch, calls);
+    acknowledge(shipment, calls);
     if (hadOrderedDelivery) {
-      // This unordered batch may have moved the consumer offset past an ordered batch in flight.
-      // The broker then ignores the ordered batch's acknowledgements, so the queue can stay locked
-      // until that batch's lease ends.
+      // This unordered shipment may have moved the consumer offset past an ordered shipment in
+      // flight. The broker then ignores the ordered shipment's acknowledgements, so the queue can
+      // stay locked until that shipment's lease ends.
       events.idleTimer().queueMayBeLocked(invisibleTime);
     }
   }
@@ -128,14 +128,14 @@ public final class OrderFilter implements DeliveryFilter {
         calls::changeInvisibleTime, message, invisibleTime, nanoTime, timer, events::extended);
   }
 
-  private void acknowledge(List<MessageView> batch, DeliveryCalls calls)
+  private void acknowledge(List<MessageView> shipment, DeliveryCalls calls)
       throws InterruptedException {
     boolean accepted = false;
     for (int attempt = 0; attempt < MAX_ACKNOWLEDGE_ATTEMPTS && !accepted; attempt++) {
-      accepted = awaitAll(batch.stream().map(calls::acknowledgeAsync).toList());
+      accepted = awaitAll(shipment.stream().map(calls::acknowledgeAsync).toList());
     }
     Acknowledgement result = accepted ? Acknowledgement.ACCEPTED : Acknowledgement.REFUSED;
-    batch.forEach(message -> events.acknowledged(result));
+    shipment.forEach(message -> events.acknowledged(result));
   }
 
   private static boolean awaitAll(List<? extends CompletableFuture<?>> calls)

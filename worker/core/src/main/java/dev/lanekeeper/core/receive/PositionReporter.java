@@ -12,7 +12,7 @@ import org.apache.rocketmq.client.apis.message.MessageView;
 /**
  * Wraps a delivery filter, and reports the first offset of each queue among the messages that pass
  * the filter to the {@link LossGuard}, which detects acknowledged messages that the database has
- * lost. The broker delivers an ordered batch only after all earlier messages of its queue are
+ * lost. The broker delivers an ordered shipment only after all earlier messages of its queue are
  * acknowledged, so the database must have a record of the messages before this offset. The last
  * message of each queue goes to {@link RecentDeliveries}, to detect what the broker loses.
  * Thread-safe.
@@ -21,16 +21,16 @@ public record PositionReporter(DeliveryFilter filter, LossGuard guard, RecentDel
     implements DeliveryFilter {
 
   @Override
-  public List<MessageView> admit(List<MessageView> batch, DeliveryCalls calls)
+  public List<MessageView> admit(List<MessageView> shipment, DeliveryCalls calls)
       throws InterruptedException {
     Set<String> queues = new HashSet<>();
-    for (int i = batch.size() - 1; i >= 0; i--) {
-      Instant bornAt = Instant.ofEpochMilli(batch.get(i).getBornTimestamp());
-      MessageViews.queueOffset(batch.get(i))
+    for (int i = shipment.size() - 1; i >= 0; i--) {
+      Instant bornAt = Instant.ofEpochMilli(shipment.get(i).getBornTimestamp());
+      MessageViews.queueOffset(shipment.get(i))
           .filter(offset -> queues.add(offset.queue()))
           .ifPresent(last -> deliveries.delivered(last, bornAt));
     }
-    return filter.admit(batch, calls);
+    return filter.admit(shipment, calls);
   }
 
   @Override

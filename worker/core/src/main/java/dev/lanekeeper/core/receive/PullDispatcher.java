@@ -32,7 +32,7 @@ public final class PullDispatcher {
 
   private static final Logger log = LoggerFactory.getLogger(PullDispatcher.class);
 
-  /** How often the offset advances while the rest of a batch is unfinished. */
+  /** How often the offset advances while the rest of a shipment is unfinished. */
   private static final Duration ADVANCE_INTERVAL = Duration.ofMillis(250);
 
   /** A queue that this worker has locked at its broker. */

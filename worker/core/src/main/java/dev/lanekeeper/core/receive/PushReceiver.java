@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The receiver for push mode. One PushConsumer receives from all assigned queues. It stays
- * connected during a pause, so that the worker can keep a batch. Thread-safe; one thread pauses and
- * resumes.
+ * connected during a pause, so that the worker can keep a shipment. Thread-safe; one thread pauses
+ * and resumes.
  */
 public final class PushReceiver implements Receiver {
 
@@ -58,7 +58,7 @@ public final class PushReceiver implements Receiver {
       }
       events.receiveStarted();
       ReceiveSize size =
-          sizes.computeIfAbsent(queue, added -> ReceiveSize.startingLarge(settings.batch()));
+          sizes.computeIfAbsent(queue, added -> ReceiveSize.startingLarge(settings.receiveSize()));
       return Optional.of(new Call(size));
     }
 
@@ -87,18 +87,18 @@ public final class PushReceiver implements Receiver {
       }
 
       @Override
-      public CompletableFuture<Void> received(List<MessageView> batch) {
+      public CompletableFuture<Void> received(List<MessageView> shipment) {
         Duration transfer = elapsed();
         receiving.callAnswered();
         if (receiving.isStopped()) {
-          dispatcher.handBackLate(batch);
+          dispatcher.handBackLate(shipment);
           return CompletableFuture.completedFuture(null);
         }
-        events.received(batch.size());
-        CompletableFuture<Void> dispatched = dispatcher.dispatchAsync(batch);
-        return batch.isEmpty() // It has waited for messages, which shows nothing about the link.
+        events.received(shipment.size());
+        CompletableFuture<Void> dispatched = dispatcher.dispatchAsync(shipment);
+        return shipment.isEmpty() // It has waited for messages, which shows nothing about the link.
             ? dispatched
-            : dispatched.thenRun(() -> size.finished(batch.size(), linkTime(transfer)));
+            : dispatched.thenRun(() -> size.finished(shipment.size(), linkTime(transfer)));
       }
 
       /**
@@ -136,7 +136,7 @@ public final class PushReceiver implements Receiver {
             settings.filter(),
             ReceiveSettings.LONG_POLL,
             settings.invisibleTime(),
-            settings.batch(),
+            settings.receiveSize(),
             settings.linger(),
             budget,
             listener);

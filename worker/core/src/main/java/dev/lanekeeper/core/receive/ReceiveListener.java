@@ -27,7 +27,7 @@ public interface ReceiveListener {
   /** Called when an unfinished message was returned to the broker. */
   default void handedBack() {}
 
-  /** Called when the worker begins to keep a batch, with its first message. */
+  /** Called when the worker begins to keep a shipment, with its first message. */
   default void keeping(RawMessage first, ReturnReason reason) {}
 
   default void receiveFailed(Throwable failure) {}

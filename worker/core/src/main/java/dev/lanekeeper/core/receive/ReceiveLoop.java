@@ -13,7 +13,7 @@ import org.apache.rocketmq.client.apis.consumer.SimpleConsumer;
 import org.apache.rocketmq.client.apis.message.MessageView;
 
 /**
- * Receives batches of messages one after the other, and passes them to the {@link Dispatcher},
+ * Receives shipments of messages one after the other, and passes them to the {@link Dispatcher},
  * which submits the messages to their lanes. Not thread-safe.
  */
 final class ReceiveLoop implements Runnable {
@@ -60,7 +60,7 @@ final class ReceiveLoop implements Runnable {
     this.events = events;
     this.nanoTime = nanoTime;
     this.onFatal = onFatal;
-    this.receiveSize = new ReceiveSize(settings.batch());
+    this.receiveSize = new ReceiveSize(settings.receiveSize());
   }
 
   @Override
@@ -82,20 +82,20 @@ final class ReceiveLoop implements Runnable {
 
   private void receiveAndDispatch() throws InterruptedException {
     Instant requestedAt = dispatcher.now();
-    List<MessageView> batch = receive();
+    List<MessageView> shipment = receive();
     long start = nanoTime.getAsLong();
-    boolean completed = dispatcher.dispatch(batch, requestedAt);
+    boolean completed = dispatcher.dispatch(shipment, requestedAt);
     receiveSize.finished(
-        completed ? batch.size() : 0, Duration.ofNanos(nanoTime.getAsLong() - start));
+        completed ? shipment.size() : 0, Duration.ofNanos(nanoTime.getAsLong() - start));
   }
 
   private List<MessageView> receive() throws InterruptedException {
     events.receiveStarted();
     int size = receiveSize.next(dispatcher.demand() / activeLoops.getAsInt());
     long start = nanoTime.getAsLong();
-    List<MessageView> batch;
+    List<MessageView> shipment;
     try {
-      batch =
+      shipment =
           ClientCalls.await(
               consumer.receiveAsync(size, settings.invisibleTime()),
               receiveTimeout,
@@ -109,7 +109,7 @@ final class ReceiveLoop implements Runnable {
     }
     consecutiveFailures = 0;
     receiving.callAnswered();
-    events.received(batch.size());
-    return batch;
+    events.received(shipment.size());
+    return shipment;
   }
 }

@@ -12,7 +12,7 @@ import org.apache.rocketmq.client.apis.consumer.FilterExpression;
  * @param consumerGroup the consumer group, which must be configured for ordered delivery
  * @param filter the tags that the broker delivers
  * @param loops the number of receive loops in simple mode
- * @param batch how many messages to receive at once; empty for the mode's default
+ * @param receiveSize how many messages to receive at once; empty for the mode's default
  * @param invisibleTime how long the broker reserves a queue in this mode, unless the worker renews
  *     that
  * @param watchdog the time without a completed receive call after which a receiver in push mode is
@@ -24,7 +24,7 @@ public record ReceiveSettings(
     String consumerGroup,
     FilterExpression filter,
     int loops,
-    OptionalInt batch,
+    OptionalInt receiveSize,
     Duration invisibleTime,
     Duration watchdog,
     ReceiveLinger.Intervals linger) {

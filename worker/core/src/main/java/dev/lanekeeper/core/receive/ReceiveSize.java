@@ -28,7 +28,7 @@ final class ReceiveSize {
    */
   ReceiveSize(OptionalInt fixed) {
     this.minSize = fixed.orElse(1);
-    this.maxSize = fixed.orElse(Mode.SIMPLE.defaultBatch());
+    this.maxSize = fixed.orElse(Mode.SIMPLE.defaultReceiveSize());
     this.size = minSize;
   }
 

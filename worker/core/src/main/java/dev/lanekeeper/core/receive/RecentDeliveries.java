@@ -38,7 +38,7 @@ public final class RecentDeliveries {
     this.nanoTime = nanoTime;
   }
 
-  /** Records the last message of a queue in an ordered batch. */
+  /** Records the last message of a queue in an ordered shipment. */
   public synchronized void delivered(QueueOffset position, Instant bornAt) {
     Mark mark = new Mark(position, bornAt, nanoTime.getAsLong());
     Deque<Mark> marks = queues.computeIfAbsent(position.queue(), queue -> new ArrayDeque<>());

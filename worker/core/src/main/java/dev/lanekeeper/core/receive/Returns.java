@@ -46,7 +46,7 @@ final class Returns {
   private final Gate gate;
   private final ReceiveEvents events;
   private final LongSupplier nanoTime;
-  private int keptBatches;
+  private int keptShipments;
   private long hiddenUntil;
 
   /**
@@ -75,22 +75,23 @@ final class Returns {
   }
 
   /**
-   * Returns a batch to the broker. Near its limit, the batch is stored and acknowledged instead. If
-   * that fails and no delivery is left to spare, this method keeps the batch, and waits.
+   * Returns a shipment to the broker. Near its limit, the shipment is stored and acknowledged
+   * instead. If that fails and no delivery is left to spare, this method keeps the shipment, and
+   * waits.
    *
-   * <p>The batch is empty afterwards, unless it was kept and can enter its lanes now.
+   * <p>The shipment is empty afterwards, unless it was kept and can enter its lanes now.
    */
-  void handBack(QueueBatch batch, ReturnReason reason) throws InterruptedException {
-    if (isNearLimit(batch)) {
-      store(batch);
+  void handBack(QueueShipment shipment, ReturnReason reason) throws InterruptedException {
+    if (isNearLimit(shipment)) {
+      store(shipment);
     }
-    if (mustKeep(batch) && keep(batch, reason)) {
+    if (mustKeep(shipment) && keep(shipment, reason)) {
       return;
     }
-    if (!batch.isEmpty()) {
-      Duration delay = delay(batch, reason);
+    if (!shipment.isEmpty()) {
+      Duration delay = delay(shipment, reason);
       List<CompletableFuture<?>> returned = new ArrayList<>();
-      for (Delivery message : batch.release(batch.remove(batch.size()))) {
+      for (Delivery message : shipment.release(shipment.remove(shipment.size()))) {
         returned.add(send(message, delay));
       }
       calls.awaitAll(returned);
@@ -98,11 +99,12 @@ final class Returns {
   }
 
   /**
-   * Returns a batch whose own thread waits for the database, unless no delivery is left to spare.
-   * If all workers have the outage, none is receiving when the batch is due. Does not block.
+   * Returns a shipment whose own thread waits for the database, unless no delivery is left to
+   * spare. If all workers have the outage, none is receiving when the shipment is due. Does not
+   * block.
    */
-  void giveUp(QueueBatch batch) {
-    List<Delivery> leased = batch.leased();
+  void giveUp(QueueShipment shipment) {
+    List<Delivery> leased = shipment.leased();
     if (leased.stream().noneMatch(message -> budget().isSpent(message.number()))) {
       for (Delivery message : leased) {
         var unused = send(message, AFTER_OPEN_CALLS);
@@ -110,18 +112,18 @@ final class Returns {
     }
   }
 
-  boolean isNearLimit(QueueBatch batch) {
-    return budget().isNearLimit(batch.deliveries());
+  boolean isNearLimit(QueueShipment shipment) {
+    return budget().isNearLimit(shipment.deliveries());
   }
 
   private DeliveryBudget budget() {
     return DeliveryBudget.of(maxDeliveries.getAsInt());
   }
 
-  private boolean mustKeep(QueueBatch batch) {
-    return !batch.isEmpty()
-        && budget().isSpent(batch.deliveries())
-        && batch.hasLeases()
+  private boolean mustKeep(QueueShipment shipment) {
+    return !shipment.isEmpty()
+        && budget().isSpent(shipment.deliveries())
+        && shipment.hasLeases()
         && canKeep();
   }
 
@@ -130,23 +132,23 @@ final class Returns {
   }
 
   /** Defers and acknowledges as many leading messages as the database takes. */
-  private void store(QueueBatch batch) throws InterruptedException {
-    while (!batch.isEmpty() && batch.isNext() && batch.hasLeases()) {
-      int stored = storeNext(batch);
+  private void store(QueueShipment shipment) throws InterruptedException {
+    while (!shipment.isEmpty() && shipment.isNext() && shipment.hasLeases()) {
+      int stored = storeNext(shipment);
       if (stored == 0) {
         return;
       }
-      acknowledger.acknowledge(batch.release(batch.remove(stored)));
+      acknowledger.acknowledge(shipment.release(shipment.remove(stored)));
     }
   }
 
-  private int storeNext(QueueBatch batch) throws InterruptedException {
-    boolean isRefused = batch.accepted().isEmpty();
+  private int storeNext(QueueShipment shipment) throws InterruptedException {
+    boolean isRefused = shipment.accepted().isEmpty();
     if (isRefused) {
       excessBody.acquire();
     }
     try {
-      List<RawMessage> next = batch.nextToStore();
+      List<RawMessage> next = shipment.nextToStore();
       return lanes.deferForAnyWorker(next, /* exceedsLimits= */ !canKeep()) ? next.size() : 0;
     } finally {
       if (isRefused) {
@@ -155,18 +157,20 @@ final class Returns {
     }
   }
 
-  /** Returns true when the batch can be processed, and false when it is stored or cannot stay. */
-  private boolean keep(QueueBatch batch, ReturnReason reason) throws InterruptedException {
+  /**
+   * Returns true when the shipment can be processed, and false when it is stored or cannot stay.
+   */
+  private boolean keep(QueueShipment shipment, ReturnReason reason) throws InterruptedException {
     countKept(1);
     try {
-      events.keeping(batch.messages().findFirst().orElseThrow().raw(), reason);
-      for (boolean stays = true; stays && !batch.isEmpty(); store(batch)) {
+      events.keeping(shipment.messages().findFirst().orElseThrow().raw(), reason);
+      for (boolean stays = true; stays && !shipment.isEmpty(); store(shipment)) {
         receiving.sleep(RETRY_INTERVAL);
-        if (batch.hasLeases()) {
-          batch.retryAdmission(calls);
+        if (shipment.hasLeases()) {
+          shipment.retryAdmission(calls);
         }
-        stays = mustKeep(batch);
-        if (stays && batch.obstacle(lanes.isHalted()).isEmpty()) {
+        stays = mustKeep(shipment);
+        if (stays && shipment.obstacle(lanes.isHalted()).isEmpty()) {
           return true;
         }
       }
@@ -177,17 +181,19 @@ final class Returns {
   }
 
   private synchronized void countKept(int change) {
-    keptBatches += change;
-    gate.set(Hindrance.KEEPING, keptBatches > 0);
+    keptShipments += change;
+    gate.set(Hindrance.KEEPING, keptShipments > 0);
   }
 
-  /** Each open call of this worker can get the batch again, so later delays outlast those calls. */
-  private Duration delay(QueueBatch batch, ReturnReason reason) {
-    int earlierReturns = Math.max(0, batch.deliveries() - 1);
+  /**
+   * Each open call of this worker can get the shipment again, so later delays outlast those calls.
+   */
+  private Duration delay(QueueShipment shipment, ReturnReason reason) {
+    int earlierReturns = Math.max(0, shipment.deliveries() - 1);
     if (reason == ReturnReason.OVERTAKING) {
       return RETRY_INTERVAL.multipliedBy(1L << Math.min(earlierReturns, MAX_DOUBLINGS));
     }
-    if (isNearLimit(batch)) {
+    if (isNearLimit(shipment)) {
       return AFTER_OPEN_CALLS;
     }
     if (earlierReturns < FIRST_DELAYS.size()) {

@@ -85,7 +85,7 @@ public final class SimpleReceiver implements Receiver {
   /**
    * Starts the loops on a connected consumer. At most one loop per queue is active, because further
    * receive calls would only wait at the broker. The broker serves waiting calls oldest first, so
-   * they would take batches from idle workers even while this worker is busy.
+   * they would take shipments from idle workers even while this worker is busy.
    */
   void start(Connection connection, int loops, Duration longPoll) {
     SimpleConsumer connected = connection.consumer();

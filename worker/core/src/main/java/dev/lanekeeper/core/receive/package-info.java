@@ -9,12 +9,12 @@
  * are therefore in its package, in the module {@code common}. {@code ClientOverrides} lists what
  * they override.
  *
- * <p>{@code Returns} decides whether an unfinished batch is returned, stored or kept. A paused or
- * stopping receiver starts no call, but its open calls still get messages, so later returns are
+ * <p>{@code Returns} decides whether an unfinished shipment is returned, stored or kept. A paused
+ * or stopping receiver starts no call, but its open calls still get messages, so later returns are
  * delayed until those have ended.
  *
  * <p>In both modes, each message has a {@code Lease}, which the worker extends. If the database
- * falls silent, the threads that own the batches hang, and {@code LeaseWatch} returns these in
+ * falls silent, the threads that own the shipments hang, and {@code LeaseWatch} returns these in
  * their place.
  *
  * <p>Pull mode reads its queues itself (ops/adr/0015). {@code OrderedConsumer} locks them, and

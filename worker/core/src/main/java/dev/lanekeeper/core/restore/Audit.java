@@ -305,13 +305,13 @@ final class Audit {
 
   /**
    * Returns whether a message is newer than its queue's checkpoint, although its offset is lower.
-   * That also holds for a repeated delivery of the last batch if the producer's clock is ahead, and
-   * may hold after a rewind.
+   * That also holds for a repeated delivery of the last shipment if the producer's clock is ahead,
+   * and may hold after a rewind.
    */
   private boolean isRecreated(Checkpoint checkpoint, BrokerPosition position) {
     long distance = checkpoint.nextOffset() - position.offset();
     Instant sentAt = position.storedAfter(now);
-    return (position.offset() == 0 ? distance > 0 : distance > settings.mode().maxBatch())
+    return (position.offset() == 0 ? distance > 0 : distance > settings.mode().maxReceiveSize())
         && sentAt.isAfter(checkpoint.sentAt())
         && sentAt.isAfter(checkpoint.advancedAt())
         && (sentAt.isAfter(state.resolvedAt()) || state.resolvedAt().equals(state.recreatedAt()));

@@ -129,7 +129,7 @@ final class CheckpointWriter {
         handle,
         audit.offsetsAfterGap().stream()
             .filter(offset -> offset.queue().equals(queue) && offset.offset() >= next)
-            .filter(offset -> offset.offset() < next + settings.mode().maxBatch())
+            .filter(offset -> offset.offset() < next + settings.mode().maxReceiveSize())
             .filter(offset -> !audit.settledOffsetRows().contains(offset))
             .sorted(Comparator.comparingLong(QueueOffset::offset))
             .toList());

@@ -33,10 +33,11 @@ import org.jdbi.v3.core.Handle;
  * <p>A restored database or a promoted replica is always reached through a new connection. The
  * first transaction on each connection therefore runs an {@link Audit}, which checks that the
  * commits known to this worker (its {@link ExpectedCommits}) still exist. This protects the
- * messages that the worker has already received. After a new connection, the first batch from each
- * queue triggers another audit, because the batch's offset shows which messages other workers have
- * acknowledged. All other transactions execute no additional SQL. Once an audit has found a loss,
- * this guard fails every transaction that it checks, until {@link LossWatch} releases it.
+ * messages that the worker has already received. After a new connection, the first shipment from
+ * each queue triggers another audit, because the shipment's offset shows which messages other
+ * workers have acknowledged. All other transactions execute no additional SQL. Once an audit has
+ * found a loss, this guard fails every transaction that it checks, until {@link LossWatch} releases
+ * it.
  */
 public final class LossGuard implements CommitGuard {
 
@@ -57,7 +58,8 @@ public final class LossGuard implements CommitGuard {
   private final ReentrantLock auditLock = new ReentrantLock();
 
   /**
-   * The queues that have delivered a batch since the last new connection. Guarded by {@code this}.
+   * The queues that have delivered a shipment since the last new connection. Guarded by {@code
+   * this}.
    */
   private final Set<String> deliveredQueues = new HashSet<>();
 
@@ -85,8 +87,8 @@ public final class LossGuard implements CommitGuard {
   }
 
   /**
-   * Records the offset at which a delivered batch starts in a queue, which implies that all lower
-   * offsets are acknowledged. Must be called before the batch is processed.
+   * Records the offset at which a delivered shipment starts in a queue, which implies that all
+   * lower offsets are acknowledged. Must be called before the shipment is processed.
    */
   public synchronized void delivered(QueueOffset first, Instant bornAt) {
     acknowledgedBelow(first, bornAt);

@@ -154,10 +154,11 @@ public record ConsumerSettings(Map<Setting<?>, String> values) {
     Names.requireTopicAndGroup(
         problems, Phrase.of(SettingName.TOPIC), topic, Phrase.of(SettingName.GROUP), consumerGroup);
     problems.check(CoreSettings.receiving(), values);
-    int batch = find(CoreSettings.RECEIVE_BATCH).orElse(1);
+    int receiveSize = find(CoreSettings.RECEIVE_BATCH).orElse(1);
     problems.require(
-        batch >= 1 && batch <= mode().maxBatch(),
-        Phrase.format("%s has to be from 1 to %s", CoreSettings.RECEIVE_BATCH, mode().maxBatch()));
+        receiveSize >= 1 && receiveSize <= mode().maxReceiveSize(),
+        Phrase.format(
+            "%s has to be from 1 to %s", CoreSettings.RECEIVE_BATCH, mode().maxReceiveSize()));
     requireClient(problems);
     problems
         .require(

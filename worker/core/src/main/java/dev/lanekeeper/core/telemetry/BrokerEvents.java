@@ -39,7 +39,7 @@ public final class BrokerEvents implements ReceiveListener, OrderListener, Block
   private final LogThrottle receiveFailures;
   private final LogThrottle unorderedDeliveries;
   private final LogThrottle storeFailures;
-  private final LogThrottle keptBatches;
+  private final LogThrottle keptShipments;
 
   /**
    * Registers the metrics.
@@ -66,7 +66,7 @@ public final class BrokerEvents implements ReceiveListener, OrderListener, Block
     this.receiveFailures = new LogThrottle(nanoTime);
     this.unorderedDeliveries = new LogThrottle(nanoTime);
     this.storeFailures = new LogThrottle(nanoTime);
-    this.keptBatches = new LogThrottle(nanoTime);
+    this.keptShipments = new LogThrottle(nanoTime);
     Metric.RECEIVE_IDLE.gauge(registry, () -> activity.sinceReceive() / 1e9);
   }
 
@@ -136,12 +136,12 @@ public final class BrokerEvents implements ReceiveListener, OrderListener, Block
 
   @Override
   public void keeping(RawMessage first, ReturnReason reason) {
-    if (keptBatches.isDue()) {
+    if (keptShipments.isDue()) {
       LogEvent.KEEPING
           .line()
           .log(
-              "keeping the batch of {} in its delivery {}, because {}. This worker receives no more until it can"
-                  + " process or store the batch: see worker/docs/failures.md#deliveries-are-a-budget",
+              "keeping the shipment of {} in its delivery {}, because {}. This worker receives no more until it can"
+                  + " process or store the shipment: see worker/docs/failures.md#deliveries-are-a-budget",
               first,
               first.deliveryAttempt(),
               switch (reason) {
@@ -178,11 +178,11 @@ public final class BrokerEvents implements ReceiveListener, OrderListener, Block
   }
 
   @Override
-  public void deliveredUnordered(List<Entry> batch) {
-    counters.count(Metric.UNORDERED_DELIVERIES, batch.size());
-    Entry first = batch.get(0);
+  public void deliveredUnordered(List<Entry> shipment) {
+    counters.count(Metric.UNORDERED_DELIVERIES, shipment.size());
+    Entry first = shipment.get(0);
     unorderedDeliveries
-        .record(batch.size())
+        .record(shipment.size())
         .ifPresent(
             count ->
                 LogEvent.UNORDERED_DELIVERY
@@ -199,14 +199,14 @@ public final class BrokerEvents implements ReceiveListener, OrderListener, Block
   }
 
   @Override
-  public void storeFailed(List<Entry> batch, Throwable cause) {
+  public void storeFailed(List<Entry> shipment, Throwable cause) {
     if (storeFailures.isDue()) {
       LogEvent.UNORDERED_NOT_STORED
           .line()
           .log(
               "cannot store the unordered messages that start with {}; retrying. If the worker"
                   + " stops first, see ops/README.md#messages-are-in-the-retry-topic ({})",
-              batch.get(0).message(),
+              shipment.get(0).message(),
               SqlFailures.reason(cause).orElseGet(() -> ErrorText.brief(cause)));
     }
   }

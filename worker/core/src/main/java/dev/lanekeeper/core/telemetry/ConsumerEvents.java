@@ -111,16 +111,16 @@ public final class ConsumerEvents implements ConsumerListener {
     return ageWhenCounted == 0 ? 0 : ageWhenCounted + (nanoTime.getAsLong() - countedAt) / 1e9;
   }
 
-  /** Counts the rows that one batch has deleted, and logs the start and the end of a purge. */
-  public synchronized void purged(PurgeResult batch) {
-    counters.count(Metric.INBOX_PURGED, batch.inboxRows());
-    counters.count(Metric.GROUPS_PURGED, batch.groups());
-    counters.count(Metric.EFFECTS_PURGED, batch.effects());
-    if (batch.moreMayFollow()) {
-      if (purged.isEmpty() && !batch.isEmpty()) {
+  /** Counts the rows that one chunk has deleted, and logs the start and the end of a purge. */
+  public synchronized void purged(PurgeResult chunk) {
+    counters.count(Metric.INBOX_PURGED, chunk.inboxRows());
+    counters.count(Metric.GROUPS_PURGED, chunk.groups());
+    counters.count(Metric.EFFECTS_PURGED, chunk.effects());
+    if (chunk.moreMayFollow()) {
+      if (purged.isEmpty() && !chunk.isEmpty()) {
         log.info("removing records that are older than their retention");
       }
-      purged = purged.plus(batch);
+      purged = purged.plus(chunk);
     } else if (!purged.isEmpty()) {
       log.info(
           "removed {}, {} and {}",

@@ -137,7 +137,7 @@ public enum LogEvent {
       Level.ERROR, "the order of `queue` cannot be restored, so the consumer group is paused"),
   KEEPING(
       Level.WARN,
-      "the worker keeps a batch that has few deliveries left, and receives no more; at most once a minute"),
+      "the worker keeps a shipment that has few deliveries left, and receives no more; at most once a minute"),
   BROKER_DEAD_LETTERS(
       Level.ERROR, "RocketMQ has moved messages to `%DLQ%GROUP`, where no worker reads them"),
   BROKER_MISSING(Level.ERROR, "`broker` has served the topic before, and has left its route"),

@@ -91,12 +91,12 @@ class PurgeTaskTest {
   }
 
   @Test
-  void batchesFollowEachOtherQuicklyUntilNothingIsLeft() {
+  void chunksFollowEachOtherQuicklyUntilNothingIsLeft() {
     fixture.process(sequenced("A", 1));
     execute("update inbox set settled_at = timestamp '2020-01-01 00:00:00'");
 
     tasks.forEach(Runnable::run);
-    assertThat(purge.interval()).isEqualTo(Purge.BATCH_INTERVAL);
+    assertThat(purge.interval()).isEqualTo(Purge.CHUNK_INTERVAL);
     tasks.forEach(Runnable::run);
     assertThat(purge.interval()).isEqualTo(Duration.ofMinutes(1));
   }

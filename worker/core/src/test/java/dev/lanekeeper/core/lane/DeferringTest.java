@@ -266,23 +266,23 @@ class DeferringTest {
     assertThat(fixture.query("select message_group from group_history")).isEmpty();
   }
 
-  /** The lane settles quick messages while their batch is being stored. */
+  /** The lane settles quick messages while their shipment is being stored. */
   @Test
-  void eachDeliveryOfALongBatchIsSettledOnce() throws Exception {
-    RawMessage[] batch =
+  void eachDeliveryOfALongShipmentIsSettledOnce() throws Exception {
+    RawMessage[] shipment =
         IntStream.range(0, 60).mapToObj(i -> unsequenced("A", "" + i)).toArray(RawMessage[]::new);
     int deliveries = 4;
     for (int i = 0; i < deliveries; i++) {
-      first.receive(batch);
+      first.receive(shipment);
       awaitCaughtUp();
     }
 
-    assertThat(fixture.effects("A")).map(Integer::valueOf).hasSize(batch.length).isSorted();
-    assertThat(fixture.attempts()).as("settled messages").hasSize(deliveries * batch.length);
+    assertThat(fixture.effects("A")).map(Integer::valueOf).hasSize(shipment.length).isSorted();
+    assertThat(fixture.attempts()).as("settled messages").hasSize(deliveries * shipment.length);
   }
 
   @Test
-  void fullGroupBlocksOnlyItsOwnBatch() throws Exception {
+  void fullGroupBlocksOnlyItsOwnShipment() throws Exception {
     blockOnSlow();
     first.receive(
         unsequenced("A", "slow"),

@@ -126,14 +126,14 @@ class LaneInterleavingsTest {
 
     private void receive() {
       AtomicBoolean isInvisible = new AtomicBoolean(true);
-      List<MessageTask> batch =
+      List<MessageTask> shipment =
           queue.stream()
               .skip(acknowledged)
               .limit(1 + random.nextInt(6))
               .map(event -> task(event, new MessageLease(isInvisible::get, () -> Duration.ZERO)))
               .toList();
-      lanes.add(batch);
-      steps.add(() -> awaitBatch(batch));
+      lanes.add(shipment);
+      steps.add(() -> awaitShipment(shipment));
       if (oneIn(8)) {
         steps.add(() -> isInvisible.set(false));
       }
@@ -147,18 +147,19 @@ class LaneInterleavingsTest {
       }
     }
 
-    private void awaitBatch(List<MessageTask> batch) {
-      if (batch.stream().allMatch(task -> task.outcome().isDone())) {
-        acknowledge(batch);
+    private void awaitShipment(List<MessageTask> shipment) {
+      if (shipment.stream().allMatch(task -> task.outcome().isDone())) {
+        acknowledge(shipment);
         return;
       }
       List<MessageTask> requested =
-          oneIn(6) ? List.copyOf(lanes.toDefer(batch).keySet()) : List.of();
-      steps.add(requested.isEmpty() ? () -> awaitBatch(batch) : () -> store(requested, batch));
+          oneIn(6) ? List.copyOf(lanes.toDefer(shipment).keySet()) : List.of();
+      steps.add(
+          requested.isEmpty() ? () -> awaitShipment(shipment) : () -> store(requested, shipment));
     }
 
-    private void acknowledge(List<MessageTask> batch) {
-      for (MessageTask task : batch) {
+    private void acknowledge(List<MessageTask> shipment) {
+      for (MessageTask task : shipment) {
         if (!task.outcome().join().isDurable()) {
           break;
         }
@@ -171,7 +172,7 @@ class LaneInterleavingsTest {
     }
 
     /** The commit may fail, or succeed without a reply. */
-    private void store(List<MessageTask> requested, List<MessageTask> batch) {
+    private void store(List<MessageTask> requested, List<MessageTask> shipment) {
       boolean commits = !oneIn(8);
       boolean replies = commits && !oneIn(8);
       mayLeaveRows |= commits && !replies;
@@ -188,7 +189,7 @@ class LaneInterleavingsTest {
               requested.forEach(task -> task.envelope().lease().setCopy(null));
             }
             lanes.storeEnded(requested, replies);
-            steps.add(() -> awaitBatch(batch));
+            steps.add(() -> awaitShipment(shipment));
           });
     }
 

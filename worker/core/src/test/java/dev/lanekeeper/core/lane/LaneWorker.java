@@ -65,7 +65,7 @@ public final class LaneWorker implements AutoCloseable {
     return lanes.submit(Stream.of(messages).map(raw -> lanes.envelope(raw, () -> true)).toList());
   }
 
-  /** Submits a batch, and waits until all of it may be acknowledged. */
+  /** Submits a shipment, and waits until all of it may be acknowledged. */
   public List<Outcome> receive(RawMessage... messages) throws InterruptedException {
     Submission submission = submit(messages);
     assertThat(submission.awaitOrDefer(TIMEOUT)).isTrue();

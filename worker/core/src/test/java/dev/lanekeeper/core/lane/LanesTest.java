@@ -97,7 +97,7 @@ class LanesTest {
 
   /** The broker can deliver a group from two queues, after their number has changed. */
   @Test
-  void laterBatchIsNotDeferredBeforeAnEarlierOneOfItsGroup() {
+  void laterShipmentIsNotDeferredBeforeAnEarlierOneOfItsGroup() {
     List<MessageTask> earlier = receive("A", 2);
     List<MessageTask> later = receive("A", 2);
 

@@ -17,7 +17,7 @@ class CrashDetectionTest {
   private final CrashDetection detection = new CrashDetection(System::nanoTime, () -> crashed, 2);
 
   @Test
-  void onlyTheFirstUnfinishedBatchOfEachQueueIsSuspected() {
+  void onlyTheFirstUnfinishedShipmentOfEachQueueIsSuspected() {
     assertThat(
             Stream.of(
                     new Outcome.Duplicate(Optional.empty(), false),

@@ -91,7 +91,7 @@ class DeferralsTest {
   }
 
   @Test
-  void fullGroupRefusesTheWholeBatch() {
+  void fullGroupRefusesTheWholeShipment() {
     store(unsequenced("A", "1"));
     store(unsequenced("A", "2"));
 

@@ -146,7 +146,7 @@ class DispatcherTest implements DeliveryCalls, DeliveryFilter {
   }
 
   @Test
-  void onlyFinishedMessagesAreAcknowledgedWhileTheirBatchRuns() {
+  void onlyFinishedMessagesAreAcknowledgedWhileTheirShipmentRuns() {
     slowId = "A2";
     dispatch(1, "A1", "A2", "A3");
     eventually(() -> calls.equals(List.of("acknowledge A1")));
@@ -223,7 +223,7 @@ class DispatcherTest implements DeliveryCalls, DeliveryFilter {
   }
 
   @Test
-  void keptBatchRunsOnlyAfterItsPredecessors() {
+  void keptShipmentRunsOnlyAfterItsPredecessors() {
     overtakingIds.add("A1");
     dispatch(SPENT, "A1", "A2");
     eventually(() -> gate.has(Hindrance.KEEPING));
@@ -238,7 +238,7 @@ class DispatcherTest implements DeliveryCalls, DeliveryFilter {
   }
 
   @Test
-  void keptBatchRunsWithItsBodiesOnceThereIsMemory() {
+  void keptShipmentRunsWithItsBodiesOnceThereIsMemory() {
     fixture.execute("alter table deferred_message add check (false)");
     List<MessageView> others = receive(1, "B1", "B2", "B3");
     dispatch(SPENT, "A1", "A2", "A3", "A4");
@@ -366,8 +366,8 @@ class DispatcherTest implements DeliveryCalls, DeliveryFilter {
   }
 
   @Override
-  public List<MessageView> admit(List<MessageView> batch, DeliveryCalls unused) {
-    return batch.stream().filter(message -> !filteredIds.contains(id(message))).toList();
+  public List<MessageView> admit(List<MessageView> shipment, DeliveryCalls unused) {
+    return shipment.stream().filter(message -> !filteredIds.contains(id(message))).toList();
   }
 
   @Override

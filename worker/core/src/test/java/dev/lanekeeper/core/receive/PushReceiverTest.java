@@ -121,10 +121,10 @@ class PushReceiverTest {
   @Test
   void sizeShrinksIfResponseAndAcknowledgementAreSlow() {
     shrinkToOne();
-    receiveFullBatch(0, 0);
+    receiveFullShipment(0, 0);
     acknowledgementsTake(Duration.ofMillis(300));
 
-    assertThat(IntStream.of(0, 0, 2, 2, 0).map(seconds -> receiveFullBatch(seconds, 0)))
+    assertThat(IntStream.of(0, 0, 2, 2, 0).map(seconds -> receiveFullShipment(seconds, 0)))
         .containsExactly(2, 4, 8, 4, 2);
   }
 
@@ -134,7 +134,7 @@ class PushReceiverTest {
     shrinkToOne();
     acknowledgementsTake(roundTrip);
 
-    receiveFullBatch(2, 0);
+    receiveFullShipment(2, 0);
 
     assertThat(nextCall().size()).isEqualTo(size);
   }
@@ -155,7 +155,7 @@ class PushReceiverTest {
   void slowHandlerDoesNotKeepTheSizeSmall() {
     shrinkToOne();
 
-    assertThat(IntStream.of(2, 2, 2).map(seconds -> receiveFullBatch(0, seconds)))
+    assertThat(IntStream.of(2, 2, 2).map(seconds -> receiveFullShipment(0, seconds)))
         .containsExactly(1, 2, 4);
   }
 
@@ -164,7 +164,7 @@ class PushReceiverTest {
   void waitingForALockedQueueDoesNotKeepTheSizeSmall() {
     shrinkToOne();
 
-    assertThat(IntStream.of(0, 0, 0).map(seconds -> receiveFullBatch(2, seconds)))
+    assertThat(IntStream.of(0, 0, 0).map(seconds -> receiveFullShipment(2, seconds)))
         .containsExactly(1, 2, 4);
   }
 
@@ -172,7 +172,7 @@ class PushReceiverTest {
   void waitingForAQueueThatASlowHandlerLocksDoesNotKeepTheSizeSmall() {
     shrinkToOne();
 
-    assertThat(IntStream.of(2, 2, 2).map(seconds -> receiveFullBatch(seconds, seconds)))
+    assertThat(IntStream.of(2, 2, 2).map(seconds -> receiveFullShipment(seconds, seconds)))
         .containsExactly(1, 2, 4);
   }
 
@@ -215,7 +215,7 @@ class PushReceiverTest {
   }
 
   /** Returns the size of the call. */
-  private int receiveFullBatch(int responseSeconds, int handlerSeconds) {
+  private int receiveFullShipment(int responseSeconds, int handlerSeconds) {
     fixture.handlerDoes(
         (message, handle) -> {
           timer.advanceWithoutRunningTasks(Duration.ofSeconds(handlerSeconds));

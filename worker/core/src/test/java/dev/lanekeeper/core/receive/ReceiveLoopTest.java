@@ -33,7 +33,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests the receive loop, mostly with a batch of two messages of one group whose first is being
+ * Tests the receive loop, mostly with a shipment of two messages of one group whose first is being
  * processed.
  */
 class ReceiveLoopTest {
@@ -87,7 +87,7 @@ class ReceiveLoopTest {
     receiveTwo();
     timer.advanceWithoutRunningTasks(LEASE);
     releaseHandler.countDown();
-    awaitEndOfBatch();
+    awaitEndOfShipment();
 
     assertThat(fixture.effects("A")).containsExactly("1");
     assertThat(fixture.runs()).isEqualTo(1);
@@ -101,7 +101,7 @@ class ReceiveLoopTest {
     receiveTwo();
     timer.advance(LEASE.multipliedBy(3));
     releaseHandler.countDown();
-    awaitEndOfBatch();
+    awaitEndOfShipment();
 
     assertThat(fixture.effects("A")).containsExactly("1", "2");
     assertThat(acknowledged("accepted")).isEqualTo(2);
@@ -120,12 +120,12 @@ class ReceiveLoopTest {
     assertThat(consumer.calls()).isEmpty();
 
     releaseHandler.countDown();
-    awaitEndOfBatch();
+    awaitEndOfShipment();
     assertThat(acknowledged("accepted")).isEqualTo(3);
   }
 
   @Test
-  void blockedBatchDoesNotBlockTheLoopWhileAHandlerIsIdle() throws Exception {
+  void blockedShipmentDoesNotBlockTheLoopWhileAHandlerIsIdle() throws Exception {
     receiveTwo();
 
     consumer.delivers(views(sequenced("B", 1)));
@@ -136,7 +136,7 @@ class ReceiveLoopTest {
   }
 
   @Test
-  void slowQueueDoesNotDelayTheAcknowledgementOfOthersInItsBatch() throws Exception {
+  void slowQueueDoesNotDelayTheAcknowledgementOfOthersInItsShipment() throws Exception {
     handlerOfGroupAWaits();
     MessageViewImpl slow = TestViews.view(sequenced("A", 1));
     MessageViewImpl quick = TestViews.view(sequenced("B", 1));
@@ -149,7 +149,7 @@ class ReceiveLoopTest {
     assertThat(consumer.calls()).containsExactly("acknowledge " + quick.getReceiptHandle());
 
     releaseHandler.countDown();
-    awaitEndOfBatch();
+    awaitEndOfShipment();
     assertThat(acknowledged("accepted")).isEqualTo(2);
   }
 
@@ -183,7 +183,7 @@ class ReceiveLoopTest {
     await().atMost(TIMEOUT).until(() -> consumer.unusedUnanswered() == 1);
   }
 
-  /** Otherwise its lease would expire while the rest of the batch is processed. */
+  /** Otherwise its lease would expire while the rest of the shipment is processed. */
   @Test
   void failedAcknowledgementIsRetriedWhileTheNextMessageRuns() throws Exception {
     handlerOfGroupAWaits();
@@ -197,7 +197,7 @@ class ReceiveLoopTest {
 
     consumer.refuses(false);
     releaseHandler.countDown();
-    awaitEndOfBatch();
+    awaitEndOfShipment();
     assertThat(acknowledged("accepted")).isEqualTo(1);
   }
 
@@ -222,7 +222,7 @@ class ReceiveLoopTest {
 
   /** An unresponsive proxy then delays shutdown by one request timeout, not one per message. */
   @Test
-  void messagesOfABatchAreHandedBackTogether() throws Exception {
+  void messagesOfAShipmentAreHandedBackTogether() throws Exception {
     handlerOfGroupAWaits();
     consumer.holdsExtensions(true);
 
@@ -260,7 +260,7 @@ class ReceiveLoopTest {
     receiver.giveUpLeases();
     assertThat(consumer.calls()).containsExactly("change handle-0 PT6S", "change handle-0 PT6S");
     releaseHandler.countDown();
-    awaitEndOfBatch();
+    awaitEndOfShipment();
 
     assertThat(fixture.effects("A")).as("no other handler starts").containsExactly("1");
     assertThat(consumer.calls()).hasSize(2);
@@ -274,7 +274,7 @@ class ReceiveLoopTest {
   }
 
   /**
-   * After the drain timeout, the rest of the batch is redelivered without waiting for its lease.
+   * After the drain timeout, the rest of the shipment is redelivered without waiting for its lease.
    */
   @Test
   void abortHandsBackRunningAndWaitingMessages() throws Exception {
@@ -304,7 +304,7 @@ class ReceiveLoopTest {
     receiveTwo();
     unanswered.complete(views(sequenced("B", 1)));
     releaseHandler.countDown();
-    awaitEndOfBatch();
+    awaitEndOfShipment();
 
     assertThat(fixture.effects("A")).containsExactly("1", "2");
     assertThat(fixture.effects("B")).isEmpty();
@@ -320,7 +320,7 @@ class ReceiveLoopTest {
         .completeExceptionally(new NotFoundException(40402, "r", "no topic route info"));
     receiveTwo();
     releaseHandler.countDown();
-    awaitEndOfBatch();
+    awaitEndOfShipment();
 
     assertThat(failures()).isEqualTo(1);
     assertThat(fixture.effects("A")).containsExactly("1", "2");
@@ -328,7 +328,7 @@ class ReceiveLoopTest {
 
   private void assertFirstIsAcknowledgedAndSecondHandedBack() throws InterruptedException {
     releaseHandler.countDown();
-    awaitEndOfBatch();
+    awaitEndOfShipment();
 
     assertThat(fixture.effects("A")).containsExactly("1");
     assertThat(consumer.calls()).containsExactly("acknowledge handle-0", "change handle-0 PT0.01S");
@@ -362,7 +362,7 @@ class ReceiveLoopTest {
     return Arrays.stream(messages).<MessageView>map(TestViews::view).toList();
   }
 
-  private void awaitEndOfBatch() throws InterruptedException {
+  private void awaitEndOfShipment() throws InterruptedException {
     receiver.stopReceiving();
     assertThat(receiver.close(TIMEOUT, TIMEOUT)).isTrue();
   }

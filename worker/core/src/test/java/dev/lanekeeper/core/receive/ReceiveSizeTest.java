@@ -25,9 +25,9 @@ class ReceiveSizeTest {
     assertThat(sizes(SLOW, 7)).containsExactly(32, 16, 8, 4, 2, 1, 1);
   }
 
-  /** The duration of a small batch does not predict that of a full one. */
+  /** The duration of a small shipment does not predict that of a full one. */
   @Test
-  void batchThatWasNotFullChangesNothing() {
+  void shipmentThatWasNotFullChangesNothing() {
     sizes(QUICK, 3);
     size.finished(1, QUICK);
     size.finished(0, QUICK);
@@ -43,10 +43,12 @@ class ReceiveSizeTest {
     assertThat(fixed.next(0)).isEqualTo(5);
   }
 
-  /** Returns the successive requested sizes when every batch is full and takes the given time. */
-  private List<Integer> sizes(Duration took, int batches) {
+  /**
+   * Returns the successive requested sizes when every shipment is full and takes the given time.
+   */
+  private List<Integer> sizes(Duration took, int shipments) {
     List<Integer> sizes = new ArrayList<>();
-    for (int i = 0; i < batches; i++) {
+    for (int i = 0; i < shipments; i++) {
       sizes.add(size.next(0));
       size.finished(size.next(0), took);
     }

@@ -58,7 +58,8 @@ class ReturnsTest {
   private final HurriedTimer retryTimer = new HurriedTimer();
 
   private final ScriptedConsumer consumer = new ScriptedConsumer();
-  private final BrokerCalls calls = BrokerCalls.of(consumer, (batch, unused) -> batch, TIMEOUT);
+  private final BrokerCalls calls =
+      BrokerCalls.of(consumer, (shipment, unused) -> shipment, TIMEOUT);
   private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
   private final Gate gate = new Gate();
   private final ReceiveSwitch receiving =
@@ -101,7 +102,7 @@ class ReturnsTest {
       receiving.pause();
     }
 
-    returns.handBack(batch(delivery), ReturnReason.UNPROCESSED);
+    returns.handBack(shipment(delivery), ReturnReason.UNPROCESSED);
 
     assertThat(returns.awaitsRedelivery()).isTrue();
     timer.advance(LEASE);
@@ -116,7 +117,7 @@ class ReturnsTest {
       throws InterruptedException {
     limit = groupLimit;
 
-    returns.handBack(batch(delivery), ReturnReason.UNPROCESSED);
+    returns.handBack(shipment(delivery), ReturnReason.UNPROCESSED);
 
     assertThat(consumer.calls()).containsExactly(ACKNOWLEDGED);
     DeferredBacklog stored = fixture.processing().deferrals().refresh();
@@ -128,7 +129,7 @@ class ReturnsTest {
   void messageThatCannotBeStoredIsOfferedToOtherWorkers() throws InterruptedException {
     fillGroup();
 
-    returns.handBack(batch(6), ReturnReason.UNPROCESSED);
+    returns.handBack(shipment(6), ReturnReason.UNPROCESSED);
 
     assertThat(consumer.calls()).containsExactly("change handle-0 PT6S");
   }
@@ -141,23 +142,23 @@ class ReturnsTest {
   }
 
   @Test
-  void keptBatchStopsReceivingUntilItCanBeProcessed() {
-    QueueBatch batch = overtaking(7);
-    Future<?> keeping = keep(batch);
+  void keptShipmentStopsReceivingUntilItCanBeProcessed() {
+    QueueShipment shipment = overtaking(7);
+    Future<?> keeping = keep(shipment);
     assertThat(gate.state().receives()).isFalse();
 
     lanes.resume();
 
     assertThat(keeping).succeedsWithin(TIMEOUT);
     assertThat(gate.state().receives()).isTrue();
-    assertThat(batch.obstacle(false)).isEmpty();
+    assertThat(shipment.obstacle(false)).isEmpty();
     assertThat(consumer.calls()).isEmpty();
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"room", "pause", "stop"})
-  void keptBatchIsStoredWhenThereIsRoomOrItCannotStay(String event) {
-    Future<?> keeping = keep(batch(7));
+  void keptShipmentIsStoredWhenThereIsRoomOrItCannotStay(String event) {
+    Future<?> keeping = keep(shipment(7));
 
     switch (event) {
       case "room" -> execute("delete from deferred_message");
@@ -171,8 +172,8 @@ class ReturnsTest {
   }
 
   @Test
-  void keptBatchDoesNotOutliveARewind() {
-    Future<?> keeping = keep(batch(7));
+  void keptShipmentDoesNotOutliveARewind() {
+    Future<?> keeping = keep(shipment(7));
     execute("alter table deferred_message rename to hidden");
 
     gate.set(Hindrance.LOST_COMMITS, true);
@@ -182,15 +183,15 @@ class ReturnsTest {
   }
 
   @Test
-  void keptBatchIsGivenUpWithItsLease() {
-    QueueBatch batch = batch(7);
-    Future<?> keeping = keep(batch);
+  void keptShipmentIsGivenUpWithItsLease() {
+    QueueShipment shipment = shipment(7);
+    Future<?> keeping = keep(shipment);
 
     timer.advanceWithoutRunningTasks(LEASE);
     lanes.resume();
 
     assertThat(keeping).succeedsWithin(TIMEOUT);
-    assertThat(batch.isEmpty()).isTrue();
+    assertThat(shipment.isEmpty()).isTrue();
     assertThat(consumer.calls()).isEmpty();
     assertThat(count("lanekeeper.handed.back")).isZero();
     assertThat(count("lanekeeper.leases.lost")).isOne();
@@ -198,13 +199,14 @@ class ReturnsTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 6})
-  void batchThatIsGivenUpReturnsOnceAndAfterAllOpenCalls(int delivery) throws InterruptedException {
-    QueueBatch batch = batch(delivery);
+  void shipmentThatIsGivenUpReturnsOnceAndAfterAllOpenCalls(int delivery)
+      throws InterruptedException {
+    QueueShipment shipment = shipment(delivery);
 
-    returns.giveUp(batch);
-    returns.giveUp(batch);
+    returns.giveUp(shipment);
+    returns.giveUp(shipment);
     timer.advance(LEASE);
-    returns.handBack(batch, ReturnReason.UNPROCESSED);
+    returns.handBack(shipment, ReturnReason.UNPROCESSED);
 
     assertThat(consumer.calls()).containsExactly("change handle-0 PT6S");
     assertThat(count("lanekeeper.handed.back")).isOne();
@@ -212,12 +214,12 @@ class ReturnsTest {
   }
 
   @Test
-  void batchWithoutASpareDeliveryIsNotGivenUp() {
-    QueueBatch batch = batch(7);
+  void shipmentWithoutASpareDeliveryIsNotGivenUp() {
+    QueueShipment shipment = shipment(7);
 
-    returns.giveUp(batch);
+    returns.giveUp(shipment);
 
-    assertThat(batch.hasLeases()).isTrue();
+    assertThat(shipment.hasLeases()).isTrue();
     assertThat(consumer.calls()).isEmpty();
   }
 
@@ -232,12 +234,12 @@ class ReturnsTest {
     assertThat(events.idleTimer().isIdleFor(Duration.ofNanos(-1))).isFalse();
   }
 
-  private Future<?> keep(QueueBatch batch) {
+  private Future<?> keep(QueueShipment shipment) {
     fillGroup();
     Future<?> keeping =
         threads.submit(
             () -> {
-              returns.handBack(batch, ReturnReason.UNPROCESSED);
+              returns.handBack(shipment, ReturnReason.UNPROCESSED);
               return true;
             });
     await().atMost(TIMEOUT).until(() -> gate.has(Hindrance.KEEPING));
@@ -248,17 +250,17 @@ class ReturnsTest {
     DeferredRows.add(fixture, Messages.sequenced("A", 1));
   }
 
-  private QueueBatch overtaking(int delivery) {
-    QueueBatch batch = batch(delivery);
-    batch.markOvertaking();
-    return batch;
+  private QueueShipment overtaking(int delivery) {
+    QueueShipment shipment = shipment(delivery);
+    shipment.markOvertaking();
+    return shipment;
   }
 
-  private QueueBatch batch(int delivery) {
+  private QueueShipment shipment(int delivery) {
     MessageView view = TestViews.view(Messages.redelivered(Messages.sequenced("A", 2), delivery));
     Lease lease =
         new Lease(calls::changeInvisibleTime, view, LEASE, timer::nanoTime, timer, accepted -> {});
-    return new QueueBatch(
+    return new QueueShipment(
         List.of(new Delivery(view, MessageViews.raw(view), lease, DeliveryTrace.NONE)),
         ReceiveBudget.unlimited());
   }

@@ -73,13 +73,13 @@ final class ScriptedReceiver {
         timer::nanoTime);
   }
 
-  private static ReceiveSettings settings(OptionalInt batch) {
+  private static ReceiveSettings settings(OptionalInt receiveSize) {
     return new ReceiveSettings(
         "test",
         "test",
         FilterExpression.SUB_ALL,
         1,
-        batch,
+        receiveSize,
         LEASE,
         LEASE,
         ReceiveLinger.Intervals.DEFAULT);
@@ -95,7 +95,7 @@ final class ScriptedReceiver {
         Duration.ZERO,
         LEASE,
         timer,
-        (batch, unused) -> batch,
+        (shipment, unused) -> shipment,
         lanes,
         new Gate(),
         events,

@@ -126,7 +126,7 @@ class OrderedConsumersIT {
                 ReceiveBudget.unlimited(),
                 listener)) {
       consumer.connect();
-      await().atMost(TIMEOUT).until(() -> listener.batches.get() > 0);
+      await().atMost(TIMEOUT).until(() -> listener.shipments.get() > 0);
       unregister(consumer, broker);
       await().atMost(TIMEOUT).until(() -> listener.failures.get() > 0);
       sender.send("A", "1");
@@ -178,7 +178,7 @@ class OrderedConsumersIT {
   }
 
   private static final class CountingListener implements PushClient.Listener, PushClient.Call {
-    final AtomicInteger batches = new AtomicInteger();
+    final AtomicInteger shipments = new AtomicInteger();
     final List<MessageView> messages = new CopyOnWriteArrayList<>();
     final AtomicInteger failures = new AtomicInteger();
 
@@ -189,7 +189,7 @@ class OrderedConsumersIT {
 
     @Override
     public int size() {
-      return Mode.PUSH.maxBatch();
+      return Mode.PUSH.maxReceiveSize();
     }
 
     @Override
@@ -198,9 +198,9 @@ class OrderedConsumersIT {
     }
 
     @Override
-    public CompletableFuture<Void> received(List<MessageView> batch) {
-      batches.incrementAndGet();
-      messages.addAll(batch);
+    public CompletableFuture<Void> received(List<MessageView> shipment) {
+      shipments.incrementAndGet();
+      messages.addAll(shipment);
       return CompletableFuture.completedFuture(null);
     }
 

@@ -150,13 +150,13 @@ final class ReceiverFixture implements AutoCloseable {
         this::nanoTime);
   }
 
-  private ReceiveSettings settings(OptionalInt batch) {
+  private ReceiveSettings settings(OptionalInt receiveSize) {
     return new ReceiveSettings(
         name,
         name,
         FilterExpression.SUB_ALL,
         LOOPS,
-        batch,
+        receiveSize,
         INVISIBLE_TIME,
         WATCHDOG,
         ReceiveLinger.Intervals.DEFAULT);

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 record Scenario(long seed, Setup setup, List<Round> rounds, int maxDeferred) {
 
   /**
-   * Two batches of sends, before and during a fault. The first has slow events, so that the fault
+   * Two bursts of sends, before and during a fault. The first has slow events, so that the fault
    * meets deferred messages.
    *
    * @param target the affected worker or group, modulo their count
@@ -36,7 +36,7 @@ record Scenario(long seed, Setup setup, List<Round> rounds, int maxDeferred) {
   private static final int MANY_GROUPS = 24;
 
   private static final int GROUPS = 4;
-  private static final int EVENTS_PER_BATCH = 16;
+  private static final int EVENTS_PER_BURST = 16;
 
   /** Draws a scenario that has every possible fault once, in random order. */
   static Scenario draw(long seed, Setup setup) {
@@ -171,12 +171,12 @@ record Scenario(long seed, Setup setup, List<Round> rounds, int maxDeferred) {
                 .toList();
         return new Round(broken, fault, 0, oneEach("neighbour-behind-", 8));
       }
-      List<Event> before = batch(true);
+      List<Event> before = burst(true);
       int target = random.nextInt(100);
-      List<Event> during = new ArrayList<>(batch(false));
+      List<Event> during = new ArrayList<>(burst(false));
       if (fault == Fault.FATAL_MESSAGE || fault == Fault.FATAL_MESSAGE_ALONE) {
         during.add(
-            EVENTS_PER_BATCH / 2,
+            EVENTS_PER_BURST / 2,
             next(fault.name(), false, "crash-until-fixed", Event.Repair.FIX_AND_REDRIVE));
       }
       return new Round(before, fault, target, during);
@@ -221,27 +221,27 @@ record Scenario(long seed, Setup setup, List<Round> rounds, int maxDeferred) {
           .toList();
     }
 
-    List<Event> batch(boolean isSlow) {
-      List<Event> batch = new ArrayList<>();
+    List<Event> burst(boolean isSlow) {
+      List<Event> burst = new ArrayList<>();
       if (isSlow) {
-        batch.add(next("slow", false, "sleep " + (900 + random.nextInt(600)), Event.Repair.NONE));
-        batch.add(next("slow", false, Event.APPLY, Event.Repair.NONE));
+        burst.add(next("slow", false, "sleep " + (900 + random.nextInt(600)), Event.Repair.NONE));
+        burst.add(next("slow", false, Event.APPLY, Event.Repair.NONE));
       }
-      for (int i = 0; i < EVENTS_PER_BATCH; i++) {
-        batch.add(
+      for (int i = 0; i < EVENTS_PER_BURST; i++) {
+        burst.add(
             random.nextInt(3) == 0
                 ? next("hot", false, "sleep " + random.nextInt(80), Event.Repair.NONE)
                 : ordinary());
       }
-      swapSequenced(batch);
-      sent.addAll(batch);
+      swapSequenced(burst);
+      sent.addAll(burst);
       // Recent events are sent again, because they may still be deferred.
       for (int i = 0; i < 3; i++) {
-        batch.add(
+        burst.add(
             sent.get(
-                sent.size() - 1 - random.nextInt(Math.min(sent.size(), 3 * EVENTS_PER_BATCH))));
+                sent.size() - 1 - random.nextInt(Math.min(sent.size(), 3 * EVENTS_PER_BURST))));
       }
-      return List.copyOf(batch);
+      return List.copyOf(burst);
     }
 
     private Event ordinary() {
@@ -264,11 +264,11 @@ record Scenario(long seed, Setup setup, List<Round> rounds, int maxDeferred) {
           group, lastNumbers.merge(group, 1, Integer::sum), isSequenced, instruction, repair);
     }
 
-    private void swapSequenced(List<Event> batch) {
-      for (int i = 0; i < batch.size(); i++) {
-        int other = random.nextInt(batch.size());
-        if (batch.get(i).isSequenced() && batch.get(other).isSequenced()) {
-          Collections.swap(batch, i, other);
+    private void swapSequenced(List<Event> burst) {
+      for (int i = 0; i < burst.size(); i++) {
+        int other = random.nextInt(burst.size());
+        if (burst.get(i).isSequenced() && burst.get(other).isSequenced()) {
+          Collections.swap(burst, i, other);
         }
       }
     }

@@ -158,7 +158,7 @@ class FollowUpEventsIT {
         .ignoreExceptions()
         .untilAsserted(
             () -> new Sender(broker.endpoints(), events).close()); // The proxy caches routes.
-    // The lease of a killed relay outlasts the idle time.
+    // The claim of a killed relay outlasts the idle time.
     database.execute(
         "insert into outbox_relay (topic, holder, epoch, held_until) values ('"
             + events
@@ -169,7 +169,7 @@ class FollowUpEventsIT {
 
   @Test
   @Tag("long")
-  void pausedWorkerReleasesItsRelayUntilItResumes() throws Exception {
+  void pausedWorkerReclaimsItsRelayUntilItResumes() throws Exception {
     broker.createTopic(events, 2);
     broker.createGroup(events, true);
     LedgerDatabase database = database("POSTGRESQL");

@@ -38,8 +38,8 @@ class LedgerEndToEndIT {
 
   @Test
   @Execution(ExecutionMode.CONCURRENT)
-  void batchesAreSpreadOverLanes(TestBroker broker) throws InterruptedException {
-    String name = "batch";
+  void shipmentsAreSpreadOverLanes(TestBroker broker) throws InterruptedException {
+    String name = "shipment";
     broker.createTopic(name, 4);
     broker.createGroup(name, true);
     Programs programs = new Programs(folder, broker, name, name);

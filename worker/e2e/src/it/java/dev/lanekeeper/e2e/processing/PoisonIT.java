@@ -66,14 +66,14 @@ class PoisonIT {
   /** Messages that run during the crash are suspected too, but keep their attempts. */
   @Tag("long")
   @Test
-  void crashingMessageIsParkedAfterMaxAttemptsAndItsBatchIsApplied(TestBroker broker)
+  void crashingMessageIsParkedAfterMaxAttemptsAndItsShipmentIsApplied(TestBroker broker)
       throws Exception {
     String name = "poison";
     broker.createTopic(name, 1);
     broker.createGroup(name, true);
     Programs programs = new Programs(folder, broker, name, name);
     String[] arguments = {
-      "--receive-batch", "16", // Puts healthy messages into the same batch.
+      "--receive-batch", "16", // Puts healthy messages into the same shipment.
       "--concurrency", "4",
       "--invisible-time", "10s",
       "--max-attempts", String.valueOf(MAX_ATTEMPTS),

@@ -304,9 +304,9 @@ class PullModeIT {
                     .noneMatch(thread -> thread.getName().contains(name)));
   }
 
-  /** After a jump in the offsets, a batch returns until its queue's position can be read. */
+  /** After a jump in the offsets, a shipment returns until its queue's position can be read. */
   @Test
-  void clientNeverGivesUpABatchThatKeepsReturning() throws Exception {
+  void clientNeverGivesUpAShipmentThatKeepsReturning() throws Exception {
     String name = "pull-returned";
     broker.createTopic(name, 1);
     broker.createGroup(name, 1);

@@ -220,7 +220,9 @@ class UnusualDeliveriesIT {
       MessageView message =
           await()
               .atMost(TIMEOUT)
-              .until(() -> consumer.receive(1, Duration.ofSeconds(10)), batch -> !batch.isEmpty())
+              .until(
+                  () -> consumer.receive(1, Duration.ofSeconds(10)),
+                  shipment -> !shipment.isEmpty())
               .get(0);
       consumer.changeInvisibleDuration(message, Duration.ofMillis(10));
     }

@@ -191,10 +191,10 @@ class StepOneIT {
     listener.subscribe(topic, "*");
     listener.registerMessageListener(
         (MessageListenerConcurrently)
-            (batch, context) -> {
-              received.addAll(batch);
+            (shipment, context) -> {
+              received.addAll(shipment);
               context.setDelayLevelWhenNextConsume(3); // Ten seconds.
-              return batch.contains(received.get(0))
+              return shipment.contains(received.get(0))
                   ? ConsumeConcurrentlyStatus.CONSUME_SUCCESS
                   : ConsumeConcurrentlyStatus.RECONSUME_LATER;
             });

@@ -6,7 +6,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 
 /**
- * A sorted run (a batch of rows of an external merge sort) in a region of a file, read through a
+ * A sorted run (a chunk of rows of an external merge sort) in a region of a file, read through a
  * small buffer. Not thread-safe.
  */
 final class FileRun implements Run {

@@ -1,6 +1,6 @@
 package dev.lanekeeper.program.sort;
 
-/** A sorted run (a batch of rows of an external merge sort) in memory. Not thread-safe. */
+/** A sorted run (a chunk of rows of an external merge sort) in memory. Not thread-safe. */
 final class MemoryRun implements Run {
   private final long[][] rows;
   private final int size;

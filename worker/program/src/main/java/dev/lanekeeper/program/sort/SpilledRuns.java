@@ -12,8 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Sorted runs (batches of rows of an external merge sort), stored consecutively in a temporary
- * file. Not thread-safe.
+ * Sorted runs (chunks of rows of an external merge sort), stored consecutively in a temporary file.
+ * Not thread-safe.
  */
 final class SpilledRuns implements AutoCloseable {
   private static final int BUFFER_ROWS = 512;

@@ -125,7 +125,7 @@ public final class OutboxResync {
    * Throws unless the relay is stopped. Call this before {@link #plan}, because a running relay
    * makes the plan outdated.
    *
-   * @throws NotPossibleException if a relay holds its lease
+   * @throws NotPossibleException if a relay holds its claim
    */
   public void requireStoppedRelay() {
     jdbi.useHandle(this::requireStoppedRelay);
@@ -139,7 +139,7 @@ public final class OutboxResync {
               throw new NotPossibleException(
                   "the relay "
                       + holder
-                      + " is running; stop it, or wait until its lease has ended");
+                      + " is running; stop it, or wait until its claim has ended");
             });
   }
 

@@ -106,7 +106,7 @@ public record OutboxTables(String topic) {
 
   private record Counter(String messageGroup, long lastSequence) {}
 
-  /** Returns the process that holds the relay's lease. */
+  /** Returns the process that holds the relay's claim. */
   public Optional<String> activeRelay(Handle handle) {
     return handle.createQuery(ACTIVE_RELAY).bind("topic", topic).mapTo(String.class).findOne();
   }

@@ -36,7 +36,7 @@ class ExpiredMessagesIT {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {3, 400, ExpiredRows.BATCH_SIZE})
+  @ValueSource(ints = {3, 400, ExpiredRows.CHUNK_SIZE})
   void purgeDoesNotWaitForTheRowOfARunningHandler(int rows) {
     insertExpired(rows);
     try (Handle handler = database.jdbi().open();
@@ -52,19 +52,19 @@ class ExpiredMessagesIT {
   }
 
   @Test
-  void batchIsDeletedByAFewStatements() {
-    insertExpired(ExpiredRows.BATCH_SIZE);
+  void chunkIsDeletedByAFewStatements() {
+    insertExpired(ExpiredRows.CHUNK_SIZE);
     try (Handle handle = database.jdbi().open()) {
       long before = deletions(handle);
 
-      assertThat(handle.inTransaction(this::purge)).isEqualTo(ExpiredRows.BATCH_SIZE);
+      assertThat(handle.inTransaction(this::purge)).isEqualTo(ExpiredRows.CHUNK_SIZE);
 
       assertThat(deletions(handle) - before).isBetween(1L, 10L);
     }
   }
 
   private int purge(Handle handle) {
-    return expired.delete(handle, expired.next(handle, ExpiredRows.BATCH_SIZE));
+    return expired.delete(handle, expired.next(handle, ExpiredRows.CHUNK_SIZE));
   }
 
   private void insertExpired(int rows) {

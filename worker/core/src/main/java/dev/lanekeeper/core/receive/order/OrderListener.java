@@ -5,18 +5,18 @@ import dev.lanekeeper.core.store.queue.UnorderedMessages.Entry;
 import java.util.List;
 
 /**
- * Observes batches that the broker delivers without its ordering guarantee. Implementations are
+ * Observes shipments that the broker delivers without its ordering guarantee. Implementations are
  * thread-safe.
  */
 public interface OrderListener {
   /**
-   * Called when the broker has delivered a batch without its ordering guarantee, so that later
-   * messages of the same queue can overtake the batch.
+   * Called when the broker has delivered a shipment without its ordering guarantee, so that later
+   * messages of the same queue can overtake the shipment.
    */
-  void deliveredUnordered(List<Entry> batch);
+  void deliveredUnordered(List<Entry> shipment);
 
-  /** Called after each failed attempt to store an unordered batch in the database. */
-  void storeFailed(List<Entry> batch, Throwable cause);
+  /** Called after each failed attempt to store an unordered shipment in the database. */
+  void storeFailed(List<Entry> shipment, Throwable cause);
 
   /**
    * Called when the consumer group was paused because the order of a queue's messages cannot be

@@ -27,9 +27,9 @@ import org.slf4j.LoggerFactory;
  * Stores unordered deliveries (messages that the broker delivered without its ordering guarantee),
  * and keeps ordered ones from overtaking them. {@link UnorderedReplay} applies the stored messages.
  *
- * <p>An ordered batch whose offsets directly follow this worker's previous batch needs no database
- * access. After a jump in the offsets, one query checks whether the skipped messages were delivered
- * unordered. Thread-safe.
+ * <p>An ordered shipment whose offsets directly follow this worker's previous shipment needs no
+ * database access. After a jump in the offsets, one query checks whether the skipped messages were
+ * delivered unordered. Thread-safe.
  */
 public final class QueueOrder {
   private static final Logger log = LoggerFactory.getLogger(QueueOrder.class);
@@ -50,9 +50,9 @@ public final class QueueOrder {
   private final QueuePositions positions;
   private final UnorderedMessages messages;
   private final OrderListener listener;
-  private final BatchProgress settled = new BatchProgress();
+  private final ShipmentProgress settled = new ShipmentProgress();
   private final Map<QueueKey, Long> published = new ConcurrentHashMap<>();
-  private final AtomicInteger unstoredBatches = new AtomicInteger();
+  private final AtomicInteger unstoredShipments = new AtomicInteger();
   private final AtomicInteger storedCount = new AtomicInteger();
 
   public QueueOrder(
@@ -64,13 +64,13 @@ public final class QueueOrder {
   }
 
   /**
-   * Admits the messages of an ordered batch, unless they could overtake unordered deliveries.
+   * Admits the messages of an ordered shipment, unless they could overtake unordered deliveries.
    *
    * @return the queues whose messages must be delivered again later; the others may be processed
    */
-  public Set<QueueKey> admit(List<ReceiptHandle> batch) {
+  public Set<QueueKey> admit(List<ReceiptHandle> shipment) {
     Map<QueueKey, List<Long>> offsets =
-        batch.stream()
+        shipment.stream()
             .collect(
                 Collectors.groupingBy(
                     QueueKey::of,
@@ -112,9 +112,9 @@ public final class QueueOrder {
         nextOffset = Math.max(nextOffset, position.nextOffset());
       }
     }
-    // If the batch skips offsets, another worker has normally processed them. After a recent
+    // If the shipment skips offsets, another worker has normally processed them. After a recent
     // unordered delivery, that worker may instead be about to store the skipped messages, so this
-    // batch must wait.
+    // shipment must wait.
     return offset <= nextOffset || recorded.stream().noneMatch(Position::recentlyUnordered);
   }
 
@@ -123,19 +123,20 @@ public final class QueueOrder {
     settled.settled(QueueKey.of(message), message.queueOffset());
   }
 
-  /** Stores an unordered batch. Retries until the database accepts it. */
-  public void store(List<Entry> batch) throws InterruptedException {
-    unstoredBatches.incrementAndGet();
-    listener.deliveredUnordered(batch);
-    while (!tryStore(batch)) {
+  /** Stores an unordered shipment. Retries until the database accepts it. */
+  public void store(List<Entry> shipment) throws InterruptedException {
+    unstoredShipments.incrementAndGet();
+    listener.deliveredUnordered(shipment);
+    while (!tryStore(shipment)) {
       TimeUnit.MILLISECONDS.sleep(RETRY_INTERVAL.toMillis());
     }
-    storedCount.addAndGet(batch.size());
-    unstoredBatches.decrementAndGet();
+    storedCount.addAndGet(shipment.size());
+    unstoredShipments.decrementAndGet();
   }
 
-  private boolean tryStore(List<Entry> batch) {
-    List<QueueKey> queues = batch.stream().map(Entry::queue).distinct().sorted(LOCK_ORDER).toList();
+  private boolean tryStore(List<Entry> shipment) {
+    List<QueueKey> queues =
+        shipment.stream().map(Entry::queue).distinct().sorted(LOCK_ORDER).toList();
     try {
       // Mark the queues as unordered in a separate, short transaction, so that other workers see
       // the mark as early as possible.
@@ -148,10 +149,12 @@ public final class QueueOrder {
                   positions.markUnordered(handle, queue);
                 }
               });
-      database.jdbi().useTransaction(handle -> batch.forEach(entry -> messages.add(handle, entry)));
+      database
+          .jdbi()
+          .useTransaction(handle -> shipment.forEach(entry -> messages.add(handle, entry)));
       return true;
     } catch (RuntimeException failure) {
-      listener.storeFailed(batch, failure);
+      listener.storeFailed(shipment, failure);
       return false;
     }
   }
@@ -170,7 +173,7 @@ public final class QueueOrder {
 
   /** Returns whether an unordered delivery exists only in the memory of this process. */
   public boolean hasUnstoredMessages() {
-    return unstoredBatches.get() > 0;
+    return unstoredShipments.get() > 0;
   }
 
   /**
@@ -199,8 +202,8 @@ public final class QueueOrder {
   List<Position> refresh() {
     int before = storedCount();
     List<Position> recorded = database.reading().withHandle(positions::read);
-    // Add the difference instead of overwriting the counter, so that increments for batches stored
-    // during the query are not lost.
+    // Add the difference instead of overwriting the counter, so that increments for shipments
+    // stored during the query are not lost.
     storedCount.addAndGet(recorded.stream().mapToInt(Position::storedCount).sum() - before);
     synchronized (this) {
       notifyAll();

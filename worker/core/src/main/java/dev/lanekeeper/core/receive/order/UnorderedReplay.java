@@ -35,7 +35,7 @@ public final class UnorderedReplay implements Runnable {
 
   /**
    * How long to wait before processing stored messages, so that other workers can store their own
-   * unordered batches and write each queue's position (its next expected offset).
+   * unordered shipments and write each queue's position (its next expected offset).
    */
   private static final Duration GRACE_PERIOD = Duration.ofSeconds(2);
 

@@ -113,7 +113,7 @@ public final class GroupHeads {
   }
 
   /**
-   * Streams the groups in these states. PostgreSQL fetches rows in batches only inside a
+   * Streams the groups in these states. PostgreSQL fetches rows in chunks only inside a
    * transaction.
    */
   public void forEachBlocked(

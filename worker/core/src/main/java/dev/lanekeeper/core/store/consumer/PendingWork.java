@@ -31,7 +31,7 @@ public final class PendingWork {
 
   /**
    * An SQL condition that matches open requests. A request that the submitting process executes
-   * itself is open only while that process keeps renewing its lease.
+   * itself is open only while that process keeps renewing its claim.
    */
   public static final String IS_OPEN_REQUEST =
       """

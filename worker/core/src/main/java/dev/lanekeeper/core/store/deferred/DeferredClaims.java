@@ -1,10 +1,10 @@
 package dev.lanekeeper.core.store.deferred;
 
-import static dev.lanekeeper.core.store.Leases.Kind.DEFERRED_GROUP;
+import static dev.lanekeeper.core.store.Claims.Kind.DEFERRED_GROUP;
 
+import dev.lanekeeper.core.store.Claims;
+import dev.lanekeeper.core.store.Claims.Status;
 import dev.lanekeeper.core.store.GroupKey;
-import dev.lanekeeper.core.store.Leases;
-import dev.lanekeeper.core.store.Leases.Status;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -12,7 +12,7 @@ import java.util.Map;
 import org.jdbi.v3.core.Handle;
 
 /**
- * The {@link Leases} on groups with deferred messages. A claim records which worker processes a
+ * The {@link Claims} on groups with deferred messages. A claim records which worker processes a
  * group's deferred messages. It only avoids wasted work: correctness relies on the group's row lock
  * and the inbox. Immutable.
  *
@@ -22,27 +22,27 @@ public record DeferredClaims(String consumerGroup, String owner) {
 
   /** Claims the groups that have no claim. */
   public void add(Handle handle, Collection<GroupKey> keys) {
-    leases().add(handle, DEFERRED_GROUP, inLockOrder(keys));
+    claims().add(handle, DEFERRED_GROUP, inLockOrder(keys));
   }
 
   /** Extends the claims of this process on these groups, and takes over expired ones. */
   public void renew(Handle handle, Collection<GroupKey> keys) {
-    leases().renew(handle, DEFERRED_GROUP, inLockOrder(keys));
+    claims().renew(handle, DEFERRED_GROUP, inLockOrder(keys));
   }
 
   /** Deletes the claims on these groups, except the valid claims of other workers. */
   public void release(Handle handle, Collection<GroupKey> keys) {
-    leases().release(handle, DEFERRED_GROUP, inLockOrder(keys));
+    claims().release(handle, DEFERRED_GROUP, inLockOrder(keys));
   }
 
   /** Claims a group. Returns false if another worker has a valid claim. */
   public boolean acquire(Handle handle, GroupKey key) {
-    return leases().acquire(handle, DEFERRED_GROUP, List.of(key.topic(), key.name()));
+    return claims().acquire(handle, DEFERRED_GROUP, List.of(key.topic(), key.name()));
   }
 
   /** Returns all claims of the consumer group. */
   public Map<GroupKey, Status> list(Handle handle) {
-    return leases()
+    return claims()
         .list(
             handle,
             DEFERRED_GROUP,
@@ -51,8 +51,8 @@ public record DeferredClaims(String consumerGroup, String owner) {
                     consumerGroup, row.getString("topic"), row.getString("message_group")));
   }
 
-  private Leases leases() {
-    return new Leases(consumerGroup, owner);
+  private Claims claims() {
+    return new Claims(consumerGroup, owner);
   }
 
   /** Sorts the keys, which prevents deadlocks between workers. */

@@ -1,7 +1,7 @@
 package dev.lanekeeper.core.store.queue;
 
 import dev.lanekeeper.common.jdbc.Rows;
-import dev.lanekeeper.core.store.Leases;
+import dev.lanekeeper.core.store.Claims;
 import java.util.List;
 import java.util.OptionalLong;
 import org.jdbi.v3.core.Handle;
@@ -103,8 +103,8 @@ public record QueuePositions(String consumerGroup, String topic) {
    * @return false if another worker has the claim
    */
   public boolean claim(Handle handle, QueueKey queue, String workerId) {
-    return new Leases(consumerGroup, workerId)
-        .take(handle, Leases.Kind.UNORDERED_QUEUE, List.of(topic, queue.broker(), queue.id()));
+    return new Claims(consumerGroup, workerId)
+        .take(handle, Claims.Kind.UNORDERED_QUEUE, List.of(topic, queue.broker(), queue.id()));
   }
 
   private Update update(Handle handle, String sql, QueueKey queue) {

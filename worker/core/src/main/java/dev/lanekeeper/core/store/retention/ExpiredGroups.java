@@ -134,7 +134,7 @@ record ExpiredGroups(String consumerGroup, Retention retention, Instant now, Ins
     int deleted = 0;
     for (List<GroupKey> ofTopic :
         keys.stream().collect(Collectors.groupingBy(GroupKey::topic)).values()) {
-      for (List<GroupKey> part : Batches.split(ofTopic, ExpiredRows.ROWS_PER_STATEMENT)) {
+      for (List<GroupKey> part : Chunks.split(ofTopic, ExpiredRows.ROWS_PER_STATEMENT)) {
         deleted +=
             delete(transaction, part.get(0).topic(), part.stream().map(GroupKey::name).toList());
       }

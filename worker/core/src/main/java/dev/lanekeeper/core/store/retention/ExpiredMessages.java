@@ -15,7 +15,7 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.Query;
 
 /**
- * One pass over the inbox rows of applied, stale and ignored messages that have expired. Each batch
+ * One pass over the inbox rows of applied, stale and ignored messages that have expired. Each chunk
  * continues where the last one ended, because an index keeps the entries of deleted rows until the
  * database cleans it up. Not thread-safe.
  */
@@ -155,7 +155,7 @@ final class ExpiredMessages {
   int delete(Handle handle, List<String> addresses) {
     Dialect dialect = Dialect.of(handle);
     int removed = 0;
-    for (List<String> part : Batches.split(addresses, ExpiredRows.ROWS_PER_STATEMENT)) {
+    for (List<String> part : Chunks.split(addresses, ExpiredRows.ROWS_PER_STATEMENT)) {
       removed +=
           handle
               .createUpdate(dialect.deleteInboxRows() + STILL_EXPIRED)

@@ -16,8 +16,8 @@ import org.jdbi.v3.core.statement.Query;
  */
 record ExpiredRows(String consumerGroup, Retention retention, Instant now) {
 
-  /** The maximum number of rows in a batch, which keeps its transaction short. */
-  static final int BATCH_SIZE = 2000;
+  /** The maximum number of rows in a chunk, which keeps its transaction short. */
+  static final int CHUNK_SIZE = 2000;
 
   /** MariaDB turns a list of 1,000 values into a join, which may scan the table. */
   static final int ROWS_PER_STATEMENT = 500;

@@ -2,8 +2,8 @@ package dev.lanekeeper.core.store.retention;
 
 import dev.lanekeeper.common.jdbc.IndexScans;
 import dev.lanekeeper.common.jdbc.Rows;
+import dev.lanekeeper.core.store.Claims;
 import dev.lanekeeper.core.store.GroupKey;
-import dev.lanekeeper.core.store.Leases;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -17,14 +17,14 @@ import org.jdbi.v3.core.Jdbi;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Deletes rows whose retention period has passed according to the database's clock, one small batch
+ * Deletes rows whose retention period has passed according to the database's clock, one small chunk
  * per transaction. Never deletes unfinished or held messages, or dead letters that no operator has
  * discarded. Each round gives every table a turn. While the purge is behind, it uses handlers for
- * further batches (sql/README.md). Thread-safe.
+ * further chunks (sql/README.md). Thread-safe.
  */
 public final class Purge {
-  /** The pause between two batches, in which other transactions get the connection. */
-  public static final Duration BATCH_INTERVAL = Duration.ofMillis(5);
+  /** The pause between two chunks, in which other transactions get the connection. */
+  public static final Duration CHUNK_INTERVAL = Duration.ofMillis(5);
 
   private static final Duration IDLE_INTERVAL = Duration.ofMinutes(1);
 
@@ -37,10 +37,10 @@ public final class Purge {
   private final Jdbi jdbi;
   private final String consumerGroup;
   private final Retention retention;
-  private final Leases leases;
-  private final Batches batches;
+  private final Claims claims;
+  private final Chunks chunks;
   private final LongSupplier nanoTime;
-  private volatile Duration interval = BATCH_INTERVAL;
+  private volatile Duration interval = CHUNK_INTERVAL;
   private volatile Duration lag = Duration.ZERO;
   private @Nullable Pass unfinished;
 
@@ -49,13 +49,13 @@ public final class Purge {
       String consumerGroup,
       String holder,
       Retention retention,
-      Batches batches,
+      Chunks chunks,
       LongSupplier nanoTime) {
     this.jdbi = jdbi;
     this.consumerGroup = consumerGroup;
     this.retention = retention;
-    this.leases = new Leases(consumerGroup, holder);
-    this.batches = batches;
+    this.claims = new Claims(consumerGroup, holder);
+    this.chunks = chunks;
     this.nanoTime = nanoTime;
   }
 
@@ -64,26 +64,26 @@ public final class Purge {
     Optional<Pass> previous = Optional.ofNullable(unfinished);
     unfinished = null;
     interval = IDLE_INTERVAL;
-    Optional<Instant> now = jdbi.inTransaction(this::takeLease);
+    Optional<Instant> now = jdbi.inTransaction(this::takeClaim);
     if (now.isEmpty()) {
       return PurgeResult.EMPTY;
     }
     Pass pass = previous.orElseGet(() -> new Pass(now.get()));
     boolean isBehind = lag.compareTo(MAX_LAG) > 0 || pass.isLong();
-    PurgeResult result = pass.round(now.get(), isBehind ? batches : batches.withoutHelpers());
+    PurgeResult result = pass.round(now.get(), isBehind ? chunks : chunks.withoutHelpers());
     if (result.moreMayFollow()) {
       unfinished = pass;
     }
     // More rows have expired during a large pass, so a pause would fall behind.
-    if (result.moreMayFollow() || pass.messages.total() > batches.size()) {
-      interval = BATCH_INTERVAL;
+    if (result.moreMayFollow() || pass.messages.total() > chunks.size()) {
+      interval = CHUNK_INTERVAL;
     }
     return result;
   }
 
   /** Returns whether a pass is unfinished, or expired rows are known. */
   public boolean hasWork() {
-    return interval.equals(BATCH_INTERVAL) || lag.compareTo(Duration.ZERO) > 0;
+    return interval.equals(CHUNK_INTERVAL) || lag.compareTo(Duration.ZERO) > 0;
   }
 
   /** Returns how long to wait before the next round. */
@@ -117,9 +117,9 @@ public final class Purge {
     return Collections.max(lags);
   }
 
-  /** Returns the database's time, or empty if another worker has the lease. */
-  private Optional<Instant> takeLease(Handle handle) {
-    return leases.tryTake(handle, Leases.Kind.PURGE, List.of())
+  /** Returns the database's time, or empty if another worker has the claim. */
+  private Optional<Instant> takeClaim(Handle handle) {
+    return claims.tryTake(handle, Claims.Kind.PURGE, List.of())
         ? Optional.of(now(handle))
         : Optional.empty();
   }
@@ -149,7 +149,7 @@ public final class Purge {
       return nanoTime.getAsLong() - createdAt >= MAX_PASS.toNanos();
     }
 
-    PurgeResult round(Instant now, Batches share) {
+    PurgeResult round(Instant now, Chunks share) {
       if (hasBacklog) {
         start = now;
         messages.extendTo(now);
@@ -170,15 +170,15 @@ public final class Purge {
           inbox, groups, effects, hasBacklog || inbox + groups + effects + others > 0);
     }
 
-    private int purge(ExpiredRows.Kind kind, Batches share) {
+    private int purge(ExpiredRows.Kind kind, Chunks share) {
       ExpiredRows rows = new ExpiredRows(consumerGroup, retention, start);
       List<Map<String, Object>> keys =
           IndexScans.call(jdbi, handle -> rows.find(handle, kind, share.capacity()));
       hasBacklog |= keys.size() == share.capacity();
-      return share.delete(jdbi, keys, (handle, batch) -> rows.delete(handle, kind, batch));
+      return share.delete(jdbi, keys, (handle, chunk) -> rows.delete(handle, kind, chunk));
     }
 
-    private int purgeGroups(Instant now, Batches share) {
+    private int purgeGroups(Instant now, Chunks share) {
       GroupSweep sweep = jdbi.inTransaction(handle -> GroupSweep.read(handle, consumerGroup, now));
       ExpiredGroups groups = new ExpiredGroups(consumerGroup, retention, start, sweep.createdAt());
       List<GroupKey> keys = new ArrayList<>();

@@ -1,4 +1,4 @@
-/** Deletes expired records in small batches. */
+/** Deletes expired records in small chunks. */
 @NullMarked
 package dev.lanekeeper.core.store.retention;
 

@@ -232,7 +232,7 @@ class UnorderedReplayTest {
   }
 
   @Test
-  void consecutiveOrderedBatchesNeedNoStatement() throws Exception {
+  void consecutiveOrderedShipmentsNeedNoStatement() throws Exception {
     try (Workers workers = new Workers(DatabaseProduct.POSTGRESQL)) {
       workers.deliverOrdered(7);
       workers.execute("drop table queue_position");

@@ -34,7 +34,7 @@ import org.junit.jupiter.params.ParameterizedClass;
 @UsualDatabases
 class TwoPurgesTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
-  private static final int OLD_ROWS = 4 * ExpiredRows.BATCH_SIZE;
+  private static final int OLD_ROWS = 4 * ExpiredRows.CHUNK_SIZE;
   private static final int GROUPS = 8;
   private static final int MESSAGES = 25;
   private static final Retention RETENTION =
@@ -89,32 +89,32 @@ class TwoPurgesTest {
     }
     assertThat(List.of(removedHere, removedThere)).containsExactlyInAnyOrder(OLD_ROWS, 0);
     assertThat(rows()).isEqualTo(GROUPS * MESSAGES);
-    // H2 runs one transaction at a time, so a message can time out behind a batch, and try again.
+    // H2 runs one transaction at a time, so a message can time out behind a chunk, and try again.
     if (product != DatabaseProduct.H2) {
       assertThat(fixture.failures()).isEmpty();
     }
   }
 
   @Test
-  void interruptedBatchIsAtomic() throws Exception {
+  void interruptedChunkIsAtomic() throws Exception {
     insertOld();
     Purge purge = purge(other, "there");
-    Thread batch = new Thread(() -> nextIgnoringFailure(purge));
+    Thread chunk = new Thread(() -> nextIgnoringFailure(purge));
     try (Handle holder = fixture.database().jdbi().open()) {
       holder.begin();
       holder.execute("update inbox set attempts = 1");
-      batch.start();
+      chunk.start();
       await()
           .atMost(TIMEOUT)
           .until(() -> !fixture.query(TestDatabase.of(product).blockedSessions()).isEmpty());
-      batch.interrupt();
+      chunk.interrupt();
       holder.rollback();
     }
-    batch.join(TIMEOUT.toMillis());
-    assertThat(batch.isAlive()).isFalse();
+    chunk.join(TIMEOUT.toMillis());
+    assertThat(chunk.isAlive()).isFalse();
 
     int left = rows();
-    assertThat(left).isIn(OLD_ROWS, OLD_ROWS - ExpiredRows.BATCH_SIZE);
+    assertThat(left).isIn(OLD_ROWS, OLD_ROWS - ExpiredRows.CHUNK_SIZE);
     assertThat(purgeAll(purge)).isEqualTo(left);
     assertThat(rows()).isZero();
   }
@@ -123,7 +123,7 @@ class TwoPurgesTest {
     try {
       purge.next();
     } catch (RuntimeException interrupted) {
-      // A worker would log this. The test checks that the batch left no partial result.
+      // A worker would log this. The test checks that the chunk left no partial result.
     }
   }
 

@@ -174,7 +174,7 @@ class LossDetectionIT {
   }
 
   @Test
-  void firstBatchAfterAReconnectRevealsTheLossOfAnotherWorker() {
+  void firstShipmentAfterAReconnectRevealsTheLossOfAnotherWorker() {
     Worker worker = new Worker();
     worker.receive(0);
     new Worker().receive(1);
@@ -284,7 +284,7 @@ class LossDetectionIT {
   }
 
   @Test
-  void checkpointRemembersAWholeBatchOfPullMode() {
+  void checkpointRemembersAWholeShipmentOfPullMode() {
     mode = Mode.PULL;
     Worker worker = new Worker();
     worker.receive(LongStream.range(0, 50).filter(offset -> offset != 1).toArray());
@@ -716,10 +716,10 @@ class LossDetectionIT {
       watch.start();
     }
 
-    void receive(long... batch) {
-      guard.delivered(new QueueOffset(QUEUE, batch[0]), SENT);
+    void receive(long... shipment) {
+      guard.delivered(new QueueOffset(QUEUE, shipment[0]), SENT);
       watch.run();
-      Arrays.stream(batch).forEach(this::process);
+      Arrays.stream(shipment).forEach(this::process);
     }
 
     Outcome process(long offset) {

@@ -60,7 +60,7 @@ class PurgeUnderLoadIT {
         while (purged() < rows) {
           alone.add(work.measure(SLICE));
           ScheduledExecutorService maintenance = Executors.newSingleThreadScheduledExecutor();
-          long pause = Purge.BATCH_INTERVAL.toMillis();
+          long pause = Purge.CHUNK_INTERVAL.toMillis();
           Future<?> purging =
               maintenance.scheduleWithFixedDelay(purge, 0, pause, TimeUnit.MILLISECONDS);
           beside.add(work.measure(SLICE));

@@ -56,22 +56,22 @@ public abstract class BrokerContract {
   protected abstract void assertDeadLetters(int count);
 
   @Test
-  void queueIsLockedUntilItsWholeBatchIsAcknowledged() {
+  void queueIsLockedUntilItsWholeShipmentIsAcknowledged() {
     sendAll("a", "b", "c");
-    List<MessageView> batch = next(2, LONG);
-    consumer().ackAsync(batch.get(0)).join();
+    List<MessageView> shipment = next(2, LONG);
+    consumer().ackAsync(shipment.get(0)).join();
     assertThat(resultOf(consumer().receiveAsync(1, LONG))).isEmpty();
-    consumer().ackAsync(batch.get(1)).join();
+    consumer().ackAsync(shipment.get(1)).join();
     assertThat(next(2, LONG)).map(BrokerContract::describe).containsExactly("c at 2, delivery 1");
   }
 
   @Test
   void returnedMessageComesAgainWithItsAcknowledgedSuccessors() {
     sendAll("a", "b", "c", "d");
-    List<MessageView> batch = next(3, LONG);
-    consumer().ackAsync(batch.get(0)).join();
-    consumer().ackAsync(batch.get(2)).join();
-    consumer().changeInvisibleDurationAsync(batch.get(1), AT_ONCE).join();
+    List<MessageView> shipment = next(3, LONG);
+    consumer().ackAsync(shipment.get(0)).join();
+    consumer().ackAsync(shipment.get(2)).join();
+    consumer().changeInvisibleDurationAsync(shipment.get(1), AT_ONCE).join();
     assertThat(next(4, LONG))
         .map(BrokerContract::describe)
         .containsExactly("b at 1, delivery 2", "c at 2, delivery 2", "d at 3, delivery 1");
@@ -205,12 +205,12 @@ public abstract class BrokerContract {
 
     @Override
     public int size() {
-      return Mode.PUSH.maxBatch();
+      return Mode.PUSH.maxReceiveSize();
     }
 
     @Override
-    public CompletableFuture<Void> received(List<MessageView> batch) {
-      batch.forEach(message -> delivery(message.getDeliveryAttempt()).complete(message));
+    public CompletableFuture<Void> received(List<MessageView> shipment) {
+      shipment.forEach(message -> delivery(message.getDeliveryAttempt()).complete(message));
       return CompletableFuture.allOf();
     }
 
@@ -228,7 +228,7 @@ public abstract class BrokerContract {
   private List<MessageView> next(int max, Duration lease) {
     return Stream.generate(() -> resultOf(consumer().receiveAsync(max, lease)))
         .limit(10)
-        .filter(batch -> !batch.isEmpty())
+        .filter(shipment -> !shipment.isEmpty())
         .findFirst()
         .orElseThrow();
   }

@@ -98,15 +98,15 @@ final class MemoryBroker {
 
   /** Takes messages from the queues that no other attempt has locked, and locks them. */
   synchronized List<Message> receive(int max, Duration invisibleTime, Optional<String> attemptId) {
-    List<Message> batch = new ArrayList<>();
+    List<Message> shipment = new ArrayList<>();
     long first = lastLock;
-    for (int i = 0; i < queues.size() && batch.size() < max; i++) {
-      batch.addAll(
+    for (int i = 0; i < queues.size() && shipment.size() < max; i++) {
+      shipment.addAll(
           queues
               .get(Math.floorMod(first + i, queues.size()))
-              .receive(max - batch.size(), invisibleTime, attemptId));
+              .receive(max - shipment.size(), invisibleTime, attemptId));
     }
-    return batch;
+    return shipment;
   }
 
   /** Returns false if the lease is over. */
@@ -198,16 +198,16 @@ final class MemoryBroker {
         entry.visibleAt = now + invisibleTime.toNanos();
         entry.deliveries = isRepeat ? Math.max(1, entry.deliveries) : entry.deliveries + 1;
       }
-      List<Message> batch = new ArrayList<>();
+      List<Message> shipment = new ArrayList<>();
       for (Entry entry : inFlight) {
         if (entry.deliveries > retries + 1) {
           deadLetters.add(entry.key);
           acknowledge(entry);
         } else {
-          batch.add(message(entry));
+          shipment.add(message(entry));
         }
       }
-      return batch;
+      return shipment;
     }
 
     QueueState state() {

@@ -145,11 +145,11 @@ final class MemoryClient implements Backlog {
         return;
       }
       int max = reservation.join().map(ReceiveBudget.Reservation::messages).orElse(0);
-      List<MessageView> batch =
+      List<MessageView> shipment =
           List.copyOf(budget.decode(broker.receive(max, invisibleTime, Optional.empty()), null));
-      if (!batch.isEmpty() || max == 0 || nanoTime.getAsLong() >= endsAt) {
-        unacknowledged.addAll(batch);
-        result.complete(batch);
+      if (!shipment.isEmpty() || max == 0 || nanoTime.getAsLong() >= endsAt) {
+        unacknowledged.addAll(shipment);
+        result.complete(shipment);
       }
     }
   }

@@ -48,7 +48,7 @@ final class MemoryPushClient implements PushClient {
         connection
             .receive(budget, call.size(), BrokerContract.LEASE)
             .whenComplete(
-                (batch, failure) -> {
+                (shipment, failure) -> {
                   if (failure != null) {
                     call.failed(failure);
                   }

@@ -6,7 +6,7 @@ import dev.lanekeeper.core.config.Mode;
 import dev.lanekeeper.core.config.OnLostCommits;
 import dev.lanekeeper.core.restore.LossSettings;
 import dev.lanekeeper.core.restore.LossWatch;
-import dev.lanekeeper.core.store.Leases;
+import dev.lanekeeper.core.store.Claims;
 import dev.lanekeeper.core.store.consumer.CommitLoss;
 import dev.lanekeeper.core.store.consumer.CommitLosses;
 import dev.lanekeeper.core.store.consumer.ConsumerListener;
@@ -36,7 +36,7 @@ public final class AutomaticRewind implements Runnable {
   private final Mode mode;
   private final String consumerGroup;
   private final CommitLosses losses;
-  private final Leases leases;
+  private final Claims claims;
   private final ConsumerListener listener;
 
   /** When the loss was detected that this worker has left to an operator. */
@@ -47,7 +47,7 @@ public final class AutomaticRewind implements Runnable {
     this.topic = settings.topic();
     this.mode = settings.mode();
     this.consumerGroup = settings.consumerGroup();
-    this.leases = new Leases(consumerGroup, settings.workerId());
+    this.claims = new Claims(consumerGroup, settings.workerId());
     this.jdbi = jdbi;
     this.nameServers = nameServers;
 
@@ -65,7 +65,7 @@ public final class AutomaticRewind implements Runnable {
             .findFirst();
     if (loss.isEmpty()
         || !status.unpausedWorkers().isEmpty()
-        || !jdbi.inTransaction(handle -> leases.take(handle, Leases.Kind.REWIND, List.of(topic)))) {
+        || !jdbi.inTransaction(handle -> claims.take(handle, Claims.Kind.REWIND, List.of(topic)))) {
       return;
     }
     try {

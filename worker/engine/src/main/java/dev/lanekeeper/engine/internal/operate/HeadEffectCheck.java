@@ -22,7 +22,7 @@ final class HeadEffectCheck {
    * Checks that the head's external call is not running. Otherwise later messages could overtake
    * the head, or a new payload could be committed with the old call's result.
    *
-   * @throws NotPossibleException if a process holds the lease for the head's call
+   * @throws NotPossibleException if a process holds the claim for the head's call
    */
   static void requireUnclaimed(LockedGroup group, DedupKey head) {
     EffectKey key = keyOf(group, head);

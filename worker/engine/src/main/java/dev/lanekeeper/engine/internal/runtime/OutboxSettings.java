@@ -17,17 +17,17 @@ import java.util.stream.Stream;
 
 /** The settings of the relays, which send the messages of an outbox to RocketMQ. Immutable. */
 public record OutboxSettings(ConsumerSettings settings) {
-  /** The longest time that slow requests make the default lease. */
-  private static final Duration MAX_LEASE_FOR_REQUESTS = Duration.ofSeconds(30);
+  /** The longest time that slow requests make the default claim. */
+  private static final Duration MAX_CLAIM_FOR_REQUESTS = Duration.ofSeconds(30);
 
   public RelaySettings relay(String topic) {
     return relay(topic, Duration.ZERO);
   }
 
-  /** Returns settings whose default lease outlasts a slow send, as on a slow link. */
+  /** Returns settings whose default claim outlasts a slow send, as on a slow link. */
   public RelaySettings relay(String topic, Duration requestTimeout) {
     Duration forRequests =
-        Collections.min(List.of(requestTimeout.multipliedBy(3), MAX_LEASE_FOR_REQUESTS));
+        Collections.min(List.of(requestTimeout.multipliedBy(3), MAX_CLAIM_FOR_REQUESTS));
     Duration usual = Collections.max(List.of(settings.get(RelaySettings.RELAY_LEASE), forRequests));
     return RelaySettings.checked(
         topic,
@@ -36,7 +36,7 @@ public record OutboxSettings(ConsumerSettings settings) {
         settings.get(RelaySettings.RELAY_POLL),
         settings.values().containsKey(RelaySettings.RELAY_LEASE)
             ? settings.get(RelaySettings.RELAY_LEASE)
-            : RelaySettings.defaultLease(usual, settings.get(RelaySettings.RELAY_POLL)),
+            : RelaySettings.defaultClaimDuration(usual, settings.get(RelaySettings.RELAY_POLL)),
         settings.get(RelaySettings.OUTBOX_RETENTION),
         settings.find(RelaySettings.OUTBOX_GROUP_RETENTION),
         Optional.empty());

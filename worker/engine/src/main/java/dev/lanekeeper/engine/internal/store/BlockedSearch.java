@@ -121,7 +121,7 @@ public final class BlockedSearch {
     return found;
   }
 
-  /** Streams the matching groups. PostgreSQL fetches rows in batches only inside a transaction. */
+  /** Streams the matching groups. PostgreSQL fetches rows in chunks only inside a transaction. */
   public void forEach(
       Handle handle,
       String consumerGroup,

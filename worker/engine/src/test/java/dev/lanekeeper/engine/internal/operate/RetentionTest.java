@@ -377,7 +377,7 @@ class RetentionTest {
 
   private void purgeAll() {
     while (purge.next().moreMayFollow()) {
-      // The loop condition purges one batch.
+      // The loop condition purges one chunk.
     }
   }
 

@@ -205,7 +205,7 @@ class SharedRedriveIT {
   }
 
   @Test
-  void requestOfAnOlderWorkerIsContinuedOnlyAfterItsLease() {
+  void requestOfAnOlderWorkerIsContinuedOnlyAfterItsClaim() {
     submit(Request.Limits.NONE);
     execute(
         "update operator_request set state = 'started', finished = 4, owner = 'older', shared_by = 'newer', leased_until = timestamp '2037-01-01 00:00:00'");

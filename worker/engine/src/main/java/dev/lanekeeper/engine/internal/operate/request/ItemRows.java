@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.mapper.Nested;
+import org.jdbi.v3.core.mapper.reflect.ColumnName;
 import org.jdbi.v3.core.statement.PreparedBatch;
 import org.jdbi.v3.core.statement.Query;
 import org.jdbi.v3.core.statement.Update;
@@ -47,7 +48,7 @@ record ItemRows(String consumerGroup, String requestId) {
 
   private static final String CLAIM =
       "update request_item set owner = :owner, crashes = :crashes, leased_until = "
-          + RequestRows.LEASE_END
+          + RequestRows.CLAIM_END
           + AT_POSITION;
 
   private static final String START =
@@ -98,7 +99,7 @@ record ItemRows(String consumerGroup, String requestId) {
    * @param actionNumber the key of the audit log row ({@code operator_action}) that records how
    *     many messages were processed for this item
    * @param owner the process that has claimed the item, and has not released it
-   * @param isLeased whether that claim is valid
+   * @param isClaimed whether that claim is valid
    * @param isFresh whether that claim needs no renewal yet
    * @param crashes how many claims have expired since the item last advanced
    */
@@ -109,7 +110,7 @@ record ItemRows(String consumerGroup, String requestId) {
       OptionalLong actionNumber,
       int processed,
       Optional<String> owner,
-      boolean isLeased,
+      @ColumnName("is_leased") boolean isClaimed,
       boolean isFresh,
       int crashes) {}
 

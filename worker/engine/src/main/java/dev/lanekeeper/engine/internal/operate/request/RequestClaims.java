@@ -46,7 +46,7 @@ final class RequestClaims {
   private boolean isFullyClaimed;
 
   /**
-   * @param isShared whether other workers may join. Otherwise the request's lease covers its items
+   * @param isShared whether other workers may join. Otherwise the request's claim covers its items
    */
   RequestClaims(String consumerGroup, Request request, String owner, boolean isShared) {
     this.request = request;
@@ -167,10 +167,10 @@ final class RequestClaims {
   }
 
   private boolean isForeign(ItemRows.Row row) {
-    return isShared && row.isLeased() && row.owner().isPresent() && !isOwn(row);
+    return isShared && row.isClaimed() && row.owner().isPresent() && !isOwn(row);
   }
 
-  /** Ends a request on which no process works, or releases it if work is left. */
+  /** Ends a request on which no process works, or reclaims it if work is left. */
   private void leave(Handle handle, boolean isComplete, boolean hasCanaryFailed) {
     State state = State.STARTED;
     if (isStopping && items.hasUnavailable(handle)) {

@@ -8,7 +8,7 @@ import org.jdbi.v3.core.mapper.reflect.ColumnName;
 /**
  * A snapshot of a stored operator request, such as a redrive. Immutable.
  *
- * @param owner the process that executes the request under a valid lease, or one of those that
+ * @param owner the process that executes the request under a valid claim, or one of those that
  *     share it
  * @param finished the number of items (groups, dead letters or external calls) that have succeeded
  *     or failed
@@ -43,7 +43,7 @@ public record RequestProgress(
     UNAVAILABLE,
     STOPPED,
     /**
-     * The submitting process was executing the request itself, and its lease has expired. This
+     * The submitting process was executing the request itself, and its claim has expired. This
      * state is derived, not stored.
      */
     ABANDONED,
@@ -56,7 +56,7 @@ public record RequestProgress(
 
   /**
    * Returns whether the state is final. {@code ABANDONED} is not final, because a slow process can
-   * still renew the expired lease.
+   * still renew the expired claim.
    */
   boolean hasEnded() {
     return !isOpen() && state != State.ABANDONED;

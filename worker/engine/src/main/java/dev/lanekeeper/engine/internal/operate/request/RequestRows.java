@@ -11,11 +11,11 @@ import org.jdbi.v3.core.statement.Update;
 
 /**
  * Reads and writes the operator requests of a consumer group, such as redrives. Each process that
- * executes a request renews its lease, which uses the database's clock. Thread-safe.
+ * executes a request renews its claim, which uses the database's clock. Thread-safe.
  */
 record RequestRows(String consumerGroup) {
 
-  static final String LEASE_END = "current_timestamp + interval '10' second";
+  static final String CLAIM_END = "current_timestamp + interval '10' second";
   private static final String HAS_NO_OWNER = "(owner is null or leased_until <= current_timestamp)";
   private static final String INSERT =
       """
@@ -51,7 +51,7 @@ record RequestRows(String consumerGroup) {
          set state = 'started', is_local = :is_local, owner = :owner, shared_by = null,
              leased_until =
       """
-          + LEASE_END
+          + CLAIM_END
           + UNOWNED
           + " and is_local = false";
   private static final String ADVANCE =
@@ -62,7 +62,7 @@ record RequestRows(String consumerGroup) {
              stop_requested = :stop_requested, owner = :owner, shared_by = :shared_by,
              leased_until =
       """
-          + LEASE_END
+          + CLAIM_END
           + OPEN_BY_ID;
   private static final String SET_STATE =
       "update operator_request set state = :state, owner = null, leased_until = null";
@@ -113,7 +113,7 @@ record RequestRows(String consumerGroup) {
     return Rows.of(query(handle, OPEN), RequestProgress.class).list();
   }
 
-  /** Takes the lease of an open request, and returns false if another process has it. */
+  /** Takes the claim of an open request, and returns false if another process has it. */
   boolean claim(Handle handle, String id, String owner, boolean isLocal) {
     return update(handle, CLAIM, id).bind("owner", owner).bind("is_local", isLocal).execute() == 1;
   }
@@ -124,7 +124,7 @@ record RequestRows(String consumerGroup) {
         .findOne();
   }
 
-  /** Stores the progress of a locked request, and takes or renews its lease. */
+  /** Stores the progress of a locked request, and takes or renews its claim. */
   void advance(Handle handle, String id, Counts counts, String owner, boolean isShared) {
     update(handle, ADVANCE, id)
         .bind("finished", counts.firstUnfinished())
@@ -138,12 +138,12 @@ record RequestRows(String consumerGroup) {
         .execute();
   }
 
-  /** Ends the lease of a locked request, and leaves it in the given state. */
+  /** Ends the claim of a locked request, and leaves it in the given state. */
   void release(Handle handle, String id, RequestProgress.State state) {
     update(handle, SET_STATE + OPEN_BY_ID, id).bind("state", Labels.of(state)).execute();
   }
 
-  /** Ends an open request, and returns false if a process has its lease. */
+  /** Ends an open request, and returns false if a process has its claim. */
   boolean endUnowned(Handle handle, String id, RequestProgress.State state) {
     return update(handle, SET_STATE + UNOWNED, id).bind("state", Labels.of(state)).execute() == 1;
   }

@@ -77,7 +77,7 @@ public final class RequestRunner {
     }
   }
 
-  /** Takes the lease of a request for this process alone, and returns false if another has it. */
+  /** Takes the claim of a request for this process alone, and returns false if another has it. */
   boolean claim(Handle handle, Request request, boolean isLocal) {
     return rows.claim(handle, request.id(), owner, isLocal);
   }
@@ -119,7 +119,7 @@ public final class RequestRunner {
             this::mayRun,
             nanoTime);
     if (isShutDown) {
-      execution.end().complete(null); // Another worker continues after the lease has expired.
+      execution.end().complete(null); // Another worker continues after the claim has expired.
       return execution;
     }
     executions.put(request.id(), execution);
@@ -154,7 +154,7 @@ public final class RequestRunner {
     return executions.size();
   }
 
-  /** Releases each item after its current message, so that another worker can continue it. */
+  /** Reclaims each item after its current message, so that another worker can continue it. */
   public synchronized void shutdown() {
     isShutDown = true;
     threads.shutdown();

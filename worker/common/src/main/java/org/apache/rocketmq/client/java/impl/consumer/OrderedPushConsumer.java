@@ -37,8 +37,8 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * A PushConsumer of one topic that requests an {@link OrderedSubscription}, and passes each
- * received batch to a listener, which acknowledges the messages or returns them to the broker. The
- * client's own message listener is not used, because it would block a thread for each waiting
+ * received shipment to a listener, which acknowledges the messages or returns them to the broker.
+ * The client's own message listener is not used, because it would block a thread for each waiting
  * message, and its retries and dead-letter queue would break the order.
  *
  * <p>The listener also extends the leases. The proxy would do that for hours, even for a message
@@ -57,7 +57,7 @@ public final class OrderedPushConsumer extends PushConsumerImpl implements PushC
   private final AnnouncedAddress announced = new AnnouncedAddress();
   private final BoundedReceive receive;
   private final Duration invisibleTime;
-  private final Map<MessageQueueImpl, Long> batchCounts = new ConcurrentHashMap<>();
+  private final Map<MessageQueueImpl, Long> shipmentCounts = new ConcurrentHashMap<>();
   private final PushClient.Listener listener;
   private final PushSubscriptionSettings settings;
   private volatile int maxDeliveries;
@@ -67,7 +67,7 @@ public final class OrderedPushConsumer extends PushConsumerImpl implements PushC
    *
    * @param longPoll how long the proxy waits for a message before it answers a receive call
    * @param invisibleTime the lease of a received message, until the listener changes it
-   * @param batchSize the most messages to request at once; empty for the proxy's choice
+   * @param receiveSize the most messages to request at once; empty for the proxy's choice
    * @param linger how long messages gather before a receive call
    * @param budget limits the received bytes; the listener must release each received message
    */
@@ -78,7 +78,7 @@ public final class OrderedPushConsumer extends PushConsumerImpl implements PushC
       FilterExpression filter,
       Duration longPoll,
       Duration invisibleTime,
-      OptionalInt batchSize,
+      OptionalInt receiveSize,
       ReceiveLinger.Intervals linger,
       ReceiveBudget budget,
       PushClient.Listener listener) {
@@ -117,7 +117,7 @@ public final class OrderedPushConsumer extends PushConsumerImpl implements PushC
 
           @Override
           public int getReceiveBatchSize() {
-            return batchSize.orElseGet(super::getReceiveBatchSize);
+            return receiveSize.orElseGet(super::getReceiveBatchSize);
           }
 
           @Override
@@ -163,10 +163,10 @@ public final class OrderedPushConsumer extends PushConsumerImpl implements PushC
     }
     Call call = allowed.get();
     // The broker treats a receive call with a known attempt id as a retry, and returns the previous
-    // batch again. The client changes its attempt id only after a non-empty result, which it never
-    // sees, because dispatch() passes all messages to the listener instead. Append the batch count,
-    // so that the id changes after each batch.
-    String attemptId = request.getAttemptId() + "-" + batchCounts.getOrDefault(queue, 0L);
+    // shipment again. The client changes its attempt id only after a non-empty result, which it
+    // never sees, because dispatch() passes all messages to the listener instead. Append the
+    // shipment count, so that the id changes after each shipment.
+    String attemptId = request.getAttemptId() + "-" + shipmentCounts.getOrDefault(queue, 0L);
     ReceiveMessageRequest leasing =
         request.toBuilder()
             .setAttemptId(attemptId)
@@ -193,7 +193,7 @@ public final class OrderedPushConsumer extends PushConsumerImpl implements PushC
   private CompletableFuture<ReceiveMessageResult> dispatch(
       Call call, MessageQueueImpl queue, ReceiveMessageResult result) {
     if (!result.getMessageViews().isEmpty()) {
-      batchCounts.merge(queue, 1L, Long::sum);
+      shipmentCounts.merge(queue, 1L, Long::sum);
     }
     return call.received(result.getMessageViews())
         .thenApply(taken -> new ReceiveMessageResult(result.getEndpoints(), List.of()));

@@ -92,14 +92,14 @@ class OrderedPushConsumerTest implements PushClient.Listener, PushClient.Call {
   }
 
   @Test
-  void attemptIdChangesAfterEachBatch() throws Exception {
+  void attemptIdChangesAfterEachShipment() throws Exception {
     assertThat(List.of(receive(OK, MESSAGE), receive(OK, MESSAGE), receive(OK, MESSAGE)))
         .extracting(ReceiveMessageRequest::getAttemptId)
         .doesNotHaveDuplicates();
     assertThat(messages).hasSize(3);
   }
 
-  /** The broker then returns the batch of a lost response at once. */
+  /** The broker then returns the shipment of a lost response at once. */
   @Test
   void attemptIdStaysAfterAFailure() throws Exception {
     String failed = receive().getAttemptId();
@@ -183,8 +183,8 @@ class OrderedPushConsumerTest implements PushClient.Listener, PushClient.Call {
   }
 
   @Override
-  public CompletableFuture<Void> received(List<MessageView> batch) {
-    messages.addAll(batch);
+  public CompletableFuture<Void> received(List<MessageView> shipment) {
+    messages.addAll(shipment);
     return CompletableFuture.allOf();
   }
 

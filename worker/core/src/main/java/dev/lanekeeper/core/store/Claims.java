@@ -12,24 +12,24 @@ import org.jdbi.v3.core.statement.PreparedBatch;
 import org.jdbi.v3.core.statement.SqlStatement;
 
 /**
- * Takes, renews and releases the leases that only avoid duplicate work. No write depends on them,
+ * Takes, renews and reclaims the claims that only avoid duplicate work. No write depends on them,
  * and the database's clock decides when they expire. Each kind stays in its own table, where
  * workers of earlier versions look for it. Immutable.
  *
- * <p>A lease is named by its kind, and by the values of that kind's key columns.
+ * <p>A claim is named by its kind, and by the values of that kind's key columns.
  *
  * @param owner the id of the worker
  */
-public record Leases(String consumerGroup, String owner) {
+public record Claims(String consumerGroup, String owner) {
 
-  /** The state of a lease, as this worker sees it. */
+  /** The state of a claim, as this worker sees it. */
   public enum Status {
     OWN,
     FOREIGN,
     EXPIRED
   }
 
-  /** The kinds of leases, with their columns and their duration in seconds. */
+  /** The kinds of claims, with their columns and their duration in seconds. */
   public enum Kind {
     DEFERRED_GROUP("deferred_claim", "owner", "renewed_at", 10, "topic", "message_group"),
     UNORDERED_QUEUE("queue_position", "claimed_by", "claimed_at", 5, "topic", "broker", "queue"),
@@ -84,7 +84,7 @@ public record Leases(String consumerGroup, String owner) {
     }
   }
 
-  /** Takes or renews a lease whose row exists. Returns false if another worker has the lease. */
+  /** Takes or renews a claim whose row exists. Returns false if another worker has the claim. */
   public boolean take(Handle handle, Kind kind, List<?> key) {
     return bind(handle.createUpdate(kind.renew), key).execute() == 1;
   }
@@ -98,7 +98,7 @@ public record Leases(String consumerGroup, String owner) {
         && take(handle, kind, key);
   }
 
-  /** Takes a lease that is missing or expired, and returns whether this worker has it. */
+  /** Takes a claim that is missing or expired, and returns whether this worker has it. */
   public boolean acquire(Handle handle, Kind kind, List<?> key) {
     Optional<Status> status = status(handle, kind, key);
     if (status.isEmpty() || status.get() == Status.EXPIRED) {
@@ -108,17 +108,17 @@ public record Leases(String consumerGroup, String owner) {
     return status.equals(Optional.of(Status.OWN));
   }
 
-  /** Creates the leases that have no row. */
+  /** Creates the claims that have no row. */
   public void add(Handle handle, Kind kind, List<? extends List<?>> keys) {
     execute(handle, kind.insert, keys);
   }
 
-  /** Extends this worker's leases, and takes over expired ones. */
+  /** Extends this worker's claims, and takes over expired ones. */
   public void renew(Handle handle, Kind kind, List<? extends List<?>> keys) {
     execute(handle, kind.renew, keys);
   }
 
-  /** Deletes the leases, except the valid ones of other workers. */
+  /** Deletes the claims, except the valid ones of other workers. */
   public void release(Handle handle, Kind kind, List<? extends List<?>> keys) {
     execute(handle, kind.release, keys);
   }
@@ -127,7 +127,7 @@ public record Leases(String consumerGroup, String owner) {
     return bind(handle.createQuery(kind.select), key).map((row, context) -> status(row)).findOne();
   }
 
-  /** Returns all leases of a kind, by the key that the mapper reads from their key columns. */
+  /** Returns all claims of a kind, by the key that the mapper reads from their key columns. */
   public <K> Map<K, Status> list(Handle handle, Kind kind, RowMapper<K> key) {
     return bind(handle.createQuery(kind.selectAll), List.of())
         .map((row, context) -> Map.entry(key.map(row, context), status(row)))

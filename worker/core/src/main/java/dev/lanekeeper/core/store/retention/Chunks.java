@@ -18,17 +18,17 @@ import org.jdbi.v3.core.Jdbi;
  * @param helpers how many transactions may run beside that of the calling thread
  * @param handlers runs a task in the place of a handler, with its connection
  */
-public record Batches(int size, int helpers, Executor handlers) {
+public record Chunks(int size, int helpers, Executor handlers) {
 
   private static final int MAX_HELPERS = 15;
 
-  /** Returns batches that take up to half of the given number of handlers. */
-  public static Batches sharing(int concurrency, Executor handlers) {
-    return new Batches(ExpiredRows.BATCH_SIZE, Math.min(MAX_HELPERS, concurrency / 2), handlers);
+  /** Returns chunks that take up to half of the given number of handlers. */
+  public static Chunks sharing(int concurrency, Executor handlers) {
+    return new Chunks(ExpiredRows.CHUNK_SIZE, Math.min(MAX_HELPERS, concurrency / 2), handlers);
   }
 
-  Batches withoutHelpers() {
-    return new Batches(size, 0, handlers);
+  Chunks withoutHelpers() {
+    return new Chunks(size, 0, handlers);
   }
 
   /** Returns how many rows can be deleted at the same time. */
@@ -36,19 +36,19 @@ public record Batches(int size, int helpers, Executor handlers) {
     return size * (1 + helpers);
   }
 
-  /** Runs a deletion for each batch of the rows, waits for all, and returns their sum. */
+  /** Runs a deletion for each chunk of the rows, waits for all, and returns their sum. */
   <T> int delete(Jdbi jdbi, List<T> rows, ToIntBiFunction<Handle, List<T>> deletion) {
     List<FutureTask<Integer>> tasks =
         split(rows, size).stream()
             .map(
-                batch ->
+                chunk ->
                     new FutureTask<Integer>(
-                        () -> IndexScans.call(jdbi, handle -> deletion.applyAsInt(handle, batch))))
+                        () -> IndexScans.call(jdbi, handle -> deletion.applyAsInt(handle, chunk))))
             .toList();
     tasks.stream().skip(1).limit(helpers).forEach(handlers::execute);
     // A task runs only once. This thread takes those for which no handler has become free.
     tasks.forEach(FutureTask::run);
-    return tasks.stream().mapToInt(Batches::await).sum();
+    return tasks.stream().mapToInt(Chunks::await).sum();
   }
 
   private static int await(FutureTask<Integer> task) {

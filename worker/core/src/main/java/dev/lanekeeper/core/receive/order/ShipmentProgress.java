@@ -8,14 +8,14 @@ import java.util.NavigableSet;
 import java.util.TreeSet;
 
 /**
- * Tracks which messages are settled (have a committed result) in the latest ordered batch that this
- * process received from each queue. The messages of a batch may be settled in any order.
+ * Tracks which messages are settled (have a committed result) in the latest ordered shipment that
+ * this process received from each queue. The messages of a shipment may be settled in any order.
  * Thread-safe.
  */
-final class BatchProgress {
-  private final Map<QueueKey, Batch> batches = new HashMap<>();
+final class ShipmentProgress {
+  private final Map<QueueKey, Shipment> shipments = new HashMap<>();
 
-  private record Batch(NavigableSet<Long> unsettled, long end) {
+  private record Shipment(NavigableSet<Long> unsettled, long end) {
     long nextOffset() {
       return unsettled.isEmpty() ? end : unsettled.first();
     }
@@ -23,23 +23,23 @@ final class BatchProgress {
 
   synchronized void delivered(QueueKey queue, List<Long> offsets) {
     NavigableSet<Long> unsettled = new TreeSet<>(offsets);
-    batches.put(queue, new Batch(unsettled, unsettled.last() + 1));
+    shipments.put(queue, new Shipment(unsettled, unsettled.last() + 1));
   }
 
   synchronized void settled(QueueKey queue, long offset) {
-    Batch batch = batches.get(queue);
-    if (batch != null) {
-      batch.unsettled().remove(offset);
+    Shipment shipment = shipments.get(queue);
+    if (shipment != null) {
+      shipment.unsettled().remove(offset);
     }
   }
 
   /** Returns the first offset that this process does not know to be settled. */
   synchronized long nextOffset(QueueKey queue) {
-    Batch batch = batches.get(queue);
-    return batch == null ? 0 : batch.nextOffset();
+    Shipment shipment = shipments.get(queue);
+    return shipment == null ? 0 : shipment.nextOffset();
   }
 
   synchronized List<QueueKey> queues() {
-    return List.copyOf(batches.keySet());
+    return List.copyOf(shipments.keySet());
   }
 }

@@ -14,7 +14,7 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.Query;
 
 /**
- * A lease that lets one process at a time relay a topic, that is, send its outbox rows to RocketMQ.
+ * A claim that lets one process at a time relay a topic, that is, send its outbox rows to RocketMQ.
  * A row stores the holder, the expiry by the database's clock, and an epoch that counts takeovers.
  * Two active relays would only send duplicates, still in order (ops/adr/0006).
  *
@@ -22,9 +22,9 @@ import org.jdbi.v3.core.statement.Query;
  * renewal. Not thread-safe.
  *
  * @param holder the unique id of this process
- * @param duration the time after which the lease expires without renewal
+ * @param duration the time after which the claim expires without renewal
  */
-record RelayLease(String topic, String holder, QueueSelector selector, Duration duration) {
+record RelayClaim(String topic, String holder, QueueSelector selector, Duration duration) {
   /**
    * Marks a holder with {@link QueueSelector#ORDERLY}. A column would stay unchanged when a relay
    * of an earlier version takes over, which chooses other queues.
@@ -74,43 +74,43 @@ record RelayLease(String topic, String holder, QueueSelector selector, Duration 
          and epoch = :epoch
       """;
 
-  RelayLease {
+  RelayClaim {
     holder = selector == QueueSelector.ORDERLY ? ORDERLY_PREFIX + holder : holder;
   }
 
-  /** The result of an attempt to acquire the lease. */
+  /** The result of an attempt to acquire the claim. */
   sealed interface Result {}
 
-  /** This relay holds the lease. Renewals keep the epoch. */
+  /** This relay holds the claim. Renewals keep the epoch. */
   record Held(long epoch) implements Result {}
 
   /** Another relay is active. */
   record HeldByAnother() implements Result {}
 
   /**
-   * This relay is the recorded holder, but the lease row is locked, either by a relay that is
+   * This relay is the recorded holder, but the claim row is locked, either by a relay that is
    * taking over or by a broken connection of this relay. The caller should try again.
    */
   record Locked() implements Result {}
 
-  private record LeaseState(String holder, boolean hasExpired) {}
+  private record ClaimState(String holder, boolean hasExpired) {}
 
   private record Row(String holder, long epoch, Instant now) {}
 
   /**
-   * Acquires or renews the lease.
+   * Acquires or renews the claim.
    *
    * @throws ProgramException if its last holder has chosen queues in another way
    */
   Result acquire(Handle handle) {
     return handle.inTransaction(
         transaction -> {
-          Optional<LeaseState> current = readHolder(transaction);
-          current.map(LeaseState::holder).ifPresent(this::requireSameSelector);
+          Optional<ClaimState> current = readHolder(transaction);
+          current.map(ClaimState::holder).ifPresent(this::requireSameSelector);
           if (current.isEmpty()) {
             transaction.createUpdate(INSERT_IF_ABSENT).bind("topic", topic).execute();
           } else if (!current.get().hasExpired() && !current.get().holder().equals(holder)) {
-            // Return before the locking query. MariaDB would lock the lease row even if it did not
+            // Return before the locking query. MariaDB would lock the claim row even if it did not
             // match the WHERE clause, which would block the active relay's renewal.
             return new HeldByAnother();
           }
@@ -151,9 +151,9 @@ record RelayLease(String topic, String holder, QueueSelector selector, Duration 
     return new Held(epoch);
   }
 
-  private Optional<LeaseState> readHolder(Handle transaction) {
+  private Optional<ClaimState> readHolder(Handle transaction) {
     Query query = transaction.createQuery(READ_HOLDER).bind("topic", topic);
-    return Rows.of(query, LeaseState.class).findOne();
+    return Rows.of(query, ClaimState.class).findOne();
   }
 
   private Optional<Row> lock(Handle transaction) {
@@ -161,7 +161,7 @@ record RelayLease(String topic, String holder, QueueSelector selector, Duration 
     return Rows.of(query, Row.class).findOne();
   }
 
-  /** Releases the lease, so that another relay need not wait for its expiry. */
+  /** Reclaims the claim, so that another relay need not wait for its expiry. */
   void release(Handle handle, long epoch) {
     handle
         .createUpdate(RELEASE)

@@ -15,14 +15,14 @@ import org.apache.rocketmq.client.apis.message.MessageView;
  * order. The last ones have no body if the {@link ReceiveBudget} has refused them. Only {@link
  * #leased} is thread-safe.
  */
-final class QueueBatch {
+final class QueueShipment {
   private final List<Delivery> accepted = new ArrayList<>();
   private final Deque<Delivery> refused = new ArrayDeque<>();
   private final ReceiveBudget budget;
   private volatile List<Delivery> snapshot;
   private boolean isNext = true;
 
-  QueueBatch(List<Delivery> messages, ReceiveBudget budget) {
+  QueueShipment(List<Delivery> messages, ReceiveBudget budget) {
     this.snapshot = List.copyOf(messages);
     this.budget = budget;
     messages.forEach(
@@ -80,7 +80,7 @@ final class QueueBatch {
     return accepted.isEmpty() ? Optional.of(ReturnReason.NO_MEMORY) : Optional.empty();
   }
 
-  /** Asks again whether the batch is next in its queue, and for the memory that it lacks. */
+  /** Asks again whether the shipment is next in its queue, and for the memory that it lacks. */
   void retryAdmission(BrokerCalls calls) {
     isNext = isNext || calls.overtaking(messages().map(Delivery::view).toList()).isEmpty();
     while (!refused.isEmpty()) {

@@ -32,8 +32,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** Tests how the broker handles one request that acknowledges several messages. */
 @ExtendWith(BrokerExtension.class)
 @Tag("proxy")
-class BatchAcknowledgerIT {
-  private static final String NAME = "batch-acknowledge";
+class BulkAcknowledgerIT {
+  private static final String NAME = "bulk-acknowledge";
 
   private final ClientServiceProvider client = ClientServiceProvider.loadService();
 
@@ -44,11 +44,11 @@ class BatchAcknowledgerIT {
     ClientConfiguration configuration = WireSender.configuration(broker);
     send(configuration, "1", "2", "3", "4");
     try (SimpleConsumer consumer = consumer(configuration)) {
-      BatchAcknowledger batchAcknowledger =
-          new BatchAcknowledger((ClientImpl) consumer, consumer.getConsumerGroup());
+      BulkAcknowledger bulkAcknowledger =
+          new BulkAcknowledger((ClientImpl) consumer, consumer.getConsumerGroup());
 
       List<MessageView> first = receive(consumer, 3);
-      batchAcknowledger
+      bulkAcknowledger
           .send(first)
           .forEach(answer -> assertThat(answer).succeedsWithin(20, SECONDS));
 
@@ -58,7 +58,7 @@ class BatchAcknowledgerIT {
       assertThat(second).flatExtracting(MessageView::getKeys).containsExactly("4", "5");
       String handle = ((MessageViewImpl) second.get(1)).getReceiptHandle();
       ((MessageViewImpl) second.get(1)).setReceiptHandle("");
-      List<CompletableFuture<Void>> answers = batchAcknowledger.send(second);
+      List<CompletableFuture<Void>> answers = bulkAcknowledger.send(second);
       assertThat(answers.get(0)).succeedsWithin(20, SECONDS);
       assertThatThrownBy(() -> answers.get(1).get(20, SECONDS))
           .hasCauseInstanceOf(ClientException.class);
@@ -88,7 +88,7 @@ class BatchAcknowledgerIT {
       }
 
       assertThat(
-              new BatchAcknowledger(consumer, consumer.getConsumerGroup())
+              new BulkAcknowledger(consumer, consumer.getConsumerGroup())
                   .send(receive(consumer, 2)))
           .allSatisfy(result -> assertThat(result).succeedsWithin(20, SECONDS));
       assertThat(receive(consumer, 1).get(0).getMessageId()).hasToString("next");

@@ -24,78 +24,78 @@ import org.junit.jupiter.params.provider.EnumSource;
 @ParameterizedClass
 @EnumSource(DatabaseProduct.class)
 @Timeout(120)
-class RelayLeaseIT {
+class RelayClaimIT {
   @AutoClose private final TestOutbox outbox;
-  private final RelayLease first = lease("first");
-  private final RelayLease second = lease("second");
+  private final RelayClaim first = claim("first");
+  private final RelayClaim second = claim("second");
 
-  RelayLeaseIT(DatabaseProduct product) {
+  RelayClaimIT(DatabaseProduct product) {
     outbox = new TestOutbox(product);
   }
 
   @Test
   void oneRelayIsActiveAndAnotherTakesOverWhenItIsSilent() {
-    assertThat(take(first)).isEqualTo(new RelayLease.Held(1));
-    assertThat(take(second)).isEqualTo(new RelayLease.HeldByAnother());
-    assertThat(take(first)).isEqualTo(new RelayLease.Held(1));
+    assertThat(take(first)).isEqualTo(new RelayClaim.Held(1));
+    assertThat(take(second)).isEqualTo(new RelayClaim.HeldByAnother());
+    assertThat(take(first)).isEqualTo(new RelayClaim.Held(1));
     outbox.execute("update outbox_relay set held_until = current_timestamp");
-    assertThat(take(second)).isEqualTo(new RelayLease.Held(2));
-    assertThat(take(first)).isEqualTo(new RelayLease.HeldByAnother());
+    assertThat(take(second)).isEqualTo(new RelayClaim.Held(2));
+    assertThat(take(first)).isEqualTo(new RelayClaim.HeldByAnother());
     outbox.jdbi().useHandle(handle -> second.release(handle, 2));
-    assertThat(take(first)).isEqualTo(new RelayLease.Held(3));
+    assertThat(take(first)).isEqualTo(new RelayClaim.Held(3));
   }
 
   @Test
-  void standbyRelayDoesNotLockTheActiveRelaysLease() {
+  void standbyRelayDoesNotLockTheActiveRelaysClaim() {
     take(first);
     try (Handle looking = outbox.elsewhere().open()) {
       looking.begin();
-      assertThat(second.acquire(looking)).isEqualTo(new RelayLease.HeldByAnother());
+      assertThat(second.acquire(looking)).isEqualTo(new RelayClaim.HeldByAnother());
 
-      assertThat(take(first)).isEqualTo(new RelayLease.Held(1));
+      assertThat(take(first)).isEqualTo(new RelayClaim.Held(1));
       looking.rollback();
     }
   }
 
   @Test
-  void leaseLockedByAnotherTransactionIsNotLostYet() {
+  void claimLockedByAnotherTransactionIsNotLostYet() {
     take(first);
     try (Handle frozen = outbox.elsewhere().open()) {
       frozen.begin();
-      assertThat(first.acquire(frozen)).isEqualTo(new RelayLease.Held(1));
+      assertThat(first.acquire(frozen)).isEqualTo(new RelayClaim.Held(1));
 
-      assertThat(take(first)).isEqualTo(new RelayLease.Locked());
-      assertThat(take(second)).isEqualTo(new RelayLease.HeldByAnother());
+      assertThat(take(first)).isEqualTo(new RelayClaim.Locked());
+      assertThat(take(second)).isEqualTo(new RelayClaim.HeldByAnother());
       frozen.rollback();
     }
-    assertThat(take(first)).isEqualTo(new RelayLease.Held(1));
+    assertThat(take(first)).isEqualTo(new RelayClaim.Held(1));
   }
 
   @Test
-  void leaseIsLostOnceTheTakeoverCommits() {
+  void claimIsLostOnceTheTakeoverCommits() {
     take(first);
     outbox.execute("update outbox_relay set held_until = current_timestamp");
     try (Handle taking = outbox.elsewhere().open()) {
       taking.begin();
-      assertThat(second.acquire(taking)).isEqualTo(new RelayLease.Held(2));
+      assertThat(second.acquire(taking)).isEqualTo(new RelayClaim.Held(2));
 
-      assertThat(take(first)).isEqualTo(new RelayLease.Locked());
+      assertThat(take(first)).isEqualTo(new RelayClaim.Locked());
       taking.commit();
     }
-    assertThat(take(first)).isEqualTo(new RelayLease.HeldByAnother());
+    assertThat(take(first)).isEqualTo(new RelayClaim.HeldByAnother());
   }
 
   @Test
   void onlyOneOfManyConcurrentTakeoversSucceeds() throws Exception {
-    List<Callable<RelayLease.Result>> takers =
+    List<Callable<RelayClaim.Result>> takers =
         IntStream.range(0, 8)
-            .<Callable<RelayLease.Result>>mapToObj(number -> () -> take(lease("holder-" + number)))
+            .<Callable<RelayClaim.Result>>mapToObj(number -> () -> take(claim("holder-" + number)))
             .toList();
     ExecutorService threads = Executors.newFixedThreadPool(8);
     int winners = 0;
     try {
-      for (Future<RelayLease.Result> taken : threads.invokeAll(takers)) {
-        winners += taken.get() instanceof RelayLease.Held ? 1 : 0;
+      for (Future<RelayClaim.Result> taken : threads.invokeAll(takers)) {
+        winners += taken.get() instanceof RelayClaim.Held ? 1 : 0;
       }
     } finally {
       threads.shutdownNow();
@@ -105,22 +105,22 @@ class RelayLeaseIT {
 
   @Test
   void relayThatChoosesOtherQueuesIsRefusedUntilTheRowIsDeleted() {
-    RelayLease orderly = new RelayLease(TOPIC, "third", QueueSelector.ORDERLY, Duration.ofHours(1));
+    RelayClaim orderly = new RelayClaim(TOPIC, "third", QueueSelector.ORDERLY, Duration.ofHours(1));
     take(first);
     assertThatThrownBy(() -> take(orderly)).hasMessageContaining("delete from outbox_relay");
 
     outbox.execute("delete from outbox_relay");
-    assertThat(take(orderly)).isEqualTo(new RelayLease.Held(1));
+    assertThat(take(orderly)).isEqualTo(new RelayClaim.Held(1));
     outbox.jdbi().useHandle(handle -> orderly.release(handle, 1));
 
     assertThatThrownBy(() -> take(first)).hasMessageContaining("as syncSendOrderly does");
   }
 
-  private static RelayLease lease(String holder) {
-    return new RelayLease(TOPIC, holder, QueueSelector.PROXY, Duration.ofHours(1));
+  private static RelayClaim claim(String holder) {
+    return new RelayClaim(TOPIC, holder, QueueSelector.PROXY, Duration.ofHours(1));
   }
 
-  private RelayLease.Result take(RelayLease lease) {
-    return outbox.jdbi().<RelayLease.Result, RuntimeException>withHandle(lease::acquire);
+  private RelayClaim.Result take(RelayClaim claim) {
+    return outbox.jdbi().<RelayClaim.Result, RuntimeException>withHandle(claim::acquire);
   }
 }

@@ -20,11 +20,11 @@ import org.apache.rocketmq.client.java.message.MessageViewImpl;
  * client's API does not. Individual acknowledgement requests are the broker's largest per-message
  * cost. Thread-safe.
  */
-final class BatchAcknowledger {
+final class BulkAcknowledger {
   private final ClientImpl client;
   private final Resource consumerGroup;
 
-  BatchAcknowledger(ClientImpl client, String consumerGroup) {
+  BulkAcknowledger(ClientImpl client, String consumerGroup) {
     this.client = client;
     this.consumerGroup = resource(consumerGroup);
   }
@@ -57,7 +57,7 @@ final class BatchAcknowledger {
   }
 
   /**
-   * Returns the status of one acknowledgement. Matches by receipt handle, because a batch can
+   * Returns the status of one acknowledgement. Matches by receipt handle, because a request can
    * contain the same message id twice if the producer retried a send.
    */
   private static Status status(AckMessageResponse response, AckMessageEntry entry) {

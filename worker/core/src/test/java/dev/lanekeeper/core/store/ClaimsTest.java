@@ -3,7 +3,7 @@ package dev.lanekeeper.core.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
-import dev.lanekeeper.core.store.Leases.Kind;
+import dev.lanekeeper.core.store.Claims.Kind;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.testing.EachDatabase;
 import dev.lanekeeper.testing.TestDatabases;
@@ -11,14 +11,14 @@ import java.util.List;
 import org.jdbi.v3.core.Handle;
 import org.junit.jupiter.params.ParameterizedTest;
 
-/** Today's leases and those of version 0.3.0 exclude each other. */
-class LeasesTest {
-  private static final Leases LEASES = new Leases("shop", "new");
+/** Today's claims and those of version 0.3.0 exclude each other. */
+class ClaimsTest {
+  private static final Claims CLAIMS = new Claims("shop", "new");
 
   /**
-   * A lease as the earlier version has stored it.
+   * A claim as the earlier version has stored it.
    *
-   * @param take that version's statement or condition for taking the lease
+   * @param take that version's statement or condition for taking the claim
    */
   private record Released(
       Kind kind, List<?> key, String table, String time, int seconds, String insert, String take) {}
@@ -60,34 +60,34 @@ class LeasesTest {
 
   @ParameterizedTest
   @EachDatabase
-  void leaseExcludesTheOtherVersionUntilItExpires(DatabaseProduct product) {
+  void claimExcludesTheOtherVersionUntilItExpires(DatabaseProduct product) {
     assertThat(RELEASED).extracting(Released::kind).containsExactly(Kind.values());
     try (Database database = TestDatabases.create(product)) {
-      RELEASED.forEach(lease -> database.jdbi().useHandle(handle -> alternate(handle, lease)));
+      RELEASED.forEach(claim -> database.jdbi().useHandle(handle -> alternate(handle, claim)));
     }
   }
 
-  private static void alternate(Handle handle, Released lease) {
-    String take = "update " + lease.table() + " set " + lease.take();
-    handle.execute("insert into " + lease.table() + " " + lease.insert());
+  private static void alternate(Handle handle, Released claim) {
+    String take = "update " + claim.table() + " set " + claim.take();
+    handle.execute("insert into " + claim.table() + " " + claim.insert());
     assertThat(handle.execute(take)).isOne();
 
-    setAge(handle, lease, lease.seconds() - 4);
-    assertThat(LEASES.take(handle, lease.kind(), lease.key())).as(lease.table()).isFalse();
-    setAge(handle, lease, lease.seconds() + 1);
-    assertThat(LEASES.take(handle, lease.kind(), lease.key())).as(lease.table()).isTrue();
+    setAge(handle, claim, claim.seconds() - 4);
+    assertThat(CLAIMS.take(handle, claim.kind(), claim.key())).as(claim.table()).isFalse();
+    setAge(handle, claim, claim.seconds() + 1);
+    assertThat(CLAIMS.take(handle, claim.kind(), claim.key())).as(claim.table()).isTrue();
 
-    assertThat(handle.execute(take)).as(lease.table()).isZero();
-    assertThat(LEASES.take(handle, lease.kind(), lease.key()))
-        .as("renewal in " + lease.table())
-        .isEqualTo(lease.kind() != Kind.REWIND);
-    setAge(handle, lease, lease.seconds() + 1);
-    assertThat(handle.execute(take)).as(lease.table()).isOne();
+    assertThat(handle.execute(take)).as(claim.table()).isZero();
+    assertThat(CLAIMS.take(handle, claim.kind(), claim.key()))
+        .as("renewal in " + claim.table())
+        .isEqualTo(claim.kind() != Kind.REWIND);
+    setAge(handle, claim, claim.seconds() + 1);
+    assertThat(handle.execute(take)).as(claim.table()).isOne();
   }
 
-  private static void setAge(Handle handle, Released lease, int seconds) {
+  private static void setAge(Handle handle, Released claim, int seconds) {
     handle.execute(
         "update %s set %s = current_timestamp - interval '%s' second"
-            .formatted(lease.table(), lease.time(), seconds));
+            .formatted(claim.table(), claim.time(), seconds));
   }
 }

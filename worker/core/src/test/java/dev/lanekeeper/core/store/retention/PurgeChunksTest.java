@@ -11,7 +11,7 @@ import dev.lanekeeper.core.process.Deferrals;
 import dev.lanekeeper.core.process.Envelope;
 import dev.lanekeeper.core.process.HandlerSlot;
 import dev.lanekeeper.core.process.Outcome;
-import dev.lanekeeper.core.store.Leases;
+import dev.lanekeeper.core.store.Claims;
 import dev.lanekeeper.core.store.group.FirstSequence;
 import dev.lanekeeper.testing.Messages;
 import dev.lanekeeper.testing.ProcessingFixture;
@@ -28,10 +28,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 
-/** Old rows are deleted in small batches, by one process at a time. */
+/** Old rows are deleted in small chunks, by one process at a time. */
 @ParameterizedClass
 @UsualDatabases
-class PurgeBatchesTest {
+class PurgeChunksTest {
   private static final Retention RETENTION =
       new Retention(Duration.ofDays(7), Duration.ofDays(90), Optional.empty());
 
@@ -39,7 +39,7 @@ class PurgeBatchesTest {
   private final Purge purge;
   private long now;
 
-  PurgeBatchesTest(DatabaseProduct product) {
+  PurgeChunksTest(DatabaseProduct product) {
     fixture = new ProcessingFixture(product, OnExhausted.PARK, FirstSequence.ONE);
     purge = purgeAs("this");
   }
@@ -50,27 +50,27 @@ class PurgeBatchesTest {
   }
 
   @Test
-  void batchesAreSmallAndEachIsCommitted() {
+  void chunksAreSmallAndEachIsCommitted() {
     String numbers =
-        TestDatabase.of(fixture.database().product()).numbersTo(2 * ExpiredRows.BATCH_SIZE + 1);
+        TestDatabase.of(fixture.database().product()).numbersTo(2 * ExpiredRows.CHUNK_SIZE + 1);
     fixture.database().jdbi().useHandle(handle -> OldRows.insert(handle, numbers));
     daysPass(8);
 
-    assertThat(purge.next().inboxRows()).isEqualTo(ExpiredRows.BATCH_SIZE);
+    assertThat(purge.next().inboxRows()).isEqualTo(ExpiredRows.CHUNK_SIZE);
     assertThat(fixture.query("select count(*) from inbox"))
-        .containsExactly(String.valueOf(ExpiredRows.BATCH_SIZE + 1));
-    assertThat(purge.next().inboxRows()).isEqualTo(ExpiredRows.BATCH_SIZE);
+        .containsExactly(String.valueOf(ExpiredRows.CHUNK_SIZE + 1));
+    assertThat(purge.next().inboxRows()).isEqualTo(ExpiredRows.CHUNK_SIZE);
     assertThat(purge.next().inboxRows()).isEqualTo(1);
   }
 
   @Test
   void largePassIsFollowedByTheNextWithoutAPause() {
     String numbers =
-        TestDatabase.of(fixture.database().product()).numbersTo(ExpiredRows.BATCH_SIZE + 1);
+        TestDatabase.of(fixture.database().product()).numbersTo(ExpiredRows.CHUNK_SIZE + 1);
     fixture.database().jdbi().useHandle(handle -> OldRows.insert(handle, numbers));
 
     finishPass();
-    assertThat(purge.interval()).isEqualTo(Purge.BATCH_INTERVAL);
+    assertThat(purge.interval()).isEqualTo(Purge.CHUNK_INTERVAL);
     finishPass();
     assertThat(purge.interval()).isEqualTo(Duration.ofMinutes(1));
   }
@@ -112,22 +112,22 @@ class PurgeBatchesTest {
   void purgeIsSkippedWhileAnotherProcessHoldsTheLock() {
     fixture.process(sequenced("A", 1));
     daysPass(8);
-    Leases other = new Leases(CONSUMER_GROUP, "other");
+    Claims other = new Claims(CONSUMER_GROUP, "other");
     fixture
         .database()
         .jdbi()
-        .useTransaction(handle -> other.tryTake(handle, Leases.Kind.PURGE, List.of()));
+        .useTransaction(handle -> other.tryTake(handle, Claims.Kind.PURGE, List.of()));
     daysPass(1);
     fixture
         .database()
         .jdbi()
         .useTransaction(
             (Handle handle) -> {
-              assertThat(other.tryTake(handle, Leases.Kind.PURGE, List.of())).isTrue();
+              assertThat(other.tryTake(handle, Claims.Kind.PURGE, List.of())).isTrue();
               // The purge uses another connection, like a second process, and does not wait.
               assertThat(purge.next()).isEqualTo(PurgeResult.EMPTY);
             });
-    // The other process also keeps the lock between its batches.
+    // The other process also keeps the lock between its chunks.
     assertThat(purge.next()).isEqualTo(PurgeResult.EMPTY);
     assertThat(fixture.query("select event_id from inbox")).containsExactly("1");
 
@@ -143,7 +143,7 @@ class PurgeBatchesTest {
     insertOld(100);
     Purge small =
         purge(
-            new Batches(2, 0, Runnable::run),
+            new Chunks(2, 0, Runnable::run),
             new Retention(Duration.ZERO, Duration.ZERO, Optional.empty()));
     fixture.database().jdbi().useHandle(handle -> handle.execute("delete from inbox"));
     assertThat(small.next()).isEqualTo(new PurgeResult(0, 2, true));
@@ -157,7 +157,7 @@ class PurgeBatchesTest {
   void purgeUsesHandlersOnlyWhileItIsBehindAndDoesNotWaitForThem() {
     insertOld(100);
     List<Runnable> neverStarted = new ArrayList<>();
-    Purge sharing = purge(new Batches(10, 3, neverStarted::add), RETENTION);
+    Purge sharing = purge(new Chunks(10, 3, neverStarted::add), RETENTION);
     assertThat(sharing.next().inboxRows()).isEqualTo(10);
 
     assertThat(sharing.measureLag()).isGreaterThan(Duration.ofDays(1));
@@ -190,7 +190,7 @@ class PurgeBatchesTest {
   @Test
   void longPassUsesHandlersBeforeAnyLagIsMeasured() {
     insertOld(10);
-    Purge sharing = purge(new Batches(1, 3, Runnable::run), RETENTION);
+    Purge sharing = purge(new Chunks(1, 3, Runnable::run), RETENTION);
 
     assertThat(sharing.next().inboxRows()).isEqualTo(1);
     now += Duration.ofSeconds(9).toNanos();
@@ -205,7 +205,7 @@ class PurgeBatchesTest {
     fixture.process(Messages.unsequenced("C", "x"));
     finishPass();
     daysPass(91);
-    Batches small = new Batches(2, 0, Runnable::run);
+    Chunks small = new Chunks(2, 0, Runnable::run);
 
     assertThat(purge(small, RETENTION).next().groups()).isZero();
     daysPass(1);
@@ -213,9 +213,9 @@ class PurgeBatchesTest {
     assertThat(purge(small, RETENTION).next()).isEqualTo(PurgeResult.EMPTY);
   }
 
-  private Purge purge(Batches batches, Retention retention) {
+  private Purge purge(Chunks chunks, Retention retention) {
     return new Purge(
-        fixture.database().jdbi(), CONSUMER_GROUP, "this", retention, batches, () -> now);
+        fixture.database().jdbi(), CONSUMER_GROUP, "this", retention, chunks, () -> now);
   }
 
   private void insertOld(int rows) {
@@ -225,7 +225,7 @@ class PurgeBatchesTest {
 
   private void finishPass() {
     while (purge.next().moreMayFollow()) {
-      assertThat(purge.interval()).isEqualTo(Purge.BATCH_INTERVAL);
+      assertThat(purge.interval()).isEqualTo(Purge.CHUNK_INTERVAL);
     }
   }
 
