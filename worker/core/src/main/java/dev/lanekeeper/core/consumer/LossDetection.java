@@ -154,8 +154,7 @@ final class LossDetection {
     queues.forEach(
         queue ->
             guard.acknowledgedBelow(
-                new QueueOffset(queue.name(), queue.consumerOffset()),
-                queue.oldest().orElse(start)));
+                new QueueOffset(queue.name(), queue.consumerOffset()), queue.nextSentAt(start)));
   }
 
   private static Map<String, Long> firstOffsets(NameServers servers, ConsumerDefinition consumer) {

@@ -11,6 +11,15 @@ import java.time.temporal.ChronoUnit;
  */
 record BrokerPosition(long offset, Instant sentAt) {
 
+  /** Returns a position whose message the broker has not returned. It may be of any age. */
+  static BrokerPosition withoutTime(long offset) {
+    return new BrokerPosition(offset, Instant.EPOCH);
+  }
+
+  boolean hasTime() {
+    return !sentAt.equals(Instant.EPOCH);
+  }
+
   /**
    * Returns an estimate of a time before the broker stored the message. A send time in the future
    * shows that the producer's clock is ahead. It is ahead by even more if the message has waited,

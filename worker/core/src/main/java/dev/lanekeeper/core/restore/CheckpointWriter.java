@@ -80,7 +80,10 @@ final class CheckpointWriter {
     Instant sentAt = current.sentAt();
     if (position != null && position.offset() >= current.nextOffset()) {
       offset = audit.hasGaps() ? Math.max(offset, position.offset()) : offset;
-      sentAt = position.offset() <= offset ? position.storedAfter(audit.now()) : sentAt;
+      // Otherwise the earlier time stays, which also precedes all later messages.
+      if (position.offset() <= offset && position.hasTime()) {
+        sentAt = position.storedAfter(audit.now());
+      }
     }
     return new Checkpoint(
         offset,

@@ -91,6 +91,20 @@ final class ExpectedCommits {
   }
 
   synchronized void position(String queue, BrokerPosition position) {
+    expectBelow(queue, position);
+    startingPoints.putIfAbsent(queue, position);
+  }
+
+  /**
+   * Records an offset whose message has an unknown time. It can prove a loss, but is no starting
+   * point: only the time distinguishes a rewind from a topic that was created again, and the
+   * queue's next delivery has one.
+   */
+  synchronized void positionWithoutTime(QueueOffset next) {
+    expectBelow(next.queue(), BrokerPosition.withoutTime(next.offset()));
+  }
+
+  private void expectBelow(String queue, BrokerPosition position) {
     BrokerPosition before = positions.get(queue);
     if (before == null || position.offset() > before.offset()) {
       changes++;
@@ -98,7 +112,6 @@ final class ExpectedCommits {
     // Several threads report positions, possibly out of order, so keep the highest offset.
     positions.merge(
         queue, position, (known, next) -> next.offset() >= known.offset() ? next : known);
-    startingPoints.putIfAbsent(queue, position);
   }
 
   synchronized void settled(QueueOffset offset) {

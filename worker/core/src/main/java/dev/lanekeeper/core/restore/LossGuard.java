@@ -108,6 +108,16 @@ public final class LossGuard implements CommitGuard {
         next.queue(), new BrokerPosition(next.offset(), sentAt.truncatedTo(ChronoUnit.MILLIS)));
   }
 
+  /** Like {@link #acknowledgedBelow(QueueOffset, Instant)}, for a time that may be unknown. */
+  public void acknowledgedBelow(QueueOffset next, Optional<Instant> sentAt) {
+    if (sentAt.isPresent()) {
+      acknowledgedBelow(next, sentAt.get());
+    } else {
+      observer.accept(next);
+      expectations.positionWithoutTime(next);
+    }
+  }
+
   /**
    * Records whether the consumer group has consumers other than workers. They advance its offsets
    * without leaving records in the database.

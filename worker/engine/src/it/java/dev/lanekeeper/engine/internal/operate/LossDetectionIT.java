@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.core.admin.QueueState;
 import dev.lanekeeper.core.config.Mode;
 import dev.lanekeeper.core.config.OnExhausted;
 import dev.lanekeeper.core.message.QueueOffset;
@@ -415,6 +416,59 @@ class LossDetectionIT {
   }
 
   @Test
+  void rewindToAMessageWithAnUnknownTimeKeepsTheCheckpoint() {
+    Worker stopped = new Worker();
+    stopped.receive(0, 1, 2);
+    stopped.watch.finish();
+    Worker worker = new Worker();
+
+    worker.readBacklogWithoutTimes(0, 3);
+    worker.tick();
+
+    assertThat(database.query("select next_offset from queue_checkpoint")).containsExactly("3");
+  }
+
+  @Test
+  void restoreIsFoundAlthoughTheTimeOfTheNextMessageIsUnknown() {
+    Worker stopped = new Worker();
+    stopped.receive(0, 1, 2, 3);
+    stopped.watch.finish();
+    loseFrom(2);
+    Worker worker = new Worker();
+
+    worker.readBacklogWithoutTimes(4, 5);
+    worker.tick();
+
+    assertThat(loss().evidence()).contains("offset 2 is not recorded");
+  }
+
+  @Test
+  void unknownTimeDoesNotChangeTheTimeToResetTo() {
+    Worker worker = new Worker();
+    worker.receive(0, 1);
+    worker.readBacklogWithoutTimes(2, 5);
+    worker.tick();
+
+    worker.receive(4);
+    worker.tick();
+
+    assertThat(loss().resetTo()).isBetween(SENT.minusSeconds(120), SENT);
+  }
+
+  @Test
+  void unknownTimeDoesNotHideThatTheTopicWasCreatedAgain() {
+    Worker worker = new Worker();
+    worker.receive(0, 1, 2);
+    worker.tick();
+
+    worker.readBacklogWithoutTimes(0, 1);
+    worker.guard.delivered(new QueueOffset(QUEUE, 0), databaseTime());
+    worker.tick();
+
+    assertThat(database.query("select next_offset from queue_checkpoint")).isEmpty();
+  }
+
+  @Test
   void migrationKeepsTheRowsOfADeletedTopicFromHidingAGap() throws IOException {
     Worker worker = new Worker();
     worker.receive(0, 1, 2, 3, 4);
@@ -720,6 +774,11 @@ class LossDetectionIT {
       guard.delivered(new QueueOffset(QUEUE, shipment[0]), SENT);
       watch.run();
       Arrays.stream(shipment).forEach(this::process);
+    }
+
+    void readBacklogWithoutTimes(long next, long end) {
+      QueueState queue = new QueueState("a", 0, end, next, Optional.empty());
+      guard.acknowledgedBelow(new QueueOffset(QUEUE, next), queue.nextSentAt(databaseTime()));
     }
 
     Outcome process(long offset) {
