@@ -84,8 +84,10 @@ final class BorrowedMariaDbSession implements InvocationHandler {
 
   private void change(String moreAssignments) throws SQLException {
     if (!isChanged && !isGivenBack) {
+      // The session may lack the mode that its driver reports; see AutoCommitDefault.
+      String reportedMode = connection.getAutoCommit() ? ", @@session.autocommit = 1" : "";
       // If it fails, no variable changes.
-      unmark = mark.setAndMarkMariaDb(connection, changeSql + moreAssignments);
+      unmark = mark.setAndMarkMariaDb(connection, changeSql + reportedMode + moreAssignments);
       isChanged = true;
       reportIsolation(TRANSACTION_READ_COMMITTED);
     }

@@ -1,6 +1,7 @@
 package dev.lanekeeper.common.jdbc;
 
 import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
@@ -19,12 +20,15 @@ record MariaDbSessionSetup(SessionSettings settings) implements SessionSetup {
   /** The timeout that stands for "no limit": one year, the maximum that the servers accept. */
   private static final Duration NO_LIMIT = Duration.ofDays(365);
 
+  /** The value of {@code sql_select_limit} that stands for all rows. */
+  private static final BigInteger ALL_ROWS = new BigInteger("18446744073709551615");
+
   @Override
   public void initialize(Connection connection) throws SQLException {
     connection.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
-    settings
-        .mark()
-        .setAndMarkMariaDb(connection, set(variables(connection), MariaDbSessionSetup::assign));
+    Map<String, Object> variables = variables(connection);
+    variables.put("autocommit", 1); // JDBC's method may have no effect; see AutoCommitDefault.
+    settings.mark().setAndMarkMariaDb(connection, set(variables, MariaDbSessionSetup::assign));
   }
 
   /** Saves the previous values in user variables, which spares a round trip to read them. */
@@ -60,6 +64,7 @@ record MariaDbSessionSetup(SessionSettings settings) implements SessionSetup {
     Map<String, Object> variables = new LinkedHashMap<>();
     variables.put("innodb_lock_wait_timeout", settings.lockTimeoutSeconds());
     variables.put("lock_wait_timeout", settings.lockTimeoutSeconds());
+    variables.put("sql_select_limit", ALL_ROWS);
     // Pass UTC as an offset, because the server accepts time zone names, even "UTC", only if its
     // time zone tables are loaded.
     settings

@@ -37,6 +37,7 @@ public class SqlDatabase {
   private final SessionSettings settings;
   private final BooleanSupplier isShared;
   private final StatementTranslator translator;
+  private final boolean pollsNeedSetup;
 
   private final Jdbi jdbi;
   private final Jdbi reading;
@@ -60,7 +61,8 @@ public class SqlDatabase {
         settings,
         isShared,
         transactions,
-        new StatementTranslator(product, settings.schema()));
+        new StatementTranslator(product, settings.schema()),
+        /* pollsNeedSetup= */ false);
   }
 
   private SqlDatabase(
@@ -69,7 +71,9 @@ public class SqlDatabase {
       SessionSettings settings,
       BooleanSupplier isShared,
       Optional<ConnectionFactory> transactions,
-      StatementTranslator translator) {
+      StatementTranslator translator,
+      boolean pollsNeedSetup) {
+    this.pollsNeedSetup = pollsNeedSetup;
     this.translator = translator;
     this.product = product;
     this.dataSource = dataSource;
@@ -112,8 +116,10 @@ public class SqlDatabase {
               ? new StatementTranslator(
                   product, settings.schema(), H2Mode.of(connection)::translate)
               : new StatementTranslator(product, settings.schema());
+      boolean pollsNeedSetup =
+          product == DatabaseProduct.MARIADB && AutoCommitDefault.isOff(connection);
       return new SqlDatabase(
-          product, dataSource, settings, () -> true, Optional.empty(), translator);
+          product, dataSource, settings, () -> true, Optional.empty(), translator, pollsNeedSetup);
     }
   }
 
@@ -229,11 +235,15 @@ public class SqlDatabase {
   /**
    * Returns a new Jdbi instance for periodic queries outside transactions. It leaves a shared
    * session as it is, which saves several statements for each query. Only the socket timeout limits
-   * them.
+   * them, and a query for several rows needs {@code fetch first} against {@code sql_select_limit}.
+   * The session is set up only if a query could otherwise leave a transaction open.
    */
   public final Jdbi polling() {
     return createJdbi(
-        new BorrowedConnections(dataSource, Optional.empty(), settings.socketTimeout(), isShared));
+        pollsNeedSetup
+            ? borrowed(settings, isShared)
+            : new BorrowedConnections(
+                dataSource, Optional.empty(), settings.socketTimeout(), isShared));
   }
 
   /** Opens a connection that never waits for the pool. The caller closes it. */

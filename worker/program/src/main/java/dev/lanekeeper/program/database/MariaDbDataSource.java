@@ -2,6 +2,7 @@ package dev.lanekeeper.program.database;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.common.jdbc.LazyAutoCommit;
+import dev.lanekeeper.common.jdbc.PlainStatements;
 import java.sql.Connection;
 import java.sql.Driver;
 import java.sql.SQLException;
@@ -25,6 +26,15 @@ final class MariaDbDataSource extends SettingsDataSource {
   Connection connect() throws SQLException {
     // A pooler must see each transaction end with auto-commit, to reuse the session.
     return sharesSessions() ? connectWithDriver() : LazyAutoCommit.wrap(connectWithDriver());
+  }
+
+  /**
+   * Turns auto-commit on for polls, which do not set up a shared session. If it is off by default,
+   * MySQL reports it as on, and the driver may send nothing for {@code setAutoCommit}.
+   */
+  @Override
+  void prepareForSharing(Connection connection) throws SQLException {
+    PlainStatements.execute(connection, "set autocommit = 1");
   }
 
   private Connection connectWithDriver() throws SQLException {

@@ -59,8 +59,8 @@ abstract class SettingsDataSource implements DataSource {
   }
 
   /**
-   * Keeps the driver from storing state, such as prepared statements, in a session that other
-   * clients use too.
+   * Prepares a connection whose session other clients use too. The driver must store no state
+   * there, such as prepared statements.
    */
   void prepareForSharing(Connection connection) throws SQLException {}
 

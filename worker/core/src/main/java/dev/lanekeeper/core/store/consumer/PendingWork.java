@@ -84,6 +84,7 @@ public final class PendingWork {
                              and state = 'paused') as has_blocked
         from worker own
        where own.consumer_group in (<consumer_groups>) and own.id in (<ids>)
+       fetch first :limit rows only
       """;
 
   private PendingWork() {}
@@ -95,6 +96,7 @@ public final class PendingWork {
         .createQuery(SELECT)
         .bindList("consumer_groups", consumerGroups)
         .bindList("ids", ids)
+        .bind("limit", ids.size())
         .map((row, context) -> Map.entry(row.getString("id"), read(row)))
         .collectToMap(Map.Entry::getKey, Map.Entry::getValue);
   }
