@@ -76,6 +76,14 @@ public record Column<T>(String name, Kind kind, Function<T, @Nullable Object> va
     }
   }
 
+  /**
+   * Returns an expression that gives a row for each element of an {@link #array}. The cast is
+   * needed with {@code preferQueryMode=simple}, where the driver sends no type.
+   */
+  String unnest(String parameter) {
+    return "unnest(cast(" + parameter + " as " + kind.postgresType + "[]))";
+  }
+
   /** Returns the values of all rows as one PostgreSQL array. */
   Argument array(List<T> rows) {
     return (position, statement, context) -> setArray(statement, position, rows);

@@ -44,7 +44,9 @@ public final class KeyLookup {
         sql.replace("in (<keys>)", "= wanted_key")
             + (sql.contains("for update") ? "" : " offset 0");
     this.withArray =
-        "select found.* from (select unnest(:keys) as wanted_key"
+        "select found.* from (select "
+            + KEYS.unnest(":keys")
+            + " as wanted_key"
             + (beginsBatch ? BEGIN_BATCH : "")
             + ") wanted, lateral ("
             + each

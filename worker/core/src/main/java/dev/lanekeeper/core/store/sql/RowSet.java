@@ -99,7 +99,9 @@ public final class RowSet<T> {
   private String unnest(Dialect dialect) {
     // Older versions of Druid cannot parse unnest as a table with named columns.
     String arrays =
-        columns.stream().map(column -> "unnest(?) as " + column.name()).collect(joining(", "));
+        columns.stream()
+            .map(column -> column.unnest("?") + " as " + column.name())
+            .collect(joining(", "));
     return "select " + values(dialect, Column::name) + " from (select " + arrays + ") given";
   }
 
