@@ -136,10 +136,19 @@ public enum TestDatabase {
     @Override
     void copySchema(Database database) {}
 
-    private synchronized String create(String name, String template) {
+    @Override
+    String createWithEncoding(String name, String encoding) {
+      return server().createWithEncoding(name, encoding);
+    }
+
+    private String create(String name, String template) {
+      return server().create(name, template);
+    }
+
+    private synchronized PostgresProcess server() {
       PostgresProcess running = server == null ? PostgresProcess.launch() : server;
       server = running;
-      return running.create(name, template);
+      return running;
     }
 
     @Override
@@ -273,6 +282,11 @@ public enum TestDatabase {
 
   /** Creates an empty database and returns its JDBC URL. Starts a server if necessary. */
   abstract String create(String name);
+
+  /** Like {@link #create}, but with another encoding than UTF-8. */
+  String createWithEncoding(String name, String encoding) {
+    throw new UnsupportedOperationException(title + " stores Lanekeeper's texts as Unicode");
+  }
 
   /**
    * Creates a database that persists without open connections. For an embedded database, later

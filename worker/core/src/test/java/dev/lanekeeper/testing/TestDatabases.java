@@ -63,6 +63,11 @@ public final class TestDatabases {
     return TestDatabase.of(product).create(newName());
   }
 
+  /** Creates an empty PostgreSQL database with the given encoding, and returns its JDBC URL. */
+  public static String newPostgresUrl(String encoding) {
+    return TestDatabase.POSTGRESQL.createWithEncoding(newName(), encoding);
+  }
+
   /** Returns the JDBC URL of a database that persists without open connections. */
   public static String newUrl(DatabaseProduct product, Path folder) {
     return TestDatabase.of(product).createIn(folder, newName());

@@ -1,6 +1,7 @@
 package dev.lanekeeper.outbox;
 
 import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.common.jdbc.DatabaseEncoding;
 import java.sql.Timestamp;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.JdbiException;
@@ -67,7 +68,7 @@ record FailedSends(OutboxDatabase database, String topic) {
                   .createUpdate(ADD)
                   .bind("topic", topic)
                   .bind("failed_sends", count)
-                  .bind("last_error", storable(error))
+                  .bind("last_error", DatabaseEncoding.fit(handle, storable(error)))
                   .execute();
             });
   }

@@ -62,7 +62,17 @@ final class TestOutbox implements AutoCloseable {
   private final Jdbi elsewhere;
 
   TestOutbox(DatabaseProduct product) {
-    url = newUrl(product);
+    this(product, newUrl(product));
+  }
+
+  /** Returns an outbox in a PostgreSQL database with the given encoding. */
+  static TestOutbox withEncoding(String encoding) {
+    String url = postgres().createWithEncoding("outbox_" + NUMBER.incrementAndGet(), encoding);
+    return new TestOutbox(DatabaseProduct.POSTGRESQL, url);
+  }
+
+  private TestOutbox(DatabaseProduct product, String url) {
+    this.url = url;
     database = Database.open(settings(16));
     elsewhere =
         Jdbi.create(database.dataSource())
@@ -175,15 +185,15 @@ final class TestOutbox implements AutoCloseable {
     String name = "outbox_" + NUMBER.incrementAndGet();
     return switch (product) {
       case H2 -> "jdbc:h2:mem:" + name;
-      case POSTGRESQL -> newPostgres(name);
+      case POSTGRESQL -> postgres().create(name, "template1");
       case MARIADB -> TestMariaDb.create(name);
     };
   }
 
-  private static String newPostgres(String name) {
+  private static synchronized PostgresProcess postgres() {
     PostgresProcess running = postgres == null ? PostgresProcess.launch() : postgres;
     postgres = running;
-    return running.create(name, "template1");
+    return running;
   }
 
   @Override

@@ -66,4 +66,9 @@ public final class PostgresProcess {
       throw new IllegalStateException(failure);
     }
   }
+
+  /** Makes an empty database with an encoding such as {@code WIN1252}; returns its JDBC URL. */
+  public String createWithEncoding(String name, String encoding) {
+    return create(name, "template0 locale 'C' encoding '" + encoding + "'");
+  }
 }

@@ -57,6 +57,18 @@ public final class PostgresStatus {
     }
   }
 
+  /** Returns the encoding of the database; empty if the connection is not to PostgreSQL. */
+  static Optional<String> serverEncoding(Connection connection) {
+    try {
+      Object driver = Wrappers.unwrap(connection, DRIVER).orElse(null);
+      return driver != null && PARAMETER.isPresent()
+          ? Optional.ofNullable((String) PARAMETER.get().invoke(driver, "server_encoding"))
+          : Optional.empty();
+    } catch (SQLException | ReflectiveOperationException unknown) {
+      return Optional.empty();
+    }
+  }
+
   private static Optional<Method> method(String name, Class<?>... parameters) {
     try {
       return DRIVER.isEmpty()

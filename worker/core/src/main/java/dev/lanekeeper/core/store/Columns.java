@@ -6,6 +6,8 @@ import static dev.lanekeeper.core.store.sql.Column.text;
 import dev.lanekeeper.api.DedupKey;
 import dev.lanekeeper.api.Message;
 import dev.lanekeeper.api.internal.JsonTrees;
+import dev.lanekeeper.common.jdbc.DatabaseEncoding;
+import dev.lanekeeper.core.message.ErrorText;
 import dev.lanekeeper.core.message.QueueOffset;
 import dev.lanekeeper.core.message.RawMessage;
 import dev.lanekeeper.core.store.held.HeldMessage;
@@ -16,6 +18,7 @@ import java.sql.Timestamp;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
+import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.SqlStatement;
 
 /** Binds parameters that are named like their columns, and reads nullable columns. */
@@ -106,7 +109,12 @@ public final class Columns {
     return statement;
   }
 
-  /** Binds the columns of a held message, except its group and position. */
+  /** Returns an error in a form that the database can store. Needs an open transaction. */
+  public static String error(Handle handle, String error) {
+    return DatabaseEncoding.fit(handle, ErrorText.storable(error));
+  }
+
+  /** Binds the columns of a held message, except its group, position and error. */
   public static <S extends SqlStatement<S>> S bind(S statement, HeldMessage message) {
     RawMessage raw = message.raw();
     return statement
@@ -129,7 +137,6 @@ public final class Columns {
         .bind("attempts", message.attempts())
         .bind("queue_name", raw.queue().orElse(null))
         .bindByType(
-            "queue_offset", raw.queueOffset().map(QueueOffset::offset).orElse(null), Long.class)
-        .bind("last_error", message.lastError());
+            "queue_offset", raw.queueOffset().map(QueueOffset::offset).orElse(null), Long.class);
   }
 }

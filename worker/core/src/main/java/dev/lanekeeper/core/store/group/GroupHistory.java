@@ -5,7 +5,6 @@ import static dev.lanekeeper.core.store.sql.Column.text;
 import static java.util.Objects.requireNonNull;
 
 import dev.lanekeeper.api.DedupKey;
-import dev.lanekeeper.core.message.ErrorText;
 import dev.lanekeeper.core.store.Columns;
 import dev.lanekeeper.core.store.GroupKey;
 import dev.lanekeeper.core.store.IncomingMessage;
@@ -111,7 +110,7 @@ public final class GroupHistory {
           Optional.of(last.message().dedupKey()),
           last.message().sequence(),
           attempts,
-          ErrorText.storable(error),
+          error,
           ofOneGroup.size());
     }
 
@@ -144,16 +143,19 @@ public final class GroupHistory {
       String why,
       int attempts,
       String error) {
-    write(handle, List.of(Entry.of(List.of(message), event, why, attempts, error)));
+    write(
+        handle,
+        List.of(Entry.of(List.of(message), event, why, attempts, Columns.error(handle, error))));
   }
 
   /** Records duplicates of one topic, with the same statements for any number of groups. */
   public void recordDuplicates(
       Handle handle, List<IncomingMessage> messages, String why, String difference) {
+    String stored = Columns.error(handle, difference);
     write(
         handle,
         messages.stream().collect(Collectors.groupingBy(IncomingMessage::key)).values().stream()
-            .map(ofGroup -> Entry.of(ofGroup, GroupEvent.DUPLICATE, why, 0, difference))
+            .map(ofGroup -> Entry.of(ofGroup, GroupEvent.DUPLICATE, why, 0, stored))
             .toList());
   }
 

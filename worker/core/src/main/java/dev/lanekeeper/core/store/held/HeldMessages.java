@@ -1,7 +1,6 @@
 package dev.lanekeeper.core.store.held;
 
 import dev.lanekeeper.api.DedupKey;
-import dev.lanekeeper.core.message.ErrorText;
 import dev.lanekeeper.core.store.Columns;
 import dev.lanekeeper.core.store.GroupKey;
 import dev.lanekeeper.core.store.IncomingMessage;
@@ -169,6 +168,7 @@ public final class HeldMessages {
     Columns.bind(Columns.bindGroup(handle.createUpdate(INSERT), key), message)
         .bind("position", position)
         .bind("status", status.label())
+        .bind("last_error", message.lastError().map(error -> Columns.error(handle, error)))
         .bind("seconds_here", sinceDelivery.toNanos() / 1e9)
         .execute();
   }
@@ -286,7 +286,7 @@ public final class HeldMessages {
         .bind("status", status.label())
         .bind("why", reason.label())
         .bind("attempts", attempts)
-        .bind("last_error", lastError.map(ErrorText::storable))
+        .bind("last_error", lastError.map(error -> Columns.error(handle, error)))
         .execute();
   }
 

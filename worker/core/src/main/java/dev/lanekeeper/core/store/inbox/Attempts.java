@@ -1,6 +1,5 @@
 package dev.lanekeeper.core.store.inbox;
 
-import dev.lanekeeper.core.message.ErrorText;
 import dev.lanekeeper.core.store.Columns;
 import dev.lanekeeper.core.store.IncomingMessage;
 import dev.lanekeeper.core.store.group.MessageGroups;
@@ -178,7 +177,7 @@ public record Attempts(IncomingMessage message) {
       Handle handle, String sql, int number, Optional<String> error, @Nullable String process) {
     return bind(handle.createUpdate(sql))
         .bind("started", number)
-        .bind("last_error", error.map(ErrorText::storable).orElse(null))
+        .bind("last_error", error.map(text -> Columns.error(handle, text)).orElse(null))
         .bind("started_by", process);
   }
 

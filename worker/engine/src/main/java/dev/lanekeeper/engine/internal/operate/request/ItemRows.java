@@ -1,7 +1,7 @@
 package dev.lanekeeper.engine.internal.operate.request;
 
 import dev.lanekeeper.common.jdbc.Rows;
-import dev.lanekeeper.core.message.ErrorText;
+import dev.lanekeeper.core.store.Columns;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -172,7 +172,8 @@ record ItemRows(String consumerGroup, String requestId) {
             .bind("next_owner", item.isReleased() ? null : owner)
             .bind("status", result.map(it -> Labels.of(it.outcome().status())).orElse(null))
             .bind(
-                "detail", result.map(it -> ErrorText.storable(it.outcome().detail())).orElse(null))
+                "detail",
+                result.map(it -> Columns.error(handle, it.outcome().detail())).orElse(null))
             .bind("held_count", result.map(ItemResult::heldCount).orElse(null))
             .bind("group_state", result.map(it -> it.groupState().label()).orElse(null))
             .add();
