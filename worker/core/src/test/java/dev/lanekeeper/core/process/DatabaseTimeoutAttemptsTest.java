@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.core.config.OnExhausted;
+import dev.lanekeeper.core.process.failure.FailureClassifier;
 import dev.lanekeeper.core.process.failure.FailureClassifier.Kind;
 import dev.lanekeeper.core.store.group.FirstSequence;
 import dev.lanekeeper.testing.ProcessingFixture;
@@ -67,6 +68,23 @@ class DatabaseTimeoutAttemptsTest {
             Collections.nCopies(TimeoutStreak.THRESHOLD_WITHOUT_PROGRESS - 1, Kind.ENVIRONMENT));
     processWithTimeout(state, LONG_STATEMENT);
     assertThat(fixture.failures()).endsWith(Kind.FAILED);
+  }
+
+  @Test
+  void messageThatExceedsTheLimitOfTemporaryFilesIsParkedWithoutAnOutage() {
+    fixture.handlerDoes(
+        (message, handle) -> {
+          handle.execute("set local temp_file_limit = 0");
+          handle.execute("set local work_mem = '64kB'");
+          handle.execute("select count(*) from generate_series(1, 100000)");
+          return Optional.empty();
+        });
+
+    assertThat(fixture.processWithRetries(sequenced("A", 1))).isInstanceOf(Outcome.Parked.class);
+    assertThat(fixture.failures()).startsWith(Kind.ENVIRONMENT).endsWith(Kind.FAILED);
+    assertThat(fixture.causes())
+        .allSatisfy(cause -> assertThat(cause).hasStackTraceContaining("temp_file_limit"))
+        .noneMatch(new FailureClassifier()::isOutage);
   }
 
   @Test

@@ -196,6 +196,11 @@ public interface Dialect {
     return List.of();
   }
 
+  /** Returns the settings with which some messages cannot be processed, and others can. */
+  default List<Problem> compatibilityProblems(Handle handle) {
+    return List.of();
+  }
+
   /**
    * Returns the server's time zone; empty if there is no server. The caller provides a transaction.
    */

@@ -8,6 +8,6 @@ public enum EnvironmentFailure {
   CONTENTION,
   /** A table was altered, or a type replaced, after the connection had prepared the statement. */
   TABLE_CHANGED,
-  /** The statement or the transaction exceeded a timeout, or was cancelled. */
+  /** The statement or the transaction exceeded a timeout or a similar limit, or was cancelled. */
   TIMEOUT
 }

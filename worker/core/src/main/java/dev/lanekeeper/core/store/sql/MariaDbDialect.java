@@ -294,6 +294,18 @@ final class MariaDbDialect implements Dialect {
     return problems;
   }
 
+  @Override
+  public List<Problem> compatibilityProblems(Handle handle) {
+    return List.of(text(handle, "@@sql_mode").split(",", -1)).contains("ORACLE")
+        ? List.of(
+            new Problem(
+                "sql_mode includes ORACLE",
+                "some of Lanekeeper's statements are syntax errors in that mode, which blocks queues",
+                "set another mode in the database's URL:"
+                    + " sessionVariables=sql_mode=STRICT_TRANS_TABLES"))
+        : List.of();
+  }
+
   /** Since version 12, MariaDB has names for this variable's values, such as ON and NO_LOCK. */
   static boolean isReadOnly(String variable) {
     return !variable.equals("0") && !variable.equals("OFF");

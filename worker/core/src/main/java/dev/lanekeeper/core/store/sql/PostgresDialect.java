@@ -104,12 +104,20 @@ final class PostgresDialect implements Dialect {
   private static final String SETTINGS =
       "select name from pg_settings where name = any(:names) and setting = :value order by name";
 
-  /** Counts the current connection as free. */
+  private static final String ENCODING = "select current_setting('server_encoding')";
+
+  /**
+   * Counts the current connection as free. Only clients have both a database and a user, whereas
+   * {@code backend_type} is hidden for other roles. Version 16 has added {@code
+   * reserved_connections}.
+   */
   private static final String FREE_CONNECTIONS =
       """
       select current_setting('max_connections')::int
            - current_setting('superuser_reserved_connections')::int
-           - (select count(*) - 1 from pg_stat_activity where backend_type = 'client backend')
+           - coalesce(current_setting('reserved_connections', true)::int, 0)
+           - (select count(*) - 1 from pg_stat_activity
+               where datid is not null and usesysid is not null)
       """;
 
   private static final String CONNECTION_LIMIT =
@@ -179,6 +187,8 @@ final class PostgresDialect implements Dialect {
           "25P03", // idle_in_transaction_session_timeout
           "25P04" -> // transaction_timeout
           Optional.of(EnvironmentFailure.TIMEOUT);
+      case "53400" -> // configuration_limit_exceeded: temp_file_limit, which concerns one session
+          isServerFailure(failure) ? Optional.of(EnvironmentFailure.TIMEOUT) : Optional.empty();
       case "0A000" -> // feature_not_supported
           isStalePlan(failure) ? Optional.of(EnvironmentFailure.TABLE_CHANGED) : Optional.empty();
       case "XX000" -> // internal_error
@@ -294,6 +304,20 @@ final class PostgresDialect implements Dialect {
               Phrase.format("behind a pooler, add %s shared", CommandOption.DB_SESSIONS)));
     }
     return problems;
+  }
+
+  @Override
+  public List<Problem> compatibilityProblems(Handle handle) {
+    String encoding = handle.createQuery(ENCODING).mapTo(String.class).one();
+    return encoding.equals("UTF8")
+        ? List.of()
+        : List.of(
+            new Problem(
+                "the database has the encoding " + encoding + ", and should be in UTF-8",
+                "a message blocks its queue if the database cannot store its group, keys or"
+                    + " properties",
+                "dump the database, and restore it into one from:"
+                    + " createdb --encoding UTF8 --template template0 NAME"));
   }
 
   @Override

@@ -7,6 +7,9 @@ import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.testing.EachDatabase;
 import dev.lanekeeper.testing.MariaDbProcess;
 import dev.lanekeeper.testing.TestDatabases;
+import java.util.List;
+import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,6 +36,38 @@ class ServerCheckIT {
   void supportedServerCausesNoFinding(DatabaseProduct product) {
     try (Database database = TestDatabases.create(product)) {
       assertThat(new ServerCheck(database).examine()).isEmpty();
+    }
+  }
+
+  @Test
+  void oracleModeIsAWarningWhoseRemedyWorks() {
+    String url = TestDatabases.newUrl(DatabaseProduct.MARIADB);
+    String remedy = "sessionVariables=sql_mode=STRICT_TRANS_TABLES";
+    try (Handle administrator = Jdbi.open(url)) {
+      administrator.execute("set global sql_mode = 'ORACLE'");
+      try {
+        assertThat(examine(url))
+            .singleElement()
+            .returns(Severity.WARNING, Finding::severity)
+            .satisfies(found -> assertThat(found.line()).contains("sql_mode", "ORACLE", remedy));
+        assertThat(examine(url + "&" + remedy)).isEmpty();
+      } finally {
+        administrator.execute("set global sql_mode = default");
+      }
+    }
+  }
+
+  @Test
+  void otherEncodingThanUtf8IsAWarning() {
+    assertThat(examine(TestDatabases.newPostgresUrl("WIN1252")))
+        .singleElement()
+        .returns(Severity.WARNING, Finding::severity)
+        .satisfies(found -> assertThat(found.line()).contains("WIN1252", "UTF-8"));
+  }
+
+  private static List<Finding> examine(String url) {
+    try (Database database = Database.open(TestDatabases.withOptions(url))) {
+      return new ServerCheck(database).examine();
     }
   }
 

@@ -8,6 +8,11 @@ import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.jdbc.ApplicationSql;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.core.schema.Schema;
+import dev.lanekeeper.core.store.consumer.PendingWork;
+import dev.lanekeeper.core.store.consumer.WorkerRow;
+import dev.lanekeeper.core.store.consumer.WorkerRows;
+import dev.lanekeeper.core.store.consumer.WorkerState;
+import dev.lanekeeper.core.store.sql.Dialect;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.testing.EachDatabase;
 import dev.lanekeeper.testing.RestartablePostgres;
@@ -17,11 +22,12 @@ import java.time.Instant;
 import java.util.List;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
+import org.jdbi.v3.core.statement.SqlStatements;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Servers whose time zone or SQL mode is not the default. */
+/** Servers whose time zone, SQL mode or limits are not the default. */
 class ServerSettingsIT {
   private static final Instant TIME = Instant.parse("2026-03-29T02:30:00.123456Z");
 
@@ -119,6 +125,61 @@ class ServerSettingsIT {
 
       database.jdbi().useHandle(handle -> handle.execute("rename table purge_turn to purgexturn"));
       assertThat(new Schema(database).missing()).hasToString("[table purge_turn]");
+    }
+  }
+
+  @Test
+  void resultsAreNotCutByTheSelectLimit() {
+    String url =
+        TestDatabases.newUrl(DatabaseProduct.MARIADB) + "&sessionVariables=sql_select_limit=1";
+    try (Database database = TestDatabases.open(url);
+        Handle unprepared = Jdbi.open(url)) {
+      assertThat(new SchemaCheck(database, DoctorTest.NEEDS).examine())
+          .extracting(Finding::severity)
+          .containsExactly(Severity.OK);
+
+      List<String> names = List.of("a", "b");
+      for (String name : names) {
+        var worker = new WorkerRow.Identity(name, "test", "host", 1, "1", "simple", List.of());
+        database
+            .jdbi()
+            .useHandle(it -> new WorkerRows().insert(it, name, worker, WorkerState.RECEIVING));
+      }
+      // A poll leaves a shared session as it is.
+      unprepared.setTemplateEngine(
+          database.jdbi().getConfig(SqlStatements.class).getTemplateEngine());
+      assertThat(PendingWork.find(unprepared, names, names)).containsOnlyKeys(names);
+    }
+  }
+
+  @Test
+  void freeConnectionsLeaveOutThoseOfOtherRolesAndReservedOnes() throws Exception {
+    try (RestartablePostgres server = RestartablePostgres.start()) {
+      String url = server.url("postgres");
+      int reserved;
+      try (Handle administrator = Jdbi.open(url)) {
+        administrator.execute("create user shop");
+        administrator.execute("alter system set max_connections = 12");
+        administrator.execute("alter system set superuser_reserved_connections = 3");
+        reserved =
+            administrator.getConnection().getMetaData().getDatabaseMajorVersion() < 16 ? 0 : 2;
+        if (reserved > 0) {
+          administrator.execute("alter system set reserved_connections = " + reserved);
+        }
+      }
+      server.stopGracefully();
+      server.startAgain();
+
+      try (Handle first = Jdbi.open(url);
+          Handle second = Jdbi.open(url);
+          Handle worker = Jdbi.open(url.replace("user=postgres", "user=shop"))) {
+        int free = 12 - 3 - reserved - List.of(first, second).size();
+        Dialect dialect = Dialect.of(DatabaseProduct.POSTGRESQL);
+        await().until(() -> dialect.connectionProblems(worker, free).isEmpty());
+        assertThat(dialect.connectionProblems(worker, free + 1))
+            .singleElement()
+            .satisfies(found -> assertThat(found.what()).contains(free + " connections left"));
+      }
     }
   }
 

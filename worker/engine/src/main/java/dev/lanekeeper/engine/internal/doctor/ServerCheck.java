@@ -3,12 +3,17 @@ package dev.lanekeeper.engine.internal.doctor;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.common.jdbc.SqlDatabase;
 import dev.lanekeeper.core.message.ErrorText;
+import dev.lanekeeper.core.store.sql.Dialect;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.JdbiException;
 
-/** Warns about servers that use the protocol of a supported database, but are other products. */
+/**
+ * Warns about servers that use the protocol of a supported database, but are other products, and
+ * about settings with which some messages cannot be processed.
+ */
 record ServerCheck(SqlDatabase database) implements Check {
   /** PolarDB for MySQL reports MySQL's version, and differs only in its variables. */
   private static final String POLARDB_VARIABLE = "show variables like 'polardb_version'";
@@ -29,6 +34,14 @@ record ServerCheck(SqlDatabase database) implements Check {
   }
 
   private List<Finding> examine(Handle handle) {
+    List<Finding> findings = new ArrayList<>(examineProduct(handle));
+    Dialect.of(database.product())
+        .compatibilityProblems(handle)
+        .forEach(problem -> findings.add(Finding.warning(name(), problem)));
+    return findings;
+  }
+
+  private List<Finding> examineProduct(Handle handle) {
     String version = handle.select("select version()").mapTo(String.class).one();
     boolean hasPolarDbVariable =
         database.product() == DatabaseProduct.MARIADB
