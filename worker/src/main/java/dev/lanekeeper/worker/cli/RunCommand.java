@@ -7,6 +7,7 @@ import dev.lanekeeper.common.settings.Problems;
 import dev.lanekeeper.core.config.CoreSettings;
 import dev.lanekeeper.core.settings.ConsumerSettings;
 import dev.lanekeeper.core.settings.PoolSizes;
+import dev.lanekeeper.core.settings.StrictMode;
 import dev.lanekeeper.core.store.consumer.HandlerBuild;
 import dev.lanekeeper.core.store.inbox.Fate;
 import dev.lanekeeper.core.telemetry.Summary;
@@ -27,7 +28,6 @@ import dev.lanekeeper.worker.config.HandlerOptions;
 import dev.lanekeeper.worker.config.LifecycleOptions;
 import dev.lanekeeper.worker.config.LogFormat;
 import dev.lanekeeper.worker.config.LogOptions;
-import dev.lanekeeper.worker.config.OneAtATimeOption;
 import dev.lanekeeper.worker.config.ProcessOptions;
 import dev.lanekeeper.worker.config.ReceiveOptions;
 import dev.lanekeeper.worker.config.TopicSettings;
@@ -98,7 +98,6 @@ final class RunCommand extends ProgramCommand implements ValidatingCommand {
   @Mixin private ReceiveOptions receive = new ReceiveOptions();
   @Mixin private HandlerOptions handling = new HandlerOptions();
   @Mixin private ProcessOptions process = new ProcessOptions();
-  @Mixin private OneAtATimeOption oneAtATime = new OneAtATimeOption();
   @Mixin private DatabaseOptions database = new DatabaseOptions();
   @Mixin private CommandSpec storage = SettingOptions.mixin(CoreSettings.storage());
   @Mixin private LifecycleOptions lifecycle = new LifecycleOptions();
@@ -124,10 +123,6 @@ final class RunCommand extends ProgramCommand implements ValidatingCommand {
               ? Map.of("topic", topics.get(0).topic(), "consumer_group", receive.group())
               : Map.of("consumer_group", receive.group()));
     }
-    if (oneAtATime.isSet()) {
-      LoggerFactory.getLogger(RunCommand.class)
-          .info("{}: a slow message delays all others", OneAtATimeOption.NAME);
-    }
     try (Tracing tracing = Tracing.open("lanekeeper-worker", SPAN_EXPORT_TIMEOUT, System.getenv());
         HandlerMeters meters = new HandlerMeters();
         TopicHandlers handlers = handling.loader(builtIn, source, meters.registry())) {
@@ -138,7 +133,19 @@ final class RunCommand extends ProgramCommand implements ValidatingCommand {
   }
 
   private List<TopicSettings> topics(Optional<Settings> source) {
-    return oneAtATime.applyTo(receive.topics(TopicSettings.common(spec), handling, source), source);
+    ConsumerSettings common = TopicSettings.common(spec);
+    List<TopicSettings> topics = receive.topics(common, handling, source);
+    if (!common.isStrict()) {
+      return topics;
+    }
+    new Problems()
+        .require(
+            topics.size() == 1,
+            CoreSettings.ONE_AT_A_TIME
+                + " needs one --topic, because topics run in parallel; start a worker for each")
+        .collect(() -> topics.get(0).checkStrictMode(source))
+        .throwIfAny();
+    return List.of(topics.get(0).inStrictMode());
   }
 
   @Override
@@ -173,7 +180,8 @@ final class RunCommand extends ProgramCommand implements ValidatingCommand {
 
   @Override
   public Map<String, String> dependentDefaults() {
-    ConsumerSettings implied = oneAtATime.applyTo(new ConsumerSettings(Map.of()));
+    ConsumerSettings implied =
+        new ConsumerSettings(StrictMode.impliedBy(TopicSettings.common(spec)));
     return HttpProvider.withDefaults(implied, handling.names()).values().entrySet().stream()
         .collect(Collectors.toMap(value -> value.getKey().key(), Map.Entry::getValue));
   }

@@ -11,7 +11,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
-/** The options for startup and shutdown; a picocli mixin. Not modified after parsing. */
+/** The options that only a running worker has; a picocli mixin. Not modified after parsing. */
 @SuppressWarnings("UnusedVariable") // Picocli reads the mixin by reflection.
 @InSection(Section.PROCESS)
 public final class LifecycleOptions {

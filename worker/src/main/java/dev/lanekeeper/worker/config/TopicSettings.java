@@ -3,6 +3,7 @@ package dev.lanekeeper.worker.config;
 import dev.lanekeeper.common.settings.Setting;
 import dev.lanekeeper.core.config.CoreSettings;
 import dev.lanekeeper.core.settings.ConsumerSettings;
+import dev.lanekeeper.core.settings.StrictMode;
 import dev.lanekeeper.program.settings.SettingOptions;
 import dev.lanekeeper.program.settings.Settings;
 import java.util.HashMap;
@@ -42,5 +43,24 @@ public record TopicSettings(String topic, List<String> handlerNames, ConsumerSet
             ? handlerNames
             : Stream.of(own.getOrDefault(HANDLER, "").split(",", -1)).map(String::strip).toList();
     return new TopicSettings(topic, names, new ConsumerSettings(values));
+  }
+
+  /**
+   * Throws if a setting contradicts the strict mode. Also asks the source, because {@link #common}
+   * omits a value from there that equals the default.
+   */
+  public void checkStrictMode(Optional<Settings> source) {
+    Map<Setting<?>, String> given = new HashMap<>(settings.values());
+    for (Setting<?> setting : StrictMode.impliedBy(settings).keySet()) {
+      source
+          .flatMap(it -> it.find(setting.key()))
+          .ifPresent(found -> given.putIfAbsent(setting, found.value()));
+    }
+    StrictMode.check(new ConsumerSettings(given));
+  }
+
+  /** Returns a copy with the values that the strict mode sets. */
+  public TopicSettings inStrictMode() {
+    return new TopicSettings(topic, handlerNames, StrictMode.applyTo(settings));
   }
 }

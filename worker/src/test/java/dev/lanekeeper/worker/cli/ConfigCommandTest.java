@@ -161,6 +161,19 @@ class ConfigCommandTest {
     assertThat(run(Map.of(), "check", "--config=" + file).err()).contains("--concurrency 4 contra");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "true, --one-at-a-time, off",
+    "false, --one-at-a-time, off",
+    "true, --one-at-a-time=false, 50ms",
+    "true, --no-one-at-a-time, 50ms"
+  })
+  void flagOfOneAtATimeOverridesItsVariable(String variable, String flag, String deferAfter) {
+    Result shown = run(Map.of("LANEKEEPER_ONE_AT_A_TIME", variable), "show", flag);
+
+    assertThat(shown.row("defer-after")).isEqualTo(deferAfter);
+  }
+
   @Test
   void oneAtATimeAcceptsTheValuesThatItSets() {
     Result run =

@@ -34,6 +34,8 @@ import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -80,6 +82,44 @@ class EngineBuilderTest {
 
     assertThat(failure(Category.CONFIGURATION, builder::build))
         .startsWith("shop.mode: '--tags {tags} %s; check --name-server' is not one of");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "receive-batch, 2, receive-batch 2 contradicts one-at-a-time",
+    "concurrency, 16, concurrency 16 contradicts one-at-a-time",
+    "messages-per-transaction, 32, messages-per-transaction 32 contradicts one-at-a-time",
+    "defer-after, 50ms, defer-after 50ms contradicts one-at-a-time",
+    "mode, pull, one-at-a-time needs mode simple or push"
+  })
+  void strictModeRefusesASettingThatContradictsIt(String name, String value, String error) {
+    builder
+        .set("one-at-a-time", true)
+        .consumer("shop", "points", consumer -> consumer.handler(HANDLER).set(name, value));
+
+    assertThat(failure(Category.CONFIGURATION, builder::build)).contains(error);
+  }
+
+  @Test
+  void strictModeRefusesAConsumerGroupWithTwoTopics() {
+    builder
+        .consumer(
+            "shop", "points", consumer -> consumer.handler(HANDLER).set("one-at-a-time", true))
+        .consumer("refunds", "points", consumer -> consumer.handler(HANDLER));
+
+    assertThat(failure(Category.CONFIGURATION, builder::build))
+        .startsWith("one-at-a-time needs one topic in consumer group points");
+  }
+
+  @Test
+  void strictModeOfTheWholeEngineRefusesASecondConsumer() {
+    builder.set("one-at-a-time", true).consumer("shop", "points", it -> it.handler(HANDLER));
+    builder.build().close();
+
+    builder.consumer("shop", "mail", consumer -> consumer.handler(HANDLER));
+
+    assertThat(failure(Category.CONFIGURATION, builder::build))
+        .containsOnlyOnce("one-at-a-time needs one consumer");
   }
 
   @Test
@@ -195,6 +235,7 @@ class EngineBuilderTest {
                 "http-port",
                 "until-idle"));
     options.replace("concurrency", Optional.empty());
+    options.replace("one-at-a-time", Optional.of("false"));
     options.replace("purge", Optional.of("true"));
     options.replace("session-time-zone", Optional.of("keep"));
     assertThat(Lanekeeper.settings()).containsAllEntriesOf(options);

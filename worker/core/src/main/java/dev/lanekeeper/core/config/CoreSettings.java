@@ -480,6 +480,16 @@ public final class CoreSettings {
                   "Whether to create and update Lanekeeper's tables at the start. By default only on H2.")
               .help(Section.RARE, "Update the database schema before receiving."));
 
+  public static final Setting<Boolean> ONE_AT_A_TIME =
+      add(
+          LIFECYCLE,
+          Setting.of("one-at-a-time", ValueType.SWITCH)
+              .byDefault("false")
+              .defaultInWords("off")
+              .help(
+                  Section.PROCESSING,
+                  "Receive, process and acknowledge one message at a time, from one topic in simple or push mode. A slow message then delays all others. This sets {receive-batch}, {concurrency} and {messages-per-transaction} to 1, and {defer-after} to off."));
+
   private CoreSettings() {}
 
   private static <T> Setting<T> add(List<Setting<?>> list, Setting<T> setting) {
@@ -502,7 +512,7 @@ public final class CoreSettings {
     return List.copyOf(STORAGE);
   }
 
-  /** Returns the settings of start, stop and automatic redrives. */
+  /** Returns the settings that only a running consumer has, such as those of start and stop. */
   public static List<Setting<?>> lifecycle() {
     return List.copyOf(LIFECYCLE);
   }

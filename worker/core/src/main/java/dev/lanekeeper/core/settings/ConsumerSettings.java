@@ -137,6 +137,7 @@ public record ConsumerSettings(Map<Setting<?>, String> values) {
     checkTypes();
     new Problems()
         .collect(() -> receiving(topic, consumerGroup))
+        .collect(() -> StrictMode.check(this))
         .collect(this::deferAfter)
         .collect(() -> drainTime(requestTimeout))
         .collect(this::checkProcessing)
@@ -477,6 +478,11 @@ public record ConsumerSettings(Map<Setting<?>, String> values) {
 
   public int concurrency() {
     return find(CoreSettings.CONCURRENCY).orElse(CoreSettings.DEFAULT_CONCURRENCY);
+  }
+
+  /** Returns whether the {@link StrictMode} is on. */
+  public boolean isStrict() {
+    return get(CoreSettings.ONE_AT_A_TIME);
   }
 
   public int maxAttempts() {

@@ -22,6 +22,8 @@ import org.apache.rocketmq.common.message.MessageExt;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
@@ -39,12 +41,15 @@ class RunningListenersIT {
   @AutoClose
   private final ShopService service =
       new ShopService(
-          TestApplications.withoutJpa(StepOne.class, StepTwo.class, BadRelease.class)
+          TestApplications.withoutJpa(
+                  StepOne.class, StepTwo.class, BadRelease.class, StrictOne.class, StrictTwo.class)
               .initializers(initialized -> log.attach())
               .properties(
                   "spring.datasource.url=" + TestApplications.newPostgresUrl(),
                   "lanekeeper.migrate=true",
                   "lanekeeper.max-attempts=1",
+                  "lanekeeper.consumers.strict-one.one-at-a-time=true",
+                  "lanekeeper.consumers.strict-two.one-at-a-time=true",
                   "lanekeeper.consumers.one.redrive-after=1s,1s,1s"));
 
   private final JdbcTemplate jdbc = service.bean(JdbcTemplate.class);
@@ -66,6 +71,37 @@ class RunningListenersIT {
 
   @LaneListener(topic = "bad", consumerGroup = "bad")
   static class BadRelease extends Scripted {}
+
+  @LaneListener(topic = "strict-one", consumerGroup = "strict-one", transactional = false)
+  static class StrictOne extends Scripted {}
+
+  @LaneListener(topic = "strict-two", consumerGroup = "strict-two")
+  static class StrictTwo extends Scripted {}
+
+  @ParameterizedTest
+  @ValueSource(classes = {StrictOne.class, StrictTwo.class})
+  void callsNeverOverlapInTheStrictMode(Class<? extends Scripted> listener) {
+    String topic = listener.getAnnotation(LaneListener.class).topic();
+    CountDownLatch mayEnd = new CountDownLatch(1);
+    List<String> events = new CopyOnWriteArrayList<>();
+    service.bean(listener).script =
+        message -> {
+          events.add("begin");
+          mayEnd.await();
+          events.add("end");
+        };
+
+    List.of("ada", "bob", "cyd").forEach(customer -> service.send(topic, customer, "call"));
+    try {
+      await().during(Duration.ofMillis(500)).atMost(TIMEOUT).until(() -> !events.isEmpty());
+      assertThat(service.query("select 1 from deferred_message where topic = ?", topic)).isEmpty();
+    } finally {
+      mayEnd.countDown();
+    }
+
+    await().atMost(TIMEOUT).until(() -> events.size() == 6);
+    assertThat(events).containsExactly("begin", "end", "begin", "end", "begin", "end");
+  }
 
   @Test
   void listenerThatOnlyFailsLeavesTheServiceReady() {

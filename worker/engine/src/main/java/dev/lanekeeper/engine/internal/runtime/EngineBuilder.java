@@ -18,6 +18,7 @@ import dev.lanekeeper.core.consumer.HandlerKind;
 import dev.lanekeeper.core.consumer.Transport;
 import dev.lanekeeper.core.schedule.TimeSource;
 import dev.lanekeeper.core.settings.ConsumerSettings;
+import dev.lanekeeper.core.settings.StrictMode;
 import dev.lanekeeper.core.shared.Host;
 import dev.lanekeeper.core.shared.SharedPool;
 import dev.lanekeeper.core.shared.SharedRuntime;
@@ -293,12 +294,34 @@ public final class EngineBuilder extends ConfigurationScope<Lanekeeper.Builder>
                   + consumer.group
                   + " has pull mode for some of its topics; use it for all or none");
         }
+        problemOfStrictMode(consumer).ifPresent(problems::add);
       }
     }
     if (!problems.isEmpty()) {
       throw new LanekeeperException(
           LanekeeperException.Category.CONFIGURATION, String.join("\n", problems), null);
     }
+  }
+
+  /** Consumers run in parallel, so the strict mode cannot cover several of them together. */
+  private Optional<String> problemOfStrictMode(ConsumerScope consumer) {
+    if (!settingsOf(consumer).isStrict()) {
+      return Optional.empty();
+    }
+    String name = spelling(concat(entries, consumer.entries)).of(CoreSettings.ONE_AT_A_TIME.name());
+    if (groupOf(consumer).count() > 1) {
+      return Optional.of(
+          name
+              + " needs one topic in consumer group "
+              + consumer.group
+              + ", because topics run in parallel; give each its own group");
+    }
+    if (consumers.size() > 1 && !settings(consumer.entries).isStrict()) {
+      return Optional.of(
+          name
+              + " needs one consumer, because consumers run in parallel; set it for each consumer that needs it");
+    }
+    return Optional.empty();
   }
 
   /** Returns the consumers that have the same consumer group, including the given one. */
@@ -311,7 +334,9 @@ public final class EngineBuilder extends ConfigurationScope<Lanekeeper.Builder>
   }
 
   private ConsumerSettings settingsOf(ConsumerScope consumer) {
-    return consumer.kind().withDefaults(settings(concat(entries, consumer.entries)));
+    return consumer
+        .kind()
+        .withDefaults(StrictMode.applyTo(settings(concat(entries, consumer.entries))));
   }
 
   /** Prometheus requires that all meters of one name have the same tag keys. */

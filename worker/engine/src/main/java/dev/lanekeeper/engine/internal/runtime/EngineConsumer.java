@@ -239,7 +239,12 @@ public final class EngineConsumer implements LaneConsumer {
     new HandlerSetUp(database, expectedName()).run(definition.handler());
     String name = register();
     warnOfSecondTopic(database, name, topic(), settings.keyRules().keys());
-    if (!host.isDedicated()) {
+    if (settings.isStrict()) {
+      log.info(
+          definition
+              .spelling()
+              .format("%s: a slow message delays all others", CoreSettings.ONE_AT_A_TIME));
+    } else if (!host.isDedicated()) {
       logConcurrency(settings, database);
     }
     ConsumerDefinition consumer = definition.with(settings);
