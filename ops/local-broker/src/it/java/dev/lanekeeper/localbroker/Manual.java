@@ -33,7 +33,7 @@ final class Manual {
             (path, attributes) ->
                 path.toString().endsWith(".md") && !path.toString().contains("target"));
     return Stream.concat(
-        Stream.of("README.md", "worker/docs/getting-started.md").map(PROJECT::resolve), runbooks);
+        Stream.of("README.md", "worker/docs/own-servers.md").map(PROJECT::resolve), runbooks);
   }
 
   private static String text(Path page) {

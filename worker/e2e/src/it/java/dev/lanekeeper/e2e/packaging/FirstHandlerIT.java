@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -81,6 +82,18 @@ class FirstHandlerIT {
       assertThat(administrator.select("show tables").mapTo(String.class).list())
           .containsExactly("wallet");
     }
+  }
+
+  @Test
+  @Tag("long")
+  void guideWorksOnH2WithoutTheSettingsOfTheDatabase(TestBroker broker) throws Exception {
+    Path settings = folder.resolve("worker.properties");
+    Files.writeString(
+        settings, Files.readString(settings).replaceAll("(?m)^(db|db-user|schema) =.*", ""));
+
+    followGuide(broker, "wallet-h2", "", "");
+
+    assertThat(folder.resolve("data")).isNotEmptyDirectory();
   }
 
   /** Runs the guide's commands, with a topic and a consumer group of the given name. */

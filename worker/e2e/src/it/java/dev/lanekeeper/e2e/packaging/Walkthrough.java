@@ -34,7 +34,8 @@ final class Walkthrough implements AutoCloseable {
 
   /** Commands that a reader can repeat if the worker has not finished, or has not responded. */
   private static final Pattern REPEATABLE =
-      Pattern.compile("(curl|psql .*'select|.*worker\\.jar groups (explain|redrive)).*\n");
+      Pattern.compile(
+          "(curl|psql .*'select|.*worker\\.jar (history|groups explain|groups redrive)).*\n");
 
   private final Path folder;
   private final List<Terminal> terminals = new ArrayList<>();
