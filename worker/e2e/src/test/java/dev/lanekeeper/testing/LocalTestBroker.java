@@ -220,6 +220,14 @@ public final class LocalTestBroker implements TestBroker {
     request("broker", UPDATE_BROKER_CONFIG, "", "initPopOffsetByCheckMsgInMem=false");
   }
 
+  /**
+   * Makes the broker leave resets of offsets to connected classic clients, as older versions do.
+   * Use only with a dedicated broker.
+   */
+  public void leaveResetsToClients() {
+    request("broker", UPDATE_BROKER_CONFIG, "", "useServerSideResetOffset=false");
+  }
+
   /** Deletes a topic with its messages and offsets, as {@code mqadmin deleteTopic} does. */
   public void deleteTopic(String name) {
     String fields = "\"topic\":\"" + name + "\"";
@@ -270,6 +278,11 @@ public final class LocalTestBroker implements TestBroker {
   @Override
   public String nameServer() {
     return readyField("namesrv");
+  }
+
+  /** Returns the address of the first broker. */
+  public String address() {
+    return readyField("broker");
   }
 
   /** Returns the proxy's address for classic clients. Needs the option {@code --remoting}. */

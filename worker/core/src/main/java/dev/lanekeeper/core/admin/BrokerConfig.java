@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.StringReader;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 
 /**
@@ -30,7 +31,7 @@ public record BrokerConfig(
   private static final int GET_BROKER_CONFIG = 26;
   private static final int ORDINAL_OF_5_0_0 = 413;
 
-  public static BrokerConfig read(RemotingConnection connection) throws IOException {
+  static BrokerConfig read(RemotingConnection connection) throws IOException {
     RemotingConnection.Response response =
         Brokers.requireSuccess(connection.request(GET_BROKER_CONFIG, Map.of()));
     Properties settings = new Properties();
@@ -45,13 +46,19 @@ public record BrokerConfig(
         BrokerDurability.of(settings));
   }
 
-  /** Throws if the broker cannot reset the offsets of gRPC clients. */
-  void requireOffsetReset() throws IOException {
-    if (!resetsOffsets) {
-      throw new IOException(
-          "version "
-              + version
-              + " resets offsets only with useServerSideResetOffset=true; set it at every broker");
+  /**
+   * Reads the settings; empty if the user lacks the right. They contain the broker's own
+   * credentials, so no repair may depend on them.
+   */
+  public static Optional<BrokerConfig> readIfAllowed(RemotingConnection connection)
+      throws IOException {
+    try {
+      return Optional.of(read(connection));
+    } catch (IOException failure) {
+      if (Brokers.lacksRight(failure)) {
+        return Optional.empty();
+      }
+      throw failure;
     }
   }
 
@@ -59,7 +66,7 @@ public record BrokerConfig(
    * Converts an ordinal of RocketMQ's {@code MQVersion} enum to a version such as 5.3.3. The enum
    * has two constants, a snapshot and a release, for each version from 4.0.0 to 5.9.9.
    */
-  private static String versionName(int ordinal) {
+  static String versionName(int ordinal) {
     int release = 500 + Math.floorDiv(ordinal - ORDINAL_OF_5_0_0 + 1, 2);
     return release < 400 || release > 599
         ? "unknown"

@@ -1,5 +1,6 @@
 package dev.lanekeeper.core.admin;
 
+import dev.lanekeeper.common.Causes;
 import dev.lanekeeper.common.broker.ClientFailure;
 import dev.lanekeeper.common.broker.Endpoints;
 import dev.lanekeeper.common.broker.NameServers;
@@ -36,6 +37,10 @@ public final class Brokers {
   private static final Pattern ACCESS_REFUSAL =
       Pattern.compile(
           "AclException|username cannot be null|check signature failed|User:\\S+ (is not found|is disabled|has no permission)");
+
+  /** The refusals of a known user in ACL 2 and in ACL 1. */
+  private static final Pattern MISSING_RIGHT =
+      Pattern.compile("has no permission|Need admin permission|No default permission");
 
   private final NameServers nameServers;
   private final String topic;
@@ -209,6 +214,18 @@ public final class Brokers {
     return ClientFailure.of(failure) == ClientFailure.UNTRUSTED
         ? ClientFailure.UNTRUSTED
         : ClientFailure.UNREACHABLE;
+  }
+
+  /**
+   * Returns whether a request has failed because its user lacks a right. Wrong or missing
+   * credentials do not count.
+   */
+  public static boolean lacksRight(IOException failure) {
+    return Causes.of(failure).stream()
+        .anyMatch(
+            cause ->
+                cause instanceof AccessDeniedException
+                    && MISSING_RIGHT.matcher(String.valueOf(cause.getMessage())).find());
   }
 
   private JsonNode route() throws IOException {

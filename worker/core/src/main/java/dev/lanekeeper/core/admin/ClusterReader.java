@@ -43,10 +43,11 @@ public final class ClusterReader {
   /**
    * One master broker. Immutable.
    *
+   * @param version such as 5.3.3, or "unknown"
    * @param group empty if the broker does not have the consumer group
    */
   public record Member(
-      String name, boolean hasTopic, BrokerConfig config, Optional<GroupSettings> group) {}
+      String name, boolean hasTopic, String version, Optional<GroupSettings> group) {}
 
   /**
    * Returns the brokers, sorted by name.
@@ -70,27 +71,16 @@ public final class ClusterReader {
   }
 
   /**
-   * Returns the names of the topic's brokers that do not allow SQL92 filters.
+   * Returns the settings of each of the topic's brokers.
    *
    * @throws IOException if a broker is unreachable or refuses the request
    */
-  public List<String> withoutSqlFilters() throws IOException {
-    return brokers.request(
-        (broker, queues, connection) ->
-            BrokerConfig.read(connection).allowsSqlFilters() ? List.of() : List.of(broker));
-  }
-
-  /**
-   * Returns the durability of each of the topic's brokers.
-   *
-   * @throws IOException if a broker is unreachable or refuses the request
-   */
-  public SortedMap<String, BrokerDurability> durabilityByBroker() throws IOException {
-    SortedMap<String, BrokerDurability> byBroker = new TreeMap<>();
+  public SortedMap<String, BrokerConfig> configByBroker() throws IOException {
+    SortedMap<String, BrokerConfig> byBroker = new TreeMap<>();
     brokers
         .request(
             (broker, queues, connection) ->
-                List.of(Map.entry(broker, BrokerConfig.read(connection).durability())))
+                List.of(Map.entry(broker, BrokerConfig.read(connection))))
         .forEach(found -> byBroker.put(found.getKey(), found.getValue()));
     return byBroker;
   }
@@ -156,13 +146,16 @@ public final class ClusterReader {
 
   private List<Member> read(String broker, int queues, RemotingConnection connection)
       throws IOException {
+    RemotingConnection.Response groups =
+        Brokers.requireSuccess(connection.request(GET_ALL_GROUPS, Map.of()));
     Optional<GroupSettings> group =
-        Brokers.requireSuccess(connection.request(GET_ALL_GROUPS, Map.of()))
+        groups
             .json()
             .path("subscriptionGroupTable")
             .optional(consumerGroup)
             .map(ClusterReader::settings);
-    return List.of(new Member(broker, queues > 0, BrokerConfig.read(connection), group));
+    return List.of(
+        new Member(broker, queues > 0, BrokerConfig.versionName(groups.version()), group));
   }
 
   private static GroupSettings settings(JsonNode group) {

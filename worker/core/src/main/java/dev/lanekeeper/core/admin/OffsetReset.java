@@ -6,9 +6,11 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -16,6 +18,10 @@ import java.util.stream.Collectors;
  * thread-safe.
  */
 public final class OffsetReset {
+  // The errors of a broker that leaves resets to its consumers (Broker2Client.resetOffset).
+  private static final int CONSUMER_NOT_ONLINE = 206;
+  private static final Pattern NO_OFFSET = Pattern.compile("consumer group <.+> not exist");
+
   private final Brokers brokers;
   private final Offsets offsets;
 
@@ -88,17 +94,18 @@ public final class OffsetReset {
    *
    * @param next the offset for each queue, by {@link Position#name}
    * @param pulls whether the group's workers run in pull mode
-   * @throws IOException if a broker is unreachable or refuses the request; some queues may already
-   *     be reset
+   * @throws IOException if a broker is unreachable or refuses or ignores the request; some queues
+   *     may already be reset
    */
   public void reset(Map<String, Long> next, boolean pulls) throws IOException {
     Set<String> remaining = new TreeSet<>(next.keySet());
     brokers.request(
         (broker, queues, connection) -> {
+          Optional<BrokerConfig> config = BrokerConfig.readIfAllowed(connection);
           for (int queue = 0; queue < queues; queue++) {
             Long offset = next.get(broker + "/" + queue);
             if (offset != null) {
-              offsets.reset(connection, queue, offset, pulls);
+              reset(connection, config, queue, offset, pulls);
               remaining.remove(broker + "/" + queue);
             }
           }
@@ -107,5 +114,45 @@ public final class OffsetReset {
     if (!remaining.isEmpty()) {
       throw new IOException("no broker serves the queues " + String.join(", ", remaining));
     }
+  }
+
+  /** Resets one queue. Consumers that pull also continue at an offset that is merely stored. */
+  private void reset(
+      RemotingConnection connection,
+      Optional<BrokerConfig> config,
+      int queue,
+      long offset,
+      boolean pulls)
+      throws IOException {
+    if (config.isEmpty()) {
+      if (tryReset(connection, queue, offset)) {
+        return;
+      }
+    } else if (config.get().resetsOffsets()) {
+      Brokers.requireSuccess(offsets.reset(connection, queue, offset));
+      return;
+    }
+    if (!pulls) {
+      throw new IOException(
+          config
+                  .map(known -> "version " + known.version() + " resets offsets")
+                  .orElse("the reset of queue " + queue + " had no effect. Offsets are reset")
+              + " only with useServerSideResetOffset=true; set it at every broker");
+    }
+    offsets.store(connection, queue, offset);
+  }
+
+  /**
+   * Resets a queue at a broker whose settings are unknown, and returns whether that took effect. A
+   * broker that leaves resets to its consumers can report success without changing the offset.
+   */
+  private boolean tryReset(RemotingConnection connection, int queue, long offset)
+      throws IOException {
+    RemotingConnection.Response response = offsets.reset(connection, queue, offset);
+    if (response.code() == CONSUMER_NOT_ONLINE || NO_OFFSET.matcher(response.remark()).find()) {
+      return false;
+    }
+    Brokers.requireSuccess(response);
+    return offsets.stored(connection, queue).equals(OptionalLong.of(offset));
   }
 }

@@ -72,25 +72,19 @@ public record Offsets(String topic, String consumerGroup) {
   }
 
   /**
-   * Resets the group's offset. Unlike {@link #store}, this also clears the broker's state of
-   * messages in flight.
-   *
-   * @param pulls whether the group's consumers pull. The broker then has no such state
+   * Asks the broker to reset the group's offset. Unlike {@link #store}, this also clears the
+   * broker's state of messages in flight.
    */
-  void reset(RemotingConnection connection, int queue, long offset, boolean pulls)
+  RemotingConnection.Response reset(RemotingConnection connection, int queue, long offset)
       throws IOException {
-    BrokerConfig config = BrokerConfig.read(connection);
-    if (pulls && !config.resetsOffsets()) {
-      store(connection, queue, offset);
-      return;
-    }
-    config.requireOffsetReset();
     Map<String, String> fields = new HashMap<>(queue(queue));
     fields.put("group", consumerGroup);
     fields.put("offset", Long.toString(offset));
     fields.put("timestamp", "-1");
-    fields.put("isForce", "true");
-    Brokers.requireSuccess(connection.request(RESET_OFFSET, fields));
+    // A broker without useServerSideResetOffset ignores the offset. With force, it would send its
+    // classic consumers to the end of every queue (Broker2Client.resetOffset).
+    fields.put("isForce", "false");
+    return connection.request(RESET_OFFSET, fields);
   }
 
   private Map<String, String> group(int queue) {

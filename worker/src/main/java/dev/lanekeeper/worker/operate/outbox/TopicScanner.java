@@ -45,18 +45,25 @@ public final class TopicScanner {
     brokers.requireMasters();
     return brokers.request(
         (broker, queues, connection) -> {
-          boolean isRetained = since.plus(BrokerConfig.read(connection).retention()).isAfter(now);
-          boolean isComplete = true;
+          boolean isRetained =
+              BrokerConfig.readIfAllowed(connection)
+                  .filter(config -> since.plus(config.retention()).isAfter(now))
+                  .isPresent();
+          boolean hasOlder = false;
+          boolean hasDeleted = false;
           long messages = 0;
           for (int queue = 0; queue < queues; queue++) {
             long begin = offsets.begin(connection, queue);
             long first = Math.max(begin, offsets.at(connection, queue, since));
             long end = offsets.end(connection, queue);
-            isComplete &= isRetained || begin == 0 || first > begin;
+            hasOlder |= first > begin;
+            hasDeleted |= begin > 0;
             messages += end - first;
             scan(connection, queue, first, end, receiver);
           }
-          return List.of(new BrokerScan(broker, messages, isComplete));
+          // A broker deletes the oldest part of a log that all queues share, so an older message
+          // in any queue proves that it has all later ones.
+          return List.of(new BrokerScan(broker, messages, isRetained || hasOlder || !hasDeleted));
         });
   }
 

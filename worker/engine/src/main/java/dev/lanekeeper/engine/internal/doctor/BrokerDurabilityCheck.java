@@ -2,6 +2,7 @@ package dev.lanekeeper.engine.internal.doctor;
 
 import dev.lanekeeper.common.broker.NameServers;
 import dev.lanekeeper.core.admin.BrokerDurability;
+import dev.lanekeeper.core.admin.Brokers;
 import dev.lanekeeper.core.admin.ClusterReader;
 import java.io.IOException;
 import java.util.List;
@@ -9,7 +10,7 @@ import java.util.Optional;
 
 /**
  * Checks that confirmed messages survive a crash of a broker's machine. Reports nothing about a
- * broker whose settings it cannot read or judge.
+ * broker that it cannot reach or judge.
  */
 record BrokerDurabilityCheck(CheckContext context) implements Check {
 
@@ -26,11 +27,19 @@ record BrokerDurabilityCheck(CheckContext context) implements Check {
   private List<Finding> queryBrokers(NameServers nameServers) {
     try {
       return new ClusterReader(nameServers, context.topic(), context.consumerGroup())
-          .durabilityByBroker().entrySet().stream()
-              .flatMap(broker -> evaluate("broker " + broker.getKey(), broker.getValue()).stream())
+          .configByBroker().entrySet().stream()
+              .flatMap(
+                  broker ->
+                      evaluate("broker " + broker.getKey(), broker.getValue().durability())
+                          .stream())
               .toList();
-    } catch (IOException reportedByRetentionCheck) {
-      return List.of();
+    } catch (IOException failure) {
+      // RetentionCheck reports other failures.
+      return Brokers.lacksRight(failure)
+          ? List.of(
+              BrokerRight.READ_SETTINGS.missingFor(
+                  this, "a crash of a broker's machine may lose confirmed messages"))
+          : List.of();
     }
   }
 

@@ -5,6 +5,7 @@ import dev.lanekeeper.common.broker.ClientFailure;
 import dev.lanekeeper.common.broker.Endpoints;
 import dev.lanekeeper.common.broker.NameServers;
 import dev.lanekeeper.core.admin.BrokerProbe;
+import dev.lanekeeper.core.admin.Brokers;
 import dev.lanekeeper.core.admin.ClusterReader;
 import dev.lanekeeper.core.admin.ClusterReader.Member;
 import dev.lanekeeper.core.admin.GroupSettings;
@@ -141,7 +142,9 @@ record BrokerResponses(
           new ClusterReader(nameServers, checkContext.topic(), checkContext.consumerGroup())
               .read());
     } catch (IOException failure) {
-      return new ProbeResult.Failed<>(ClientFailure.UNKNOWN, String.valueOf(failure.getMessage()));
+      return new ProbeResult.Failed<>(
+          Brokers.lacksRight(failure) ? ClientFailure.UNAUTHORIZED : ClientFailure.UNKNOWN,
+          String.valueOf(failure.getMessage()));
     }
   }
 

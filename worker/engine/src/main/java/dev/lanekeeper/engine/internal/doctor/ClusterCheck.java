@@ -1,23 +1,19 @@
 package dev.lanekeeper.engine.internal.doctor;
 
-import dev.lanekeeper.common.broker.EmptyReceiveBackoff;
+import dev.lanekeeper.common.broker.ClientFailure;
 import dev.lanekeeper.common.broker.Mqadmin;
 import dev.lanekeeper.common.output.CountText;
 import dev.lanekeeper.common.settings.Phrase;
-import dev.lanekeeper.core.admin.BrokerConfig;
 import dev.lanekeeper.core.admin.ClusterReader.Member;
 import dev.lanekeeper.core.admin.GroupSettings;
 import dev.lanekeeper.core.admin.ProbeResult;
 import dev.lanekeeper.core.config.CoreSettings;
 import java.util.List;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
-/**
- * Checks that the consumer group has the same settings on all brokers, and reports broker settings
- * with known problems.
- */
+/** Checks that the consumer group has the same settings on all brokers. */
 record ClusterCheck(ProbeResult<List<Member>> cluster, String group) implements Check {
+  private static final String WHY = "the consumer group may have other settings on some brokers";
 
   @Override
   public String name() {
@@ -28,18 +24,16 @@ record ClusterCheck(ProbeResult<List<Member>> cluster, String group) implements 
   public List<Finding> examine() {
     if (cluster instanceof ProbeResult.Failed<List<Member>> failed) {
       return List.of(
-          warning(
-              "not known: " + failed.reason(),
-              "the consumer group may have other settings on some brokers",
-              Phrase.format(
-                  "check the brokers, and %s: a NameServer's HOST:9876",
-                  CoreSettings.NAME_SERVER)));
+          failed.kind() == ClientFailure.UNAUTHORIZED
+              ? BrokerRight.LIST_GROUPS.missingFor(this, WHY)
+              : warning(
+                  "not known: " + failed.reason(),
+                  WHY,
+                  Phrase.format(
+                      "check the brokers, and %s: a NameServer's HOST:9876",
+                      CoreSettings.NAME_SERVER)));
     }
-    List<Member> brokers = ((ProbeResult.Success<List<Member>>) cluster).value();
-    return Stream.concat(
-            Stream.of(compareGroup(brokers)),
-            brokers.stream().filter(Member::hasTopic).map(this::checkSettings))
-        .toList();
+    return List.of(compareGroup(((ProbeResult.Success<List<Member>>) cluster).value()));
   }
 
   private Finding compareGroup(List<Member> brokers) {
@@ -74,27 +68,5 @@ record ClusterCheck(ProbeResult<List<Member>> cluster, String group) implements 
             .orElse("missing")
         + " on "
         + broker.name();
-  }
-
-  private Finding checkSettings(Member broker) {
-    BrokerConfig config = broker.config();
-    String version = "broker " + broker.name() + " has version " + config.version();
-    if (config.authorizes() && config.version().startsWith("5.3.")) {
-      // With authorization enabled, receive calls return nothing on RocketMQ 5.3.3. For other 5.3.x
-      // versions this bug was reported but not reproduced, so they only get a warning.
-      return new Finding(
-          name(),
-          config.version().equals("5.3.3") ? Severity.ERROR : Severity.WARNING,
-          version + " and authorizationEnabled=true",
-          EmptyReceiveBackoff.KNOWN_CAUSE,
-          EmptyReceiveBackoff.REMEDY);
-    }
-    if (!config.resetsOffsets()) {
-      return warning(
-          version + " and useServerSideResetOffset=false",
-          "rewind cannot reset its offsets",
-          "set useServerSideResetOffset=true at every broker");
-    }
-    return ok(version);
   }
 }

@@ -3,6 +3,7 @@ package dev.lanekeeper.engine.internal.doctor;
 import dev.lanekeeper.common.broker.Mqadmin;
 import dev.lanekeeper.common.broker.NameServers;
 import dev.lanekeeper.common.settings.Phrase;
+import dev.lanekeeper.core.admin.Brokers;
 import dev.lanekeeper.core.admin.TopicReader;
 import dev.lanekeeper.core.admin.TopicReader.BrokerRetention;
 import dev.lanekeeper.core.config.CoreSettings;
@@ -55,6 +56,9 @@ record RetentionCheck(CheckContext context) implements Check {
               .map(this::evaluate)
               .orElseGet(() -> unknown("no broker has the topic"));
     } catch (IOException failure) {
+      if (Brokers.lacksRight(failure)) {
+        return BrokerRight.READ_SETTINGS.missingFor(this, WHY);
+      }
       return unknown(String.valueOf(failure.getMessage()));
     }
   }

@@ -3,6 +3,7 @@ package dev.lanekeeper.engine.internal.doctor;
 import dev.lanekeeper.common.broker.NameServers;
 import dev.lanekeeper.common.output.CountText;
 import dev.lanekeeper.common.settings.Phrase;
+import dev.lanekeeper.core.admin.Brokers;
 import dev.lanekeeper.core.admin.RetryTopicReader;
 import dev.lanekeeper.core.admin.RetryTopicReader.RetryQueue;
 import dev.lanekeeper.core.config.CoreSettings;
@@ -42,6 +43,9 @@ record RetryTopicCheck(CheckContext checkContext) implements Check {
               CONSEQUENCE,
               remedy(queues) + "; see ops/README.md#messages-are-in-the-retry-topic");
     } catch (IOException failure) {
+      if (Brokers.lacksRight(failure)) {
+        return BrokerRight.READ_OFFSETS.missingFor(this, CONSEQUENCE);
+      }
       return warning(
           "not known: " + failure.getMessage(),
           CONSEQUENCE,

@@ -4,6 +4,7 @@ import dev.lanekeeper.common.broker.Mqadmin;
 import dev.lanekeeper.common.broker.NameServers;
 import dev.lanekeeper.common.output.CountText;
 import dev.lanekeeper.common.settings.Phrase;
+import dev.lanekeeper.core.admin.Brokers;
 import dev.lanekeeper.core.admin.TopicReader;
 import dev.lanekeeper.core.config.CoreSettings;
 import java.io.IOException;
@@ -15,6 +16,8 @@ import java.util.Locale;
  * end of queues that are new to it. See {@link StartOffsetCheck}.
  */
 record SkippedMessagesCheck(NameServers nameServers, CheckContext context) implements Check {
+  private static final String WHY =
+      "a new group may start near the end of the topic, and skip what was sent before";
 
   @Override
   public String name() {
@@ -27,10 +30,13 @@ record SkippedMessagesCheck(NameServers nameServers, CheckContext context) imple
       TopicReader reader = new TopicReader(nameServers, context.topic(), context.consumerGroup());
       return List.of(evaluate(reader.skipped()));
     } catch (IOException failure) {
+      if (Brokers.lacksRight(failure)) {
+        return List.of(BrokerRight.READ_OFFSETS.missingFor(this, WHY));
+      }
       return List.of(
           warning(
               "not known: " + failure.getMessage(),
-              "a new group may start near the end of the topic, and skip what was sent before",
+              WHY,
               Phrase.format("check %s: a NameServer's HOST:9876", CoreSettings.NAME_SERVER)));
     }
   }

@@ -1,11 +1,13 @@
 package dev.lanekeeper.engine.internal.doctor;
 
 import dev.lanekeeper.common.settings.Phrase;
+import dev.lanekeeper.core.admin.Brokers;
 import dev.lanekeeper.core.admin.ClusterReader;
 import dev.lanekeeper.core.config.CoreSettings;
 import dev.lanekeeper.core.config.Mode;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -46,12 +48,22 @@ record SqlFilterCheck(CheckContext context) implements Check {
                 "nothing can be received",
                 "correct the expression, as in region = 'eu' AND amount > 10"));
       }
-      return List.of(evaluate(cluster.withoutSqlFilters(), context.mode()));
+      List<String> withoutSqlFilters =
+          cluster.configByBroker().entrySet().stream()
+              .filter(broker -> !broker.getValue().allowsSqlFilters())
+              .map(Map.Entry::getKey)
+              .toList();
+      return List.of(evaluate(withoutSqlFilters, context.mode()));
     } catch (IOException failure) {
+      if (Brokers.lacksRight(failure)) {
+        return List.of(
+            BrokerRight.READ_SETTINGS.missingFor(
+                this, "the brokers need enablePropertyFilter=true"));
+      }
       return List.of(
           unknown(
               String.valueOf(failure.getMessage()),
-              "run doctor as a user who may read the brokers' settings"));
+              Phrase.format("check the brokers, and %s", CoreSettings.NAME_SERVER)));
     }
   }
 

@@ -23,8 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ClusterChecksTest {
   private static final GroupSettings ORDERED = new GroupSettings(true, 1000);
   private static final GroupSettings UNORDERED = new GroupSettings(false, 16);
-  private static final BrokerConfig CURRENT =
-      new BrokerConfig("5.5.0", Duration.ZERO, true, true, false, false, BrokerDurability.FLUSHED);
+  private static final String CURRENT = "5.5.0";
 
   @Test
   void missingBrokerIsNamedButAllowsAStart() {
@@ -80,7 +79,10 @@ class ClusterChecksTest {
             false,
             BrokerDurability.FLUSHED);
 
-    assertShows(cluster(new Member("a", true, config, Optional.of(ORDERED))), severity, text);
+    Finding finding = new BrokerSettingsCheck(NEEDS).evaluate("a", config);
+
+    assertThat(finding.severity()).isEqualTo(severity);
+    assertThat(finding.line()).contains(text);
   }
 
   @ParameterizedTest
