@@ -27,7 +27,7 @@ public final class ReplicatedDatabase implements AutoCloseable {
       replica = postgres.startReplica();
     } else {
       primary = new RestartableMariaDb("--server-id=1", "--log-bin=log", "--binlog-format=row");
-      replica = new RestartableMariaDb("--server-id=2");
+      replica = new RestartableMariaDb("--server-id=2", "--read-only");
       execute(
           replica.url(""),
           "change master to master_host = '127.0.0.1', master_user = 'root', master_ssl = 0, master_port = "
@@ -74,10 +74,22 @@ public final class ReplicatedDatabase implements AutoCloseable {
   /** Kills the primary, promotes the replica and moves the address to it. */
   public void failOver() throws IOException, InterruptedException {
     primary.kill();
-    execute(
-        replicaUrl,
-        primary.product() == DatabaseProduct.POSTGRESQL ? "select pg_promote()" : "stop slave");
+    promote();
     address.redirect(uri(replicaUrl).getPort());
+  }
+
+  /** Kills the primary, and moves the address to the replica, which is still read-only. */
+  public void failOverWithoutPromotion() throws IOException, InterruptedException {
+    primary.kill();
+    address.redirect(uri(replicaUrl).getPort());
+  }
+
+  public void promote() {
+    if (primary.product() == DatabaseProduct.POSTGRESQL) {
+      execute(replicaUrl, "select pg_promote()");
+    } else {
+      execute(replicaUrl, "stop slave", "set global read_only = 0");
+    }
   }
 
   private static URI uri(String jdbcUrl) {

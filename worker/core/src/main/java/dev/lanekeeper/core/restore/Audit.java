@@ -9,7 +9,6 @@ import dev.lanekeeper.core.store.consumer.LossCause;
 import dev.lanekeeper.core.store.consumer.WorkerRows;
 import dev.lanekeeper.core.store.inbox.Inbox;
 import dev.lanekeeper.core.store.queue.SettledOffsets;
-import dev.lanekeeper.core.store.sql.Dialect;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -101,12 +100,15 @@ final class Audit {
   private boolean foundOlderWorker;
   private Optional<Gap> gap = Optional.empty();
 
-  /** Reads the checkpoints and the recently recorded offsets from the database. */
-  Audit(Handle handle, LossSettings settings, ExpectedCommits.Snapshot expected) {
+  /**
+   * Reads the checkpoints and the recently recorded offsets from the database.
+   *
+   * @param now the database's time
+   */
+  Audit(Handle handle, LossSettings settings, ExpectedCommits.Snapshot expected, Instant now) {
     this.handle = handle;
     this.settings = settings;
-
-    this.now = Dialect.of(handle).now(handle);
+    this.now = now;
     // Read in this order: the time when the inbox was last scanned, settled_offset, the
     // checkpoints. A concurrent CheckpointWriter copies offsets from the inbox to settled_offset,
     // and later replaces them with a checkpoint. Reading in the same order ensures that no offset

@@ -72,6 +72,10 @@ public record Checkpoints(String consumerGroup, String topic) {
          for update
       """;
 
+  /** Matches no row, so it takes no lock. */
+  private static final String EMPTY_WRITE =
+      "delete from topic_checkpoint where consumer_group is null";
+
   private static final String MARK_SCANNED =
       """
       update topic_checkpoint
@@ -316,6 +320,11 @@ public record Checkpoints(String consumerGroup, String topic) {
    */
   boolean lock(Handle handle) {
     return bind(handle.createQuery(LOCK_TOPIC)).mapTo(String.class).findOne().isPresent();
+  }
+
+  /** Throws the server's error if it refuses writes. Changes nothing. */
+  void requireWritable(Handle handle) {
+    handle.execute(EMPTY_WRITE);
   }
 
   void markScanned(Handle handle, Instant time, Optional<Duration> inboxRetention) {

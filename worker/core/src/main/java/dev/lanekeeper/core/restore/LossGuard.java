@@ -8,6 +8,8 @@ import dev.lanekeeper.core.message.QueueOffset;
 import dev.lanekeeper.core.store.IncomingMessage;
 import dev.lanekeeper.core.store.consumer.CommitLoss;
 import dev.lanekeeper.core.store.queue.CommitGuard;
+import dev.lanekeeper.core.store.sql.Dialect;
+import dev.lanekeeper.core.store.sql.ServerState;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -48,6 +50,9 @@ public final class LossGuard implements CommitGuard {
    * is short, because an audit can hang on a dead connection.
    */
   private static final Duration AUDIT_WAIT = Duration.ofMillis(500);
+
+  /** The standard SQL state for a write in a read-only transaction, which counts as an outage. */
+  private static final String READ_ONLY_STATE = "25006";
 
   private final LossSettings settings;
   private final Gate gate;
@@ -186,12 +191,24 @@ public final class LossGuard implements CommitGuard {
 
   /**
    * Compares the database with the {@link ExpectedCommits}, and blocks the worker unless they
-   * agree.
+   * agree. A server that may be behind proves no loss, so it counts as unavailable instead.
    */
   Audit audit(Handle handle) {
     long requested = requestedAudits.get();
-    Audit audit = new Audit(handle, settings, expectations.snapshot());
+    ExpectedCommits.Snapshot expected = expectations.snapshot();
+    // Read the role first. A server that is promoted during the audit was behind at its start.
+    ServerState server = Dialect.of(handle).serverState(handle);
+    if (server.mayBeBehind()) {
+      // The server's own refusal makes the pool replace this connection.
+      settings.checkpoints().requireWritable(handle);
+    }
+    Audit audit = new Audit(handle, settings, expected, server.now());
     Optional<CommitLoss> found = audit.findLoss();
+    if (found.isPresent() && server.mayBeBehind()) {
+      // An administrator's account can write to a read-only server.
+      throw new ConnectionException(
+          new SQLException("the server is read-only, and lacks recent commits", READ_ONLY_STATE));
+    }
     if (found.isPresent() || audit.isOutdated()) {
       loss = found;
       gate.set(Hindrance.LOST_COMMITS, true);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.core.telemetry.LogEvent;
 import dev.lanekeeper.testing.BrokerExtension;
 import dev.lanekeeper.testing.JavaProcess;
 import dev.lanekeeper.testing.LedgerDatabase;
@@ -47,7 +48,10 @@ class FailoverIT {
   private final Map<String, List<String>> sent = new TreeMap<>();
   private int sentCount;
 
-  /** Every second round uses push mode, and every third one kills a worker with the primary. */
+  /**
+   * Every second round uses push mode. In one of three, a worker is killed with the primary. In
+   * another, the workers reach the replica before its promotion.
+   */
   static Stream<Arguments> rounds() {
     int first = (int) TestOptions.seed(0);
     return IntStream.range(first, first + (TestOptions.isLong() ? 3 : 1))
@@ -104,8 +108,16 @@ class FailoverIT {
         if (second instanceof JavaProcess victim) {
           victim.kill();
         }
-        servers.failOver();
-        send(sender, random, 100);
+        if (seed % 3 == 1) {
+          servers.failOverWithoutPromotion();
+          send(sender, random, 100);
+          first.awaitEvent(TIMEOUT, LogEvent.OUTAGE_BEGAN);
+          assertThat(first.count(LogEvent.DATABASE_RESTORED)).as(first::stderr).isZero();
+          servers.promote();
+        } else {
+          servers.failOver();
+          send(sender, random, 100);
+        }
 
         await()
             .atMost(TIMEOUT)

@@ -91,6 +91,11 @@ public interface Dialect {
     return handle.createQuery("select " + clock()).mapTo(Timestamp.class).one().toInstant();
   }
 
+  /** Reads the {@link #clock} and the server's role, with one statement. */
+  default ServerState serverState(Handle handle) {
+    return new ServerState(now(handle), false);
+  }
+
   /** Keeps the queries of the current transaction on one core of the server. */
   default void disableParallelQueries(Handle handle) {}
 

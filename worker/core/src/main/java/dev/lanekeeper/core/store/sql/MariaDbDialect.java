@@ -143,6 +143,16 @@ final class MariaDbDialect implements Dialect {
     return "utc_timestamp(6)";
   }
 
+  @Override
+  public ServerState serverState(Handle handle) {
+    return handle
+        .createQuery("select " + clock() + ", @@global.read_only")
+        .map(
+            (row, context) ->
+                new ServerState(row.getTimestamp(1).toInstant(), isReadOnly(row.getString(2))))
+        .one();
+  }
+
   /**
    * See https://mariadb.com/kb/en/mariadb-error-codes/; most of these errors have no specific SQL
    * state.

@@ -175,6 +175,15 @@ final class PostgresDialect implements Dialect {
     return "clock_timestamp()";
   }
 
+  /** A primary that is only set to read-only has all its commits. */
+  @Override
+  public ServerState serverState(Handle handle) {
+    return handle
+        .createQuery("select " + clock() + ", pg_is_in_recovery()")
+        .map((row, context) -> new ServerState(row.getTimestamp(1).toInstant(), row.getBoolean(2)))
+        .one();
+  }
+
   /** See https://www.postgresql.org/docs/current/errcodes-appendix.html. */
   @Override
   public Optional<EnvironmentFailure> environmentFailure(SQLException failure) {
