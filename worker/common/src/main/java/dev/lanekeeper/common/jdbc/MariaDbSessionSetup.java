@@ -4,24 +4,45 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.StringJoiner;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 
 /**
  * Sets up sessions of MariaDB and MySQL. These databases cannot limit a variable to one
  * transaction. If a session is shared with other clients, its variables are therefore saved and
- * restored. Immutable.
+ * restored. Thread-safe.
  */
-record MariaDbSessionSetup(SessionSettings settings) implements SessionSetup {
+final class MariaDbSessionSetup implements SessionSetup {
   /** The timeout that stands for "no limit": one year, the maximum that the servers accept. */
   private static final Duration NO_LIMIT = Duration.ofDays(365);
 
   /** The value of {@code sql_select_limit} that stands for all rows. */
   private static final BigInteger ALL_ROWS = new BigInteger("18446744073709551615");
+
+  /**
+   * With the lowest bit of this variable, a node of a Galera cluster applies the cluster's commits
+   * before a transaction's first query. It has no effect on a single server.
+   */
+  private static final String SYNC_WAIT = "wsrep_sync_wait";
+
+  /** A value that the server computes. */
+  private record Expression(String sql) {}
+
+  private final SessionSettings settings;
+
+  /** Whether a version of the server has {@link #SYNC_WAIT}. Only builds with Galera do. */
+  private final Map<String, Boolean> hasSyncWait = new ConcurrentHashMap<>();
+
+  MariaDbSessionSetup(SessionSettings settings) {
+    this.settings = settings;
+  }
 
   @Override
   public void initialize(Connection connection) throws SQLException {
@@ -88,7 +109,23 @@ record MariaDbSessionSetup(SessionSettings settings) implements SessionSetup {
         variables.put("information_schema_stats_expiry", 0);
       }
     }
+    if (hasSyncWait(connection)) {
+      variables.put(SYNC_WAIT, new Expression(own(SYNC_WAIT) + " | 1"));
+    }
     return variables;
+  }
+
+  private boolean hasSyncWait(Connection connection) throws SQLException {
+    String version = connection.getMetaData().getDatabaseProductVersion();
+    Boolean exists = hasSyncWait.get(version);
+    if (exists == null) {
+      try (Statement statement = connection.createStatement();
+          ResultSet row = statement.executeQuery("show variables like '" + SYNC_WAIT + "'")) {
+        exists = row.next();
+      }
+      hasSyncWait.put(version, exists);
+    }
+    return exists;
   }
 
   private static String set(
@@ -99,6 +136,9 @@ record MariaDbSessionSetup(SessionSettings settings) implements SessionSetup {
   }
 
   private static String assign(String name, Object value) {
+    if (value instanceof Expression expression) {
+      return own(name) + " = " + expression.sql();
+    }
     return own(name) + " = " + (value instanceof Number ? value : "'" + value + "'");
   }
 

@@ -5,7 +5,7 @@ import java.sql.SQLException;
 
 /**
  * Applies {@link SessionSettings} and {@code READ COMMITTED} to the sessions of one kind of
- * database. Implementations are immutable.
+ * database. Implementations are thread-safe.
  */
 public sealed interface SessionSetup
     permits H2SessionSetup, MariaDbSessionSetup, PostgresSessionSetup {

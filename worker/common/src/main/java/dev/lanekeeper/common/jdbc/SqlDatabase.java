@@ -35,6 +35,7 @@ public class SqlDatabase {
   private final DatabaseProduct product;
   private final DataSource dataSource;
   private final SessionSettings settings;
+  private final SessionSetup setup;
   private final BooleanSupplier isShared;
   private final StatementTranslator translator;
   private final boolean pollsNeedSetup;
@@ -78,6 +79,7 @@ public class SqlDatabase {
     this.product = product;
     this.dataSource = dataSource;
     this.settings = settings;
+    this.setup = SessionSetup.of(product, settings);
     this.isShared = isShared;
     ConnectionFactory connections = borrowed(settings, isShared);
     this.reading = createJdbi(connections);
@@ -188,7 +190,7 @@ public class SqlDatabase {
       return connection;
     }
     changes.setNetworkTimeout(settings.socketTimeout());
-    return SessionSetup.of(product, settings).borrow(connection, changes);
+    return setup.borrow(connection, changes);
   }
 
   /**
