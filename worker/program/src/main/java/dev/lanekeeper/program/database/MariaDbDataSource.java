@@ -18,6 +18,8 @@ import java.util.ServiceLoader;
 final class MariaDbDataSource extends SettingsDataSource {
   private static final String MYSQL = "jdbc:mysql:";
 
+  private final GroupPrimary primary = new GroupPrimary();
+
   MariaDbDataSource(DatabaseSettings settings) {
     super(DatabaseProduct.MARIADB, settings);
   }
@@ -47,9 +49,10 @@ final class MariaDbDataSource extends SettingsDataSource {
         }
       }
     }
-    return SingleSession.wrap(
+    org.mariadb.jdbc.Connection first =
         new org.mariadb.jdbc.Driver()
-            .connect(url.replaceFirst("^" + MYSQL, "jdbc:mariadb:"), properties()));
+            .connect(url.replaceFirst("^" + MYSQL, "jdbc:mariadb:"), properties());
+    return SingleSession.wrap(primary.follow(first));
   }
 
   /** Returns the driver properties. Parameters in the URL override them. */
