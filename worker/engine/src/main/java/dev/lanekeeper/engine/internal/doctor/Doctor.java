@@ -183,6 +183,7 @@ public final class Doctor {
                 new SchemaCheck(database, context),
                 new SessionCheck(database),
                 new RequireSslCheck(database),
+                new WritingNodeCheck(database),
                 new DurabilityCheck(database),
                 new PacketSizeCheck(database),
                 new ClockCheck(database)));
