@@ -89,7 +89,7 @@ jobs:
       - run: .ci/install "$RUNNER_TEMP/tools"
       # The package starts a server on port 9090, which ComposeIT needs.
       - run: sudo systemctl stop prometheus
-      - run: sudo apt-get install -qy faketime
+      - run: sudo apt-get install -qy faketime galera-4 mariadb-server rsync
       # Ubuntu restricts the user namespaces that ClusterIT needs.
       - run: PATH="$PATH:$RUNNER_TEMP/tools/bin" mvn -B verify -Pci,long -Dcluster.skip
       - uses: actions/upload-artifact@v6

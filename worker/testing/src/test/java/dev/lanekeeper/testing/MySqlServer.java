@@ -35,15 +35,15 @@ public final class MySqlServer implements AutoCloseable {
    * @param arguments server settings, such as {@code --sync-binlog=0}
    */
   public static MySqlServer start(String... arguments) throws IOException, InterruptedException {
-    Tool program = Tool.onThePath("mysqld", "mysql-server");
-    TestOptions.require(
-        !program.run(Path.of("."), "--version").contains("MariaDB"),
-        "MySQL's mysqld on the path, not MariaDB's");
+    return start(Tool.freePort(), arguments);
+  }
+
+  static MySqlServer start(int port, String... arguments) throws IOException, InterruptedException {
+    Tool program = program();
     Path folder = Reaper.newFolder("lanekeeper-mysql");
     String user = "--user=" + System.getProperty("user.name");
     String data = "--datadir=" + folder.resolve("mysql");
     program.run(folder, "--no-defaults", "--initialize-insecure", user, data);
-    int port = Tool.freePort();
     List<String> all =
         new ArrayList<>(
             List.of(
@@ -64,6 +64,18 @@ public final class MySqlServer implements AutoCloseable {
         .ignoreExceptionsInstanceOf(SQLException.class)
         .until(server::acceptsConnections);
     return server;
+  }
+
+  /** Skips the program of the same name that MariaDB's packages install. */
+  private static Tool program() throws IOException, InterruptedException {
+    List<Tool> found = new ArrayList<>();
+    for (Tool candidate : Tool.allOnThePath("mysqld")) {
+      if (!candidate.run(Path.of("."), "--version").contains("MariaDB")) {
+        found.add(candidate);
+      }
+    }
+    TestOptions.require(!found.isEmpty(), "MySQL's mysqld on the path (package mysql-server)");
+    return found.get(0);
   }
 
   /** Returns a server with default settings that the tests of this JVM share. Do not close it. */

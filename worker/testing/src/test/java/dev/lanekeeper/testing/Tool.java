@@ -33,13 +33,18 @@ public final class Tool {
    * @param packageName the package that provides it, named in the message of a skipped test
    */
   public static Tool onThePath(String name, String packageName) {
-    List<Path> found =
-        Stream.of(System.getenv().getOrDefault("PATH", "").split(":"))
-            .map(folder -> Path.of(folder, name))
-            .filter(Files::isExecutable)
-            .toList();
+    List<Tool> found = allOnThePath(name);
     TestOptions.require(!found.isEmpty(), name + " on the path (package " + packageName + ")");
-    return new Tool(found.get(0));
+    return found.get(0);
+  }
+
+  /** Returns the programs of a name in the order of the PATH. */
+  static List<Tool> allOnThePath(String name) {
+    return Stream.of(System.getenv().getOrDefault("PATH", "").split(":"))
+        .map(folder -> Path.of(folder, name))
+        .filter(Files::isExecutable)
+        .map(Tool::new)
+        .toList();
   }
 
   /** Returns a program that the build has unpacked. */
