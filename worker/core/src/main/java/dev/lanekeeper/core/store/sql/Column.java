@@ -78,10 +78,11 @@ public record Column<T>(String name, Kind kind, Function<T, @Nullable Object> va
 
   /**
    * Returns an expression that gives a row for each element of an {@link #array}. The cast is
-   * needed with {@code preferQueryMode=simple}, where the driver sends no type.
+   * needed with {@code preferQueryMode=simple}, where the driver sends no type. Druid 1.1 cannot
+   * parse it in the standard syntax.
    */
   String unnest(String parameter) {
-    return "unnest(cast(" + parameter + " as " + kind.postgresType + "[]))";
+    return "unnest(" + parameter + "::" + kind.postgresType + "[])";
   }
 
   /** Returns the values of all rows as one PostgreSQL array. */
