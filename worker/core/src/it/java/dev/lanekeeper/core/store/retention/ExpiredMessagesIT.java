@@ -26,6 +26,16 @@ class ExpiredMessagesIT {
               current_timestamp, current_timestamp, 'recent', 1)
       """;
 
+  private static final String INSERT_DEFERRED =
+      """
+      insert into deferred_message
+        (consumer_group, topic, message_group, source, event_id, message_keys, properties, body,
+         body_size, message_id, delivery_attempt, born_at, received_at, due_at)
+      select ?, 'test', ?, 'test', concat(x, ''), '', '{}', '', 0, '', 1,
+             current_timestamp, current_timestamp, current_timestamp
+        from
+      """;
+
   private final Database database = TestDatabases.create(DatabaseProduct.MARIADB);
   private final ExpiredMessages expired =
       new ExpiredMessages(CONSUMER_GROUP, Duration.ZERO, Instant.parse("2025-06-01T00:00:00Z"));
@@ -55,11 +65,28 @@ class ExpiredMessagesIT {
   void chunkIsDeletedByAFewStatements() {
     insertExpired(ExpiredRows.CHUNK_SIZE);
     try (Handle handle = database.jdbi().open()) {
-      long before = deletions(handle);
+      long before = counted(handle, "Com_delete%");
 
       assertThat(handle.inTransaction(this::purge)).isEqualTo(ExpiredRows.CHUNK_SIZE);
 
-      assertThat(deletions(handle) - before).isBetween(1L, 10L);
+      assertThat(counted(handle, "Com_delete%") - before).isBetween(1L, 10L);
+    }
+  }
+
+  @Test
+  void deferredMessagesAreNotReadForEachExpiredRow() {
+    int rows = 200;
+    insertExpired(rows);
+    try (Handle handle = database.jdbi().open()) {
+      handle.execute("update inbox set message_group = 'A' where sequence <= 100");
+      String insert = INSERT_DEFERRED + TestDatabase.of(DatabaseProduct.MARIADB).numbersTo(2000);
+      handle.execute(insert, CONSUMER_GROUP, "A");
+      handle.execute(insert, CONSUMER_GROUP, "B");
+      long before = counted(handle, "Handler_read%");
+
+      assertThat(expired.next(handle, ExpiredRows.CHUNK_SIZE)).hasSize(rows);
+
+      assertThat(counted(handle, "Handler_read%") - before).isLessThan(20L * rows);
     }
   }
 
@@ -72,10 +99,10 @@ class ExpiredMessagesIT {
     database.jdbi().useHandle(handle -> OldRows.insert(handle, numbers));
   }
 
-  /** Returns how many delete statements the server has run in this session. */
-  private static long deletions(Handle handle) {
+  /** Returns the sum of the session's counters whose names match a pattern. */
+  private static long counted(Handle handle, String pattern) {
     return handle
-        .createQuery("show session status like 'Com_delete%'")
+        .createQuery("show session status like '" + pattern + "'")
         .map((row, context) -> row.getLong("Value"))
         .reduce(0L, Long::sum);
   }

@@ -22,12 +22,7 @@ import org.junit.jupiter.params.ParameterizedClass;
 class PurgePlanIT {
   private static final int ROWS = 20_000;
 
-  /**
-   * MySQL sorts the deferred messages of a group in the correlated subquery, although the primary
-   * key has their order. The manual states this limit. Versions 8 and 9 print it differently.
-   */
-  private static final String MYSQL_SORT_OF_DEFERRED_MESSAGES =
-      "\"using_filesort\": true,\\s*\"table\": \\{\\s*\"table_name\": \"waiting\"|Sort: waiting\\.";
+  private static final String SORT = "Sort|\"(using_)?filesort\": (true|\\{)";
 
   private final Database database;
   private final String explain;
@@ -65,12 +60,11 @@ class PurgePlanIT {
   void oldInboxRowsAreFoundByIndex() {
     assertThat(plan(ExpiredMessages.FIND_STALE)).containsIgnoringCase("inbox_old");
     assertThat(plan(ExpiredMessages.FIND_IGNORED)).containsIgnoringCase("inbox_old");
-    assertThat(plan(ExpiredMessages.FIND_MESSAGES).replaceAll(MYSQL_SORT_OF_DEFERRED_MESSAGES, ""))
+    assertThat(plan(ExpiredMessages.FIND_MESSAGES))
         .containsIgnoringCase("inbox_old")
         .doesNotContain("Seq Scan on inbox")
         .doesNotContain("INBOX.tableScan")
-        .doesNotContain("Sort")
-        .doesNotContainPattern("\"(using_)?filesort\": (true|\\{)");
+        .doesNotContainPattern(SORT);
   }
 
   @Test
@@ -79,7 +73,8 @@ class PurgePlanIT {
         .containsPattern("(?i)message_group_(old|ended)")
         .containsIgnoringCase("inbox_by_sequence")
         .doesNotContain("Seq Scan on message_group")
-        .doesNotContain("tableScan");
+        .doesNotContain("tableScan")
+        .doesNotContainPattern(SORT);
   }
 
   @Test

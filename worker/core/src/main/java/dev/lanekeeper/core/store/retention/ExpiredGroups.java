@@ -34,26 +34,31 @@ record ExpiredGroups(String consumerGroup, Retention retention, Instant now, Ins
   /**
    * Ignores the inbox rows that mark sequence numbers skipped by an operator. They are needed to
    * recognize late arrivals, so they are deleted only with their group. Unlike {@code not exists},
-   * these subqueries cannot become joins that read whole tables.
+   * these subqueries cannot become joins that read whole tables. Each order has all columns of its
+   * index, because MySQL would otherwise sort the rows or scan another index.
    */
   private static final String IS_EMPTY =
       """
          and (select 1 from inbox force index (inbox_by_sequence)
                where consumer_group = known.consumer_group and topic = known.topic
                  and message_group = known.name and source <> 'lanekeeper:skipped-gap'
-               order by sequence fetch first 1 row only) is null
+               order by consumer_group, topic, message_group, sequence
+               fetch first 1 row only) is null
          and (select 1 from held_message
                where consumer_group = known.consumer_group and topic = known.topic
                  and message_group = known.name
-               order by position fetch first 1 row only) is null
+               order by consumer_group, topic, message_group, position
+               fetch first 1 row only) is null
          and (select 1 from deferred_message
                where consumer_group = known.consumer_group and topic = known.topic
                  and message_group = known.name
-               order by position fetch first 1 row only) is null
+               order by consumer_group, topic, message_group, position
+               fetch first 1 row only) is null
          and (select 1 from group_history force index (group_history_by_group)
                where consumer_group = known.consumer_group and topic = known.topic
                  and message_group = known.name
-               order by number fetch first 1 row only) is null
+               order by consumer_group, topic, message_group, number
+               fetch first 1 row only) is null
       """;
 
   static final String FIND_ENDED =

@@ -26,7 +26,9 @@ final class ExpiredMessages {
    * message or a dead letter, because the row shows the content with which that message conflicts.
    *
    * <p>A deferred message keeps the row with its dedup key too. Its sequence number is not stored,
-   * so it also keeps the numbered rows of its group that had not expired when it was received.
+   * so it also keeps the numbered rows of its group that had not expired when it was received. To
+   * read only the group's first deferred message, MySQL and H2 need all columns of the primary key
+   * in the order, and MariaDB needs the hint.
    */
   static final String FIND_MESSAGES =
       """
@@ -53,11 +55,13 @@ final class ExpiredMessages {
                             and waiting.event_id = known.event_id)
          and (sequence is null
               or ((select waiting.received_at
-                     from deferred_message waiting
+                     from deferred_message waiting force index (primary)
                     where waiting.consumer_group = known.consumer_group
                       and waiting.topic = known.topic
                       and waiting.message_group = known.message_group
-                    order by waiting.position fetch first 1 row only)
+                    order by waiting.consumer_group, waiting.topic, waiting.message_group,
+                             waiting.position
+                    fetch first 1 row only)
                   <= settled_at + cast(:retention as double precision) * interval '1' second) is not true)
        order by settled_at
        fetch first :batch rows only
