@@ -96,7 +96,7 @@
   @endif
   <section>
     <h2>Workers</h2>
-    <p id="backlog">Backlog in the broker: ${status.backlog().isPresent() ? Text.number(status.backlog().getAsLong()) : "unknown. Workers read it with --name-server."}</p>
+    <p id="backlog">Backlog in the broker: ${status.backlog().isPresent() ? Text.number(status.backlog().getAsLong()) : status.isBrokerWatched() ? "unknown. The workers' logs have the reason." : "unknown. Workers read it with --name-server."}</p>
     @if(status.workers().isEmpty())
       <p class="empty">No worker has reported in the last week.</p>
     @else

@@ -41,12 +41,6 @@ class LibraryTest {
   /** The methods of components with which telemetry reads their state. */
   private static final Set<String> GETTERS =
       Set.of(
-          "BacklogWatch.backlog",
-          "BacklogWatch.blockedQueues",
-          "BlockedQueues.backlog",
-          "BlockedQueues.blocked",
-          "BlockedQueues.hasReading",
-          "BlockedQueues.oldest",
           "BrokerWatch.missing",
           "ConsumerNames.groupOf",
           "DeadLetterWatch.count",

@@ -24,8 +24,10 @@ import tools.jackson.databind.json.JsonMapper;
 public final class RestrictedBroker implements AutoCloseable {
   public static final int GET_OFFSET = 14;
   public static final int GET_SETTINGS = 26;
+  public static final int VIEW_MESSAGE = 33;
   public static final int LIST_GROUPS = 201;
   public static final int RESET_OFFSET = 222;
+  public static final int READ_INDEX = 321;
 
   private static final String HOST = "127.0.0.1";
   private static final Frame REFUSAL =

@@ -3,7 +3,7 @@ package dev.lanekeeper.worker.monitor;
 import static dev.lanekeeper.testing.Messages.sequenced;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.core.admin.BlockedQueues;
+import dev.lanekeeper.core.admin.BacklogFigures;
 import dev.lanekeeper.core.admin.QueueState;
 import dev.lanekeeper.core.process.Outcome;
 import dev.lanekeeper.core.process.failure.FailureClassifier;
@@ -31,8 +31,6 @@ class MetricSeriesIT {
   private final ProcessEvents metrics = TestEvents.process(registry);
   private final BrokerEvents broker =
       new BrokerEvents(registry, "topic", new Activity(System::nanoTime), System::nanoTime);
-  private final BlockedQueues queues =
-      new BlockedQueues(Duration.ofSeconds(30), System::nanoTime, broker);
 
   @Test
   void numberOfSeriesDoesNotDependOnTheMessages() {
@@ -64,12 +62,13 @@ class MetricSeriesIT {
 
   @Test
   void backlogIsShownForTopicAndConsumerGroup() {
-    broker.registerBacklogGauges(queues, () -> OptionalLong.of(0), () -> false, "group");
     Instant hourAgo = Instant.now().minus(Duration.ofHours(1));
-    queues.update(
+    List<QueueState> queues =
         List.of(
             new QueueState("broker", 0, 7, 3, Optional.of(hourAgo)),
-            new QueueState("broker", 1, 5, 4, Optional.empty())));
+            new QueueState("broker", 1, 5, 4, Optional.empty()));
+    broker.registerBacklogGauges(
+        () -> new BacklogFigures(queues, true, false, OptionalLong.of(0), 0), "group");
     assertThat(registry.scrape())
         .contains("lanekeeper_backlog{consumer_group=\"group\",topic=\"topic\"} 5.0")
         .containsPattern("lanekeeper_backlog_oldest_seconds\\{.*} 36\\d\\d\\.");

@@ -31,6 +31,10 @@ public final class WaitText {
   public static Optional<String> limit(LongestWait wait) {
     return switch (wait.coverage()) {
       case BACKLOG -> Optional.empty();
+      case INCOMPLETE ->
+          Optional.of(
+              "The broker is not seen completely, so an older message may wait there. The workers'"
+                  + " logs have the reason.");
       case RECEIVED ->
           Optional.of(
               "The broker is not seen, so only received messages count. Workers read it with"

@@ -3,12 +3,9 @@ package dev.lanekeeper.worker.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
-import dev.lanekeeper.core.admin.BlockedQueues;
-import dev.lanekeeper.core.admin.QueueState;
 import dev.lanekeeper.core.config.OnExhausted;
 import dev.lanekeeper.core.store.consumer.BrokerWatch;
 import dev.lanekeeper.core.store.group.FirstSequence;
-import dev.lanekeeper.core.telemetry.BrokerEvents;
 import dev.lanekeeper.testing.EachDatabase;
 import dev.lanekeeper.testing.Incident;
 import dev.lanekeeper.testing.ProcessingFixture;
@@ -16,13 +13,9 @@ import dev.lanekeeper.testing.TestEvents;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
-import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 
@@ -91,22 +84,6 @@ class MissingBrokerTest {
           .containsExactly("b: disk lost");
       assertThat(follow(fixture, "brokers retire").err()).contains("has no known broker b");
     }
-  }
-
-  @Test
-  void backlogIsUnknownBeforeItsFirstReadingAndWhileABrokerIsMissing() {
-    AtomicBoolean missing = new AtomicBoolean();
-    BrokerEvents events = TestEvents.broker(registry, () -> 0);
-    BlockedQueues queues = new BlockedQueues(Duration.ZERO, () -> 0, events);
-    events.registerBacklogGauges(queues, OptionalLong::empty, missing::get, GROUP);
-    assertThat(List.of("backlog", "backlog.retry", "backlog.oldest", "queues.blocked"))
-        .allSatisfy(name -> assertThat(gauge(name)).isNaN());
-
-    queues.update(List.of(new QueueState("a", 0, 5, 2, Optional.empty())));
-    assertThat(gauge("backlog")).isEqualTo(3);
-
-    missing.set(true);
-    assertThat(gauge("backlog")).isNaN();
   }
 
   private static ProcessingFixture fixture(DatabaseProduct product) {

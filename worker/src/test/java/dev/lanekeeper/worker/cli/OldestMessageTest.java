@@ -9,6 +9,7 @@ import dev.lanekeeper.api.EnvironmentException;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.core.config.OnExhausted;
 import dev.lanekeeper.core.store.GroupKey;
+import dev.lanekeeper.core.store.consumer.BrokerView;
 import dev.lanekeeper.core.store.consumer.UnfinishedMessage;
 import dev.lanekeeper.core.store.consumer.UnfinishedMessage.Place;
 import dev.lanekeeper.core.store.consumer.WaitReport;
@@ -28,6 +29,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.jdbi.v3.core.Handle;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -120,7 +122,7 @@ class OldestMessageTest {
     report(
         "other",
         WorkerHealth.GOOD.with(
-            new WaitReport(Optional.of(message), Optional.of(Instant.now()), true)));
+            new WaitReport(Optional.of(message), Optional.of(Instant.now()), BrokerView.COMPLETE)));
 
     assertThat(run("status"))
         .contains("In the broker, a message of group A has waited for 7 min", "Last error: busy")
@@ -136,7 +138,10 @@ class OldestMessageTest {
     Duration lead = Duration.ofHours(3);
     var message = new UnfinishedMessage(lead, Place.BROKER, Optional.empty());
     var measuredAt = Optional.of(Instant.now().plus(lead));
-    report("ahead", WorkerHealth.GOOD.with(new WaitReport(Optional.of(message), measuredAt, true)));
+    report(
+        "ahead",
+        WorkerHealth.GOOD.with(
+            new WaitReport(Optional.of(message), measuredAt, BrokerView.COMPLETE)));
     execute("update worker set heartbeat_at = current_timestamp where id = 'ahead'");
 
     assertThat(run("status")).contains("Nothing is stuck");
@@ -151,6 +156,39 @@ class OldestMessageTest {
 
     assertThat(run("status")).contains("oldest unfinished message: unknown", "reports no age");
     assertThat(json()).contains("\"age_seconds\":null");
+  }
+
+  @Test
+  void workerThatCannotReadTheBacklogMakesTheStateUnknown() {
+    report("blind", seeing(BrokerView.FAILING));
+
+    assertThat(run("status"))
+        .contains("The backlog is unknown", "backlog: unknown", "unfinished message: unknown");
+    assertThat(json())
+        .contains("\"state\":\"unknown\"", "\"age_seconds\":null", "\"broker_seen\":false");
+  }
+
+  @Test
+  void workerThatReadsTheBacklogMakesUpForOneThatCannot() {
+    report("blind", seeing(BrokerView.FAILING));
+    var waits = new WaitReport(Optional.empty(), Optional.empty(), BrokerView.COMPLETE);
+    report("seeing", new WorkerHealth(List.of(), OptionalLong.of(0)).with(waits));
+
+    assertThat(run("status")).contains("Nothing is stuck", "backlog: 0", "message: none");
+  }
+
+  @Test
+  void unreadableTimesLeaveOnlyTheKnownPartOfTheAge() {
+    report("restricted", seeing(BrokerView.PARTIAL));
+    assertThat(run("status")).contains("Nothing is stuck", "unfinished message: unknown");
+
+    DeferredRows.add(fixture, unsequenced("A", "1"));
+
+    assertThat(run("status")).contains(", deferred, group A", "an older message may wait");
+  }
+
+  private static WorkerHealth seeing(BrokerView view) {
+    return WorkerHealth.GOOD.with(new WaitReport(Optional.empty(), Optional.empty(), view));
   }
 
   /** Adds a worker, whose heartbeat stays recent during the test. */

@@ -72,6 +72,10 @@ final class StuckShop implements AutoCloseable {
 
   /** Adds a healthy worker, whose heartbeat stays recent during the test. */
   void addWorker(String consumerGroup) {
+    addWorker(consumerGroup, WaitReport.NONE);
+  }
+
+  void addWorker(String consumerGroup, WaitReport waits) {
     fixture
         .database()
         .jdbi()
@@ -95,7 +99,7 @@ final class StuckShop implements AutoCloseable {
                       Optional.empty(),
                       Optional.empty(),
                       Optional.of(new HandlerBuild(List.of("ledger"), "3fa9c1d2", "")),
-                      Optional.of(WaitReport.NONE)));
+                      Optional.of(waits)));
               handle.execute(
                   "update worker set heartbeat_at = current_timestamp + interval '1' hour");
             });

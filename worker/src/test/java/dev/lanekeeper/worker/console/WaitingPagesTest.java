@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.api.EnvironmentException;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.core.store.consumer.BrokerView;
+import dev.lanekeeper.core.store.consumer.WaitReport;
 import dev.lanekeeper.core.store.held.HeldStatus;
 import dev.lanekeeper.core.store.held.Reason;
 import dev.lanekeeper.testing.DeferredRows;
@@ -12,6 +14,7 @@ import dev.lanekeeper.testing.ManyRows;
 import dev.lanekeeper.testing.ProcessingFixture;
 import dev.lanekeeper.testing.RetriedMessage;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -65,6 +68,17 @@ class WaitingPagesTest {
         .contains("Messages are late", "group busy has waited")
         .containsPattern("Oldest unfinished message: 6 min.*, deferred, group busy")
         .doesNotContain("normal work");
+  }
+
+  @Test
+  void unreadableBacklogIsUnknownAndHidesNoParkedGroup() throws Exception {
+    var waits = new WaitReport(Optional.empty(), Optional.empty(), BrokerView.FAILING);
+    shop.addWorker(ProcessingFixture.CONSUMER_GROUP, waits);
+
+    assertThat(client.get(""))
+        .containsPattern("<h1[^>]*>[^<]*parked")
+        .contains("Backlog in the broker: unknown", "an older message may wait")
+        .doesNotContain("--name-server");
   }
 
   @Test

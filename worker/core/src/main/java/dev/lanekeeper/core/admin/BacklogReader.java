@@ -1,6 +1,7 @@
 package dev.lanekeeper.core.admin;
 
 import dev.lanekeeper.common.broker.NameServers;
+import dev.lanekeeper.core.admin.Offsets.IndexEntry;
 import dev.lanekeeper.core.admin.Offsets.Times;
 import java.io.IOException;
 import java.time.Duration;
@@ -9,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 import org.apache.rocketmq.client.apis.consumer.FilterExpression;
 
 /**
@@ -18,6 +20,7 @@ import org.apache.rocketmq.client.apis.consumer.FilterExpression;
 public final class BacklogReader implements Backlog {
   private final Brokers brokers;
   private final Offsets offsets;
+  private final MessageTimesCache times;
   private final RetryTopicReader retryTopics;
   private final Optional<TagCodes> tags;
   private final boolean readsClassicRetries;
@@ -35,6 +38,7 @@ public final class BacklogReader implements Backlog {
     this.readsClassicRetries = readsClassicRetries;
     this.brokers = new Brokers(nameServers, topic);
     this.offsets = Offsets.of(nameServers, topic, consumerGroup);
+    this.times = new MessageTimesCache(offsets);
     this.retryTopics = new RetryTopicReader(nameServers, topic, consumerGroup);
   }
 
@@ -47,39 +51,56 @@ public final class BacklogReader implements Backlog {
   }
 
   @Override
-  public List<QueueState> read() throws IOException {
-    return brokers.request(this::queues);
+  public Reading read() throws IOException {
+    times.beginReading();
+    List<String> brokerFailures = new ArrayList<>();
+    List<String> timeFailures = new ArrayList<>();
+    List<QueueState> queues =
+        brokers.requestReachable(
+            (broker, count, connection) -> queues(broker, count, connection, timeFailures::add),
+            failure -> brokerFailures.add(String.valueOf(failure.getMessage())));
+    return new Reading(
+        queues, brokerFailures.stream().findFirst(), timeFailures.stream().findFirst());
   }
 
-  private List<QueueState> queues(String broker, int queueCount, RemotingConnection connection)
+  private List<QueueState> queues(
+      String broker, int queueCount, RemotingConnection connection, Consumer<String> onUnknownTime)
       throws IOException {
     List<QueueState> queues = new ArrayList<>();
     for (int queue = 0; queue < queueCount; queue++) {
-      OptionalLong acknowledged = offsets.next(connection, queue);
-      if (acknowledged.isPresent()) {
-        queues.add(state(broker, queue, acknowledged.getAsLong(), connection));
+      OptionalLong next = offsets.next(connection, queue);
+      if (next.isPresent()) {
+        long end = offsets.end(connection, queue);
+        var state = new QueueState(broker, queue, end, next.getAsLong(), Optional.empty());
+        try {
+          queues.add(withTimes(state, connection));
+        } catch (UnreadableMessageException unknown) {
+          onUnknownTime.accept("queue " + state.name() + ": " + unknown.getMessage());
+          queues.add(state);
+        }
       }
     }
     return queues;
   }
 
-  private QueueState state(String broker, int queue, long next, RemotingConnection connection)
-      throws IOException {
-    long end = offsets.end(connection, queue);
-    if (next >= end) {
-      return new QueueState(
-          broker, queue, end, next, Optional.empty(), tags.map(known -> Duration.ZERO));
+  private QueueState withTimes(QueueState state, RemotingConnection connection) throws IOException {
+    if (state.backlog() == 0) {
+      return state.withTimes(Optional.empty(), tags.map(known -> Duration.ZERO));
     }
-    Optional<Times> first = offsets.timesOfFirst(connection, queue, next, TagCodes.ALL);
-    Optional<Duration> waited = Optional.empty();
-    if (first.isPresent() && tags.isPresent()) {
-      Optional<Times> wanted =
-          tags.get().equals(TagCodes.ALL)
-              ? first
-              : offsets.timesOfFirst(connection, queue, next, tags.get());
-      waited = Optional.of(wanted.map(BacklogReader::age).orElse(Duration.ZERO));
+    IndexEntry first = offsets.entry(connection, state.queue(), state.consumerOffset());
+    Instant bornAt = times.get(state.broker(), connection, first, state.endOffset()).bornAt();
+    if (tags.isEmpty()) {
+      return state.withTimes(Optional.of(bornAt), Optional.empty());
     }
-    return new QueueState(broker, queue, end, next, first.map(Times::bornAt), waited);
+    Optional<IndexEntry> wanted =
+        tags.get().includes(first.tagCode())
+            ? Optional.of(first)
+            : offsets.firstEntry(connection, state.queue(), state.consumerOffset(), tags.get());
+    Duration waited =
+        wanted.isPresent()
+            ? age(times.get(state.broker(), connection, wanted.get(), state.endOffset()))
+            : Duration.ZERO;
+    return state.withTimes(Optional.of(bornAt), Optional.of(waited));
   }
 
   private static Duration age(Times message) {

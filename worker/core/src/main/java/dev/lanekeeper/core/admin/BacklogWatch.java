@@ -1,13 +1,12 @@
 package dev.lanekeeper.core.admin;
 
 import dev.lanekeeper.common.output.CountText;
+import dev.lanekeeper.core.admin.Backlog.Reading;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
@@ -16,8 +15,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Periodically reads the consumer group's backlog (its unacknowledged messages) from the brokers,
- * also during an outage. A failure to read it is logged once and does not stop the worker. One
- * thread runs this task.
+ * also during an outage. A failure makes the affected figures unknown, is logged once, and does not
+ * stop the worker. One thread runs this task; any thread may read its result.
  */
 public final class BacklogWatch implements Runnable {
   /** The interval between two readings. */
@@ -29,16 +28,24 @@ public final class BacklogWatch implements Runnable {
   private final BlockedQueues queues;
   private final BooleanSupplier isOutage;
   private final BiConsumer<List<QueueState>, Instant> statesListener;
-  private boolean failing;
-  private volatile boolean isCurrent;
-  private volatile Optional<Duration> oldestAge = Optional.empty();
-  private volatile OptionalLong retryBacklog = OptionalLong.empty();
+  private final ReadFailureLog queueFailures =
+      ReadFailureLog.immediate(log, "the backlog", "blocked queues are not detected");
+  private final ReadFailureLog timeFailures =
+      ReadFailureLog.immediate(
+          log,
+          "the time of a waiting message",
+          "the age of the oldest one may be unknown or too low");
+  private final ReadFailureLog retryFailures =
+      ReadFailureLog.immediate(log, "the retry topic", "the backlog is unknown");
+  private long reportedRetries;
+  private volatile BacklogFigures figures = BacklogFigures.UNKNOWN;
+  private volatile boolean isFailing;
 
   /**
    * Creates the task.
    *
-   * @param isOutage whether processing is interrupted for a reason that is already logged
-   * @param statesListener receives the offsets of all queues after each reading, and the time at
+   * @param isOutage whether processing is interrupted, so that queues are expected not to advance
+   * @param statesListener receives the offsets of the queues after each reading, and the time at
    *     which that began
    */
   public BacklogWatch(
@@ -54,87 +61,72 @@ public final class BacklogWatch implements Runnable {
 
   @Override
   public void run() {
-    boolean outage = isOutage.getAsBoolean();
-    if (outage) {
+    if (isOutage.getAsBoolean()) {
       queues.restartTimers();
     }
     try {
       Instant start = Clock.systemUTC().instant();
-      List<QueueState> states = reader.read();
-      queues.update(states);
-      oldestAge = longestWait(states);
-      statesListener.accept(states, start);
-      updateRetryBacklog(reader.countRetries());
-      isCurrent = true;
-      logSuccess();
+      Reading reading = reader.read();
+      statesListener.accept(reading.queues(), start);
+      figures = evaluate(reading);
+      logFailures(reading);
     } catch (IOException | RuntimeException failure) {
-      isCurrent = false;
-      if (!outage) {
-        logFailure(failure);
-      }
+      figures = BacklogFigures.UNKNOWN;
+      queueFailures.failed(failure);
+    }
+    isFailing = !figures.hasAllQueues();
+  }
+
+  /** Returns the figures of the last reading. All are unknown before the first one. */
+  public BacklogFigures figures() {
+    return figures;
+  }
+
+  /** Returns whether a NameServer or broker has failed in the last reading. */
+  public boolean isFailing() {
+    return isFailing;
+  }
+
+  private BacklogFigures evaluate(Reading reading) {
+    boolean hasAllQueues = reading.brokerFailure().isEmpty();
+    if (hasAllQueues) {
+      queues.update(reading.queues());
+    } else {
+      queues.updateSome(reading.queues());
+    }
+    return new BacklogFigures(
+        reading.queues(),
+        hasAllQueues,
+        reading.timeFailure().isEmpty(),
+        hasAllQueues ? countRetries() : OptionalLong.empty(),
+        queues.blocked());
+  }
+
+  private void logFailures(Reading reading) {
+    reading.brokerFailure().ifPresentOrElse(queueFailures::failed, queueFailures::succeeded);
+    if (reading.timeFailure().isPresent()) {
+      timeFailures.failed(reading.timeFailure().get());
+    } else if (figures.oldest().isPresent()) {
+      timeFailures.succeeded(); // Empty queues do not show whether times can be read.
     }
   }
 
-  /** Returns the number of unacknowledged messages; empty unless the last reading succeeded. */
-  public OptionalLong backlog() {
-    return isCurrent
-        ? OptionalLong.of(queues.backlog() + retryBacklog.orElse(0))
-        : OptionalLong.empty();
-  }
-
-  /**
-   * Returns the age of the oldest unacknowledged message at the last reading; empty if that failed,
-   * or if the age is unknown for a queue.
-   */
-  public Optional<Duration> oldestAge() {
-    return isCurrent ? oldestAge : Optional.empty();
-  }
-
-  private static Optional<Duration> longestWait(List<QueueState> states) {
-    return states.stream().allMatch(state -> state.waited().isPresent())
-        ? states.stream().flatMap(state -> state.waited().stream()).max(Comparator.naturalOrder())
-        : Optional.empty();
-  }
-
-  /**
-   * Returns the number of queues that have messages but have stopped advancing; 0 unless the last
-   * reading succeeded.
-   */
-  public int blockedQueues() {
-    return isCurrent ? queues.blocked() : 0;
-  }
-
-  /**
-   * Returns the number of messages in the consumer group's retry topic; empty until it has been
-   * read once.
-   */
-  public OptionalLong retryBacklog() {
-    return retryBacklog;
-  }
-
-  private void updateRetryBacklog(long count) {
-    if (count > retryBacklog.orElse(0)) {
+  private OptionalLong countRetries() {
+    long count;
+    try {
+      count = reader.countRetries();
+    } catch (IOException failure) {
+      retryFailures.failed(failure);
+      return OptionalLong.empty();
+    }
+    retryFailures.succeeded();
+    if (count > reportedRetries) {
       log.error(
           "the retry topic has {}, which ordered receives never read: see"
               + " ops/README.md#messages-are-in-the-retry-topic",
           CountText.of(count, "message"));
     }
-    retryBacklog = OptionalLong.of(count);
-  }
-
-  private void logSuccess() {
-    if (failing) {
-      log.info("the backlog can be read again");
-    }
-    failing = false;
-  }
-
-  private void logFailure(Exception failure) {
-    if (!failing) {
-      log.warn(
-          "the backlog cannot be read, so blocked queues are not detected; retrying: {}",
-          failure.toString());
-    }
-    failing = true;
+    reportedRetries = count;
+    return OptionalLong.of(count);
   }
 }

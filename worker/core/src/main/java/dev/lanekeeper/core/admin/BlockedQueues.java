@@ -1,14 +1,11 @@
 package dev.lanekeeper.core.admin;
 
 import java.time.Duration;
-import java.time.Instant;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 
 /**
  * Detects blocked queues by comparing readings of the backlog. A queue is blocked if it has
@@ -40,9 +37,7 @@ public final class BlockedQueues {
   private final LongSupplier nanoTime;
   private final Listener listener;
   private final Map<String, Progress> queues = new HashMap<>();
-  private boolean hasReading;
-  private long backlog;
-  private Optional<Instant> oldest = Optional.empty();
+  private int blocked;
 
   /**
    * Creates the detector.
@@ -58,20 +53,22 @@ public final class BlockedQueues {
 
   /** Compares a new reading with the previous one, and notifies the listener of changes. */
   public synchronized void update(List<QueueState> states) {
-    long now = nanoTime.getAsLong();
-    Set<String> names = new HashSet<>();
-    hasReading = true;
-    backlog = 0;
-    for (QueueState state : states) {
-      names.add(state.name());
-      backlog += state.backlog();
-      update(state, now);
-    }
-    oldest = states.stream().flatMap(state -> state.oldest().stream()).min(Instant::compareTo);
-    queues.keySet().retainAll(names);
+    updateSome(states);
+    queues.keySet().retainAll(states.stream().map(QueueState::name).collect(Collectors.toSet()));
   }
 
-  private void update(QueueState state, long now) {
+  /** Like {@link #update}, but remembers the progress of the queues that the reading lacks. */
+  synchronized void updateSome(List<QueueState> states) {
+    long now = nanoTime.getAsLong();
+    blocked = 0;
+    for (QueueState state : states) {
+      if (update(state, now).blocked) {
+        blocked++;
+      }
+    }
+  }
+
+  private Progress update(QueueState state, long now) {
     Progress progress = queues.get(state.name());
     boolean moved = progress == null || progress.acknowledged != state.consumerOffset();
     if (progress == null) {
@@ -90,6 +87,7 @@ public final class BlockedQueues {
       progress.blocked = true;
       listener.blocked(state, unchangedFor);
     }
+    return progress;
   }
 
   /**
@@ -105,26 +103,8 @@ public final class BlockedQueues {
     }
   }
 
-  /**
-   * Returns whether the backlog was read at least once. Until then, {@link #blocked} and {@link
-   * #backlog} are not valid.
-   */
-  public synchronized boolean hasReading() {
-    return hasReading;
-  }
-
-  /** Returns the number of blocked queues. */
+  /** Returns the number of blocked queues in the last reading. */
   public synchronized int blocked() {
-    return (int) queues.values().stream().filter(progress -> progress.blocked).count();
-  }
-
-  /** Returns the number of unacknowledged messages at the last reading. */
-  public synchronized long backlog() {
-    return backlog;
-  }
-
-  /** Returns when the producer created the oldest unacknowledged message. */
-  public synchronized Optional<Instant> oldest() {
-    return oldest;
+    return blocked;
   }
 }

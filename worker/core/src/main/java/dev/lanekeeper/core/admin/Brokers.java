@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
@@ -70,6 +71,25 @@ public final class Brokers {
   public <T> List<T> request(BrokerQuery<T> query) throws IOException {
     JsonNode route = route();
     return request(route.path("brokerDatas"), route, query);
+  }
+
+  /**
+   * Like {@link #request}, but continues with the other brokers after one has failed.
+   *
+   * @throws IOException if no NameServer returns the route
+   */
+  <T> List<T> requestReachable(BrokerQuery<T> query, Consumer<IOException> onFailure)
+      throws IOException {
+    JsonNode route = route();
+    List<T> results = new ArrayList<>();
+    for (JsonNode broker : route.path("brokerDatas")) {
+      try {
+        results.addAll(request(List.of(broker), route, query));
+      } catch (IOException failure) {
+        onFailure.accept(failure);
+      }
+    }
+    return results;
   }
 
   /** Like {@link #request}, but includes the brokers of the same clusters that lack the topic. */

@@ -12,7 +12,6 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.slf4j.event.Level;
 
 /**
  * Reports the messages that a proxy has moved to the consumer group's dead-letter topic. They have
@@ -26,17 +25,15 @@ public final class DeadLetterWatch implements Runnable {
   /** The proxy uses one queue on each broker. */
   private static final int QUEUE = 0;
 
-  /** Fewer failures in a row are a restart or a failover, which other parts report. */
-  private static final int FAILURES_BEFORE_WARNING = 10;
-
   private final Brokers brokers;
   private final Offsets offsets;
   private final Consumer<String> onMore;
+  private final ReadFailureLog failures;
   private volatile OptionalLong count = OptionalLong.empty();
-  private long failedReads;
+  private long lastCount;
 
-  /** The dead letters of one broker, and the time at which the first of them was sent. */
-  private record Letters(long count, Optional<Instant> sentAt) {}
+  /** The dead letters of one broker, and the offset of the first of them. */
+  private record Letters(String broker, long first, long count) {}
 
   /**
    * Creates the task.
@@ -49,50 +46,48 @@ public final class DeadLetterWatch implements Runnable {
     String group = nameServers.qualify(consumerGroup);
     this.brokers = new Brokers(nameServers, topic);
     this.offsets = new Offsets("%DLQ%" + group, group);
+    this.failures =
+        ReadFailureLog.delayed(
+            log,
+            offsets.topic(),
+            "messages that the proxy moves there are not reported (with access control, allow this"
+                + " worker to read that topic)");
   }
 
   @Override
   public void run() {
     try {
       update();
-      failedReads = 0;
+      failures.succeeded();
     } catch (IOException | RuntimeException unavailable) {
-      log.atLevel(++failedReads == FAILURES_BEFORE_WARNING ? Level.WARN : Level.DEBUG)
-          .log(
-              "cannot read {}, so messages that the proxy moves there are not reported: {}."
-                  + " With access control, allow this worker to read that topic",
-              offsets.topic(),
-              unavailable.getMessage());
+      count = OptionalLong.empty();
+      failures.failed(unavailable);
     }
   }
 
   private void update() throws IOException {
     brokers.requireMasters(); // Otherwise the count would drop during a failover.
-    List<Letters> found = brokers.request((broker, queues, connection) -> read(connection));
-    long before = count.orElse(0);
+    List<Letters> found = brokers.request((broker, queues, connection) -> read(broker, connection));
     long now = found.stream().mapToLong(Letters::count).sum();
     count = OptionalLong.of(now);
-    String since =
-        found.stream()
-            .flatMap(letters -> letters.sentAt().stream())
-            .min(Instant::compareTo)
-            .map(time -> ", the first of them sent at " + time)
-            .orElse("");
-    if (now > before) {
+    if (now > lastCount) {
+      String since =
+          sentAt(found.stream().collect(Collectors.toMap(Letters::broker, Letters::first)))
+              .map(time -> ", the first of them sent at " + time)
+              .orElse("");
       onMore.accept(offsets.topic() + " has " + CountText.of(now, "message") + since);
     }
+    lastCount = now;
   }
 
-  private List<Letters> read(RemotingConnection connection) throws IOException {
+  private List<Letters> read(String broker, RemotingConnection connection) throws IOException {
     long end = offsets.end(connection, QUEUE);
     if (end <= 0) {
       return List.of();
     }
     long first =
         Math.max(offsets.stored(connection, QUEUE).orElse(0), offsets.begin(connection, QUEUE));
-    return first < end
-        ? List.of(new Letters(end - first, offsets.bornAt(connection, QUEUE, first)))
-        : List.of();
+    return first < end ? List.of(new Letters(broker, first, end - first)) : List.of();
   }
 
   /** Returns the offset after the last dead letter of each broker; none if they cannot be asked. */
@@ -129,7 +124,7 @@ public final class DeadLetterWatch implements Runnable {
     }
   }
 
-  /** Returns the number of dead letters; empty before the first reading. */
+  /** Returns the number of dead letters; empty unless the last reading succeeded. */
   public OptionalLong count() {
     return count;
   }

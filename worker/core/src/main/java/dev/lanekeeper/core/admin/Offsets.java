@@ -5,9 +5,11 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The broker requests that read and change the offsets of a topic and consumer group. Immutable.
@@ -38,6 +40,9 @@ public record Offsets(String topic, String consumerGroup) {
    * and moves the group's offset past them if none passes ({@code maxFilterMessageSize}).
    */
   private static final int MAX_FILTERED = 800;
+
+  private static final String NOT_ON_DISK =
+      "the message is not on the broker's own disk; it may have expired, or be in tiered storage";
 
   static Offsets of(NameServers nameServers, String topic, String consumerGroup) {
     return new Offsets(nameServers.qualify(topic), nameServers.qualify(consumerGroup));
@@ -114,52 +119,90 @@ public record Offsets(String topic, String consumerGroup) {
   /** When the producer created a message and when the broker stored it, each by its own clock. */
   record Times(Instant bornAt, Instant storedAt) {}
 
+  /** The position and size of a message in the broker's log, and the hash code of its tag. */
+  record IndexEntry(long logOffset, int size, long tagCode) {}
+
   /**
    * Returns when the producer created a message; empty if the broker does not return the message.
    */
   Optional<Instant> bornAt(RemotingConnection connection, int queue, long offset)
       throws IOException {
-    return timesOfFirst(connection, queue, offset, TagCodes.ALL).map(Times::bornAt);
+    try {
+      return Optional.of(times(connection, entry(connection, queue, offset)).bornAt());
+    } catch (UnreadableMessageException unknown) {
+      return Optional.empty();
+    }
   }
 
   /**
-   * Returns the times of the first message at or after an offset that has one of the tags; empty if
-   * the broker returns none.
+   * Returns the index entry of a message.
+   *
+   * @throws UnreadableMessageException if the broker refuses the request, or has no such entry
    */
-  Optional<Times> timesOfFirst(RemotingConnection connection, int queue, long offset, TagCodes tags)
+  IndexEntry entry(RemotingConnection connection, int queue, long offset) throws IOException {
+    return entries(connection, queue, offset, 1).get(0);
+  }
+
+  /**
+   * Returns the index entry of the first message at or after an offset that has one of the tags.
+   *
+   * @throws UnreadableMessageException if the broker refuses the request, or has no entry there
+   */
+  Optional<IndexEntry> firstEntry(
+      RemotingConnection connection, int queue, long offset, TagCodes tags) throws IOException {
+    return entries(connection, queue, offset, MAX_FILTERED).stream()
+        .filter(entry -> tags.includes(entry.tagCode()))
+        .findFirst();
+  }
+
+  private List<IndexEntry> entries(RemotingConnection connection, int queue, long offset, int count)
       throws IOException {
     Map<String, String> range = new HashMap<>(queue(queue));
     range.put("index", Long.toString(offset));
-    range.put("count", Integer.toString(tags.equals(TagCodes.ALL) ? 1 : MAX_FILTERED));
-    RemotingConnection.Response index = connection.request(QUERY_CONSUME_QUEUE, range);
-    if (index.code() != 0 || index.body().length == 0) {
-      return Optional.empty();
+    range.put("count", Integer.toString(count));
+    RemotingConnection.Response index =
+        requireReadable(connection.request(QUERY_CONSUME_QUEUE, range));
+    List<IndexEntry> entries =
+        index.body().length == 0
+            ? List.of()
+            : index.json().path("queueData").valueStream().map(Offsets::entry).toList();
+    if (entries.isEmpty()) {
+      throw new UnreadableMessageException(NOT_ON_DISK);
     }
-    Optional<String> offsetInLog =
-        index
-            .json()
-            .path("queueData")
-            .valueStream()
-            .filter(entry -> tags.includes(entry.path("tagsCode").asLong(0)))
-            .map(entry -> entry.path("physicOffset").asString(""))
-            .findFirst();
-    if (offsetInLog.isEmpty()) {
-      return Optional.empty();
-    }
-    RemotingConnection.Response message =
-        connection.request(VIEW_MESSAGE, Map.of("topic", topic, "offset", offsetInLog.get()));
-    ByteBuffer stored = ByteBuffer.wrap(message.body());
-    return message.code() == 0 && isAt(stored, offsetInLog.get())
-        ? Optional.of(times(stored))
-        : Optional.empty();
+    return entries;
+  }
+
+  private static IndexEntry entry(JsonNode json) {
+    return new IndexEntry(
+        json.path("physicOffset").asLong(-1),
+        json.path("physicSize").asInt(0),
+        json.path("tagsCode").asLong(0));
   }
 
   /**
-   * If the log's very first message has just expired, the broker returns the oldest one that it
-   * still has ({@code CommitLog.getMessage}).
+   * Downloads a whole message, and returns its times.
+   *
+   * @throws UnreadableMessageException if the broker does not return the message
    */
-  private static boolean isAt(ByteBuffer message, String offsetInLog) {
-    return Long.toString(message.getLong(LOG_OFFSET_POSITION)).equals(offsetInLog);
+  Times times(RemotingConnection connection, IndexEntry entry) throws IOException {
+    Map<String, String> fields = Map.of("topic", topic, "offset", Long.toString(entry.logOffset()));
+    ByteBuffer message =
+        ByteBuffer.wrap(requireReadable(connection.request(VIEW_MESSAGE, fields)).body());
+    // If the log's very first message has just expired, the broker returns the oldest one that it
+    // still has (CommitLog.getMessage).
+    if (message.getLong(LOG_OFFSET_POSITION) != entry.logOffset()) {
+      throw new UnreadableMessageException(NOT_ON_DISK);
+    }
+    return times(message);
+  }
+
+  private static RemotingConnection.Response requireReadable(RemotingConnection.Response response)
+      throws UnreadableMessageException {
+    try {
+      return Brokers.requireSuccess(response);
+    } catch (IOException refusal) {
+      throw new UnreadableMessageException(refusal);
+    }
   }
 
   /** The producer's address and port lie between the two times. */

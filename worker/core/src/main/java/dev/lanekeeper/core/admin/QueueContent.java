@@ -3,11 +3,9 @@ package dev.lanekeeper.core.admin;
 import dev.lanekeeper.common.broker.NameServers;
 import java.io.IOException;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 
 /**
  * What a broker has in one queue. Immutable.
@@ -18,9 +16,15 @@ import java.util.Set;
  * @param end the offset after the last message
  * @param bornAt the creation times of the requested messages that the broker has returned, by
  *     offset
+ * @param failure why the broker has not returned a requested message below the end
  */
 public record QueueContent(
-    String name, boolean isWritable, long begin, long end, Map<Long, Instant> bornAt) {
+    String name,
+    boolean isWritable,
+    long begin,
+    long end,
+    Map<Long, Instant> bornAt,
+    Optional<String> failure) {
 
   public QueueContent {
     bornAt = Map.copyOf(bornAt);
@@ -38,32 +42,9 @@ public record QueueContent(
     List<QueueContent> read(Map<String, List<Long>> offsets) throws IOException;
   }
 
-  /** Returns a reader that asks the masters of a topic. */
+  /** Returns a reader that asks the masters of a topic. It is not thread-safe. */
   public static Reader reader(NameServers nameServers, String topic, String consumerGroup) {
-    Brokers brokers = new Brokers(nameServers, topic);
-    Offsets requests = Offsets.of(nameServers, topic, consumerGroup);
-    return offsets -> read(brokers, requests, offsets);
-  }
-
-  private static List<QueueContent> read(
-      Brokers brokers, Offsets requests, Map<String, List<Long>> offsets) throws IOException {
-    Set<String> writable = brokers.writable();
-    return brokers.request(
-        (broker, queues, connection) -> {
-          List<QueueContent> contents = new ArrayList<>();
-          for (int queue = 0; queue < queues; queue++) {
-            String name = broker + "/" + queue;
-            if (offsets.containsKey(name)) {
-              Map<Long, Instant> bornAt = new HashMap<>();
-              for (long offset : offsets.get(name)) {
-                requests.bornAt(connection, queue, offset).ifPresent(at -> bornAt.put(offset, at));
-              }
-              long begin = requests.begin(connection, queue);
-              long end = requests.end(connection, queue);
-              contents.add(new QueueContent(name, writable.contains(broker), begin, end, bornAt));
-            }
-          }
-          return contents;
-        });
+    return new QueueContentReader(
+        new Brokers(nameServers, topic), Offsets.of(nameServers, topic, consumerGroup));
   }
 }

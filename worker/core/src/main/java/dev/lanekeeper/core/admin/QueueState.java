@@ -29,6 +29,10 @@ public record QueueState(
     this(broker, queue, endOffset, consumerOffset, oldest, Optional.empty());
   }
 
+  QueueState withTimes(Optional<Instant> bornAt, Optional<Duration> age) {
+    return new QueueState(broker, queue, endOffset, consumerOffset, bornAt, age);
+  }
+
   /** Returns the number of unacknowledged messages, including those that workers are processing. */
   public long backlog() {
     return Math.max(0, endOffset - consumerOffset);

@@ -5,6 +5,7 @@ import static dev.lanekeeper.core.consumer.Task.background;
 
 import dev.lanekeeper.common.broker.NameServers;
 import dev.lanekeeper.core.admin.Backlog;
+import dev.lanekeeper.core.admin.BacklogFigures;
 import dev.lanekeeper.core.admin.BacklogWatch;
 import dev.lanekeeper.core.admin.BlockedQueues;
 import dev.lanekeeper.core.admin.ProbeResult;
@@ -15,6 +16,7 @@ import dev.lanekeeper.core.receive.RecentDeliveries;
 import dev.lanekeeper.core.receive.TruncationWatch;
 import dev.lanekeeper.core.schedule.TimeSource;
 import dev.lanekeeper.core.shared.Member;
+import dev.lanekeeper.core.store.consumer.BrokerView;
 import dev.lanekeeper.core.store.consumer.BrokerWatch;
 import dev.lanekeeper.core.store.consumer.PendingWork.Kind;
 import dev.lanekeeper.core.store.queue.AddedQueues;
@@ -30,7 +32,7 @@ import org.jdbi.v3.core.Jdbi;
 /** Watches a consumer's brokers and backlog, for its metrics and heartbeats. Thread-safe. */
 final class BrokerChecks {
   final BrokerWatch brokers;
-  final Optional<BacklogWatch> backlog;
+  private final Optional<BacklogWatch> backlog;
   private final Optional<TruncationWatch> truncations;
   private final QueueWatch queueWatch;
   private final ConsumerDefinition consumer;
@@ -60,6 +62,10 @@ final class BrokerChecks {
         consumer.transport().backlog(consumer).map(reader -> watch(reader, losses, brokerEvents));
     this.truncations =
         consumer.nameServers().map(servers -> truncations(servers, deliveries, events));
+    losses.deadLetters.ifPresent(
+        letters ->
+            brokerEvents.registerDeadLetterGauge(
+                letters, () -> !brokers.missing().isEmpty(), consumer.consumerGroup()));
   }
 
   /** Pull mode records no deliveries for this watch, because it compares its own bookmarks. */
@@ -94,14 +100,50 @@ final class BrokerChecks {
                 losses.acknowledged(states, start);
               }
             });
-    events.registerBacklogGauges(
-        queues, watch::retryBacklog, () -> !brokers.missing().isEmpty(), settings.consumerGroup());
+    events.registerBacklogGauges(() -> figures(watch), settings.consumerGroup());
     return watch;
   }
 
-  /** Returns the age of the oldest message in the brokers; empty unless all of them are seen. */
-  Optional<Duration> oldestAge() {
-    return backlog.filter(watch -> brokers.missing().isEmpty()).flatMap(BacklogWatch::oldestAge);
+  /** Returns what is known about the backlog; empty without a NameServer. */
+  Optional<BacklogFigures> backlog() {
+    return backlog.map(this::figures);
+  }
+
+  private BacklogFigures figures(BacklogWatch watch) {
+    return hasHiddenQueues() ? watch.figures().withHiddenQueues() : watch.figures();
+  }
+
+  /** Returns whether messages can wait in queues that neither a reading nor a receive call sees. */
+  private boolean hasHiddenQueues() {
+    return !brokers.missing().isEmpty() || unreadQueues() > 0;
+  }
+
+  int unreadQueues() {
+    return queueWatch.unreadQueues();
+  }
+
+  /** Returns the longest known wait in the brokers, and whether a message could be older. */
+  WaitWatch.BrokerWait longestWait() {
+    Optional<BacklogFigures> figures = backlog();
+    BrokerView view;
+    if (backlog.filter(BacklogWatch::isFailing).isPresent()) {
+      view = BrokerView.FAILING;
+    } else if (hasHiddenQueues()) {
+      view = BrokerView.PARTIAL;
+    } else {
+      view = figures.map(BrokerChecks::view).orElse(BrokerView.NONE);
+    }
+    return new WaitWatch.BrokerWait(
+        figures.map(BacklogFigures::longestWait).orElse(Duration.ZERO), view);
+  }
+
+  private static BrokerView view(BacklogFigures figures) {
+    if (!figures.hasAllQueues() || !figures.hasAllTimes()) {
+      return BrokerView.PARTIAL;
+    }
+    return figures.queues().stream().allMatch(queue -> queue.waited().isPresent())
+        ? BrokerView.COMPLETE
+        : BrokerView.NONE;
   }
 
   List<Task> tasks() {

@@ -39,8 +39,8 @@ final class LossDetection {
 
   final LossGuard guard;
   final LossWatch watch;
+  final Optional<DeadLetterWatch> deadLetters;
   private final boolean isEmbedded;
-  private final Optional<DeadLetterWatch> deadLetters;
   private final Optional<DeadLetterGaps> deadLetterGaps;
   private final BooleanSupplier hasNews;
   private final boolean isFiltered;
@@ -97,7 +97,6 @@ final class LossDetection {
                 servers ->
                     new DeadLetterWatch(
                         servers, consumer.topic(), group, brokerEvents::deadLetters));
-    deadLetters.ifPresent(letters -> brokerEvents.registerDeadLetterGauge(letters, group));
     this.deadLetterGaps =
         deadLetters.map(
             letters -> new DeadLetterGaps(jdbi, guard, letters::endOffsets, letters::sentAt));

@@ -10,6 +10,7 @@ import dev.lanekeeper.core.lane.UnacknowledgedMessage;
 import dev.lanekeeper.core.message.ErrorText;
 import dev.lanekeeper.core.schedule.TimeSource;
 import dev.lanekeeper.core.shared.Member;
+import dev.lanekeeper.core.store.consumer.BrokerView;
 import dev.lanekeeper.core.store.consumer.PendingWork.Kind;
 import dev.lanekeeper.core.store.consumer.StoredWaits;
 import dev.lanekeeper.core.store.consumer.StoredWaits.Wait;
@@ -18,6 +19,7 @@ import dev.lanekeeper.core.store.consumer.UnfinishedMessage.Place;
 import dev.lanekeeper.core.store.consumer.WaitReport;
 import dev.lanekeeper.core.store.group.GroupCounts;
 import dev.lanekeeper.core.store.group.GroupState;
+import dev.lanekeeper.core.telemetry.Gauges;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -40,18 +42,18 @@ final class WaitWatch {
   /** A message that was received later can be older, so one group for each place is too few. */
   private static final int MAX_GROUPS = 1000;
 
-  /** Without the backlog, the age of a received message stands for it during this time. */
+  /** Without the whole backlog, the age of a received message stands for it during this time. */
   private static final Duration DELIVERY_VALIDITY = Duration.ofSeconds(15);
 
   private final Member member;
   private final Jdbi polling;
   private final LaneScheduler lanes;
-  private final Supplier<Optional<Duration>> backlogAge;
+  private final Supplier<BrokerWait> brokerWait;
   private final Supplier<GroupCounts> counts;
   private final TimeSource time;
 
   private volatile Optional<UnfinishedMessage> inDatabase = Optional.empty();
-  private volatile WaitReport report = WaitReport.NONE;
+  private volatile WaitReport report;
 
   /** Only {@link #readDatabase} uses this. */
   private Optional<Sighting> firstUnordered = Optional.empty();
@@ -65,23 +67,24 @@ final class WaitWatch {
   /** When this worker first saw a message, by the monotonic clock. */
   private record Sighting(Instant bornAt, long nanos) {}
 
-  /**
-   * @param backlogAge returns the age of the oldest message in the broker; empty if it is unknown
-   */
+  /** The longest known wait in the broker, or zero. Only a complete view excludes a longer one. */
+  record BrokerWait(Duration age, BrokerView view) {}
+
   WaitWatch(
       Member member,
       Jdbi polling,
       LaneScheduler lanes,
-      Supplier<Optional<Duration>> backlogAge,
+      Supplier<BrokerWait> brokerWait,
       Supplier<GroupCounts> counts,
       TimeSource time) {
     this.member = member;
     this.polling = polling;
     this.lanes = lanes;
-    this.backlogAge = backlogAge;
+    this.brokerWait = brokerWait;
     this.counts = counts;
     this.time = time;
     this.updatedNanos = time.nanoTime();
+    this.report = new WaitReport(Optional.empty(), Optional.empty(), brokerWait.get().view());
   }
 
   /** Messages also grow older while the handler's service is down, so the tasks always run. */
@@ -97,8 +100,11 @@ final class WaitWatch {
     return report;
   }
 
-  long oldestSeconds() {
-    return report.oldest().map(message -> message.age().toSeconds()).orElse(0L);
+  /** Returns the age of the oldest known message; NaN if there is none, but one could be unseen. */
+  double oldestSeconds() {
+    WaitReport current = report;
+    long seconds = current.oldest().map(message -> message.age().toSeconds()).orElse(0L);
+    return Gauges.atLeast((double) seconds, !current.view().isImpaired());
   }
 
   private Duration databaseInterval() {
@@ -163,9 +169,13 @@ final class WaitWatch {
 
   private void update() {
     Instant now = time.now();
-    Optional<Duration> backlog = backlogAge.get();
+    BrokerWait backlog = brokerWait.get();
     Duration delivered = deliveredAge(now);
-    var inBroker = new UnfinishedMessage(backlog.orElse(delivered), Place.BROKER, Optional.empty());
+    Duration age =
+        backlog.view() == BrokerView.COMPLETE
+            ? backlog.age()
+            : Collections.max(List.of(backlog.age(), delivered));
+    var inBroker = new UnfinishedMessage(age, Place.BROKER, Optional.empty());
     Optional<UnfinishedMessage> inLanes =
         lanes.oldestUnacknowledged().map(message -> describe(message, now));
     Optional<UnfinishedMessage> oldest =
@@ -173,7 +183,7 @@ final class WaitWatch {
             Stream.of(inDatabase, inLanes, Optional.of(inBroker))
                 .flatMap(Optional::stream)
                 .filter(message -> isNoticeable(message.age())));
-    report = new WaitReport(oldest, oldest.map(message -> now), backlog.isPresent());
+    report = new WaitReport(oldest, oldest.map(message -> now), backlog.view());
   }
 
   /** Returns how old the last received messages were; zero if the worker receives no more. */

@@ -224,7 +224,7 @@ public final class WorkerRuntime {
               time);
       this.waits =
           new WaitWatch(
-              member, shared.polling(), lanes, brokerChecks::oldestAge, stored::counts, time);
+              member, shared.polling(), lanes, brokerChecks::longestWait, stored::counts, time);
       this.report = report();
       registerGauges();
       this.tasks = collectTasks();
@@ -318,7 +318,8 @@ public final class WorkerRuntime {
             processing.failureRun(), monitoring.health, ProcessInfo.host(), processing.rules()),
         gate,
         brokerChecks.brokers,
-        brokerChecks.backlog,
+        brokerChecks::backlog,
+        brokerChecks::unreadQueues,
         processing.watchdog(),
         monitoring.advice);
   }

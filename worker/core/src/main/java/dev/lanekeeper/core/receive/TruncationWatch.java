@@ -1,11 +1,13 @@
 package dev.lanekeeper.core.receive;
 
 import dev.lanekeeper.core.admin.QueueContent;
+import dev.lanekeeper.core.admin.ReadFailureLog;
 import dev.lanekeeper.core.message.QueueOffset;
 import dev.lanekeeper.core.receive.RecentDeliveries.Mark;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -52,6 +54,9 @@ public final class TruncationWatch implements Runnable {
   private final QueueContent.Reader reader;
   private final LongSupplier nanoTime;
   private final Listener listener;
+  private final ReadFailureLog failures =
+      ReadFailureLog.immediate(
+          log, "a queue's last delivered message", "a broker could lose messages unnoticed");
   private final Map<Mark, Long> lastSeen = new HashMap<>();
 
   /** The messages that were beyond the end of a writable queue at the previous comparison. */
@@ -87,11 +92,17 @@ public final class TruncationWatch implements Runnable {
     missing.retainAll(all);
     long start = nanoTime.getAsLong();
     try {
+      List<String> unreadable = new ArrayList<>();
       for (QueueContent queue : reader.read(offsets)) {
-        compare(marks.getOrDefault(queue.name(), List.of()), queue, start);
+        List<Mark> ofQueue = marks.getOrDefault(queue.name(), List.of());
+        if (ofQueue.stream().anyMatch(mark -> find(mark, queue) == Finding.UNKNOWN)) {
+          queue.failure().ifPresent(why -> unreadable.add("queue " + queue.name() + ": " + why));
+        }
+        compare(ofQueue, queue, start);
       }
+      unreadable.stream().findFirst().ifPresentOrElse(failures::failed, failures::succeeded);
     } catch (IOException unavailable) {
-      log.debug("cannot read whether the brokers have lost messages", unavailable);
+      failures.failed(unavailable);
     }
   }
 

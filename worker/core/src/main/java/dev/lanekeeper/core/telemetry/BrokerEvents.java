@@ -4,6 +4,7 @@ import dev.lanekeeper.common.Causes;
 import dev.lanekeeper.common.jdbc.SqlFailures;
 import dev.lanekeeper.common.output.CountText;
 import dev.lanekeeper.common.output.DurationText;
+import dev.lanekeeper.core.admin.BacklogFigures;
 import dev.lanekeeper.core.admin.BlockedQueues;
 import dev.lanekeeper.core.admin.DeadLetterWatch;
 import dev.lanekeeper.core.admin.QueueState;
@@ -19,10 +20,11 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.OptionalLong;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.function.ToDoubleFunction;
 
 /** Logs and counts calls to the broker, unordered deliveries and blocked queues. Thread-safe. */
 public final class BrokerEvents implements ReceiveListener, OrderListener, BlockedQueues.Listener {
@@ -71,38 +73,25 @@ public final class BrokerEvents implements ReceiveListener, OrderListener, Block
   }
 
   /** Registers the gauges of the backlog. An unknown value is NaN, never 0. */
-  public void registerBacklogGauges(
-      BlockedQueues queues,
-      Supplier<OptionalLong> retryBacklog,
-      BooleanSupplier isBrokerMissing,
-      String consumerGroup) {
-    BooleanSupplier isComplete = () -> queues.hasReading() && !isBrokerMissing.getAsBoolean();
-    LongSupplier retries = () -> retryBacklog.get().orElse(0);
-    Metric.BACKLOG.gauge(
-        registry,
-        ifKnown(isComplete, () -> queues.backlog() + retries.getAsLong()),
-        consumerGroup,
-        topic);
-    Metric.BACKLOG_RETRY.gauge(
-        registry,
-        ifKnown(() -> retryBacklog.get().isPresent(), retries::getAsLong),
-        consumerGroup,
-        topic);
-    Metric.BACKLOG_OLDEST.gauge(
-        registry, ifKnown(queues::hasReading, () -> oldest(queues)), consumerGroup, topic);
-    Metric.QUEUES_BLOCKED.gauge(
-        registry, ifKnown(queues::hasReading, queues::blocked), consumerGroup, topic);
+  public void registerBacklogGauges(Supplier<BacklogFigures> figures, String consumerGroup) {
+    Map<Metric, ToDoubleFunction<BacklogFigures>> gauges =
+        Map.of(
+            Metric.BACKLOG,
+            known -> Gauges.exact(known.backlog()),
+            Metric.BACKLOG_RETRY,
+            known -> Gauges.atLeast(Gauges.exact(known.retries()), known.hasAllQueues()),
+            Metric.BACKLOG_OLDEST,
+            known -> Gauges.atLeast(oldest(known), known.hasAllQueues() && known.hasAllTimes()),
+            Metric.QUEUES_BLOCKED,
+            known -> Gauges.atLeast(known.blocked(), known.hasAllQueues()));
+    gauges.forEach(
+        (metric, value) ->
+            metric.gauge(registry, () -> value.applyAsDouble(figures.get()), consumerGroup, topic));
   }
 
-  private static Supplier<Number> ifKnown(BooleanSupplier isKnown, Supplier<Number> value) {
-    return () -> isKnown.getAsBoolean() ? value.get() : Double.NaN;
-  }
-
-  /**
-   * Returns the oldest message's age in seconds, which keeps growing while brokers are unreachable.
-   */
-  private static double oldest(BlockedQueues queues) {
-    return queues
+  /** Returns the age in seconds of the oldest message whose time is known. */
+  private static double oldest(BacklogFigures figures) {
+    return figures
         .oldest()
         .map(bornAt -> Math.max(0, Duration.between(bornAt, Instant.now()).toMillis() / 1000.0))
         .orElse(0.0);
@@ -245,10 +234,11 @@ public final class BrokerEvents implements ReceiveListener, OrderListener, Block
   }
 
   /** Registers the gauge of the broker's dead letters. */
-  public void registerDeadLetterGauge(DeadLetterWatch watch, String consumerGroup) {
+  public void registerDeadLetterGauge(
+      DeadLetterWatch watch, BooleanSupplier isBrokerMissing, String consumerGroup) {
     Metric.BROKER_DEAD_LETTERS.gauge(
         registry,
-        ifKnown(() -> watch.count().isPresent(), () -> watch.count().orElse(0)),
+        () -> Gauges.atLeast(Gauges.exact(watch.count()), !isBrokerMissing.getAsBoolean()),
         consumerGroup,
         topic);
   }

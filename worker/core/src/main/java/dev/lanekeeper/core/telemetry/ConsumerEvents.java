@@ -42,6 +42,8 @@ public final class ConsumerEvents implements ConsumerListener {
   private final Counters<Metric> counters;
   private final AtomicInteger missingBrokers = new AtomicInteger();
   private volatile boolean hasLoss;
+  private volatile boolean hasRoute = true;
+  private volatile int unreadQueues;
   private volatile GroupCounts counts = GroupCounts.EMPTY;
   private volatile long countedAt;
   private volatile long exhaustedRedrives;
@@ -82,7 +84,8 @@ public final class ConsumerEvents implements ConsumerListener {
     Metric.PURGE_LAG.gauge(registry, () -> purgeLag.toSeconds());
     Metric.REDRIVES_EXHAUSTED.gauge(registry, () -> exhaustedRedrives);
     Metric.HELD_OLDEST.gauge(registry, this::oldestHeld);
-    Metric.BROKERS_MISSING.gauge(registry, missingBrokers::get);
+    Metric.BROKERS_MISSING.gauge(registry, () -> Gauges.atLeast(missingBrokers.get(), hasRoute));
+    Metric.QUEUES_UNREAD.gauge(registry, () -> Gauges.atLeast(unreadQueues, hasRoute));
     Metric.DATABASE_RESTORED.gauge(registry, () -> hasLoss ? 1 : 0);
   }
 
@@ -205,13 +208,22 @@ public final class ConsumerEvents implements ConsumerListener {
   }
 
   @Override
+  public void routeRead(boolean isKnown) {
+    hasRoute = isKnown;
+  }
+
+  @Override
   public void queuesUnread(int count) {
+    unreadQueues = count;
+    if (count == 0) {
+      return;
+    }
     LogEvent.QUEUES_UNREAD
         .line()
         .addKeyValue("count", count)
         .log(
-            "topic {} has {} that no consumer reads. Messages there are not delivered, and do not count as"
-                + " backlog. The order of the steps matters: see ops/README.md#queues-that-no-consumer-reads",
+            "topic {} has {} that no consumer reads. Messages there are not delivered, and the backlog is"
+                + " unknown. The order of the steps matters: see ops/README.md#queues-that-no-consumer-reads",
             topic,
             CountText.of(count, "write queue"));
   }

@@ -1,6 +1,6 @@
 package dev.lanekeeper.core.telemetry;
 
-import dev.lanekeeper.core.admin.BacklogWatch;
+import dev.lanekeeper.core.admin.BacklogFigures;
 import dev.lanekeeper.core.gate.Gate;
 import dev.lanekeeper.core.gate.Hindrance;
 import dev.lanekeeper.core.gate.Phase;
@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -25,7 +26,8 @@ public record HealthReport(
     FailureReport failures,
     Gate gate,
     BrokerWatch brokers,
-    Optional<BacklogWatch> backlog,
+    Supplier<Optional<BacklogFigures>> backlog,
+    IntSupplier unreadQueues,
     HandlerWatchdog handlers,
     SharingAdvice advice)
     implements Supplier<WorkerHealth> {
@@ -39,6 +41,8 @@ public record HealthReport(
   public WorkerHealth get() {
     List<Condition> conditions = new ArrayList<>();
     List<String> missing = brokers.missing();
+    Optional<BacklogFigures> figures = backlog.get();
+    int unread = unreadQueues.getAsInt();
     // Report no outages while the consumer group is paused, because the broker or a service may be
     // down on purpose.
     if (gate.state().phase() != Phase.PAUSED) {
@@ -51,8 +55,11 @@ public record HealthReport(
       if (gate.has(Hindrance.KEEPING)) {
         conditions.add(KEEPING);
       }
-      backlog
-          .map(BacklogWatch::blockedQueues)
+      if (unread > 0) {
+        conditions.add(queuesUnread(unread));
+      }
+      figures
+          .map(BacklogFigures::blocked)
           .filter(queues -> queues > 0)
           .map(HealthReport::blockedQueues)
           .ifPresent(conditions::add);
@@ -62,11 +69,9 @@ public record HealthReport(
     if (!hanging.isEmpty()) {
       conditions.add(hangingHandlers(hanging));
     }
-    // While a broker is missing from the topic's route, its unacknowledged messages cannot be
-    // counted, so report the backlog as unknown.
     return new WorkerHealth(
         conditions,
-        backlog.isPresent() && missing.isEmpty() ? backlog.get().backlog() : OptionalLong.empty(),
+        figures.map(BacklogFigures::backlog).orElse(OptionalLong.empty()),
         Optional.empty(),
         advice.current());
   }
@@ -78,6 +83,14 @@ public record HealthReport(
             ? "Broker " + names.get(0) + " is missing"
             : "Brokers " + String.join(", ", names) + " are missing",
         "The messages there are not delivered. Start the broker, or run 'brokers retire'.");
+  }
+
+  private static Condition queuesUnread(int queues) {
+    return new Condition(
+        Condition.Kind.UNREAD_QUEUES,
+        queues == 1 ? "No consumer reads a queue" : "No consumer reads " + queues + " queues",
+        "The topic has more write queues than read queues, so some messages are not delivered."
+            + " See ops/README.md#queues-that-no-consumer-reads.");
   }
 
   private static Condition blockedQueues(int queues) {

@@ -37,7 +37,7 @@ public enum Metric {
       Type.SECONDS,
       "unfinished.oldest",
       "age of the oldest unfinished message: in the broker, deferred, unordered, or held in a group"
-          + " that is neither parked nor paused"),
+          + " that is neither parked nor paused; NaN if none is known and the broker cannot be read"),
   LANES(Type.GAUGE, "lanes", "message groups with a message in this worker"),
   LANES_BUSY(Type.GAUGE, "lanes.busy", "threads that are processing"),
   HANDLERS_HANGING(
@@ -105,8 +105,8 @@ public enum Metric {
       "backlog",
       "with `"
           + CoreSettings.NAME_SERVER
-          + "`: messages that are not acknowledged yet; NaN before the first"
-          + " reading, and while a broker is missing",
+          + "`: messages that are not acknowledged yet; NaN unless all queues"
+          + " could be read",
       "consumer_group",
       "topic"),
   BACKLOG_RETRY(
@@ -137,6 +137,8 @@ public enum Metric {
       "with `" + CoreSettings.NAME_SERVER + "`: blocked queues",
       "consumer_group",
       "topic"),
+  QUEUES_UNREAD(
+      Type.GAUGE, "queues.unread", "queues that producers write to, and no consumer reads"),
   CLIENT_REBUILT(
       Type.COUNTER,
       "client.rebuilt",

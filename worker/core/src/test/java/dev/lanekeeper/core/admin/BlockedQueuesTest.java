@@ -3,7 +3,6 @@ package dev.lanekeeper.core.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -54,7 +53,6 @@ class BlockedQueuesTest {
     }
     assertThat(events).containsExactly("broker/2 is blocked");
     assertThat(queues.blocked()).isEqualTo(1);
-    assertThat(queues.backlog()).isEqualTo(81 + 5);
   }
 
   @Test
@@ -81,26 +79,12 @@ class BlockedQueuesTest {
   }
 
   @Test
-  void oldestMessageOfAllQueuesIsKnown() {
-    Instant first = Instant.EPOCH;
-    queues.update(
-        List.of(
-            new QueueState("broker", 0, 9, 4, Optional.of(first.plusSeconds(1))),
-            new QueueState("broker", 1, 9, 4, Optional.of(first)),
-            queue(2, 7, 7)));
-    assertThat(queues.oldest()).contains(first);
-    queues.update(List.of(queue(0, 9, 9)));
-    assertThat(queues.oldest()).isEmpty();
-  }
-
-  @Test
   void removedQueueIsForgotten() {
     queues.update(List.of(queue(0, 9, 4)));
     advance(THRESHOLD.plusSeconds(1));
     queues.update(List.of(queue(0, 9, 4)));
     queues.update(List.of());
     assertThat(queues.blocked()).isZero();
-    assertThat(queues.backlog()).isZero();
   }
 
   private void advance(Duration time) {

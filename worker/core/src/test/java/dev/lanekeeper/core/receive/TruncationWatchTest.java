@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lanekeeper.core.admin.BacklogWatch;
 import dev.lanekeeper.core.admin.QueueContent;
 import dev.lanekeeper.core.message.QueueOffset;
+import dev.lanekeeper.testing.RecordedWarnings;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -182,6 +184,23 @@ class TruncationWatchTest {
   }
 
   @Test
+  void eachTimeWithoutAComparisonIsLoggedOnce() {
+    try (var warnings = new RecordedWarnings(TruncationWatch.class)) {
+      returnsMessages = false;
+      poll(3);
+      returnsMessages = true;
+      poll(1);
+      isReachable = false;
+      poll(3);
+
+      assertThat(warnings.lines())
+          .satisfiesExactly(
+              first -> assertThat(first).contains(QUEUE, "access denied"),
+              second -> assertThat(second).contains("connection refused"));
+    }
+  }
+
+  @Test
   void masterThatIsStillIndexingHasLostNothing() {
     List<Instant> all = List.copyOf(queue);
     for (int restart = 0; restart < 2; restart++) {
@@ -246,6 +265,7 @@ class TruncationWatchTest {
         bornAt.put(offset, queue.get((int) offset));
       }
     }
-    return List.of(new QueueContent(QUEUE, isWritable, begin, queue.size(), bornAt));
+    Optional<String> failure = returnsMessages ? Optional.empty() : Optional.of("access denied");
+    return List.of(new QueueContent(QUEUE, isWritable, begin, queue.size(), bornAt, failure));
   }
 }

@@ -8,6 +8,8 @@ import dev.lanekeeper.core.admin.OffsetReset;
 import dev.lanekeeper.core.store.inbox.Fate;
 import dev.lanekeeper.core.telemetry.LogEvent;
 import dev.lanekeeper.testing.Checkout;
+import dev.lanekeeper.testing.HealthWatch;
+import dev.lanekeeper.testing.Incident;
 import dev.lanekeeper.testing.LedgerDatabase;
 import dev.lanekeeper.testing.LocalTestBroker;
 import dev.lanekeeper.testing.ProgramResult;
@@ -85,10 +87,22 @@ class AddedQueuesIT {
     }
   }
 
+  @Incident("queues-that-no-consumer-reads")
   @Test
-  void unreadQueuesAreLoggedAndLoseNothingInTheOrderThatDoctorGives() throws Exception {
+  void unreadQueuesAreReportedAndLoseNothingInTheOrderThatDoctorGives() throws Exception {
     try (RunningProgram worker = worker(nameServer)) {
       sendToUnreadQueues(worker);
+      await()
+          .atMost(TIMEOUT)
+          .untilAsserted(
+              () ->
+                  assertThat(programs.operate(database, "status").stdout())
+                      .contains("No consumer reads 2 queues", "backlog: unknown")
+                      .doesNotContain("Nothing is stuck"));
+      try (HealthWatch health = HealthWatch.of(worker)) {
+        assertThat(health.metric("lanekeeper_queues_unread")).isEqualTo(2);
+        assertThat(health.metric("lanekeeper_backlog{")).isNaN();
+      }
       assertThat(
               programs
                   .operate(database, "doctor", "--endpoints=" + BROKER.endpoints())

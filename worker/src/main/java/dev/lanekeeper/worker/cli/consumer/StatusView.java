@@ -67,9 +67,11 @@ final class StatusView {
       out.println(
           "warning: " + left.describe() + ": " + LeftBehind.CONSEQUENCE + "; " + LeftBehind.REMEDY);
     }
-    status
-        .backlog()
-        .ifPresent(backlog -> out.println("backlog: " + CountText.of(backlog, "message")));
+    if (status.backlog().isPresent()) {
+      out.println("backlog: " + CountText.of(status.backlog().getAsLong(), "message"));
+    } else if (status.isBrokerWatched()) {
+      out.println("backlog: unknown");
+    }
     printLongestWait(out);
     if (status.pausedGroups() > 0) {
       out.println("paused: " + CountText.of(status.pausedGroups(), "group"));

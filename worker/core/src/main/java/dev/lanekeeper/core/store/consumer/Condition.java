@@ -22,6 +22,8 @@ public record Condition(Kind kind, String summary, String detail) {
     /** Many groups fail in a worker, and none succeeds. */
     FAILING,
     MISSING_BROKER,
+    /** Producers write to queues that no consumer reads. */
+    UNREAD_QUEUES,
     HANGING_HANDLER,
     BLOCKED_QUEUES,
     /** A worker does not receive, because its topic or rules differ from those of another one. */

@@ -30,7 +30,10 @@ public interface ConsumerListener {
   /** Called when a missing broker was removed from the known brokers. */
   default void brokerRetired(String broker) {}
 
-  /** Called when producers write to queues that no consumer reads, or their number changes. */
+  /** Called after each request for the topic's route, with whether it has got an answer. */
+  default void routeRead(boolean isKnown) {}
+
+  /** Called when the number of queues changes that producers write to, and no consumer reads. */
   default void queuesUnread(int count) {}
 
   /**

@@ -13,13 +13,14 @@ import tools.jackson.databind.node.ObjectNode;
  * @param oldest the oldest unfinished message; empty if none has waited for a second
  * @param measuredAt the worker's time, from which it has computed that message's age. Empty without
  *     a message, so that the report of an idle worker does not change
- * @param seesBroker whether messages that no worker has received count too
+ * @param view whether messages that no worker has received count too
  */
 public record WaitReport(
-    Optional<UnfinishedMessage> oldest, Optional<Instant> measuredAt, boolean seesBroker) {
+    Optional<UnfinishedMessage> oldest, Optional<Instant> measuredAt, BrokerView view) {
 
   /** The report of a worker that knows of no waiting message, and does not see the broker. */
-  public static final WaitReport NONE = new WaitReport(Optional.empty(), Optional.empty(), false);
+  public static final WaitReport NONE =
+      new WaitReport(Optional.empty(), Optional.empty(), BrokerView.NONE);
 
   /**
    * Returns the oldest message, without the age that comes from a worker's clock that is ahead.
@@ -38,7 +39,11 @@ public record WaitReport(
   }
 
   ObjectNode toJson() {
-    ObjectNode json = JsonNodeFactory.instance.objectNode().put("sees_broker", seesBroker);
+    ObjectNode json = JsonNodeFactory.instance.objectNode();
+    json.put("sees_broker", view == BrokerView.COMPLETE);
+    if (view.isImpaired()) {
+      json.put("broker_view", view.label());
+    }
     oldest.ifPresent(message -> json.set("oldest", message.toJson()));
     measuredAt.ifPresent(time -> json.put("measured_at", time.toString()));
     return json;
@@ -48,6 +53,16 @@ public record WaitReport(
     return new WaitReport(
         json.optional("oldest").map(oldest -> UnfinishedMessage.fromJson(consumerGroup, oldest)),
         json.path("measured_at").stringValueOpt().map(Instant::parse),
-        json.path("sees_broker").asBoolean(false));
+        view(json));
+  }
+
+  /** Workers of 1.1.0 write and read only {@code sees_broker}. */
+  private static BrokerView view(JsonNode json) {
+    if (json.has("broker_view")) {
+      return json.path("broker_view").asString("").equals(BrokerView.FAILING.label())
+          ? BrokerView.FAILING
+          : BrokerView.PARTIAL;
+    }
+    return json.path("sees_broker").asBoolean(false) ? BrokerView.COMPLETE : BrokerView.NONE;
   }
 }

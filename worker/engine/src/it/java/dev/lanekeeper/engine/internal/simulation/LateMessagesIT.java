@@ -11,7 +11,9 @@ import dev.lanekeeper.core.store.queue.QueuePositions;
 import dev.lanekeeper.core.store.queue.UnorderedMessages;
 import dev.lanekeeper.core.store.queue.UnorderedMessages.Entry;
 import dev.lanekeeper.core.store.queue.UnorderedMessages.Status;
+import dev.lanekeeper.engine.internal.operate.ConsumerStatus;
 import dev.lanekeeper.engine.internal.operate.LongestWait.Coverage;
+import dev.lanekeeper.testing.Incident;
 import dev.lanekeeper.testing.Messages;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -95,6 +97,54 @@ class LateMessagesIT {
           simulation.pass(PAST_THE_LIMIT.minusSeconds(270));
 
           assertLate(simulation, Place.DEFERRED);
+        });
+  }
+
+  @Incident("the-backlog-is-unknown")
+  @Test
+  void ageIsUnknownWhileNoWorkerReachesTheNameServer() throws Exception {
+    Simulation.run(
+        folder,
+        setup(Mode.SIMPLE, 1, Map.of()),
+        simulation -> {
+          SimulatedWorker worker = simulation.start(false);
+          simulation.pass(Duration.ofSeconds(20));
+          assertThat(worker.gauge("unfinished.oldest")).isZero();
+
+          worker.client.isNameServerDown = true;
+          simulation.pass(Duration.ofSeconds(20));
+
+          assertThat(worker.gauge("backlog")).isNaN();
+          assertThat(worker.gauge("unfinished.oldest")).isNaN();
+          ConsumerStatus status = simulation.headline.status();
+          assertThat(status.backlog()).isEmpty();
+          assertThat(status.longestWait().age()).isEmpty();
+          assertThat(status.headline().kind()).isEqualTo(Condition.Kind.UNKNOWN);
+          assertThat(worker.isReady()).isTrue();
+
+          worker.client.isNameServerDown = false;
+          simulation.pass(Duration.ofSeconds(20));
+
+          assertThat(worker.gauge("unfinished.oldest")).isZero();
+          assertThat(simulation.headline.status().headline().kind()).isEqualTo(Condition.Kind.OK);
+        });
+  }
+
+  @Test
+  void receivedMessageIsLateAlthoughTheNameServerIsLost() throws Exception {
+    Simulation.run(
+        folder,
+        setup(Mode.SIMPLE, 1, Map.of()),
+        simulation -> {
+          IntStream.range(0, 12).forEach(i -> simulation.send("slow", 0, 10));
+          simulation.pass(Duration.ofSeconds(270));
+          SimulatedWorker worker = simulation.start(false);
+          worker.client.isNameServerDown = true;
+
+          simulation.pass(PAST_THE_LIMIT.minusSeconds(270));
+
+          assertThat(simulation.headline.status().headline().kind()).isEqualTo(Condition.Kind.LATE);
+          assertThat(worker.gauge("unfinished.oldest")).isGreaterThan(300);
         });
   }
 

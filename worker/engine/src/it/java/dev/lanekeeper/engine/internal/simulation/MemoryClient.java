@@ -7,7 +7,6 @@ import dev.lanekeeper.common.broker.PushClient;
 import dev.lanekeeper.common.broker.ReceiveBudget;
 import dev.lanekeeper.common.jdbc.Proxies;
 import dev.lanekeeper.core.admin.Backlog;
-import dev.lanekeeper.core.admin.QueueState;
 import dev.lanekeeper.core.receive.ReceiveSettings;
 import dev.lanekeeper.core.receive.SimpleReceiver;
 import java.io.IOException;
@@ -28,6 +27,8 @@ import org.apache.rocketmq.client.apis.message.MessageView;
 final class MemoryClient implements Backlog {
   private final List<Poll> polls = new CopyOnWriteArrayList<>();
   private final Set<MessageView> unacknowledged = ConcurrentHashMap.newKeySet();
+  volatile boolean isNameServerDown;
+
   private final MemoryBroker broker;
   private final BooleanSupplier isReachable;
   private final LongSupplier nanoTime;
@@ -91,11 +92,11 @@ final class MemoryClient implements Backlog {
   }
 
   @Override
-  public List<QueueState> read() throws IOException {
-    if (!isReachable()) {
+  public Reading read() throws IOException {
+    if (!isReachable() || isNameServerDown) {
       throw new IOException("the broker is down");
     }
-    return broker.backlog();
+    return new Reading(broker.backlog());
   }
 
   @Override

@@ -9,6 +9,8 @@ import dev.lanekeeper.engine.Lanekeeper;
 import dev.lanekeeper.engine.internal.runtime.ApplicationHost;
 import dev.lanekeeper.engine.internal.runtime.EngineBuilder;
 import dev.lanekeeper.engine.internal.runtime.EngineRuntime;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +39,7 @@ final class SimulatedWorker {
   volatile Duration extraTime = Duration.ZERO;
 
   private final Simulation simulation;
+  private final MeterRegistry registry = new SimpleMeterRegistry();
   private final SteppedTime time;
   private final boolean isBadRelease;
   private final Map<CountDownLatch, Long> slowHandlers = new ConcurrentHashMap<>();
@@ -67,6 +70,7 @@ final class SimulatedWorker {
                     client::simple,
                     client::push,
                     Optional.<Backlog>of(client).filter(backlog -> simulation.hasNameServer)))
+            .meterRegistry(registry)
             .set("mode", mode.label())
             .broker(ClientConfiguration.newBuilder().setEndpoints("127.0.0.1:1").build())
             .set("preflight", "off")
@@ -143,6 +147,10 @@ final class SimulatedWorker {
     List<MemoryClient.Poll> polls = client.openPolls();
     pollingSeconds = polls.isEmpty() ? 0 : pollingSeconds + 1;
     return pollingSeconds > RECONNECT_SECONDS ? polls : List.of();
+  }
+
+  double gauge(String name) {
+    return registry.get("lanekeeper." + name).gauge().value();
   }
 
   ConsumerHealth health() {

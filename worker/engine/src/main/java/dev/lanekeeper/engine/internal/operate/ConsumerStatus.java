@@ -2,10 +2,13 @@ package dev.lanekeeper.engine.internal.operate;
 
 import dev.lanekeeper.common.output.CountText;
 import dev.lanekeeper.core.store.GroupKey;
+import dev.lanekeeper.core.store.consumer.BrokerView;
 import dev.lanekeeper.core.store.consumer.CommitLoss;
 import dev.lanekeeper.core.store.consumer.Condition;
 import dev.lanekeeper.core.store.consumer.ConsumerPause;
 import dev.lanekeeper.core.store.consumer.RunningHandlers;
+import dev.lanekeeper.core.store.consumer.WaitReport;
+import dev.lanekeeper.core.store.consumer.WorkerHealth;
 import dev.lanekeeper.core.store.consumer.WorkerRow;
 import dev.lanekeeper.core.store.consumer.WorkerState;
 import dev.lanekeeper.core.store.deferred.DeferredGroup;
@@ -127,9 +130,30 @@ public record ConsumerStatus(
             longestWait.condition().filter(late -> pause.isEmpty()).stream())
         .flatMap(Function.identity())
         .forEach(condition -> byKind.putIfAbsent(condition.kind(), condition));
-    return byKind.isEmpty()
-        ? List.of(new Condition(Condition.Kind.OK, "Nothing is stuck", ""))
-        : List.copyOf(byKind.values());
+    return byKind.isEmpty() ? List.of(withoutFindings()) : List.copyOf(byKind.values());
+  }
+
+  /** A failure to read the backlog must not look good, but must not hide a known problem either. */
+  private Condition withoutFindings() {
+    return backlog().isEmpty() && anyWorkerHas(view -> view == BrokerView.FAILING)
+        ? new Condition(
+            Condition.Kind.UNKNOWN,
+            "The backlog is unknown",
+            "No worker can read it, so messages may be stuck in the broker. The workers' logs have"
+                + " the reason. See ops/README.md#the-backlog-is-unknown.")
+        : new Condition(Condition.Kind.OK, "Nothing is stuck", "");
+  }
+
+  /** Returns whether a worker is known to watch the broker, even if it currently cannot. */
+  public boolean isBrokerWatched() {
+    return anyWorkerHas(view -> view != BrokerView.NONE);
+  }
+
+  private boolean anyWorkerHas(Predicate<BrokerView> view) {
+    return workersWithRecentHeartbeat().stream()
+        .flatMap(worker -> worker.health().flatMap(WorkerHealth::waits).stream())
+        .map(WaitReport::view)
+        .anyMatch(view);
   }
 
   /** Returns the latest reported number of unacknowledged messages in the broker. */

@@ -3,6 +3,7 @@ package dev.lanekeeper.engine.internal.operate;
 import dev.lanekeeper.common.output.DurationText;
 import dev.lanekeeper.core.message.ErrorText;
 import dev.lanekeeper.core.store.GroupKey;
+import dev.lanekeeper.core.store.consumer.BrokerView;
 import dev.lanekeeper.core.store.consumer.Condition;
 import dev.lanekeeper.core.store.consumer.StoredWaits;
 import dev.lanekeeper.core.store.consumer.StoredWaits.Wait;
@@ -39,6 +40,8 @@ public record LongestWait(
   public enum Coverage {
     /** A worker reads the backlog. */
     BACKLOG,
+    /** The workers should see the broker, but none knows the age of all messages there. */
+    INCOMPLETE,
     /** All workers report on the messages that they have received. */
     RECEIVED,
     /** A worker is too old to report an age. */
@@ -77,8 +80,13 @@ public record LongestWait(
     if (reports.isEmpty()) {
       return Coverage.NO_WORKER;
     }
-    if (reports.stream().flatMap(Optional::stream).anyMatch(WaitReport::seesBroker)) {
+    List<BrokerView> views =
+        reports.stream().flatMap(Optional::stream).map(WaitReport::view).toList();
+    if (views.contains(BrokerView.COMPLETE)) {
       return Coverage.BACKLOG;
+    }
+    if (views.stream().anyMatch(BrokerView::isImpaired)) {
+      return Coverage.INCOMPLETE;
     }
     return reports.stream().allMatch(Optional::isPresent)
         ? Coverage.RECEIVED
@@ -114,7 +122,7 @@ public record LongestWait(
     return switch (coverage) {
       case BACKLOG, RECEIVED -> Optional.of(known.orElse(Duration.ZERO));
       case OLDER_WORKER -> known.filter(age -> isLate());
-      case NO_WORKER -> known;
+      case INCOMPLETE, NO_WORKER -> known;
     };
   }
 
