@@ -72,6 +72,16 @@ groups:
           or (lanekeeper_unordered_deliveries_total > 0 and on (job, instance) time() - process_start_time_seconds < 900)
           or increase(lanekeeper_unordered_deliveries_total[15m])
 
+      # One NaN would make deriv() of its whole range NaN.
+      - record: lanekeeper:backlog:known
+        expr: lanekeeper_backlog >= 0
+      # The backlogs of paused consumers. Unlike a backlog, lanekeeper_paused can lack the labels topic and consumer_group.
+      - record: lanekeeper:backlog:paused
+        expr: |
+          lanekeeper_backlog and on (job, instance, consumer_group, topic) lanekeeper_paused == 1
+          or lanekeeper_backlog and on (job, instance, consumer_group) lanekeeper_paused{topic=""} == 1
+          or lanekeeper_backlog and on (job, instance) lanekeeper_paused{consumer_group=""} == 1
+
       - alert: LanekeeperWorkerDown
         expr: up{job=~".*lanekeeper.*"} == 0
         for: 2m
@@ -178,13 +188,25 @@ groups:
           summary: "{{ $labels.job }}: a broker is missing, and its messages are not delivered"
           runbook: ops/README.md#a-broker-is-missing
 
+      - alert: LanekeeperQueuesUnread
+        expr: max by (job) (lanekeeper_queues_unread) > 0
+        for: 2m
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $labels.job }}: producers write to {{ $value }} queues that no consumer reads"
+          runbook: ops/README.md#queues-that-no-consumer-reads
+
+      # Only NaN differs from itself.
       - alert: LanekeeperBacklogUnknown
-        expr: count by (job) (lanekeeper_backlog != lanekeeper_backlog)  # Only NaN differs from itself.
+        expr: |
+          count by (job) (
+            lanekeeper_backlog != lanekeeper_backlog
+            or lanekeeper_backlog_oldest_seconds != lanekeeper_backlog_oldest_seconds)
         for: 10m
         labels: {severity: ticket}
         annotations:
-          summary: "{{ $labels.job }}: the backlog cannot be read"
-          runbook: ops/README.md#a-broker-is-missing
+          summary: "{{ $labels.job }}: the backlog or its age cannot be read"
+          runbook: ops/README.md#the-backlog-is-unknown
 
       - alert: LanekeeperBrokerLostMessages
         expr: sum by (job) (lanekeeper:queue_truncations:increase15m) > 0
@@ -202,8 +224,9 @@ groups:
 
       - alert: LanekeeperBacklogGrows
         expr: |
-          max by (job) (lanekeeper_backlog) > 1000 and max by (job) (deriv(lanekeeper_backlog[15m])) > 0
-          unless max by (job) (lanekeeper_paused) == 1
+          max by (job) (
+            last_over_time(lanekeeper:backlog:known[2m]) > 1000 and deriv(lanekeeper:backlog:known[15m]) > 0
+            unless on (job, instance, consumer_group, topic) lanekeeper:backlog:paused)
         for: 15m
         labels: {severity: ticket}
         annotations:
@@ -214,12 +237,12 @@ groups:
       - alert: LanekeeperLate
         expr: |
           max by (job) (
-            lanekeeper_unfinished_oldest_seconds > 300
-            or ((lanekeeper_backlog_oldest_seconds > 300
-                 or lanekeeper_deferred_oldest_seconds > 300
-                 or (lanekeeper_lag_seconds and on (job, instance) lanekeeper:messages:increase5m{fate="applied"} > 0) > 300)
-                unless on (job, instance) lanekeeper_unfinished_oldest_seconds))
-            unless max by (job) (lanekeeper_paused) == 1
+            (lanekeeper_unfinished_oldest_seconds > 300
+             or (((lanekeeper_backlog_oldest_seconds > 300 unless lanekeeper:backlog:paused)
+                  or lanekeeper_deferred_oldest_seconds > 300
+                  or (lanekeeper_lag_seconds and on (job, instance) lanekeeper:messages:increase5m{fate="applied"} > 0) > 300)
+                 unless on (job, instance) lanekeeper_unfinished_oldest_seconds))
+            unless lanekeeper_paused == 1)
         for: 5m
         labels: {severity: ticket}
         annotations:

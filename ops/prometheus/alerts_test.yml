@@ -226,9 +226,32 @@ tests:
             exp_annotations:
               summary: "lanekeeper: a broker is missing, and its messages are not delivered"
               runbook: ops/README.md#a-broker-is-missing
+  - name: LanekeeperQueuesUnread
+    interval: 1m
+    input_series:
+      - series: 'lanekeeper_queues_unread{job="lanekeeper", instance="one"}'
+        values: '2x5'
+      - series: 'lanekeeper_queues_unread{job="lanekeeper", instance="blind"}'
+        values: 'NaN NaN NaN NaN NaN NaN'
+      - series: 'lanekeeper_queues_unread{job="blind", instance="two"}'
+        values: 'NaN NaN NaN NaN NaN NaN'
+      - series: 'lanekeeper_queues_unread{job="healthy", instance="three"}'
+        values: '0x5'
+    alert_rule_test:
+      - eval_time: 5m
+        alertname: LanekeeperQueuesUnread
+        exp_alerts:
+          - exp_labels: {severity: page, job: lanekeeper}
+            exp_annotations:
+              summary: "lanekeeper: producers write to 2 queues that no consumer reads"
+              runbook: ops/README.md#queues-that-no-consumer-reads
   - name: LanekeeperBacklogUnknown
     interval: 1m
     input_series:
+      - series: 'lanekeeper_backlog{job="no-times", instance="three"}'
+        values: '5x20'
+      - series: 'lanekeeper_backlog_oldest_seconds{job="no-times", instance="three"}'
+        values: '0 NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN'
       - series: 'lanekeeper_backlog{job="lanekeeper", instance="one"}'
         values: 'NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN'
       - series: 'lanekeeper_backlog{job="healthy", instance="two"}'
@@ -239,8 +262,12 @@ tests:
         exp_alerts:
           - exp_labels: {severity: ticket, job: lanekeeper}
             exp_annotations:
-              summary: "lanekeeper: the backlog cannot be read"
-              runbook: ops/README.md#a-broker-is-missing
+              summary: "lanekeeper: the backlog or its age cannot be read"
+              runbook: ops/README.md#the-backlog-is-unknown
+          - exp_labels: {severity: ticket, job: no-times}
+            exp_annotations:
+              summary: "no-times: the backlog or its age cannot be read"
+              runbook: ops/README.md#the-backlog-is-unknown
   - name: LanekeeperBrokerLostMessages
     interval: 1m
     input_series:
@@ -284,6 +311,24 @@ tests:
         values: '1000+100x60'
       - series: 'lanekeeper_backlog{job="steady", instance="three"}'
         values: '5000x60'
+      - series: 'lanekeeper_backlog{job="one-failure", instance="four"}'
+        values: '1000+100x19 NaN 3100+100x39'
+      - series: 'lanekeeper_backlog{job="two-topics", instance="five", consumer_group="g", topic="paused"}'
+        values: '9000+100x60'
+      - series: 'lanekeeper_paused{job="two-topics", instance="five", consumer_group="g", topic="paused"}'
+        values: '1x60'
+      - series: 'lanekeeper_backlog{job="two-topics", instance="five", consumer_group="g", topic="running"}'
+        values: '1000+100x60'
+      - series: 'lanekeeper_paused{job="two-topics", instance="five", consumer_group="g", topic="running"}'
+        values: '0x60'
+      - series: 'lanekeeper_backlog{job="paused", instance="six", consumer_group="g", topic="t"}'
+        values: '1000+100x60'
+      - series: 'lanekeeper_paused{job="paused", instance="six", consumer_group="g"}'
+        values: '1x60'
+      - series: 'lanekeeper_backlog{job="paused", instance="seven", consumer_group="g", topic="t"}'
+        values: '1000+100x60'
+      - series: 'lanekeeper_paused{job="paused", instance="seven"}'
+        values: '1x60'
     alert_rule_test:
       - eval_time: 30m
         alertname: LanekeeperBacklogGrows
@@ -291,6 +336,14 @@ tests:
           - exp_labels: {severity: ticket, job: lanekeeper}
             exp_annotations:
               summary: "lanekeeper: 4000 messages wait, and the backlog grows"
+              runbook: ops/README.md#messages-are-late
+          - exp_labels: {severity: ticket, job: one-failure}
+            exp_annotations:
+              summary: "one-failure: 4000 messages wait, and the backlog grows"
+              runbook: ops/README.md#messages-are-late
+          - exp_labels: {severity: ticket, job: two-topics}
+            exp_annotations:
+              summary: "two-topics: 4000 messages wait, and the backlog grows"
               runbook: ops/README.md#messages-are-late
   - name: LanekeeperLate
     interval: 1m
@@ -315,6 +368,24 @@ tests:
         values: '420x30'
       - series: 'lanekeeper_paused{job="paused", instance="six"}'
         values: '1x30'
+      - series: 'lanekeeper_backlog{job="paused", instance="older", consumer_group="g", topic="t"}'
+        values: '5x30'
+      - series: 'lanekeeper_backlog_oldest_seconds{job="paused", instance="older", consumer_group="g", topic="t"}'
+        values: '420x30'
+      - series: 'lanekeeper_paused{job="paused", instance="older", consumer_group="g"}'
+        values: '1x30'
+      - series: 'lanekeeper_unfinished_oldest_seconds{job="two-topics", instance="eight", consumer_group="g", topic="paused"}'
+        values: '3600x30'
+      - series: 'lanekeeper_paused{job="two-topics", instance="eight", consumer_group="g", topic="paused"}'
+        values: '1x30'
+      - series: 'lanekeeper_unfinished_oldest_seconds{job="two-topics", instance="eight", consumer_group="g", topic="running"}'
+        values: '420x30'
+      - series: 'lanekeeper_paused{job="two-topics", instance="eight", consumer_group="g", topic="running"}'
+        values: '0x30'
+      - series: 'lanekeeper_paused{job="waiting", instance="other-rules"}'
+        values: '1x30'
+      - series: 'lanekeeper_unfinished_oldest_seconds{job="waiting", instance="blind"}'
+        values: '0x16 NaN NaN NaN NaN'
       - series: 'lanekeeper_unfinished_oldest_seconds{job="wrong-clock", instance="seven"}'
         values: '2x30'
       - series: 'lanekeeper_backlog_oldest_seconds{job="wrong-clock", instance="seven", consumer_group="g", topic="t"}'
@@ -325,6 +396,10 @@ tests:
       - eval_time: 20m
         alertname: LanekeeperLate
         exp_alerts:
+          - exp_labels: {severity: ticket, job: two-topics}
+            exp_annotations:
+              summary: "two-topics: a message has waited for 7m 0s"
+              runbook: ops/README.md#messages-are-late
           - exp_labels: {severity: ticket, job: waiting}
             exp_annotations:
               summary: "waiting: a message has waited for 7m 0s"

@@ -52,16 +52,29 @@ class DashboardFileIT {
 
   /** All workers of a job report the same number, and each job is another consumer group. */
   @ParameterizedTest
-  @ValueSource(strings = {"groups", "held", "dead_letters", "backlog", "queues_blocked"})
+  @ValueSource(
+      strings = {"groups", "held", "dead_letters", "backlog", "queues_blocked", "queues_unread"})
   void totalsAddJobsButNotTheirWorkers(String name, @TempDir Path folder) throws Exception {
-    String metric = "lanekeeper_" + name;
-    String expression =
-        dashboard.findValuesAsString("expr").stream()
-            .filter(text -> text.contains(metric + "{"))
-            .findFirst()
-            .orElseThrow();
-    assertThat(expression).startsWith("sum").contains("max by (job");
+    assertThat(expression(name)).startsWith("sum").contains("max by (job");
+    assertTotal(name, "10", 52, folder);
+  }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"queues_blocked", "queues_unread"})
+  void unknownJobDoesNotHideTheProblemsOfAnother(String name, @TempDir Path folder)
+      throws Exception {
+    assertTotal(name, "NaN", 42, folder);
+  }
+
+  private String expression(String name) {
+    return dashboard.findValuesAsString("expr").stream()
+        .filter(text -> text.contains("lanekeeper_" + name + "{"))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  /** Two workers of one job report 42, and a worker of another job the given value. */
+  private void assertTotal(String name, String other, int total, Path folder) throws Exception {
     Files.writeString(
         folder.resolve("totals.yml"),
         """
@@ -70,12 +83,14 @@ class DashboardFileIT {
             input_series:
               - {series: 'METRIC{job="a", instance="1", state="parked"}', values: '42'}
               - {series: 'METRIC{job="a", instance="2", state="parked"}', values: '42'}
-              - {series: 'METRIC{job="b", instance="3", state="parked"}', values: '10'}
+              - {series: 'METRIC{job="b", instance="3", state="parked"}', values: 'OTHER'}
             promql_expr_test:
-              - {expr: 'max(PANEL)', eval_time: 0m, exp_samples: [{labels: '{}', value: 52}]}
+              - {expr: 'max(PANEL)', eval_time: 0m, exp_samples: [{labels: '{}', value: TOTAL}]}
         """
-            .replace("METRIC", metric)
-            .replace("PANEL", expression.replaceAll("\\$\\w+", ".*")));
+            .replace("METRIC", "lanekeeper_" + name)
+            .replace("OTHER", other)
+            .replace("TOTAL", Integer.toString(total))
+            .replace("PANEL", expression(name).replaceAll("\\$\\w+", ".*")));
     Tool.onThePath("promtool", "prometheus").run(folder, "test", "rules", "totals.yml");
   }
 
