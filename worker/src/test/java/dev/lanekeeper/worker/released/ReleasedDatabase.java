@@ -34,8 +34,8 @@ record ReleasedDatabase(String version) {
 
   private static final List<String> VERSIONS =
       List.of(
-          "0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0", "0.10.0",
-          "1.0.0");
+          "0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0", "0.10.0", "1.0.0",
+          "1.1.0");
 
   /**
    * Returns each version from the given one on, with each product. CI opens all versions on

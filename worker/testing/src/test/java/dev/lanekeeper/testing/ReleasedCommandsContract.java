@@ -66,7 +66,9 @@ public abstract class ReleasedCommandsContract {
   /** The build checks that today's page is current, so it stands for the program. */
   @ParameterizedTest
   @ValueSource(
-      strings = {"0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0", "0.10.0", "1.0.0"})
+      strings = {
+        "0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0", "0.10.0", "1.0.0", "1.1.0"
+      })
   protected void everyNameInTheReleasedReferenceIsStillThere(String version) throws IOException {
     try (InputStream page =
         requireNonNull(getClass().getResourceAsStream("/released/" + version + "/reference.txt"))) {

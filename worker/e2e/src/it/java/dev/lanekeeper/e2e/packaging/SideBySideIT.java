@@ -41,7 +41,7 @@ import tools.jackson.databind.json.JsonMapper;
 @ExtendWith(BrokerExtension.class)
 @Tag("long")
 class SideBySideIT {
-  private static final String LAST_RELEASE = "2d3670a4";
+  private static final String LAST_RELEASE = "a46368d6";
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
   private static final List<String> CUSTOMERS = List.of("a", "b", "c", "d");
 
