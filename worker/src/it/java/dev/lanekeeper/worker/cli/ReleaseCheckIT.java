@@ -32,10 +32,10 @@ class ReleaseCheckIT {
   void continuesWithTheClassesThatHaveNotPassed() throws Exception {
     assertThat(check("", result("SlowIT", 0, 0), result("LeaseIT", 1, 0)))
         .containsPattern("SlowIT +local +passed +" + bash("git rev-parse --short HEAD").strip())
-        .contains("3 passed, 1 failed, 0 skipped, 1 pending", "exit 1");
+        .contains("4 passed, 1 failed, 0 skipped, 1 pending", "exit 1");
 
     assertThat(check("", result("MainJobIT", 0, 0), result("LeaseIT", 0, 0)))
-        .contains("5 passed", "exit 0");
+        .contains("6 passed", "exit 0");
     assertThat(folder.resolve("calls"))
         .content()
         .contains("MainJobIT", "LeaseIT")
@@ -46,7 +46,7 @@ class ReleaseCheckIT {
   void classWithASkippedTestIsNoPass() throws Exception {
     assertThat(
             check("", result("SlowIT", 0, 0), result("LeaseIT", 0, 0), result("MainJobIT", 0, 1)))
-        .contains("4 passed, 0 failed, 1 skipped", "exit 1");
+        .contains("5 passed, 0 failed, 1 skipped", "exit 1");
   }
 
   @Test
@@ -64,7 +64,7 @@ class ReleaseCheckIT {
     assertThat(check("", result("MainJobIT", 0, 0)))
         .containsPattern("SlowIT +local +passed .* earlier commit")
         .doesNotContainPattern("MainJobIT .* earlier")
-        .containsPattern("from an earlier commit than \\w+: 3");
+        .containsPattern("from an earlier commit than \\w+: 4");
   }
 
   @Test
@@ -81,12 +81,13 @@ class ReleaseCheckIT {
   }
 
   @Test
-  void databasesAreTestedOnTheOldestSupportedServers() throws Exception {
+  void databasesAreTestedOnTheOldestServersAndTheNewestPostgres() throws Exception {
     check("databases");
 
     assertThat(Files.readAllLines(folder.resolve("calls")))
         .satisfiesExactly(
             call -> assertThat(call).contains("=postgresql", "postgres.binaries.version=13."),
+            call -> assertThat(call).contains("=postgresql", "postgres.binaries.version=18."),
             call -> assertThat(call).contains("-Dtest.database=mysql"))
         .allSatisfy(call -> assertThat(call).contains("-Dit.tags=databases"));
     assertThat(folder.resolve("installs")).content().contains("mysql-server=8.0.19");
@@ -96,7 +97,7 @@ class ReleaseCheckIT {
   void failedBuildOnAnOldServerIsNoPass() throws Exception {
     Files.writeString(folder.resolve("mvn"), "#!/bin/sh\nexit 1");
 
-    assertThat(check("databases")).contains("0 passed, 2 failed", "exit 1");
+    assertThat(check("databases")).contains("0 passed, 3 failed", "exit 1");
   }
 
   private static String result(String name, int failures, int skipped) {
