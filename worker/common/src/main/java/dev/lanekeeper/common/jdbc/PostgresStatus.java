@@ -1,5 +1,6 @@
 package dev.lanekeeper.common.jdbc;
 
+import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -28,6 +29,11 @@ public final class PostgresStatus {
   private static final Optional<Method> STATE = method("getTransactionState");
   private static final Optional<Method> PROCESS_ID = method("getBackendPID");
 
+  private static final Optional<Method> EXECUTOR = method("getQueryExecutor");
+
+  /** The driver's reference to its running {@code COPY}, for which it has no accessor. */
+  private static final Optional<Field> COPY = copyField();
+
   private PostgresStatus() {}
 
   /** Returns the process id that the driver got when it connected, or 0. Poolers invent theirs. */
@@ -42,6 +48,8 @@ public final class PostgresStatus {
 
   /**
    * Returns true only if the connection's transaction has the {@link #MARK}, and has not failed.
+   * Returns false if {@link #hasOpenCopy} does not know the driver, so that the caller's query
+   * waits for such a {@code COPY} instead of the commit.
    */
   public static boolean isInMarkedTransaction(Connection connection) {
     try {
@@ -49,6 +57,7 @@ public final class PostgresStatus {
       return driver != null
           && PARAMETER.isPresent()
           && STATE.isPresent()
+          && COPY.isPresent()
           && "on".equals(PARAMETER.get().invoke(driver, "default_transaction_read_only"))
           && "OPEN".equals(String.valueOf(STATE.get().invoke(driver)))
           && !((Connection) driver).isClosed();
@@ -65,6 +74,34 @@ public final class PostgresStatus {
           ? Optional.ofNullable((String) PARAMETER.get().invoke(driver, "server_encoding"))
           : Optional.empty();
     } catch (SQLException | ReflectiveOperationException unknown) {
+      return Optional.empty();
+    }
+  }
+
+  /**
+   * Returns whether a {@code COPY} has begun and not ended. Until it ends, the driver lets every
+   * statement, commit and rollback wait without a limit.
+   */
+  public static boolean hasOpenCopy(Connection connection) {
+    try {
+      Object driver = Wrappers.unwrap(connection, DRIVER).orElse(null);
+      return driver != null
+          && EXECUTOR.isPresent()
+          && COPY.isPresent()
+          && COPY.get().get(EXECUTOR.get().invoke(driver)) != null;
+    } catch (SQLException | ReflectiveOperationException unknown) {
+      return false;
+    }
+  }
+
+  private static Optional<Field> copyField() {
+    List<Class<?>> executor = Wrappers.loadable("org.postgresql.core.v3.QueryExecutorImpl");
+    try {
+      return executor.isEmpty()
+          ? Optional.empty()
+          : Optional.of(executor.get(0).getDeclaredField("lockedFor"))
+              .filter(Field::trySetAccessible);
+    } catch (NoSuchFieldException otherDriver) {
       return Optional.empty();
     }
   }

@@ -14,6 +14,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.jdbi.v3.core.statement.SqlStatements;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -68,16 +69,56 @@ public final class HandlerWatchdog {
     this.scope = scope;
   }
 
-  /** Runs a handler's code and monitors its duration. */
+  /**
+   * Monitors the handler calls of one thread. Each stays monitored until the next one or {@link
+   * #end}, because the worker's own calls wait for whatever it has left open on the connection. Not
+   * thread-safe.
+   */
+  final class Watch {
+    private final Call call;
+    private @Nullable RunningHandler latest;
+
+    private Watch(Call call) {
+      this.call = call;
+    }
+
+    <T> T run(Attempt attempt, Callable<T> code) throws Exception {
+      end();
+      RunningHandler handler =
+          new RunningHandler(attempt.incoming(), call, scope.nanoTime().getAsLong());
+      latest = handler;
+      running.add(handler);
+      boolean hasThrown = true;
+      try {
+        T result = call.thread().slot().time(() -> HandlerCode.guarded(code));
+        hasThrown = false;
+        return result;
+      } finally {
+        handler.leaveHandler(hasThrown);
+      }
+    }
+
+    /** Ends the monitoring, and throws as {@link RunningHandler#finish} does. Idempotent. */
+    void end() {
+      if (latest != null) {
+        running.remove(latest);
+        latest.finish();
+      }
+    }
+  }
+
+  /** Returns a watch, which the caller must end. */
+  Watch watch(Call call) {
+    return new Watch(call);
+  }
+
+  /** Runs a handler's code outside a transaction, and monitors its duration. */
   <T> T watch(Attempt attempt, Call call, Callable<T> code) throws Exception {
-    RunningHandler handler =
-        new RunningHandler(attempt.incoming(), call, scope.nanoTime().getAsLong());
-    running.add(handler);
+    Watch watch = watch(call);
     try {
-      return call.thread().slot().time(() -> HandlerCode.guarded(code));
+      return watch.run(attempt, code);
     } finally {
-      running.remove(handler);
-      handler.finish();
+      watch.end();
     }
   }
 

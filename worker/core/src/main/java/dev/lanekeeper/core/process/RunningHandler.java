@@ -7,7 +7,10 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** One call of a handler, which ends either by returning or by a timeout. Thread-safe. */
+/**
+ * One call of a handler, and the worker's calls on its connection that follow. Either may time out
+ * until {@link #finish}. Thread-safe.
+ */
 final class RunningHandler {
 
   private static final List<String> DRIVER_PACKAGES =
@@ -19,7 +22,9 @@ final class RunningHandler {
   private final long startedAt;
   private List<StackTraceElement> lastStack = List.of();
   private int samplesInStatement;
-  private boolean returned;
+  private boolean hasLeftHandler;
+  private boolean hasOwnFailure;
+  private boolean finished;
   private volatile boolean reported;
   private boolean abandoned;
   private volatile @Nullable HandlerTimeoutException timeout;
@@ -85,10 +90,10 @@ final class RunningHandler {
     return timeout != null;
   }
 
-  /** Fails the attempt, unless the handler has returned. */
-  @SuppressWarnings("Interruption") // Synchronized, so the handler call is still running.
+  /** Fails the attempt, unless the call has finished. */
+  @SuppressWarnings("Interruption") // Synchronized, so the thread is still in this call.
   synchronized void timeOut(String reason) {
-    if (returned) {
+    if (finished) {
       return;
     }
     timeout = snapshot(reason);
@@ -96,21 +101,36 @@ final class RunningHandler {
     // a statement is interrupted.
     call.abort().accept(timeout);
     thread.interrupt();
-    abandoned = call.thread().abandon(timeout);
+    // A driver gives up on a closed connection, so only a handler can keep its thread.
+    abandoned = !hasLeftHandler && call.thread().abandon(timeout);
   }
 
   /**
-   * Marks the call as finished; must run in the handler's thread. Throws if the call has timed out,
-   * even if the handler returned normally.
+   * Notes that the handler has returned or thrown; must run in its thread. Throws if the call has
+   * timed out, even if the handler returned normally.
+   */
+  synchronized void leaveHandler(boolean hasThrown) {
+    if (timeout != null) {
+      finish();
+    }
+    hasLeftHandler = true;
+    hasOwnFailure = hasThrown;
+  }
+
+  /**
+   * Ends the time in which the call can time out; must run in the handler's thread. Throws if it
+   * has timed out, unless the handler had thrown before. Idempotent.
    */
   synchronized void finish() {
-    returned = true;
+    finished = true;
     if (timeout != null) {
       Thread.interrupted();
       if (abandoned) {
         throw new AbandonedAttemptError();
       }
-      throw timeout;
+      if (!hasOwnFailure) {
+        throw timeout;
+      }
     }
   }
 }

@@ -53,6 +53,13 @@ public final class BrokenTransactionException extends RuntimeException {
         null);
   }
 
+  static BrokenTransactionException openCopy() {
+    return new BrokenTransactionException(
+        "the handler returned during a COPY, so its work was rolled back. Call endCopy(), or read"
+            + " until readFromCopy() returns null",
+        null);
+  }
+
   /** Returns the exception for a handler that caught the given SQL failure and continued. */
   static BrokenTransactionException after(SQLException failure) {
     String cause = ErrorText.brief(failure);

@@ -1,6 +1,7 @@
 package dev.lanekeeper.core.process.transaction;
 
 import dev.lanekeeper.common.jdbc.GuardedConnection;
+import dev.lanekeeper.common.jdbc.PostgresStatus;
 import dev.lanekeeper.common.jdbc.SqlFailures;
 import dev.lanekeeper.common.jdbc.Wrappers;
 import dev.lanekeeper.common.settings.Passwords;
@@ -12,6 +13,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.HandleConsumer;
@@ -39,6 +41,8 @@ public final class MessageTransaction {
   private boolean wasAutoCommit;
   private boolean rollbackOnly;
   private boolean committed;
+  private boolean mayCopy;
+  private Runnable verifiedAction = () -> {};
   private Runnable endAction = () -> {};
   private @Nullable Consumer<Throwable> onUnverified;
 
@@ -78,6 +82,11 @@ public final class MessageTransaction {
   /** Returns the handle. Actions of {@link Handle#afterCommit} run only after a verified commit. */
   public Handle handle() {
     return handle;
+  }
+
+  /** Sets an action that runs once the transaction is verified, and only its commit remains. */
+  public void onVerified(Runnable action) {
+    verifiedAction = action;
   }
 
   /** Sets an action that runs in the transaction's thread after the commit or rollback. */
@@ -122,6 +131,7 @@ public final class MessageTransaction {
     CommitGuard.of(handle).ifPresent(guard -> guard.expectApplied(handle, first));
     TransactionCheck.Mark mark = check.mark(handle, first);
     this.onUnverified = onUnverified;
+    mayCopy = check == TransactionCheck.INBOX_ROW; // PostgreSQL's check.
     try {
       runGuarded(handlers);
     } catch (Exception failure) {
@@ -132,7 +142,46 @@ public final class MessageTransaction {
         .ifPresentOrElse(provided -> provided.verifyBeforeCommit(verification), verification);
   }
 
+  /**
+   * Makes one call of a handler within {@link #runHandlers}, and closes the connection if that call
+   * leaves a {@code COPY} open.
+   *
+   * @throws BrokenTransactionException if the handler has returned during its {@code COPY}
+   * @throws Exception what the handler threw
+   */
+  public <T> T callHandler(Callable<T> code) throws Exception {
+    T result;
+    try {
+      result = code.call();
+    } catch (Throwable failure) {
+      abortOpenCopy();
+      throw failure;
+    }
+    requireNoOpenCopy();
+    return result;
+  }
+
+  private void requireNoOpenCopy() {
+    if (abortOpenCopy()) {
+      throw BrokenTransactionException.openCopy();
+    }
+  }
+
+  /** Closes a connection on which no call would return, and returns whether it was one. */
+  private boolean abortOpenCopy() {
+    if (!mayCopy || !PostgresStatus.hasOpenCopy(connection)) {
+      return false;
+    }
+    try {
+      Wrappers.physical(connection).abort(Runnable::run);
+    } catch (SQLException failure) {
+      log.debug("a connection with an open COPY did not close cleanly", failure);
+    }
+    return true;
+  }
+
   private void verify(TransactionCheck.Mark mark) {
+    requireNoOpenCopy(); // A framework's before-commit actions have run since the handler.
     try {
       if (!mark.isSameTransaction()) {
         throw BrokenTransactionException.ended();
@@ -142,6 +191,7 @@ public final class MessageTransaction {
           ? broken
           : failure;
     }
+    verifiedAction.run();
     onUnverified = null;
   }
 
@@ -253,6 +303,7 @@ public final class MessageTransaction {
   }
 
   private void restoreAutoCommit() {
+    abortOpenCopy(); // An after-commit action can begin one.
     try {
       connection.setAutoCommit(wasAutoCommit);
     } catch (SQLException failure) {

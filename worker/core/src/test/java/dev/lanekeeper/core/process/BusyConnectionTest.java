@@ -1,0 +1,171 @@
+package dev.lanekeeper.core.process;
+
+import static dev.lanekeeper.testing.Messages.unsequenced;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.common.jdbc.Wrappers;
+import dev.lanekeeper.core.config.OnExhausted;
+import dev.lanekeeper.core.process.failure.FailureClassifier;
+import dev.lanekeeper.core.store.group.FirstSequence;
+import dev.lanekeeper.testing.EachDatabase;
+import dev.lanekeeper.testing.ProcessingFixture;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.jdbi.v3.core.Handle;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+
+/** The worker's next call waits for something that a handler has left running. */
+@ParameterizedClass
+@EachDatabase
+class BusyConnectionTest {
+  private static final HandlerWatchdog.Limits TIMED_OUT =
+      new HandlerWatchdog.Limits(Duration.ofDays(1), Duration.ZERO);
+
+  /** Rows that keep coming for minutes, so that no socket times out. */
+  private static final String SLOW_ROWS =
+      """
+      select repeat('x', 20000), sleep(0.05)
+        from information_schema.collations a, information_schema.collations b
+      """;
+
+  private final DatabaseProduct product;
+  private final int lock = ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE);
+  @AutoClose private final ProcessingFixture fixture;
+  @AutoClose private final Connection other;
+  private final FutureTask<Outcome> attempt;
+  private final Thread thread;
+
+  BusyConnectionTest(DatabaseProduct product) throws SQLException {
+    this.product = product;
+    fixture = new ProcessingFixture(product, OnExhausted.PARK, FirstSequence.ONE);
+    other = DriverManager.getConnection(fixture.url());
+    attempt = new FutureTask<>(() -> fixture.process(unsequenced("A", "1")));
+    thread = new Thread(attempt);
+  }
+
+  @BeforeEach
+  void takeLock() throws SQLException {
+    assumeThat(product).as("H2 has no socket").isNotEqualTo(DatabaseProduct.H2);
+    if (product == DatabaseProduct.POSTGRESQL) {
+      try (Statement statement = other.createStatement()) {
+        statement.execute("select pg_advisory_lock(" + lock + ")");
+      }
+    }
+  }
+
+  @Test
+  void waitingRollbackEndsAtTheTimeoutWithTheHandlersOwnError() throws Exception {
+    fixture.handlerDoes(
+        (message, handle) -> {
+          keepBusy(handle);
+          throw new IllegalStateException("no currency");
+        });
+
+    assertThat(failureAtTimeoutIn("rollBack")).hasMessage("no currency");
+  }
+
+  @Test
+  void waitingStatementFailsTheAttemptAtTheTimeout() throws Exception {
+    fixture.handlerDoes(
+        (message, handle) -> {
+          keepBusy(handle);
+          return Optional.of("a result");
+        });
+
+    assertThat(failureAtTimeoutIn("storeResult")).hasMessageContaining("--handler-timeout");
+  }
+
+  @Test
+  void streamedResultThatEndsIsNoObstacle() {
+    fixture.handlerDoes(
+        (message, handle) -> {
+          stream(handle, "select 1 union all select 2 union all select 3");
+          return Optional.empty();
+        });
+
+    assertThat(fixture.process(unsequenced("A", "1"))).isInstanceOf(Outcome.Applied.class);
+  }
+
+  /** A deferred trigger delays the commit, as a synchronous standby does. */
+  @Test
+  void slowCommitIsNeitherReportedNorCancelled() throws Exception {
+    assumeThat(product).isEqualTo(DatabaseProduct.POSTGRESQL);
+    fixture.execute(
+        "create function delay() returns trigger language plpgsql set lock_timeout = 0"
+            + " as 'begin perform pg_advisory_xact_lock("
+            + lock
+            + "); return null; end'");
+    fixture.execute(
+        "create constraint trigger delay after insert on effect_log initially deferred"
+            + " for each row execute function delay()");
+    thread.start();
+    awaitLockWait();
+
+    fixture.processing().watchdog().check(TIMED_OUT);
+    assertThat(fixture.processing().watchdog().hanging()).isEmpty();
+    other.close();
+
+    assertThat(attempt.get()).isInstanceOf(Outcome.Applied.class);
+    assertThat(fixture.attempts()).containsExactly(1);
+    assertThat(fixture.effects("A")).containsExactly("1");
+  }
+
+  private Throwable failureAtTimeoutIn(String method) throws Exception {
+    thread.start();
+    await()
+        .until(
+            () ->
+                Stream.of(thread.getStackTrace())
+                    .anyMatch(at -> at.getMethodName().equals(method)));
+
+    fixture.processing().watchdog().check(TIMED_OUT);
+
+    assertThat(attempt.get(1, TimeUnit.MINUTES)).isInstanceOf(Outcome.TryAgain.class);
+    other.close();
+    assertThat(fixture.failures()).containsExactly(FailureClassifier.Kind.FAILED);
+    assertThat(fixture.processing().watchdog().hanging()).isEmpty();
+    fixture.handlerSucceeds();
+    fixture.processWithRetries(unsequenced("A", "1"));
+    assertThat(fixture.effects("A")).containsExactly("1");
+    assertThat(fixture.attempts()).hasSize(1);
+    assertThat(fixture.runs()).isEqualTo(2);
+    return fixture.causes().get(0);
+  }
+
+  /** Leaves a statement running in another thread on PostgreSQL, and a result open elsewhere. */
+  private void keepBusy(Handle handle) throws SQLException {
+    if (product != DatabaseProduct.POSTGRESQL) {
+      stream(handle, SLOW_ROWS);
+      return;
+    }
+    Statement statement = Wrappers.physical(handle.getConnection()).createStatement();
+    String sql = "set local lock_timeout = 0; select pg_advisory_xact_lock(" + lock + ")";
+    new Thread(new FutureTask<>(() -> statement.execute(sql))).start();
+    awaitLockWait();
+  }
+
+  private static void stream(Handle handle, String query) throws SQLException {
+    Statement statement = handle.getConnection().createStatement();
+    statement.setFetchSize(1);
+    assertThat(statement.executeQuery(query).next()).isTrue();
+  }
+
+  private void awaitLockWait() {
+    String waiting = "select 1 from pg_locks where not granted and objid = " + lock;
+    await().until(() -> !fixture.query(waiting).isEmpty());
+  }
+}
