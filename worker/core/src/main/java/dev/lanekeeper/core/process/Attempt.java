@@ -57,9 +57,9 @@ final class Attempt {
     return incoming.isHeld() ? incoming : incoming.atDeferredPosition(envelope.lease().position());
   }
 
-  /** Returns the message as the handler sees it. */
+  /** Returns the message as the handler sees it, also before the attempt has begun. */
   Message forHandler() {
-    return incoming.message().withAttempt(number).withOriginal(original());
+    return incoming.message().withAttempt(Math.max(number, 1)).withOriginal(original());
   }
 
   private BrokerMessage original() {

@@ -69,7 +69,7 @@ record EffectCalls(
   /** Returns whether the message has an effect, or the handler fails to say so. */
   boolean mayHaveEffect(Attempt attempt) {
     try {
-      return handler instanceof EffectHandler && hasEffect(attempt.forHandler().withAttempt(1));
+      return handler instanceof EffectHandler && hasEffect(attempt.forHandler());
     } catch (Exception failure) {
       return true; // The failure is reported when the message is processed alone.
     }
@@ -77,7 +77,7 @@ record EffectCalls(
 
   /** Returns whether the message needs nothing but its call, if it is next. */
   boolean isPlainCall(Attempt attempt) {
-    Message message = attempt.incoming().message();
+    Message message = attempt.forHandler();
     try {
       return !attempt.needsPreparation()
           && hasEffect(message)

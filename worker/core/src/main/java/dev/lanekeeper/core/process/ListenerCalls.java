@@ -123,7 +123,8 @@ public final class ListenerCalls {
     }
     List<Attempt> unclaimed = withoutEarlierClaims(handle, plan.next());
     List<Call> calls = unclaimed.stream().map(attempt -> new Call(attempt)).toList();
-    if (!claims.claim(handle, messages(unclaimed), processor.effects()::claimDuration)) {
+    List<Message> toClaim = unclaimed.stream().map(Attempt::forHandler).toList();
+    if (!claims.claim(handle, toClaim, processor.effects()::claimDuration)) {
       lookupsLeft.set(LOOKUPS);
       transaction.setRollbackOnly();
       return Optional.empty();

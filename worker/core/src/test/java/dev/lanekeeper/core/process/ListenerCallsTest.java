@@ -174,6 +174,16 @@ class ListenerCallsTest implements ListenerHandler {
   }
 
   @Test
+  void messageWhoseOriginalShowsThatItIsMisroutedIsParked() {
+    RawMessage misrouted = unsequenced("A", "misrouted by its original");
+
+    assertThat(claim(List.of(), misrouted)).isEmpty();
+
+    assertThat(fixture.process(misrouted)).isInstanceOf(Outcome.Parked.class);
+    assertThat(called).isEmpty();
+  }
+
+  @Test
   void listenerThatReturnsAfterItsTimeoutIsNotCalledAgain() {
     duringCall =
         () -> {
@@ -239,6 +249,15 @@ class ListenerCallsTest implements ListenerHandler {
     assertThat(fixture.runs()).isZero();
   }
 
+  @Test
+  void sharedTransactionWaitsForTheClaimOnItsLastMessage() {
+    claim(List.of(), SECOND);
+
+    assertThat(deferAndHandle(FIRST, SECOND)).isInstanceOf(Outcome.Split.class);
+
+    assertThat(fixture.runs()).isZero();
+  }
+
   private Outcome deferAndHandle(RawMessage... messages) {
     List<Envelope> deferred = DeferredRows.defer(fixture, messages);
     fixture.useTransactionalHandler();
@@ -274,6 +293,7 @@ class ListenerCallsTest implements ListenerHandler {
   public Optional<String> messageGroupOf(Message message) {
     return switch (message.dedupKey().id()) {
       case "misrouted" -> Optional.of("other");
+      case "misrouted by its original" -> message.original().map(original -> "other");
       case "broken" -> throw new IllegalStateException("unreadable");
       default -> Optional.of(message.messageGroup());
     };
