@@ -9,12 +9,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import dev.lanekeeper.api.Fingerprint;
+import dev.lanekeeper.producer.check.CheckedRecords;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -86,8 +89,22 @@ class DatabaseExportsTest {
         .containsExactly("A 2");
   }
 
+  @Test
+  void sequenceMayHaveLeadingZerosWhichItsIdKeeps() {
+    String fields =
+        "--group-field=account --id-field=number --sequence-field=number --type=bank.v1";
+    List<Long> sequences = new ArrayList<>();
+    Path file = ofCase("exports/padded.csv");
+
+    assertThat(keys(file, fields)).hasSize(3).startsWith("giro 000000000000004711");
+    CheckedRecords.forEach(
+        FileReading.check(file, fields).files(),
+        (position, record, sequence) -> sequences.add(sequence));
+    assertThat(sequences).containsExactly(4711L, 4712L, 4713L);
+  }
+
   @ParameterizedTest
-  @ValueSource(strings = {"1.5", "0.0", "1.000"})
+  @ValueSource(strings = {"1.5", "0.0", "1.000", "000"})
   void sequenceThatIsNotClearlyWholeIsRefused(String sequence) throws IOException {
     assertThat(refused(write("a.csv", HEADER + "delete,A,," + sequence + ",,,,,\n"), ""))
         .contains("not a whole number");

@@ -3,7 +3,7 @@ package dev.lanekeeper.ledger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Parses sequence numbers, which are whole numbers from 1. */
+/** Parses sequence numbers, which are whole numbers from 1. Allows leading zeros. */
 final class SequenceNumber {
   private static final int MAX_DIGITS = 18;
 
@@ -25,7 +25,12 @@ final class SequenceNumber {
   }
 
   static long parse(String field, String text) throws FieldException {
-    if (!Digits.isWhole(text) || text.length() > MAX_DIGITS || text.equals("0")) {
+    int zeros = 0;
+    while (text.startsWith("0", zeros)) {
+      zeros++;
+    }
+    int digits = text.length() - zeros;
+    if (Digits.end(text, zeros) != text.length() || digits == 0 || digits > MAX_DIGITS) {
       throw new FieldException(
           field
               + " "

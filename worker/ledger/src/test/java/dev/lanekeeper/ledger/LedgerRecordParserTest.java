@@ -138,7 +138,15 @@ class LedgerRecordParserTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"0", "-1", "1.5", "01", "1e0", "x", "9999999999999999999"})
+  @ValueSource(strings = {"01", "00000000000000000000000001"})
+  void sequenceMayHaveLeadingZeros(String text) {
+    set(Field.SEQ, text);
+
+    assertThat(problems()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"0", "-1", "1.5", "00", "1e0", "x", "9999999999999999999"})
   void sequenceIsAWholeNumberFromOne(String text) {
     set(Field.SEQ, text);
 
