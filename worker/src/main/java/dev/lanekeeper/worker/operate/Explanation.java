@@ -25,6 +25,10 @@ import java.util.Optional;
 /** Explains why a group is blocked, and suggests actions that fix it. */
 public final class Explanation {
 
+  private static final String FIRST_SEQUENCE_ADVICE =
+      "If the numbers of your groups do not begin at 1, restart the workers with --first-sequence"
+          + " any, so that new groups start with their first message.";
+
   private final GroupReport.Detail detail;
   private final ReportQueries.Group group;
   private final GroupKey key;
@@ -128,12 +132,20 @@ public final class Explanation {
             + ", and holds "
             + CountText.of(group.heldCount(), "later message")
             + ".";
-    return detail.deferredError().isPresent()
-        ? inProgress(situation, detail.deferredError())
-        : new Advice(
+    if (detail.deferredError().isPresent()) {
+      return inProgress(situation, detail.deferredError());
+    }
+    Advice advice =
+        new Advice(
             situation
                 + " A missing message is still in the topic, or was never sent. The group"
-                + " is parked when --gap-timeout has passed.");
+                + " is parked when --gap-timeout has passed, and only then can its gap be skipped.");
+    return detail.awaitsFirstSequence()
+        ? advice.option(
+            FIRST_SEQUENCE_ADVICE
+                + " This group keeps waiting. Once it is parked, continue it with:",
+            detail.onHead(Kind.SKIP_HEAD))
+        : advice;
   }
 
   /** Describes a group that workers process, with the last error of its next message. */
@@ -191,16 +203,13 @@ public final class Explanation {
                   + lastError("Its last attempt has failed", head.flatMap(HeldSummary::lastError)))
           .option("If 'status' shows no open request, continue with:", suggest(Kind.REDRIVE));
     }
-    String error =
-        head.flatMap(HeldSummary::lastError).map(ErrorText::brief).orElse("no error recorded");
-    if (head.flatMap(HeldSummary::lastError).filter(ErrorText::hasLaterError).isPresent()) {
+    Optional<String> recorded = head.flatMap(HeldSummary::lastError);
+    String error = recorded.map(ErrorText::brief).orElse("no error recorded");
+    if (recorded.filter(ErrorText::hasLaterError).isPresent()) {
       return withOtherContent(
           new Advice(
-                  "The last attempt of "
-                      + name
-                      + " has failed: "
-                      + sentence(error)
-                      + heldMessages())
+                  heldMessages()
+                      + lastError("The last attempt of " + name + " has failed", recorded))
               .option("Fix the cause, then:", suggest(Kind.REDRIVE))
               .option("Or, to continue without it:", detail.onHead(Kind.SKIP_HEAD)));
     }
@@ -270,7 +279,14 @@ public final class Explanation {
                 + " did not come within --gap-timeout. "
                 + heldMessages())
         .option("Send the missing messages. The group then continues by itself.")
-        .option("Or, to continue without " + gaps.first() + ":", detail.onHead(Kind.SKIP_HEAD));
+        .option(
+            detail.awaitsFirstSequence()
+                ? FIRST_SEQUENCE_ADVICE
+                    + " Then, to continue this group without "
+                    + gaps.first()
+                    + ":"
+                : "Or, to continue without " + gaps.first() + ":",
+            detail.onHead(Kind.SKIP_HEAD));
   }
 
   private Advice unknownEffect(String name, String error) {
@@ -464,7 +480,16 @@ public final class Explanation {
    * Returns a sentence that must end the situation: the console may hide all after an HTTP status.
    */
   private static String lastError(String introduction, Optional<String> error) {
-    return error.map(text -> " " + introduction + ": " + ErrorText.brief(text)).orElse("");
+    return error.map(text -> " " + introduction + ": " + newestAndOriginal(text)).orElse("");
+  }
+
+  private static String newestAndOriginal(String recorded) {
+    String newest = ErrorText.brief(recorded);
+    return ErrorText.hasLaterError(recorded)
+        ? sentence(newest)
+            + "It was given up for: "
+            + ErrorText.brief(ErrorText.withoutLaterError(recorded))
+        : newest;
   }
 
   private static String sentence(String error) {

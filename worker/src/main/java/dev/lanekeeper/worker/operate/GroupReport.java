@@ -8,6 +8,8 @@ import dev.lanekeeper.core.store.consumer.ConsumerRules;
 import dev.lanekeeper.core.store.consumer.RecordedRules;
 import dev.lanekeeper.core.store.deferred.DeferredMessages;
 import dev.lanekeeper.core.store.group.GroupState;
+import dev.lanekeeper.core.store.group.MessageGroup;
+import dev.lanekeeper.core.store.group.MessageGroups;
 import dev.lanekeeper.core.store.held.HeldKeys;
 import dev.lanekeeper.core.store.held.HeldMessage;
 import dev.lanekeeper.core.store.held.HeldRow;
@@ -61,6 +63,7 @@ public final class GroupReport {
    * @param contradicted the content in the inbox with which the head conflicts
    * @param mayCallAgain whether the head made an external call with an unknown outcome, which the
    *     workers may repeat
+   * @param awaitsFirstSequence whether the group has had no number yet, and waits for 1
    * @param unsent the group's first events that wait in the outbox
    */
   public record Detail(
@@ -75,6 +78,7 @@ public final class GroupReport {
       Optional<SettledContent> contradicted,
       boolean mayCallAgain,
       List<OperatorActions.Entry> actions,
+      boolean awaitsFirstSequence,
       List<UnsentEvent> unsent) {
 
     /** Returns the sequence numbers that are missing before and between the held messages. */
@@ -196,6 +200,11 @@ public final class GroupReport {
         head.filter(message -> MessageQueries.mayCallAgain(handle, group.key(), message.dedupKey()))
             .isPresent(),
         actions.last(handle, group.key()),
+        group.missingSequence().equals(OptionalLong.of(1))
+            && new MessageGroups()
+                .read(handle, group.key())
+                .filter(MessageGroup::hasStarted)
+                .isEmpty(),
         OutboxLookup.unsent(handle, group.key().name(), MAX_UNSENT));
   }
 

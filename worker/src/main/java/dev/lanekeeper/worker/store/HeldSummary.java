@@ -35,6 +35,10 @@ public record HeldSummary(
 
   private static final String HISTORY = "history";
 
+  public HeldSummary {
+    lastError = HeldStatus.errorOf(status, lastError);
+  }
+
   /**
    * Returns the given rows, but clears the last error of each message whose payload was replaced
    * after that error occurred.

@@ -5,6 +5,7 @@ import dev.lanekeeper.common.jdbc.Rows;
 import dev.lanekeeper.core.store.Columns;
 import dev.lanekeeper.core.store.consumer.ConsumerGroups;
 import dev.lanekeeper.core.store.held.HeldMessages;
+import dev.lanekeeper.core.store.held.HeldStatus;
 import dev.lanekeeper.core.store.inbox.Fate;
 import java.sql.Timestamp;
 import java.time.Instant;
@@ -244,7 +245,14 @@ public record MessageLookups(Handle handle, String consumerGroup, int maxRows) {
           case HELD -> atPosition(handle.createQuery(HELD_CONTENT), message);
           case DEFERRED -> atPosition(handle.createQuery(DEFERRED_CONTENT), message);
         };
-    return Rows.of(query, FoundMessage.Content.class).findOne();
+    return Rows.of(query, FoundMessage.Content.class)
+        .findOne()
+        .map(
+            content ->
+                new FoundMessage.Content(
+                    content.payload(),
+                    content.result(),
+                    HeldStatus.errorOf(message.state(), content.error())));
   }
 
   private static Query atPosition(Query query, FoundMessage message) {

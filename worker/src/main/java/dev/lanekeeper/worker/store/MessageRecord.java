@@ -52,6 +52,10 @@ public record MessageRecord(
       Optional<String> lastError,
       int attempts,
       String messageId) {
+    public HeldEntry {
+      lastError = HeldStatus.errorOf(status, lastError);
+    }
+
     /** Returns whether this is a dead letter that an operator has discarded. */
     public boolean isDiscarded() {
       return status.equals(HeldStatus.DISCARDED.label());

@@ -89,6 +89,13 @@ public final class ErrorText {
     return recorded.startsWith(GIVEN_UP_HEADING, recorded.indexOf('\n'));
   }
 
+  /** Returns the error for which a message was given up, without a later one before it. */
+  public static String withoutLaterError(String recorded) {
+    return hasLaterError(recorded)
+        ? recorded.substring(recorded.indexOf('\n') + GIVEN_UP_HEADING.length())
+        : recorded;
+  }
+
   /** Returns the class of a recorded exception and the handler's line, if they were recorded. */
   public static Optional<String> origin(String recorded) {
     return stackTrace(recorded).map(StackTraceText::origin);

@@ -1,5 +1,6 @@
 package dev.lanekeeper.core.store.blocked;
 
+import dev.lanekeeper.core.message.ErrorText;
 import dev.lanekeeper.core.store.GroupKey;
 import dev.lanekeeper.core.store.group.GroupState;
 import java.time.Instant;
@@ -15,7 +16,7 @@ import org.jdbi.v3.core.mapper.PropagateNull;
  * @param reason the reason for its state; empty for a waiting group
  * @param changedAt the time at which it entered that state
  * @param head the message that blocks it; empty if no message is held
- * @param error the head's last error, if any
+ * @param error the error for which the head was given up, or else its last one, if any
  * @param isCorrected whether the head has a corrected payload that was not processed yet
  */
 public record BlockedGroup(
@@ -36,6 +37,10 @@ public record BlockedGroup(
   /** The result of an action on a group whose {@link #version} has changed. */
   public static final String CHANGED_SINCE_SELECTION =
       "left alone, since it changed after it was selected";
+
+  public BlockedGroup {
+    error = error.map(ErrorText::withoutLaterError);
+  }
 
   /** Identifies a held message, its payload and its latest attempt. Immutable. */
   public record Head(

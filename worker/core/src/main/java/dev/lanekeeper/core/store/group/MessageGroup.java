@@ -34,7 +34,7 @@ public record MessageGroup(
           GroupState.OPEN, OptionalLong.empty(), 0, 0, 0, Optional.empty(), Optional.empty());
 
   /** Returns whether the group's first sequence number has been determined. */
-  boolean hasStarted() {
+  public boolean hasStarted() {
     return lastSequence != 0 || firstSequence.isPresent();
   }
 

@@ -58,7 +58,8 @@ public record HeldRow(
         row.getString("fingerprint"),
         raw,
         row.getInt("attempts"),
-        Optional.ofNullable(row.getString("last_error")));
+        HeldStatus.errorOf(
+            row.getString("status"), Optional.ofNullable(row.getString("last_error"))));
   }
 
   private static StoredKeys keys(ResultSet row, RawMessage raw) throws SQLException {

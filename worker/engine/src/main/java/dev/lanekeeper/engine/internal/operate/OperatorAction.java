@@ -1,5 +1,6 @@
 package dev.lanekeeper.engine.internal.operate;
 
+import dev.lanekeeper.core.config.CoreSettings;
 import dev.lanekeeper.core.store.group.GroupAction;
 import dev.lanekeeper.core.store.group.GroupState;
 import dev.lanekeeper.core.store.group.MessageGroup;
@@ -60,8 +61,14 @@ public sealed interface OperatorAction<R>
 
     void check(LockedGroup group) {
       GroupState state = group.row().state();
+      String when =
+          state == GroupState.WAITING && states.test(GroupState.PARKED)
+              ? ". A group that waits for a missing number is parked when "
+                  + group.hints().parameter(CoreSettings.GAP_TIMEOUT.key())
+                  + " has passed; try again then"
+              : "";
       NotPossibleException.unless(
-          states.test(state), group.key() + " is " + state.label() + refusal);
+          states.test(state), group.key() + " is " + state.label() + refusal + when);
     }
   }
 

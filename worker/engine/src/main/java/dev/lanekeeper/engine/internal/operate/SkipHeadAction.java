@@ -1,6 +1,9 @@
 package dev.lanekeeper.engine.internal.operate;
 
 import dev.lanekeeper.common.output.CountText;
+import dev.lanekeeper.core.message.ErrorText;
+import dev.lanekeeper.core.store.consumer.RecordedRules;
+import dev.lanekeeper.core.store.group.FirstSequence;
 import dev.lanekeeper.core.store.group.GroupAction;
 import dev.lanekeeper.core.store.group.GroupState;
 import dev.lanekeeper.core.store.group.MessageGroup;
@@ -99,6 +102,9 @@ public record SkipHeadAction(
   private static Change<String> skipGap(LockedGroup group, HeldRow first) {
     long from = group.row().lastSequence() + 1;
     long to = first.message().sequence().orElse(from) - 1;
+    if (to - from >= MAX_SKIPPED_GAP && mayStartAnywhere(group)) {
+      return unpark(group.row().startAt(to + 1), 0, "the group starts at sequence " + (to + 1));
+    }
     NotPossibleException.unless(
         to - from < MAX_SKIPPED_GAP,
         String.format(
@@ -118,6 +124,13 @@ public record SkipHeadAction(
     return unpark(next, 0, "skipped the missing " + missing);
   }
 
+  /** Returns whether the group needs no inbox rows for the numbers before its first message. */
+  private static boolean mayStartAnywhere(LockedGroup group) {
+    return !group.row().hasStarted()
+        && new RecordedRules().read(group.handle(), group.key().consumerGroup()).sequences().first()
+            == FirstSequence.ANY;
+  }
+
   private Change<String> skipMessage(LockedGroup group, HeldRow head) {
     HeldMessage message = head.message();
     HeadEffectCheck.requireUnclaimed(group, message.dedupKey());
@@ -131,7 +144,7 @@ public record SkipHeadAction(
         HeldStatus.DEAD,
         message.reason(),
         message.attempts(),
-        message.lastError());
+        message.lastError().map(ErrorText::withoutLaterError));
     MessageGroup next = group.row().addHeld(-1);
     String skipped =
         "the head "

@@ -35,6 +35,10 @@ public record DeadLetterSummary(
   private static final String NEWEST =
       SELECT + " order by held_at desc, message_group, position fetch first :max_rows rows only";
 
+  public DeadLetterSummary {
+    lastError = lastError.map(ErrorText::withoutLaterError);
+  }
+
   /**
    * Returns all dead letters, the oldest first. The rows are fetched in pages, and only the first
    * line of each error is kept, to save memory.
