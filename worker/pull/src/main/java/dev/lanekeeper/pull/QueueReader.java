@@ -61,7 +61,7 @@ final class QueueReader {
   private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
   private volatile boolean isCaughtUp;
   private long finishedMessages;
-  private boolean followsSlowCall;
+  private boolean followsAttempt;
 
   /** The position after the last durable message; null until it is read from the broker. */
   private @Nullable Position position;
@@ -158,7 +158,9 @@ final class QueueReader {
     try {
       if (position == null) {
         // A listener finds the claims of others when it takes its own.
-        followsSlowCall = !dispatcher.runsListener() && cursor.history().hasSlowCall();
+        followsAttempt =
+            (!dispatcher.runsListener() && cursor.history().hasSlowCall())
+                || cursor.history().hasFailedMessage();
         position = new Position(queue.storedOffset(), cursor.history().bookmark(queue.name()));
       }
       return isLocked.getAsBoolean()
@@ -259,7 +261,7 @@ final class QueueReader {
       if (finishedMessages >= receiveSize()) {
         return CrashDetection.Past.NONE;
       }
-      return followsSlowCall ? CrashDetection.Past.MAY_BE_CALLED : CrashDetection.Past.UNKNOWN;
+      return followsAttempt ? CrashDetection.Past.MAY_BE_ATTEMPTED : CrashDetection.Past.UNKNOWN;
     }
 
     @Override

@@ -23,6 +23,7 @@ import dev.lanekeeper.core.process.SuspectSlot;
 import dev.lanekeeper.core.process.effect.ScriptedEffectHandler;
 import dev.lanekeeper.core.process.failure.CircuitBreaker;
 import dev.lanekeeper.core.store.group.FirstSequence;
+import dev.lanekeeper.core.store.inbox.Attempts;
 import dev.lanekeeper.core.store.sql.Dialect;
 import dev.lanekeeper.core.telemetry.Activity;
 import dev.lanekeeper.core.telemetry.ProcessEvents;
@@ -182,16 +183,61 @@ class EndlessRetriesTest {
     assertThat(recordedErrors()).isEmpty();
   }
 
-  /** In pull mode, the next worker would not know that the row exists. */
   @Test
-  void messageThatIsOnlyInTheBrokerIsLoggedAndGetsNoRow() {
+  void messageThatIsOnlyInTheBrokerHasItsErrorFromTheFifthFailure() {
     TestDelivery delivery = TestDelivery.first();
-    for (int i = 0; i < 6; i++) {
-      fixture.process(unsequenced("B", "1"), delivery);
-    }
+    failInBroker(delivery, 4);
+    assertThat(recordedErrors()).isEmpty();
+
+    failInBroker(delivery, 1);
 
     assertThat(lines()).singleElement().asString().contains("message_group=B");
+    assertThat(recordedErrors()).containsExactly(ERROR);
+    run("groups", "pause", "B", "--reason=test");
+    assertThat(fixture.process(unsequenced("B", "1"), delivery)).isInstanceOf(Outcome.Held.class);
+    assertThat(run("groups", "explain", "B")).contains(ERROR, "groups skip-head");
+    assertThat(run("groups", "skip-head", "B", "--reason=test")).doesNotContain("never failed");
     assertThat(recordedErrors()).isEmpty();
+  }
+
+  @Test
+  void rowGoesWhenTheBrokerDeliversTheMessageToAnotherWorker() {
+    failInBroker(TestDelivery.first(), 5);
+    assertThat(recordedErrors()).containsExactly(ERROR);
+    fixture.simulateCrash();
+    fixture.handlerSucceeds();
+
+    fixture.process(unsequenced("B", "1"), TestDelivery.repeated());
+
+    assertThat(recordedErrors()).isEmpty();
+    assertThat(fixture.query("select attempts from inbox")).containsExactly("1");
+  }
+
+  /** Pull mode counts no deliveries, so the next reader of a queue asks for such a row. */
+  @Test
+  void onlyARecentFailureOfAMessageInTheBrokerConcernsTheNextReader() {
+    first().fails(5);
+    assertThat(hasFailureInBroker()).isFalse();
+
+    failInBroker(TestDelivery.first(), 5);
+    assertThat(hasFailureInBroker()).isTrue();
+
+    fixture.backdateAttempts();
+    assertThat(hasFailureInBroker()).isFalse();
+  }
+
+  private boolean hasFailureInBroker() {
+    return fixture
+        .database()
+        .jdbi()
+        .withHandle(
+            handle -> Attempts.hasFailureInBroker(handle, ProcessingFixture.CONSUMER_GROUP));
+  }
+
+  private void failInBroker(TestDelivery delivery, int times) {
+    for (int i = 0; i < times; i++) {
+      fixture.process(unsequenced("B", "1"), delivery);
+    }
   }
 
   @Test
@@ -216,7 +262,7 @@ class EndlessRetriesTest {
 
     RetriedMessage.held(fixture.processing(), "B").fails(6);
 
-    assertThat(run("groups", "explain", "B")).contains(ERROR).doesNotContain("no currency");
+    assertThat(run("groups", "explain", "B")).contains(ERROR, "no currency");
     assertThat(fixture.query("select last_error from held_message"))
         .singleElement()
         .asString()
@@ -238,8 +284,8 @@ class EndlessRetriesTest {
     }
 
     assertThat(run("groups", "explain", "B"))
-        .contains("answered 409", "groups redrive")
-        .doesNotContain("answered 401", "answered 429", "--http-retry-statuses");
+        .contains("answered 409", "answered 401", "groups redrive")
+        .doesNotContain("answered 429", "--http-retry-statuses");
     assertThat(fixture.query("select last_error from held_message"))
         .singleElement()
         .asString()

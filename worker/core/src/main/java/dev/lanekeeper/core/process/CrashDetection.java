@@ -21,8 +21,11 @@ public final class CrashDetection {
     /** No other worker has received the message. */
     NONE,
     UNKNOWN,
-    /** The queue's previous owner may still be making the message's call. */
-    MAY_BE_CALLED
+    /**
+     * The queue's previous owner may still be making the message's call, or have recorded its
+     * failure.
+     */
+    MAY_BE_ATTEMPTED
   }
 
   private final LongSupplier nanoTime;
@@ -55,7 +58,7 @@ public final class CrashDetection {
         switch (past) {
           case NONE -> false;
           case UNKNOWN -> isSuspect(raw);
-          case MAY_BE_CALLED -> true;
+          case MAY_BE_ATTEMPTED -> true;
         };
     return Envelope.of(key, raw, lease(hasLease, Duration.ZERO), isSuspect);
   }

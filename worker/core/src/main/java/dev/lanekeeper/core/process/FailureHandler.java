@@ -225,8 +225,8 @@ final class FailureHandler {
 
   /**
    * Logs a handler that keeps failing without using an attempt, and returns the envelope for its
-   * retry. A deferred message becomes a suspect, because such an attempt has a row that can carry
-   * the error. Its success deletes that row, also in a worker that has taken the group over.
+   * retry. The message becomes a suspect, because such an attempt has a row that can carry the
+   * error. Its success deletes that row, also in another worker, for which it is a suspect too.
    */
   private Envelope reportWait(Attempt attempt, Failures failures, Throwable failure) {
     Envelope next = attempt.envelope().after(failures);
@@ -238,7 +238,7 @@ final class FailureHandler {
       scope.report(it -> it.keepsFailing(attempt.incoming().decoded(), waits, failure));
     }
     // The attempt whose failure would be the first reported one already needs its row.
-    return waits + 1 >= FIRST_REPORTED_WAIT && next.lease().isDeferred() ? next.asSuspect() : next;
+    return waits + 1 >= FIRST_REPORTED_WAIT ? next.asSuspect() : next;
   }
 
   /**

@@ -179,7 +179,7 @@ public final class PullDispatcher {
       throws InterruptedException {
     events.received(messages.size());
     warnOfQueueGroups(messages.get(0));
-    List<Envelope> deliveries = envelopes(messages, hasLease, CrashDetection.Past.MAY_BE_CALLED);
+    List<Envelope> deliveries = envelopes(messages, hasLease, CrashDetection.Past.MAY_BE_ATTEMPTED);
     Submission submission = lanes.submit(deliveries);
     while (!submission.hasEnded()) {
       submission.awaitOrDefer(ADVANCE_INTERVAL);

@@ -9,6 +9,7 @@ import dev.lanekeeper.core.store.consumer.CommitLoss;
 import dev.lanekeeper.core.store.consumer.ConsumerListener;
 import dev.lanekeeper.core.store.consumer.LossCause;
 import dev.lanekeeper.core.store.effect.CallClaims;
+import dev.lanekeeper.core.store.inbox.Attempts;
 import dev.lanekeeper.core.store.sql.Dialect;
 import java.sql.Timestamp;
 import java.util.Arrays;
@@ -80,6 +81,12 @@ public record QueueHistory(Jdbi jdbi, LossGuard guard, Decoder decoder, Consumer
   public boolean hasSlowCall() {
     return jdbi.withHandle(
         handle -> CallClaims.hasSlowCall(handle, guard.settings().consumerGroup()));
+  }
+
+  /** Returns whether a worker may have left a failed message in a queue. */
+  public boolean hasFailedMessage() {
+    return jdbi.withHandle(
+        handle -> Attempts.hasFailureInBroker(handle, guard.settings().consumerGroup()));
   }
 
   /** Stores the bookmarks of queues. Call this before the broker gets the offsets after them. */

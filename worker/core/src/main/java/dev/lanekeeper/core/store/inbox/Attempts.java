@@ -70,6 +70,21 @@ public record Attempts(IncomingMessage message) {
        where consumer_group = :consumer_group and source = :source and event_id = :event_id
       """;
 
+  /** The age keeps a row whose message never returns from mattering for good. */
+  private static final String ANY_FAILED_IN_BROKER =
+      """
+      select 1
+        from attempt tried
+       where consumer_group = :consumer_group and last_error is not null
+         and last_started_at > current_timestamp - interval '24' hour
+         and not exists (select 1
+                           from deferred_message waiting
+                          where waiting.consumer_group = tried.consumer_group
+                            and waiting.source = tried.source
+                            and waiting.event_id = tried.event_id)
+       fetch first 1 row only
+      """;
+
   private static final String READ_HELD =
       "select attempts as started, last_error, started_by, "
           + AttemptOwner.recently("started_at")
@@ -105,6 +120,16 @@ public record Attempts(IncomingMessage message) {
    * @param owner the process that started the last attempt, unless that attempt has ended
    */
   public record Recorded(int started, Optional<String> lastError, AttemptOwner owner) {}
+
+  /** Returns whether a message that is only in the broker has a row from a recent failure. */
+  public static boolean hasFailureInBroker(Handle handle, String consumerGroup) {
+    return handle
+        .createQuery(ANY_FAILED_IN_BROKER)
+        .bind("consumer_group", consumerGroup)
+        .mapTo(Integer.class)
+        .findOne()
+        .isPresent();
+  }
 
   public Recorded read(Handle handle) {
     return bind(handle.createQuery(message.isHeld() ? READ_HELD : READ))
