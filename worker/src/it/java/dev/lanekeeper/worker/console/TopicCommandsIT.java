@@ -13,6 +13,7 @@ import dev.lanekeeper.core.process.Listeners;
 import dev.lanekeeper.core.process.MessageLease;
 import dev.lanekeeper.core.store.GroupKey;
 import dev.lanekeeper.core.store.consumer.ConsumerNames;
+import dev.lanekeeper.core.store.consumer.KnownBrokers;
 import dev.lanekeeper.core.store.consumer.TopicConsumer;
 import dev.lanekeeper.core.store.consumer.TopicRegistration;
 import dev.lanekeeper.engine.LaneConsumer;
@@ -34,6 +35,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -135,6 +137,24 @@ class TopicCommandsIT {
     succeed("resume");
     assertThat(query("select consumer_group from consumer_pause")).isEmpty();
     assertThat(run("resume").stderr()).contains("is not paused");
+  }
+
+  @Test
+  void brokerIsRetiredInAllTopicsThatMissIt() {
+    for (TopicConsumer each : database.jdbi().withHandle(new ConsumerNames("shop")::topics)) {
+      for (Set<String> route : List.of(Set.of("a", "b"), Set.of("a"))) {
+        database
+            .jdbi()
+            .useHandle(
+                handle -> new KnownBrokers().record(handle, each.name(), each.topic(), route));
+      }
+    }
+
+    succeed("brokers", "retire", "b", "--reason", "test");
+
+    assertThat(query("select broker from known_broker")).containsExactly("a", "a");
+    assertThat(run("brokers", "retire", "a", "--reason", "test").stderr())
+        .contains("several topics");
   }
 
   @Test

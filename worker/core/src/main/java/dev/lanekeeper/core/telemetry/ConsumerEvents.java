@@ -283,7 +283,11 @@ public final class ConsumerEvents implements ConsumerListener {
             next.offset());
   }
 
-  /** Reports a loss in a mode that cannot go back by itself, with the command that does. */
+  /**
+   * Reports a loss in a mode that cannot go back by itself, with the command that does. That
+   * command names no topic, because the broker's other topics can have lost messages without a
+   * report.
+   */
   public void queueTruncated(QueueOffset lost, Duration period, Endpoints nameServers) {
     Instant rewindTo = Instant.now().minus(period).truncatedTo(ChronoUnit.SECONDS);
     counters.count(Metric.QUEUE_TRUNCATIONS);
@@ -303,8 +307,7 @@ public final class ConsumerEvents implements ConsumerListener {
                     Spelling.COMMAND_LINE.of(CoreSettings.NAME_SERVER.name()),
                     nameServers.toString())
                 .option(CommandOption.REASON.toString(), "lost messages")
-                .option(CommandOption.GROUP.toString(), consumerGroup)
-                .option(CommandOption.TOPIC.toString(), topic));
+                .option(CommandOption.GROUP.toString(), consumerGroup));
   }
 
   @Override

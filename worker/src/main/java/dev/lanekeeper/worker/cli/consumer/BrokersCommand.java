@@ -10,7 +10,9 @@ import dev.lanekeeper.worker.cli.groups.ConsumerGroupCommand;
 import dev.lanekeeper.worker.cli.groups.OperatorOptions;
 import dev.lanekeeper.worker.operate.BrokerOperations;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jdbi.v3.core.Jdbi;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -87,19 +89,34 @@ public final class BrokersCommand extends ParentCommand {
       Operator author = operator.operatorWithReason();
       return change(
           jdbi -> {
-            TopicConsumer topic =
-                groupOptions.topicWith(jdbi, "a broker " + broker, each -> knows(jdbi, each));
-            BrokerOperations brokers = new BrokerOperations(jdbi, topic.name());
-            brokers.retire(topic.topic(), broker, author);
-            return succeed(table(brokers.list()), output);
+            List<KnownBroker> remaining = new ArrayList<>();
+            for (TopicConsumer topic : topics(jdbi)) {
+              BrokerOperations brokers = new BrokerOperations(jdbi, topic.name());
+              brokers.retire(topic.topic(), broker, author);
+              remaining.addAll(brokers.list());
+            }
+            return succeed(table(remaining), output);
           });
     }
 
-    private boolean knows(Jdbi jdbi, TopicConsumer topic) {
+    /** Returns the selected topics that miss the broker, or else the only one that knows it. */
+    private List<TopicConsumer> topics(Jdbi jdbi) {
+      List<TopicConsumer> missing =
+          groupOptions.topics(jdbi).stream()
+              .filter(topic -> find(jdbi, topic).filter(KnownBroker::isMissing).isPresent())
+              .toList();
+      return missing.isEmpty()
+          ? List.of(
+              groupOptions.topicWith(
+                  jdbi, "a broker " + broker, topic -> find(jdbi, topic).isPresent()))
+          : missing;
+    }
+
+    private Optional<KnownBroker> find(Jdbi jdbi, TopicConsumer topic) {
       return new BrokerOperations(jdbi, topic.name())
           .list().stream()
-              .anyMatch(
-                  known -> known.topic().equals(topic.topic()) && known.name().equals(broker));
+              .filter(known -> known.topic().equals(topic.topic()) && known.name().equals(broker))
+              .findFirst();
     }
   }
 }

@@ -20,6 +20,10 @@ import java.time.Instant;
 public record CommitLoss(
     String topic, LossCause cause, String evidence, Instant detectedAt, Instant resetTo) {
 
+  /** A loss pauses only its own topic, but a rewind covers all. */
+  private static final String PAUSE_OTHER_TOPICS =
+      " If the consumer group has several topics, run 'pause' before the rewind.";
+
   /** Returns a one-line description of the loss. */
   public String description() {
     return cause.clause() + ": in topic " + topic + ", " + evidence;
@@ -46,21 +50,29 @@ public record CommitLoss(
       return COMMAND_LINE.format(
           "run 'worker.jar rewind %s %s', or with an earlier time if the workers were behind,"
               + " then 'resume %s'. 'resume %s' continues without the messages."
+              + PAUSE_OTHER_TOPICS
               + " See ops/README.md#rocketmq-has-dead-lettered-messages",
-          TO, resetTo, OFFSETS_RESET, ACCEPT_LOSS);
+          TO,
+          resetTo,
+          OFFSETS_RESET,
+          ACCEPT_LOSS);
     }
     if (cause == LossCause.EXPIRED) {
       return COMMAND_LINE.format(
           "run 'worker.jar rewind %s' for the remaining messages, then 'resume %s'."
               + " Send the expired ones again from their source."
+              + PAUSE_OTHER_TOPICS
               + " See ops/README.md#the-database-was-restored",
-          TO_RESTORE, ACCEPT_LOSS);
+          TO_RESTORE,
+          ACCEPT_LOSS);
     }
     String rewind =
         COMMAND_LINE.format(
             "run 'worker.jar rewind %s', then 'resume'. Without %s, reset the consumer group's"
                 + " offsets to %s (%s), then run 'resume %s'. 'resume %s' continues without the"
-                + " messages. See ops/README.md#the-database-was-restored",
+                + " messages."
+                + PAUSE_OTHER_TOPICS
+                + " See ops/README.md#the-database-was-restored",
             TO_RESTORE,
             CoreSettings.NAME_SERVER,
             resetTo,
