@@ -189,6 +189,20 @@ class ClusterIT {
   }
 
   @Test
+  void documentedRightsSufficeForTheMainJobAndItsRepairs() throws Exception {
+    StockCluster cluster = closeAfterTest(new StockCluster("5.5.1", "5.5.1", Feature.ACL));
+    cluster.boot(Node.A);
+    SecuredShop shop = closeAfterTest(new SecuredShop(cluster));
+
+    shop.runMainJob();
+    shop.runDoctor();
+    shop.redriveAParkedGroup();
+    shop.rewindToTheStart();
+    shop.restoreTheDatabase();
+    shop.cutOffTheNameServer();
+  }
+
+  @Test
   void brokerThatDeliversNothingIsExplained() throws Exception {
     StockCluster cluster = closeAfterTest(new StockCluster("5.3.3", "5.3.3", Feature.ACL));
     cluster.boot(Node.A);
