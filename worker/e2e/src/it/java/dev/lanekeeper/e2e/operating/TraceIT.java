@@ -15,7 +15,9 @@ import dev.lanekeeper.testing.TestBroker;
 import dev.lanekeeper.testing.TestLedger;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,10 +51,12 @@ class TraceIT {
 
   private void replay(TestBroker broker, TestLedger ledger, SpanCollector collector)
       throws InterruptedException {
+    Map<String, String> variables = new HashMap<>(collector.variables());
+    variables.put("OTEL_PROPAGATORS", "tracecontext, baggage, b3");
     ProgramResult result =
         JavaProcess.start(
                 folder,
-                collector.variables(),
+                variables,
                 List.of(
                     "-jar",
                     Jars.producerTool().toString(),
@@ -65,5 +69,6 @@ class TraceIT {
                     ledger.write(folder.resolve("ledger.csv")).toString()))
             .await(Duration.ofMinutes(1));
     assertThat(result.exitCode()).as(result.stderr()).isZero();
+    assertThat(result.stderr()).containsOnlyOnce("ignoring b3 in OTEL_PROPAGATORS");
   }
 }

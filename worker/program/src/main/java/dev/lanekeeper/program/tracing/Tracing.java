@@ -5,12 +5,15 @@ import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.tracing.MessageSpans;
 import io.opentelemetry.sdk.OpenTelemetrySdk;
 import io.opentelemetry.sdk.autoconfigure.AutoConfiguredOpenTelemetrySdk;
+import io.opentelemetry.sdk.autoconfigure.spi.ConfigProperties;
 import io.opentelemetry.sdk.autoconfigure.spi.ConfigurationException;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -32,12 +35,8 @@ public final class Tracing implements AutoCloseable {
 
   private static final Pattern VALUE = Pattern.compile("=.*", Pattern.DOTALL);
 
-  /**
-   * Disables the export of metrics and logs regardless of the environment, because metrics go to
-   * Prometheus and logs go to standard error.
-   */
-  private static final Map<String, String> TRACES_ONLY =
-      Map.of("otel.metrics.exporter", "none", "otel.logs.exporter", "none");
+  private static final String PROPAGATORS = "otel.propagators";
+  private static final Set<String> INCLUDED_PROPAGATORS = Set.of("tracecontext", "baggage", "none");
 
   /** The maximum number of characters in an attribute, such as an error message. */
   private static final String MAX_ATTRIBUTE_LENGTH = "4000";
@@ -73,7 +72,7 @@ public final class Tracing implements AutoCloseable {
       OpenTelemetrySdk sdk =
           AutoConfiguredOpenTelemetrySdk.builder()
               .addPropertiesSupplier(() -> properties(service, environment))
-              .addPropertiesCustomizer(config -> TRACES_ONLY)
+              .addPropertiesCustomizer(Tracing::overrides)
               .disableShutdownHook()
               .build()
               .getOpenTelemetrySdk();
@@ -89,6 +88,24 @@ public final class Tracing implements AutoCloseable {
               + "; set the OTEL_ variables to the exporter otlp and the protocol http/protobuf,"
               + " or unset them");
     }
+  }
+
+  /**
+   * Returns the properties that apply regardless of the environment. Metrics go to Prometheus, logs
+   * go to standard error, and messages always carry the W3C trace context.
+   */
+  private static Map<String, String> overrides(ConfigProperties config) {
+    List<String> missing =
+        config.getList(PROPAGATORS).stream()
+            .filter(name -> !INCLUDED_PROPAGATORS.contains(name))
+            .toList();
+    if (!missing.isEmpty()) {
+      log.warn(
+          "ignoring {} in OTEL_PROPAGATORS; messages carry their trace only in traceparent",
+          String.join(", ", missing));
+    }
+    return Map.of(
+        "otel.metrics.exporter", "none", "otel.logs.exporter", "none", PROPAGATORS, "tracecontext");
   }
 
   private static void redirectSdkLogToSlf4j() {

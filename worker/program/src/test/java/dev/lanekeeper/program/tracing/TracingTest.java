@@ -12,6 +12,7 @@ import dev.lanekeeper.common.tracing.TracedMessage;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -19,6 +20,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Traces are off by default, and sent by OTLP as the standard variables say. */
 class TracingTest {
@@ -115,6 +118,23 @@ class TracingTest {
         .extracting(Throwable::getMessage)
         .asString()
         .doesNotContain("news");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"b3", "tracecontext,baggage,b3multi"})
+  void unavailablePropagatorLeavesTheTraceContext(String propagators) throws IOException {
+    try (ServerSocket collector = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+        Tracing tracing =
+            Tracing.open(
+                "tests",
+                Duration.ZERO,
+                Map.of(
+                    "OTEL_EXPORTER_OTLP_ENDPOINT",
+                    "http://127.0.0.1:" + collector.getLocalPort(),
+                    "OTEL_PROPAGATORS",
+                    propagators))) {
+      assertThat(SendSpan.begin(tracing.spans(), MESSAGE).properties()).containsKey("traceparent");
+    }
   }
 
   @Test
