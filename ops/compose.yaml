@@ -125,7 +125,7 @@ services:
   # The web console: http://127.0.0.1:9465
   console:
     <<: *worker
-    command: [console]
+    command: [console, "--public-url=http://127.0.0.1:9465"]
     ports: ["127.0.0.1:9465:9465"]
 
   prometheus:

@@ -25,7 +25,8 @@ spec:
       containers:
         - name: console
           image: lanekeeper/worker:1.1.0
-          args: [console]
+          # With a proxy in front of the console, give its address instead.
+          args: [console, "--public-url=http://127.0.0.1:9465"]
           env:
             - {name: LANEKEEPER_HTTP_HOST, value: 0.0.0.0}
             - {name: LANEKEEPER_DB, value: "jdbc:postgresql://postgres.databases/orders"}

@@ -114,6 +114,16 @@ class PackagingIT {
         .contains("http://" + console.replaceFirst(":[0-9]+$", "/"));
   }
 
+  /** Without this option, a console on all interfaces answers a browser under any name. */
+  @Test
+  void consolesThatOperatorsOpenOnLoopbackHaveThatPublicUrl() {
+    JsonNode compose = yaml.readTree(OPS.resolve("compose.yaml").toFile());
+    JsonNode container = manifest("console", "Deployment").findValue("containers").path(0);
+
+    assertThat(List.of(compose.at("/services/console/command"), container.path("args")))
+        .containsOnly(yaml.readTree("[console, '--public-url=http://127.0.0.1:9465']"));
+  }
+
   /** Compose builds in parallel, and fails if two builds write the same tag. */
   @Test
   void composeBuildsTheImageOnceAndNeverPullsIt() {

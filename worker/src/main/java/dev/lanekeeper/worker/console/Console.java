@@ -154,6 +154,9 @@ public final class Console implements AutoCloseable {
   }
 
   private void refuse(HttpResponseException refusal, Context request) {
+    if (SignInPage.isAttempt(request)) {
+      SignInPage.logRefusal(request, refusal);
+    }
     String title = refusal.getStatus() == 404 ? "There is no such page" : "The request was refused";
     renderer.error(request, refusal.getStatus(), title, text(refusal));
   }

@@ -11,6 +11,7 @@ import java.net.UnknownHostException;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * Authorizes the web console's HTTP requests and sets the security headers. Immutable and
@@ -22,7 +23,11 @@ final class RequestGuard {
           + " connect-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors 'none'";
   private static final Set<HandlerType> SAFE_METHODS = Set.of(HandlerType.GET, HandlerType.HEAD);
 
+  private static final Pattern IP_ADDRESS =
+      Pattern.compile("[0-9.]+|[0-9a-fA-F:.]*:[0-9a-fA-F:.]*");
+
   private final boolean isLocal;
+  private final boolean isForwardedToLoopback;
   private final Optional<URI> publicUrl;
   private final Optional<Login> login;
   private final UserSessions userSessions;
@@ -30,13 +35,15 @@ final class RequestGuard {
   RequestGuard(ConsoleSettings settings, UserSessions userSessions) {
     this.isLocal = isLoopback(settings.host());
     this.publicUrl = settings.publicUrl();
+    this.isForwardedToLoopback =
+        publicUrl.filter(url -> isLoopback(nameOf(url.getHost()))).isPresent();
     this.login = settings.login();
     this.userSessions = userSessions;
   }
 
   /**
-   * Rejects unauthorized requests other than GET and HEAD. A console on a loopback address also
-   * rejects unknown {@code Host} headers, to prevent DNS rebinding.
+   * Rejects unauthorized requests other than GET and HEAD. A console that operators open at a
+   * loopback address also rejects unknown {@code Host} headers, to prevent DNS rebinding.
    */
   void check(Context request) {
     request
@@ -45,7 +52,7 @@ final class RequestGuard {
         .header("Referrer-Policy", "same-origin")
         .header("Cache-Control", "no-store");
     String host = nameOf(request.host());
-    if (isLocal && !isLoopback(host) && !isPublic(host)) {
+    if (!answersAs(host)) {
       throw new ForbiddenResponse(
           "this console is known as localhost, not as "
               + host
@@ -54,6 +61,14 @@ final class RequestGuard {
     if (!SAFE_METHODS.contains(request.method())) {
       checkChange(request);
     }
+  }
+
+  private boolean answersAs(String host) {
+    if (isLocal) {
+      return isLoopback(host) || isPublic(host);
+    }
+    // Rebinding needs a name. Probes use the container's IP address.
+    return !isForwardedToLoopback || IP_ADDRESS.matcher(host).matches() || isLoopback(host);
   }
 
   private void checkChange(Context request) {
@@ -68,7 +83,7 @@ final class RequestGuard {
               + ", which is not this console. If a proxy serves the console there, start it with"
               + " --public-url URL.");
     }
-    if (userSessions.operator(request).isEmpty() && !isSignIn(request)) {
+    if (userSessions.operator(request).isEmpty() && !SignInPage.isAttempt(request)) {
       throw new UnauthorizedResponse(
           login
               .flatMap(Login::userHeader)
@@ -97,10 +112,6 @@ final class RequestGuard {
     return scheme + "://" + url.getHost() + (isDefaultPort ? "" : ":" + url.getPort());
   }
 
-  private static boolean isSignIn(Context request) {
-    return Links.currentPage(request).equals(SignInPage.ROUTE);
-  }
-
   private boolean isPublic(String host) {
     return publicUrl.filter(url -> host.equalsIgnoreCase(url.getHost())).isPresent();
   }
@@ -111,12 +122,11 @@ final class RequestGuard {
   }
 
   private static boolean isLoopback(String host) {
-    if (host.equals("localhost")) {
+    if (host.equalsIgnoreCase("localhost")) {
       return true;
     }
     try {
-      return host.matches("[0-9.]+|[0-9a-fA-F:.]*:[0-9a-fA-F:.]*")
-          && InetAddress.getByName(host).isLoopbackAddress();
+      return IP_ADDRESS.matcher(host).matches() && InetAddress.getByName(host).isLoopbackAddress();
     } catch (UnknownHostException noAddress) {
       return false;
     }

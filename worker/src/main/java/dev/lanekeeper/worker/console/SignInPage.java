@@ -2,17 +2,23 @@ package dev.lanekeeper.worker.console;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.lanekeeper.core.message.BodyText;
 import dev.lanekeeper.engine.internal.operate.NotPossibleException;
 import io.github.resilience4j.ratelimiter.RateLimiter;
 import io.github.resilience4j.ratelimiter.RateLimiterConfig;
 import io.javalin.http.Context;
+import io.javalin.http.HandlerType;
 import io.javalin.http.HttpStatus;
 import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Signs operators in with the console's secret token. Thread-safe. */
 final class SignInPage {
+  private static final Logger log = LoggerFactory.getLogger(SignInPage.class);
+
   static final String ROUTE = "sign-in";
   static final int ATTEMPTS_PER_MINUTE = 20;
 
@@ -50,12 +56,27 @@ final class SignInPage {
     try {
       check(name, form.text("token"));
     } catch (NotPossibleException refusal) {
+      logRefusal(request, refusal);
       request.status(HttpStatus.FORBIDDEN);
       show(request, Links.page(form.text("page")), name, refusal.getMessage());
       return;
     }
     userSessions.signIn(request, name);
+    log.info("{} has signed in from {}", BodyText.escape(name), request.ip());
     FormHandlers.redirectBack(request);
+  }
+
+  /** Returns whether a request submits the form of this page. */
+  static boolean isAttempt(Context request) {
+    return request.method().equals(HandlerType.POST) && Links.currentPage(request).equals(ROUTE);
+  }
+
+  /** Logs a refused sign-in without its name, because users paste tokens into the wrong field. */
+  static void logRefusal(Context request, RuntimeException refusal) {
+    log.warn(
+        "refused a sign-in from {}: {}",
+        request.ip(),
+        BodyText.escape(String.valueOf(refusal.getMessage())));
   }
 
   void signOut(Context request) {

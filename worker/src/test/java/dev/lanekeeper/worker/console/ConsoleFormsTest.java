@@ -3,6 +3,9 @@ package dev.lanekeeper.worker.console;
 import static dev.lanekeeper.testing.ProcessingFixture.CONSUMER_GROUP;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.testing.TestRequests;
 import dev.lanekeeper.worker.config.Login;
@@ -17,6 +20,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 
 /** Only operators change something, and only with forms of the console itself. */
 class ConsoleFormsTest {
@@ -96,6 +100,29 @@ class ConsoleFormsTest {
       client.signIn("guess " + i);
     }
     assertRefused(client.signIn(TOKEN), 403, "too many attempts");
+  }
+
+  @Test
+  void signInsAreLoggedWithoutTheToken() throws Exception {
+    Logger logger = (Logger) LoggerFactory.getLogger(SignInPage.class);
+    ListAppender<ILoggingEvent> written = new ListAppender<>();
+    written.start();
+    logger.addAppender(written);
+    try {
+      client.send("sign-in", Map.of("name", "gra\nce", "token", TOKEN));
+      client.send("sign-in", Map.of("name", TOKEN, "token", "mistyped"));
+      client.send("sign-in", Map.of("name", "grace", "token", TOKEN), "http://other.example");
+    } finally {
+      logger.detachAppender(written);
+    }
+
+    assertThat(written.list)
+        .extracting(Object::toString)
+        .noneMatch(line -> line.contains(TOKEN) || line.contains("mistyped"))
+        .satisfiesExactly(
+            line -> assertThat(line).isEqualTo("[INFO] gra\\nce has signed in from 127.0.0.1"),
+            line -> assertThat(line).contains("WARN", "refused", "127.0.0.1", "not the token"),
+            line -> assertThat(line).contains("WARN", "refused", "other.example"));
   }
 
   @Test
