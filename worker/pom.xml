@@ -209,6 +209,7 @@
                   <mainClass>dev.lanekeeper.worker.cli.Main</mainClass>
                   <manifestEntries>
                     <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
+                    <Enable-Final-Field-Mutation>ALL-UNNAMED</Enable-Final-Field-Mutation>
                     <Multi-Release>true</Multi-Release>
                   </manifestEntries>
                 </transformer>

@@ -21,8 +21,12 @@ RUN --mount=type=tmpfs,target=/tmp \
 USER 10001:10001
 WORKDIR /tmp
 STOPSIGNAL SIGTERM
-ENTRYPOINT ["java", "-XX:MaxRAMPercentage=70", "-XX:+ExitOnOutOfMemoryError", \
-  "-Xlog:cds=off", "-Xlog:cds+dynamic=off", "-XX:SharedArchiveFile=/opt/lanekeeper/producer-tool.jsa", \
+# JDK 17 can crash if it uses an archive together with an agent, so "shift" then drops that option.
+ENTRYPOINT ["bash", "-c", \
+  "[[ $JAVA_TOOL_OPTIONS$JDK_JAVA_OPTIONS$_JAVA_OPTIONS =~ -(javaagent|agentlib|agentpath): ]] && shift; exec java \"$@\"", \
+  "java", "-XX:SharedArchiveFile=/opt/lanekeeper/producer-tool.jsa", \
+  "-XX:MaxRAMPercentage=70", "-XX:+ExitOnOutOfMemoryError", \
+  "-Xlog:cds=off", "-Xlog:cds+dynamic=off", \
   "-DZstdNativePath=/opt/lanekeeper/libzstd-jni.so", \
   "-jar", "/opt/lanekeeper/producer-tool.jar"]
 CMD ["--help"]

@@ -27,9 +27,13 @@ ENV LANEKEEPER_HTTP_HOST=0.0.0.0 \
     LANEKEEPER_LOG_FORMAT=json
 EXPOSE 9464
 STOPSIGNAL SIGTERM
-# With the exec form, the JVM is process 1 and receives signals. It silently ignores an incompatible class archive.
-ENTRYPOINT ["java", "-XX:MaxRAMPercentage=70", "-XX:+ExitOnOutOfMemoryError", \
-  "-Xlog:cds=off", "-Xlog:cds+dynamic=off", "-XX:SharedArchiveFile=/opt/lanekeeper/worker.jsa", \
+# With exec, the JVM is process 1 and receives signals. It silently ignores an incompatible class archive.
+# JDK 17 can crash if it uses an archive together with an agent, so "shift" then drops that option.
+ENTRYPOINT ["bash", "-c", \
+  "[[ $JAVA_TOOL_OPTIONS$JDK_JAVA_OPTIONS$_JAVA_OPTIONS =~ -(javaagent|agentlib|agentpath): ]] && shift; exec java \"$@\"", \
+  "java", "-XX:SharedArchiveFile=/opt/lanekeeper/worker.jsa", \
+  "-XX:MaxRAMPercentage=70", "-XX:+ExitOnOutOfMemoryError", \
+  "-Xlog:cds=off", "-Xlog:cds+dynamic=off", \
   "-DZstdNativePath=/opt/lanekeeper/libzstd-jni.so", \
   "-jar", "/opt/lanekeeper/worker.jar"]
 CMD ["run"]

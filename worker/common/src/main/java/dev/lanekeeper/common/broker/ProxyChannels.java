@@ -133,8 +133,10 @@ public final class ProxyChannels {
       Field channel = field(connection, "channel", ManagedChannel.class);
       Field stub = field(connection, "stub", MessagingServiceStub.class);
       Field futureStub = field(connection, "futureStub", MessagingServiceFutureStub.class);
+      ManagedChannel own = (ManagedChannel) channel.get(connection);
+      channel.set(connection, own); // Throws if the JVM forbids changing final fields (JEP 500).
       ManagedChannel replacement = newChannel(endpoints, tls);
-      ((ManagedChannel) channel.get(connection)).shutdownNow();
+      own.shutdownNow();
       channel.set(connection, replacement);
       stub.set(connection, MessagingServiceGrpc.newStub(replacement));
       futureStub.set(connection, MessagingServiceGrpc.newFutureStub(replacement));
