@@ -2,6 +2,7 @@ package dev.lanekeeper.spring.autoconfigure;
 
 import static dev.lanekeeper.spring.autoconfigure.ShopService.TIMEOUT;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -81,7 +82,7 @@ class RunningListenersIT {
   @ParameterizedTest
   @ValueSource(classes = {StrictOne.class, StrictTwo.class})
   void callsNeverOverlapInTheStrictMode(Class<? extends Scripted> listener) {
-    String topic = listener.getAnnotation(LaneListener.class).topic();
+    String topic = requireNonNull(listener.getAnnotation(LaneListener.class)).topic();
     CountDownLatch mayEnd = new CountDownLatch(1);
     List<String> events = new CopyOnWriteArrayList<>();
     service.bean(listener).script =
