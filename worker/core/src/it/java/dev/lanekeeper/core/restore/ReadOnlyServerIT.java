@@ -2,6 +2,7 @@ package dev.lanekeeper.core.restore;
 
 import static dev.lanekeeper.testing.ProcessingFixture.CONSUMER_GROUP;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
@@ -121,6 +122,20 @@ class ReadOnlyServerIT {
     }
   }
 
+  /** Tables can be restored in place, so that only the periodic audit misses their rows. */
+  @Test
+  void administratorStopsWritingOnOldConnectionsAfterAnAuditHasMissedACommit() {
+    try (ProcessingFixture worker = workerOnMariaDb(ADMINISTRATOR)) {
+      assertThat(worker.process(message(0))).isInstanceOf(Outcome.Applied.class);
+      fallBehind();
+
+      assertThatThrownBy(() -> worker.database().jdbi().useTransaction(guard::audit))
+          .hasMessageContaining("read-only");
+
+      assertOutage(worker.database().jdbi());
+    }
+  }
+
   @Test
   void administratorKeepsWritingToAReadOnlyServerThatHasAllCommits() {
     try (ProcessingFixture worker = workerOnMariaDb(ADMINISTRATOR)) {
@@ -131,11 +146,15 @@ class ReadOnlyServerIT {
   }
 
   /** An inbox row under another name stands for a commit that the server does not have. */
+  private static void fallBehind() {
+    root.execute("update inbox set consumer_group = 'absent'");
+    root.execute("set global read_only = 1");
+  }
+
   private ProcessingFixture workerOnServerThatIsBehind(String user) {
     ProcessingFixture worker = workerOnMariaDb(user);
     assertThat(worker.process(message(0))).isInstanceOf(Outcome.Applied.class);
-    root.execute("update inbox set consumer_group = 'absent'");
-    root.execute("set global read_only = 1");
+    fallBehind();
     worker.database().closeIdleConnections();
     return worker;
   }

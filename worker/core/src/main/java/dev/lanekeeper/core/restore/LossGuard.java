@@ -205,7 +205,8 @@ public final class LossGuard implements CommitGuard {
     Audit audit = new Audit(handle, settings, expected, server.now());
     Optional<CommitLoss> found = audit.findLoss();
     if (found.isPresent() && server.mayBeBehind()) {
-      // An administrator's account can write to a read-only server.
+      // An administrator's account can write to a read-only server, also on audited connections.
+      requestAudit();
       throw new ConnectionException(
           new SQLException("the server is read-only, and lacks recent commits", READ_ONLY_STATE));
     }
