@@ -141,8 +141,11 @@ groups:
           summary: "{{ $labels.instance }}: no receive has returned for {{ $value | humanizeDuration }}, and no outage is known"
           runbook: ops/README.md#nothing-is-received
 
+      # A failed reading is NaN. The last known value stands for it, so that the alert does not end and page again.
       - alert: LanekeeperQueueBlocked
-        expr: max by (job) (lanekeeper_queues_blocked) > 0
+        expr: |
+          max by (job) (
+            last_over_time((lanekeeper_queues_blocked >= 0)[15m:15s]) and lanekeeper_queues_blocked) > 0
         for: 2m
         labels: {severity: page}
         annotations:
@@ -165,7 +168,9 @@ groups:
           runbook: ops/README.md#deliveries-are-not-ordered
 
       - alert: LanekeeperMessagesInRetryTopic
-        expr: max by (job) (lanekeeper_backlog_retry) > 0
+        expr: |
+          max by (job) (
+            last_over_time((lanekeeper_backlog_retry >= 0)[15m:15s]) and lanekeeper_backlog_retry) > 0
         for: 2m
         labels: {severity: page}
         annotations:
@@ -173,7 +178,9 @@ groups:
           runbook: ops/README.md#messages-are-in-the-retry-topic
 
       - alert: LanekeeperBrokerDeadLetters
-        expr: max by (job) (lanekeeper_broker_dead_letters) > 0
+        expr: |
+          max by (job) (
+            last_over_time((lanekeeper_broker_dead_letters >= 0)[15m:15s]) and lanekeeper_broker_dead_letters) > 0
         for: 1m
         labels: {severity: page}
         annotations:

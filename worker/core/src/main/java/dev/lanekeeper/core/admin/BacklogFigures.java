@@ -36,11 +36,13 @@ public record BacklogFigures(
     return new BacklogFigures(queues, false, hasAllTimes, retries, blocked);
   }
 
-  /** Returns the number of unacknowledged messages; empty unless all of them are counted. */
+  /**
+   * Returns the number of unacknowledged messages; empty unless all queues are counted. Unknown
+   * retries are left out, because a user may have rights only on the topic and its group.
+   */
   public OptionalLong backlog() {
-    return hasAllQueues && retries.isPresent()
-        ? OptionalLong.of(
-            queues.stream().mapToLong(QueueState::backlog).sum() + retries.getAsLong())
+    return hasAllQueues
+        ? OptionalLong.of(queues.stream().mapToLong(QueueState::backlog).sum() + retries.orElse(0))
         : OptionalLong.empty();
   }
 

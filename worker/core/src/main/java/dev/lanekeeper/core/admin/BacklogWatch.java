@@ -36,7 +36,7 @@ public final class BacklogWatch implements Runnable {
           "the time of a waiting message",
           "the age of the oldest one may be unknown or too low");
   private final ReadFailureLog retryFailures =
-      ReadFailureLog.immediate(log, "the retry topic", "the backlog is unknown");
+      ReadFailureLog.immediate(log, "the retry topic", "the backlog leaves its messages out");
   private long reportedRetries;
   private volatile BacklogFigures figures = BacklogFigures.UNKNOWN;
   private volatile boolean isFailing;

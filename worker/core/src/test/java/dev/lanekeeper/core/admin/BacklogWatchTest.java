@@ -131,13 +131,13 @@ class BacklogWatchTest {
   }
 
   @Test
-  void refusedRetryTopicMakesOnlyTheCountsUnknown() {
+  void refusedRetryTopicMakesOnlyItsOwnCountUnknown() {
     try (var warnings = new RecordedWarnings(BacklogWatch.class)) {
       refusesRetryTopic = true;
       read(EMPTY);
       read(EMPTY);
 
-      assertThat(gauge("backlog")).isNaN();
+      assertThat(gauge("backlog")).isZero();
       assertThat(gauge("backlog.retry")).isNaN();
       assertThat(gauge("backlog.oldest")).isZero();
       assertThat(warnings.lines()).singleElement().asString().contains("no permission");
