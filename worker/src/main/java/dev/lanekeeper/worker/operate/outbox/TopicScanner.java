@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import tools.jackson.databind.JsonNode;
 
@@ -45,25 +46,24 @@ public final class TopicScanner {
     brokers.requireMasters();
     return brokers.request(
         (broker, queues, connection) -> {
-          boolean isRetained =
-              BrokerConfig.readIfAllowed(connection)
-                  .filter(config -> since.plus(config.retention()).isAfter(now))
-                  .isPresent();
+          Optional<BrokerConfig> config = BrokerConfig.readIfAllowed(connection);
           boolean hasOlder = false;
-          boolean hasDeleted = false;
+          boolean hasAll = true;
           long messages = 0;
           for (int queue = 0; queue < queues; queue++) {
             long begin = offsets.begin(connection, queue);
             long first = Math.max(begin, offsets.at(connection, queue, since));
             long end = offsets.end(connection, queue);
             hasOlder |= first > begin;
-            hasDeleted |= begin > 0;
+            hasAll &= begin == 0 || first > begin;
             messages += end - first;
             scan(connection, queue, first, end, receiver);
           }
-          // A broker deletes the oldest part of a log that all queues share, so an older message
-          // in any queue proves that it has all later ones.
-          return List.of(new BrokerScan(broker, messages, isRetained || hasOlder || !hasDeleted));
+          // A broker deletes the oldest part of a log that all queues share. Without its settings,
+          // an older message in any queue therefore shows that the period is retained.
+          boolean isRetained =
+              config.map(known -> since.plus(known.retention()).isAfter(now)).orElse(hasOlder);
+          return List.of(new BrokerScan(broker, messages, isRetained || hasAll));
         });
   }
 
