@@ -38,8 +38,9 @@ public final class RestrictedBroker implements AutoCloseable {
           "");
 
   private final ExecutorService threads = Executors.newCachedThreadPool();
-  private final ServerSocket nameServerPort = new ServerSocket(0, 50, InetAddress.getByName(HOST));
-  private final ServerSocket brokerPort = new ServerSocket(0, 50, InetAddress.getByName(HOST));
+  private final ServerSocket nameServerPort =
+      new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+  private final ServerSocket brokerPort = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
   private final List<String> resetResponses = new CopyOnWriteArrayList<>();
   private final LocalTestBroker broker;
   private final Set<Integer> refusedCodes;

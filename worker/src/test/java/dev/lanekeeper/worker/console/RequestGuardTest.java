@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.javalin.Javalin;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.util.Optional;
@@ -44,7 +45,7 @@ class RequestGuardTest {
             new UserSessions(Optional.empty()));
     Javalin server =
         Javalin.create(config -> config.routes.get("/", guard::check)).start(LOOPBACK, 0);
-    try (Socket socket = new Socket(LOOPBACK, server.port())) {
+    try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.port())) {
       String request = "GET / HTTP/1.1\r\nHost: " + hostHeader + "\r\nConnection: close\r\n\r\n";
       socket.getOutputStream().write(request.getBytes(UTF_8));
 
