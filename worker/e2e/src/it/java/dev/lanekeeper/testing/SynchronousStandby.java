@@ -1,6 +1,5 @@
 package dev.lanekeeper.testing;
 
-
 import java.io.IOException;
 import org.jdbi.v3.core.Jdbi;
 

@@ -23,7 +23,8 @@ class BacklogWatchTest {
       new QueueState("a", 0, 4, 4, Optional.empty(), Optional.of(Duration.ZERO));
   private static final QueueState WITHOUT_TIME = new QueueState("a", 1, 5, 3, Optional.empty());
   private static final QueueState OLD =
-      new QueueState("b", 0, 7, 4, Optional.of(Instant.now().minus(HOUR)), Optional.of(HOUR));
+      new QueueState(
+          "b", 0, 7, 4, Optional.of(Instant.parse("2024-05-02T14:30:00Z")), Optional.of(HOUR));
 
   private final MeterRegistry registry = new SimpleMeterRegistry();
   private final BacklogWatch watch;

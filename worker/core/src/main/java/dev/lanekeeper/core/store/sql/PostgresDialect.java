@@ -326,7 +326,7 @@ final class PostgresDialect implements Dialect {
                 "a message blocks its queue if the database cannot store its group, keys or"
                     + " properties",
                 "dump the database, and restore it into one from:"
-                    + " createdb --encoding UTF8 --template template0 NAME"));
+                    + " createdb -E UTF8 -T template0 NAME"));
   }
 
   @Override
