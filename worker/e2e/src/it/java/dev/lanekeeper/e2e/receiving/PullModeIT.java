@@ -145,6 +145,29 @@ class PullModeIT {
     }
   }
 
+  /** No count of deliveries shows the next worker that the message has a row. */
+  @Test
+  void nextWorkerDeletesTheErrorOfAMessageThatWasLeftInItsQueue() throws Exception {
+    String function = "create or replace function book() returns void language plpgsql as '%s'";
+    database.execute(function.formatted("begin raise serialization_failure; end"));
+    try (PlainStream stream = new PlainStream(folder, broker, "pull-retried", 1, database)) {
+      stream.send("A", "query select book()\nfinish");
+      try (RunningProgram first = stream.worker(PULL, "--defer-after=off")) {
+        await()
+            .atMost(TIMEOUT)
+            .until(() -> !database.query("select 1 from attempt where last_error <> ''").isEmpty());
+        first.terminate();
+        assertThat(first.await(TIMEOUT).exitCode()).as(first.stderr()).isZero();
+      }
+      database.execute(function.formatted("begin end"));
+
+      try (RunningProgram next = stream.worker(PULL)) {
+        stream.awaitApplied();
+        assertThat(database.query("select 1 from attempt")).as(next::stderr).isEmpty();
+      }
+    }
+  }
+
   @Test
   void messageIsTheSameInEveryMode() throws Exception {
     String topic = "pull-same";

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.core.config.OnExhausted;
 import dev.lanekeeper.core.message.ErrorText;
+import dev.lanekeeper.core.message.RawMessage;
 import dev.lanekeeper.core.process.Outcome;
 import dev.lanekeeper.core.process.failure.FailureClassifier;
 import dev.lanekeeper.core.store.group.FirstSequence;
@@ -17,6 +18,7 @@ import java.sql.SQLException;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.jdbi.v3.core.Handle;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -96,6 +98,21 @@ class OpenCopyTest {
     assertThat(fixture.applyTogether(List.of(unsequenced("A", "1"), unsequenced("C", "3"))))
         .isTrue();
     assertThat(fixture.query("select amount from line")).hasSize(2);
+  }
+
+  /** After its first failure, a batch handler is called again between savepoints. */
+  @Test
+  void searchForTheCulpritOfABatchDoesNotWaitForItsCopy() {
+    fixture.useBatchHandler(
+        (messages, handle) -> {
+          beginCopy(handle);
+          throw new NumberFormatException("not an amount: x");
+        });
+    List<RawMessage> batch =
+        IntStream.range(0, 16).mapToObj(i -> unsequenced("group-" + i, "id-" + i)).toList();
+
+    assertThat(fixture.processTogether(batch)).isInstanceOf(Outcome.Split.class);
+    assertThat(fixture.processTogether(batch)).isInstanceOf(Outcome.Split.class);
   }
 
   @Test
