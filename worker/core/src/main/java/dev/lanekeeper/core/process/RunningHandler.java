@@ -2,6 +2,7 @@ package dev.lanekeeper.core.process;
 
 import dev.lanekeeper.core.process.failure.AbandonedAttemptError;
 import dev.lanekeeper.core.process.failure.HandlerTimeoutException;
+import dev.lanekeeper.core.process.failure.LostConnectionException;
 import dev.lanekeeper.core.store.IncomingMessage;
 import java.time.Duration;
 import java.util.List;
@@ -120,6 +121,9 @@ final class RunningHandler {
   /**
    * Ends the time in which the call can time out; must run in the handler's thread. Throws if it
    * has timed out, unless the handler had thrown before. Idempotent.
+   *
+   * @throws LostConnectionException if the handler had returned in time. The database may only be
+   *     slow, so that uses no attempt unless it keeps happening
    */
   synchronized void finish() {
     finished = true;
@@ -128,9 +132,23 @@ final class RunningHandler {
       if (abandoned) {
         throw new AbandonedAttemptError();
       }
-      if (!hasOwnFailure) {
+      if (!hasLeftHandler) {
         throw timeout;
       }
+      if (!hasOwnFailure) {
+        throw lostAfterReturn(timeout);
+      }
     }
+  }
+
+  private static LostConnectionException lostAfterReturn(HandlerTimeoutException timeout) {
+    var lost =
+        new LostConnectionException(
+            "the handler has returned, but its connection then did not answer in time. The database"
+                + " is slow, or the handler has left a result or a statement open",
+            null,
+            false);
+    lost.setStackTrace(timeout.getStackTrace());
+    return lost;
   }
 }

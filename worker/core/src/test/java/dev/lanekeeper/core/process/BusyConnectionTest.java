@@ -9,6 +9,7 @@ import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.common.jdbc.Wrappers;
 import dev.lanekeeper.core.config.OnExhausted;
 import dev.lanekeeper.core.process.failure.FailureClassifier;
+import dev.lanekeeper.core.process.failure.LostConnectionException;
 import dev.lanekeeper.core.store.group.FirstSequence;
 import dev.lanekeeper.testing.EachDatabase;
 import dev.lanekeeper.testing.ProcessingFixture;
@@ -76,17 +77,20 @@ class BusyConnectionTest {
         });
 
     assertThat(failureAtTimeoutIn("rollBack")).hasMessage("no currency");
+    assertThat(fixture.failures()).containsExactly(FailureClassifier.Kind.FAILED);
   }
 
+  /** A slow database looks the same, so only a repetition may use an attempt. */
   @Test
-  void waitingStatementFailsTheAttemptAtTheTimeout() throws Exception {
+  void waitingStatementEndsAtTheTimeoutLikeALostConnection() throws Exception {
     fixture.handlerDoes(
         (message, handle) -> {
           keepBusy(handle);
           return Optional.of("a result");
         });
 
-    assertThat(failureAtTimeoutIn("storeResult")).hasMessageContaining("--handler-timeout");
+    assertThat(failureAtTimeoutIn("storeResult")).isInstanceOf(LostConnectionException.class);
+    assertThat(fixture.failures()).containsExactly(FailureClassifier.Kind.ENVIRONMENT);
   }
 
   @Test
@@ -136,7 +140,6 @@ class BusyConnectionTest {
 
     assertThat(attempt.get(1, TimeUnit.MINUTES)).isInstanceOf(Outcome.TryAgain.class);
     other.close();
-    assertThat(fixture.failures()).containsExactly(FailureClassifier.Kind.FAILED);
     assertThat(fixture.processing().watchdog().hanging()).isEmpty();
     fixture.handlerSucceeds();
     fixture.processWithRetries(unsequenced("A", "1"));

@@ -1,5 +1,7 @@
 package dev.lanekeeper.core.process.failure;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * Thrown if a message's transaction lost its connection while other connections still work. Like a
  * timeout, this is not an outage, and it counts as a failed attempt only if it keeps happening.
@@ -9,7 +11,7 @@ public final class LostConnectionException extends RuntimeException {
 
   private final boolean tooLarge;
 
-  public LostConnectionException(String message, Throwable cause, boolean tooLarge) {
+  public LostConnectionException(String message, @Nullable Throwable cause, boolean tooLarge) {
     super(message, cause);
     this.tooLarge = tooLarge;
   }
