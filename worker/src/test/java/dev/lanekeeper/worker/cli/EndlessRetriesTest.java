@@ -226,6 +226,18 @@ class EndlessRetriesTest {
     assertThat(hasFailureInBroker()).isFalse();
   }
 
+  @Test
+  void rowThatAnOlderWorkerHasLeftBehindDoesNotConcernTheNextReader() {
+    failInBroker(TestDelivery.first(), 5);
+    fixture.simulateCrash();
+    fixture.handlerSucceeds();
+
+    fixture.process(unsequenced("B", "1"), TestDelivery.first());
+
+    assertThat(recordedErrors()).containsExactly(ERROR);
+    assertThat(hasFailureInBroker()).isFalse();
+  }
+
   private boolean hasFailureInBroker() {
     return fixture
         .database()

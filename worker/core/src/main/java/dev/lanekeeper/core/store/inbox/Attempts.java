@@ -70,7 +70,10 @@ public record Attempts(IncomingMessage message) {
        where consumer_group = :consumer_group and source = :source and event_id = :event_id
       """;
 
-  /** The age keeps a row whose message never returns from mattering for good. */
+  /**
+   * The age keeps a row whose message never returns from mattering for good. Workers of 1.1.0 can
+   * leave the row of an applied message.
+   */
   private static final String ANY_FAILED_IN_BROKER =
       """
       select 1
@@ -82,6 +85,11 @@ public record Attempts(IncomingMessage message) {
                           where waiting.consumer_group = tried.consumer_group
                             and waiting.source = tried.source
                             and waiting.event_id = tried.event_id)
+         and not exists (select 1
+                           from inbox applied
+                          where applied.consumer_group = tried.consumer_group
+                            and applied.source = tried.source
+                            and applied.event_id = tried.event_id)
        fetch first 1 row only
       """;
 
