@@ -56,7 +56,7 @@ final class RequestGuard {
       throw new ForbiddenResponse(
           "this console is known as localhost, not as "
               + host
-              + ". If a proxy serves it, start it with --public-url URL");
+              + ". If a proxy serves it, give that address as --public-url URL, and let the proxy pass on the Host header");
     }
     if (!SAFE_METHODS.contains(request.method())) {
       checkChange(request);
