@@ -1,6 +1,6 @@
 # A handler on Lanekeeper's image: docker build -t registry.example/wallet:1 .
 # Settings and secrets stay outside, so that one image serves all environments.
-FROM lanekeeper/worker:1.1.0 AS worker
+FROM lanekeeper/worker:1.2.0 AS worker
 
 FROM eclipse-temurin:17-jdk-jammy AS build
 WORKDIR /build

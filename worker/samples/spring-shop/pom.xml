@@ -12,7 +12,7 @@
   <version>1.0.0-SNAPSHOT</version>
   <name>Sample: Spring Boot shop</name>
   <properties>
-    <lanekeeper.version>1.1.0</lanekeeper.version>
+    <lanekeeper.version>1.2.0</lanekeeper.version>
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <project.build.outputTimestamp>2026-11-30T00:00:00Z</project.build.outputTimestamp>
   </properties>

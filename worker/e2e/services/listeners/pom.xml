@@ -33,7 +33,7 @@
     <dependency>
       <groupId>dev.lanekeeper</groupId>
       <artifactId>lanekeeper-pull-spring-boot-starter</artifactId>
-      <version>1.1.0</version>
+      <version>1.2.0</version>
     </dependency>
     <dependency>
       <groupId>org.apache.rocketmq</groupId>
