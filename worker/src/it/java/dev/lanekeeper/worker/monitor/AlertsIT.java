@@ -66,7 +66,13 @@ class AlertsIT {
   void rulesPassTheirPromtoolTests() throws Exception {
     Tool promtool = Tool.onThePath("promtool", "prometheus");
     promtool.run(PROMETHEUS, "check", "rules", "alerts.yml");
-    promtool.run(PROMETHEUS, "test", "rules", "alerts_test.yml", "first_scrape_test.yml");
+    promtool.run(
+        PROMETHEUS,
+        "test",
+        "rules",
+        "alerts_test.yml",
+        "first_scrape_test.yml",
+        "failed_reading_test.yml");
   }
 
   @Test
