@@ -236,14 +236,16 @@ public final class ConsumerEvents implements ConsumerListener {
         .addKeyValue("count", first.offset())
         .log(
             "queue {} was added to topic {}, and the broker has skipped its first {}. To fetch them, run"
-                + " 'worker.jar pause', 'worker.jar rewind {}' and 'worker.jar resume'."
+                + " 'worker.jar pause {} TEXT', 'worker.jar rewind {} {} TEXT' and 'worker.jar resume'."
                 + " But the queues of a broker that was down at the workers' first start count as added too."
                 + " Do not rewind if an earlier consumer has applied these messages, or they are applied twice:"
                 + " see ops/README.md#an-added-queue-has-skipped-messages",
             first.queue(),
             topic,
             CountText.of(first.offset(), "message"),
-            CommandOption.TO_RESTORE);
+            CommandOption.REASON,
+            CommandOption.TO_RESTORE,
+            CommandOption.REASON);
   }
 
   @Override

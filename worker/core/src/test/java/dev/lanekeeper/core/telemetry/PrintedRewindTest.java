@@ -48,6 +48,7 @@ class PrintedRewindTest {
   void remedyOfLostCommitsNamesThePauseThatOtherTopicsNeed(LossCause cause) {
     CommitLoss loss = new CommitLoss("orders", cause, "evidence", Instant.EPOCH, Instant.EPOCH);
 
-    assertThat(loss.remedy()).contains("worker.jar rewind", "'pause'");
+    assertThat(loss.remedy())
+        .containsSubsequence("worker.jar pause --reason", "worker.jar rewind", "--reason");
   }
 }

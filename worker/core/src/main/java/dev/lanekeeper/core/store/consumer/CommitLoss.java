@@ -2,6 +2,7 @@ package dev.lanekeeper.core.store.consumer;
 
 import static dev.lanekeeper.common.settings.CommandOption.ACCEPT_LOSS;
 import static dev.lanekeeper.common.settings.CommandOption.OFFSETS_RESET;
+import static dev.lanekeeper.common.settings.CommandOption.REASON;
 import static dev.lanekeeper.common.settings.CommandOption.TO;
 import static dev.lanekeeper.common.settings.CommandOption.TO_RESTORE;
 import static dev.lanekeeper.common.settings.Spelling.COMMAND_LINE;
@@ -19,10 +20,6 @@ import java.time.Instant;
  */
 public record CommitLoss(
     String topic, LossCause cause, String evidence, Instant detectedAt, Instant resetTo) {
-
-  /** A loss pauses only its own topic, but a rewind covers all. */
-  private static final String PAUSE_OTHER_TOPICS =
-      " If the consumer group has several topics, run 'pause' before the rewind.";
 
   /** Returns a one-line description of the loss. */
   public String description() {
@@ -48,32 +45,25 @@ public record CommitLoss(
   public String remedy() {
     if (cause == LossCause.DEAD_LETTERS) {
       return COMMAND_LINE.format(
-          "run 'worker.jar rewind %s %s', or with an earlier time if the workers were behind,"
+          "%s, or with an earlier time if the workers were behind,"
               + " then 'resume %s'. 'resume %s' continues without the messages."
-              + PAUSE_OTHER_TOPICS
               + " See ops/README.md#rocketmq-has-dead-lettered-messages",
-          TO,
-          resetTo,
-          OFFSETS_RESET,
-          ACCEPT_LOSS);
+          pauseAndRewind(TO + " " + resetTo), OFFSETS_RESET, ACCEPT_LOSS);
     }
     if (cause == LossCause.EXPIRED) {
       return COMMAND_LINE.format(
-          "run 'worker.jar rewind %s' for the remaining messages, then 'resume %s'."
+          "%s for the remaining messages, then 'resume %s'."
               + " Send the expired ones again from their source."
-              + PAUSE_OTHER_TOPICS
               + " See ops/README.md#the-database-was-restored",
-          TO_RESTORE,
-          ACCEPT_LOSS);
+          pauseAndRewind(TO_RESTORE.toString()), ACCEPT_LOSS);
     }
     String rewind =
         COMMAND_LINE.format(
-            "run 'worker.jar rewind %s', then 'resume'. Without %s, reset the consumer group's"
+            "%s, then 'resume'. Without %s, reset the consumer group's"
                 + " offsets to %s (%s), then run 'resume %s'. 'resume %s' continues without the"
                 + " messages."
-                + PAUSE_OTHER_TOPICS
                 + " See ops/README.md#the-database-was-restored",
-            TO_RESTORE,
+            pauseAndRewind(TO_RESTORE.toString()),
             CoreSettings.NAME_SERVER,
             resetTo,
             resetTo.toEpochMilli(),
@@ -86,5 +76,13 @@ public record CommitLoss(
                 + " which would repeat its messages, but run 'resume %s' (in a service: the action"
                 + " accept-loss). Otherwise %s",
             ACCEPT_LOSS, rewind);
+  }
+
+  /** A loss pauses only its own topic, but a rewind covers all. */
+  private static String pauseAndRewind(String target) {
+    return COMMAND_LINE.format(
+        "run 'worker.jar pause %s TEXT' if the consumer group has several topics. Then run"
+            + " 'worker.jar rewind %s %s TEXT'",
+        REASON, target, REASON);
   }
 }
