@@ -119,6 +119,19 @@ class EffectCommandsTest {
     assertThat(fixture.query("select result from inbox")).containsExactly("found", "found");
   }
 
+  @Test
+  void reconcilePrintsARedriveForEachGroupWithAnAnswer() {
+    assertThat(run("effects", "reconcile").err()).doesNotContain("groups redrive");
+
+    caller.answer = Reconciliation.happened(Optional.empty());
+
+    assertThat(run("effects", "reconcile").err().lines())
+        .filteredOn(line -> line.contains("groups redrive"))
+        .satisfiesExactlyInAnyOrder(
+            first -> assertThat(first).contains("--topic").endsWith(" A"),
+            second -> assertThat(second).contains("--topic").endsWith(" B"));
+  }
+
   /** H2 would accept a NUL character, but PostgreSQL would not. Oversized results fail too. */
   @Test
   void unstorableResultDoesNotUndoTheReconciliation() {

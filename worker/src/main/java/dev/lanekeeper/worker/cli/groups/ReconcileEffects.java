@@ -1,6 +1,7 @@
 package dev.lanekeeper.worker.cli.groups;
 
 import dev.lanekeeper.api.HandlerProvider;
+import dev.lanekeeper.core.store.GroupKey;
 import dev.lanekeeper.core.store.MessageQueries;
 import dev.lanekeeper.core.store.consumer.TopicConsumer;
 import dev.lanekeeper.core.store.effect.EffectRow;
@@ -12,7 +13,9 @@ import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.output.Table;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -58,13 +61,22 @@ final class ReconcileEffects extends RequestCommand {
     Supplier<Request> request =
         () -> Request.of(Request.Kind.RECONCILE, operator.operator(), Request.Limits.NONE);
     Table table = new Table("key", "group", "found");
+    Set<GroupKey> reconciled = new LinkedHashSet<>();
     Consumer<ItemResult> addRow =
-        result ->
-            table.row(
-                result.item().target(), result.item().group().name(), result.outcome().detail());
+        result -> {
+          table.row(
+              result.item().target(), result.item().group().name(), result.outcome().detail());
+          if (result.outcome().isDone()) {
+            reconciled.add(result.item().group());
+          }
+        };
     ExitCode exitCode = exitCode(submit(database, handler, request, items, addRow));
     table.print(out(), output.format());
     out().flush();
+    reconciled.forEach(
+        group ->
+            err().println("if the group is parked: " + hints().group("groups redrive", group)));
+    err().flush();
     return exitCode.code();
   }
 
