@@ -41,7 +41,7 @@ public final class ReadFailureLog {
 
   public void failed(String reason) {
     if (++failures == failuresBeforeWarning) {
-      log.warn("{} cannot be read, so {}; retrying: {}", subject, consequence, reason);
+      log.warn("{} cannot be read, so {}: {}", subject, consequence, reason);
     } else {
       log.debug("{} cannot be read: {}", subject, reason);
     }
