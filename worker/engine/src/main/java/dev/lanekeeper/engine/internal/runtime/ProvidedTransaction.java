@@ -158,11 +158,12 @@ public final class ProvidedTransaction
     }
     transaction = null;
     beforeCompletion();
-    connection = null;
     try {
       ending.rollback();
     } catch (Exception failure) {
       throw new SQLException("the transaction provider cannot roll back", failure);
+    } finally {
+      connection = null; // Until here, a timeout must be able to abort it.
     }
   }
 
