@@ -9,6 +9,7 @@ import dev.lanekeeper.core.store.inbox.Fate;
 import dev.lanekeeper.core.telemetry.LogEvent;
 import dev.lanekeeper.testing.Checkout;
 import dev.lanekeeper.testing.HealthWatch;
+import dev.lanekeeper.testing.InProcessCommands;
 import dev.lanekeeper.testing.Incident;
 import dev.lanekeeper.testing.LedgerDatabase;
 import dev.lanekeeper.testing.LocalTestBroker;
@@ -20,6 +21,7 @@ import dev.lanekeeper.testing.TestNameServers;
 import dev.lanekeeper.testing.TopicQueues;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -70,6 +72,32 @@ class AddedQueuesIT {
 
     try (RunningProgram worker = worker()) {
       rewindAfterTheWarnings(worker);
+    }
+  }
+
+  @Test
+  @Tag("long")
+  void namedRewindFetchesTheSkippedMessagesOfEveryTopic(@TempDir Path folder) throws Exception {
+    String grown = name + "-grown";
+    String unchanged = name + "-unchanged";
+    BROKER.createTopic(grown, 2);
+    BROKER.createTopic(unchanged, 2);
+    List<String> topics = List.of(name, grown, unchanged);
+    Programs shop = new Programs(folder, BROKER, String.join(",", topics), name);
+    String[] options = {"--handler=" + HANDLER, "--dedup-key=key", nameServer};
+    send(topics);
+    try (RunningProgram worker = shop.worker(database, options)) {
+      awaitEachMessageOnce();
+      worker.terminate();
+      shop.drain(worker);
+    }
+    BROKER.changeQueues(name, 4);
+    BROKER.changeQueues(grown, 4);
+    send(topics);
+
+    try (RunningProgram worker = shop.worker(database, "--handler=" + HANDLER, "--dedup-key=key")) {
+      awaitWarnings(worker, 4);
+      rewindAsPrinted();
     }
   }
 
@@ -148,25 +176,34 @@ class AddedQueuesIT {
   }
 
   private void rewindAfterTheWarnings(RunningProgram worker) {
+    awaitWarnings(worker, 2);
+    assertThat(
+            programs.operate(database, "rewind", "--to-restore", "--dry-run", nameServer).stderr())
+        .containsPattern("queue \\S+/2 .* goes back to its start.* an earlier consumer")
+        .containsPattern("queue \\S+/3 .* goes back to its start.* an earlier consumer");
+    rewindAsPrinted();
+  }
+
+  private void awaitWarnings(RunningProgram worker, int queues) {
     await()
         .atMost(TIMEOUT)
         .untilAsserted(
             () ->
                 assertThat(worker.count(LogEvent.QUEUE_START_SKIPPED))
                     .as(worker::stderr)
-                    .isEqualTo(2));
+                    .isEqualTo(queues));
     assertThat(worker.stderr())
         .contains("rewind --to-restore", "Do not rewind if an earlier consumer");
     assertThat(worker.count(LogEvent.CONSUMER_PAUSED)).isZero();
     assertThat(applied()).hasSizeLessThan(sent);
+  }
 
-    assertThat(
-            programs.operate(database, "rewind", "--to-restore", "--dry-run", nameServer).stderr())
-        .containsPattern("queue \\S+/2 .* goes back to its start.* an earlier consumer")
-        .containsPattern("queue \\S+/3 .* goes back to its start.* an earlier consumer");
+  /** Runs the commands of the warning, which name no topic. */
+  private void rewindAsPrinted() {
     for (String command : List.of("pause", "rewind --to-restore " + nameServer, "resume")) {
-      ProgramResult result =
-          programs.operate(database, (command + " --reason=queues").split(" ", -1));
+      List<String> arguments = new ArrayList<>(List.of(command.split(" ", -1)));
+      arguments.addAll(List.of("--reason=queues", "--db=" + database.url(), "--group=" + name));
+      ProgramResult result = InProcessCommands.worker(arguments);
       assertThat(result.exitCode()).as(result.stderr()).isZero();
     }
 
@@ -186,10 +223,16 @@ class AddedQueuesIT {
   }
 
   private void send() throws Exception {
-    try (Sender sender = new Sender(BROKER.endpoints(), name)) {
-      for (int customer = 0; customer < 40; customer++) {
-        sent++;
-        sender.sendPlain("c" + customer, "p" + sent, "{\"points\": " + sent + "}");
+    send(List.of(name));
+  }
+
+  private void send(List<String> topics) throws Exception {
+    for (String topic : topics) {
+      try (Sender sender = new Sender(BROKER.endpoints(), topic)) {
+        for (int customer = 0; customer < 40; customer++) {
+          sent++;
+          sender.sendPlain("c" + customer, "p" + sent, "{\"points\": " + sent + "}");
+        }
       }
     }
   }
