@@ -22,12 +22,15 @@ import java.util.Optional;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.jdbi.v3.core.Handle;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The worker's next call waits for something that a handler has left running. */
 @ParameterizedClass
@@ -35,6 +38,8 @@ import org.junit.jupiter.params.ParameterizedClass;
 class BusyConnectionTest {
   private static final HandlerWatchdog.Limits TIMED_OUT =
       new HandlerWatchdog.Limits(Duration.ofDays(1), Duration.ZERO);
+
+  private static final String MYSQL_DRIVER = "jdbc:mysql:";
 
   /** Rows that keep coming for minutes, so that no socket times out. */
   private static final String SLOW_ROWS =
@@ -70,6 +75,7 @@ class BusyConnectionTest {
 
   @Test
   void waitingRollbackEndsAtTheTimeoutWithTheHandlersOwnError() throws Exception {
+    assumeThat(fixture.url()).doesNotStartWith(MYSQL_DRIVER);
     fixture.handlerDoes(
         (message, handle) -> {
           keepBusy(handle);
@@ -83,6 +89,7 @@ class BusyConnectionTest {
   /** A slow database looks the same, so only a repetition may use an attempt. */
   @Test
   void waitingStatementEndsAtTheTimeoutLikeALostConnection() throws Exception {
+    assumeThat(fixture.url()).doesNotStartWith(MYSQL_DRIVER);
     fixture.handlerDoes(
         (message, handle) -> {
           keepBusy(handle);
@@ -91,6 +98,35 @@ class BusyConnectionTest {
 
     assertThat(failureAtTimeoutIn("storeResult")).isInstanceOf(LostConnectionException.class);
     assertThat(fixture.failures()).containsExactly(FailureClassifier.Kind.ENVIRONMENT);
+  }
+
+  /** That driver does not wait, but refuses every further call, even the rollback. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void resultThatMySqlsDriverStreamsFailsOnlyItsAttempt(boolean returns) throws SQLException {
+    assumeThat(fixture.url()).startsWith(MYSQL_DRIVER);
+    AtomicReference<Connection> physical = new AtomicReference<>();
+    fixture.handlerDoes(
+        (message, handle) -> {
+          physical.set(Wrappers.physical(handle.getConnection()));
+          Statement statement = handle.getConnection().createStatement();
+          statement.setFetchSize(Integer.MIN_VALUE);
+          assertThat(statement.executeQuery(SLOW_ROWS).next()).isTrue();
+          if (returns) {
+            return Optional.empty();
+          }
+          throw new IllegalStateException("no currency");
+        });
+
+    assertThat(fixture.process(unsequenced("A", "1"))).isInstanceOf(Outcome.TryAgain.class);
+
+    assertThat(physical.get().isClosed()).isTrue();
+    assertThat(fixture.causes().get(0))
+        .hasStackTraceContaining(returns ? "is still active" : "no currency");
+    fixture.handlerSucceeds();
+    assertThat(fixture.process(unsequenced("B", "2"))).isInstanceOf(Outcome.Applied.class);
+    fixture.processWithRetries(unsequenced("A", "1"));
+    assertThat(fixture.effects("A")).containsExactly("1");
   }
 
   @Test

@@ -172,11 +172,7 @@ public final class MessageTransaction {
     if (!mayCopy || !PostgresStatus.hasOpenCopy(connection)) {
       return false;
     }
-    try {
-      Wrappers.physical(connection).abort(Runnable::run);
-    } catch (SQLException failure) {
-      log.debug("a connection with an open COPY did not close cleanly", failure);
-    }
+    discardConnection();
     return true;
   }
 
@@ -230,7 +226,7 @@ public final class MessageTransaction {
       return result;
     } catch (Throwable failure) {
       if (SqlFailures.isStaleType(failure)) {
-        discardConnection();
+        discardConnection(); // The driver would remember a dropped type for good.
       }
 
       try {
@@ -276,15 +272,12 @@ public final class MessageTransaction {
     restoreAutoCommit();
   }
 
-  /**
-   * Closes the driver's connection, which would remember a dropped type for good. The rollback then
-   * fails, so the pool replaces the connection.
-   */
+  /** Closes the driver's connection. The next call then fails, so the pool replaces it. */
   private void discardConnection() {
     try {
-      Wrappers.physical(connection).close();
-    } catch (SQLException failure) {
-      log.debug("a connection with a stale type did not close cleanly", failure);
+      Wrappers.physical(connection).abort(Runnable::run);
+    } catch (SQLException | RuntimeException failure) {
+      log.debug("a discarded connection did not close cleanly", failure);
     }
   }
 
@@ -297,6 +290,7 @@ public final class MessageTransaction {
       connection.setAutoCommit(false);
       handle.rollback();
     } catch (SQLException | JdbiException failure) {
+      discardConnection(); // A driver may refuse the rollback, and keep the transaction open.
       throw new RollbackFailedException(failure);
     }
     restoreAutoCommit();
@@ -312,7 +306,7 @@ public final class MessageTransaction {
   }
 
   /**
-   * Thrown if a rollback fails because the connection is closed. The database then rolls the
+   * Thrown if a rollback fails. The connection is then closed, so the database rolls the
    * transaction back by itself.
    */
   private static final class RollbackFailedException extends TransactionException {
