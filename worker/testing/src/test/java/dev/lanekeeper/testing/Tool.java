@@ -4,13 +4,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -20,6 +22,8 @@ import java.util.stream.Stream;
 public final class Tool {
   /** Enough for a Maven build that shares two cores with other tests. */
   private static final int TIMEOUT_MINUTES = 15;
+
+  private static final Set<Integer> TRIED_PORTS = ConcurrentHashMap.newKeySet();
 
   private final Path program;
 
@@ -52,12 +56,25 @@ public final class Tool {
     return new Tool(program);
   }
 
-  /** Returns a free local port, for a program that cannot choose one itself. */
+  /**
+   * Returns a free local port, for a program that cannot choose one itself. The port stays unused
+   * until that program starts, so it is below those of outgoing connections and of local brokers,
+   * and no other call returns it.
+   */
   static int freePort() {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
-    } catch (IOException failure) {
-      throw new UncheckedIOException(failure);
+    return ThreadLocalRandom.current()
+        .ints(1_000, 10_000, 20_000)
+        .filter(port -> TRIED_PORTS.add(port) && isFree(port))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private static boolean isFree(int port) {
+    try {
+      new ServerSocket(port, 1, InetAddress.getLoopbackAddress()).close();
+      return true;
+    } catch (IOException inUse) {
+      return false;
     }
   }
 
