@@ -18,11 +18,12 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.jdbi.v3.core.Handle;
 import org.junit.jupiter.api.AutoClose;
@@ -105,10 +106,10 @@ class BusyConnectionTest {
   @ValueSource(booleans = {false, true})
   void resultThatMySqlsDriverStreamsFailsOnlyItsAttempt(boolean returns) throws SQLException {
     assumeThat(fixture.url()).startsWith(MYSQL_DRIVER);
-    AtomicReference<Connection> physical = new AtomicReference<>();
+    List<Connection> physical = new CopyOnWriteArrayList<>();
     fixture.handlerDoes(
         (message, handle) -> {
-          physical.set(Wrappers.physical(handle.getConnection()));
+          physical.add(Wrappers.physical(handle.getConnection()));
           Statement statement = handle.getConnection().createStatement();
           statement.setFetchSize(Integer.MIN_VALUE);
           assertThat(statement.executeQuery(SLOW_ROWS).next()).isTrue();
@@ -120,7 +121,7 @@ class BusyConnectionTest {
 
     assertThat(fixture.process(unsequenced("A", "1"))).isInstanceOf(Outcome.TryAgain.class);
 
-    assertThat(physical.get().isClosed()).isTrue();
+    assertThat(physical.get(0).isClosed()).isTrue();
     assertThat(fixture.causes().get(0))
         .hasStackTraceContaining(returns ? "is still active" : "no currency");
     fixture.handlerSucceeds();
