@@ -122,7 +122,9 @@ class MessageTransactionTest {
   @CsvSource({"cache lookup failed for type 7, true", "any other error, false"})
   void onlyAConnectionWithAStaleTypeIsDiscarded(String error, boolean isDiscarded)
       throws SQLException {
-    try (Connection connection = DriverManager.getConnection("jdbc:h2:mem:")) {
+    try (ProcessingFixture fixture =
+            new ProcessingFixture(DatabaseProduct.POSTGRESQL, OnExhausted.PARK, FirstSequence.ONE);
+        Connection connection = DriverManager.getConnection(fixture.url())) {
       Throwable failure =
           catchThrowable(
               () ->
