@@ -7,6 +7,7 @@ import dev.lanekeeper.common.jdbc.ConnectionChanges;
 import dev.lanekeeper.common.jdbc.Proxies;
 import dev.lanekeeper.common.jdbc.SqlDatabase;
 import dev.lanekeeper.common.jdbc.SqlFailures;
+import dev.lanekeeper.common.jdbc.Wrappers;
 import dev.lanekeeper.core.process.transaction.LateVerification;
 import dev.lanekeeper.core.process.transaction.MessageTransaction;
 import dev.lanekeeper.engine.TransactionProvider;
@@ -90,6 +91,10 @@ public final class ProvidedTransaction
         }
       }
       case "close" -> {} // The provider releases the connection when the transaction ends.
+      case "unwrap" -> {
+        // The provider may have released the connection before its rollback returns.
+        return Proxies.call(Wrappers.requireOpen(connection()), method, arguments);
+      }
       default -> {
         return Proxies.call(connection(), method, arguments);
       }
