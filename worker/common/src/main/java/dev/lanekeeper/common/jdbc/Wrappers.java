@@ -10,8 +10,6 @@ import javax.sql.DataSource;
 
 /** Finds the objects behind JDBC's wrappers, without a dependency on their libraries. Stateless. */
 public final class Wrappers {
-  private static final String NO_CONNECTION = "08003";
-
   private static final List<Class<?>> DRIVER_CONNECTIONS =
       loadable(
           "org.postgresql.core.BaseConnection",
@@ -51,7 +49,7 @@ public final class Wrappers {
    */
   public static Connection requireOpen(Connection connection) throws SQLException {
     if (connection.isClosed()) {
-      throw new SQLException("the connection is closed", NO_CONNECTION);
+      throw new SQLException("the connection is closed"); // No SQL state: it may not be lost.
     }
     return connection;
   }

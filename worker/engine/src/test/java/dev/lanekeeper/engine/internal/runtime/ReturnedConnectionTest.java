@@ -8,6 +8,7 @@ import dev.lanekeeper.common.jdbc.Wrappers;
 import dev.lanekeeper.core.config.OnExhausted;
 import dev.lanekeeper.core.process.HandlerWatchdog;
 import dev.lanekeeper.core.process.Outcome;
+import dev.lanekeeper.core.process.failure.FailureClassifier;
 import dev.lanekeeper.core.store.group.FirstSequence;
 import dev.lanekeeper.engine.TransactionProvider;
 import dev.lanekeeper.testing.ApplicationPool;
@@ -60,6 +61,29 @@ class ReturnedConnectionTest {
         });
 
     assertAttemptFailsAndConnectionStaysOpen();
+  }
+
+  @Test
+  void unwrappingAReturnedConnectionUsesAnAttempt() {
+    fixture.borrowFrom(
+        ApplicationPool.Kind.HIKARI,
+        (database, pool) ->
+            ProvidedTransaction.jdbi(
+                database,
+                callbacks -> {
+                  var transaction = new PoolTransactions(pool).begin(callbacks);
+                  used.add(transaction.connection());
+                  return transaction;
+                }));
+    fixture.handlerDoes(
+        (message, handle) -> {
+          used.get(used.size() - 1).close();
+          handle.getConnection().unwrap(Connection.class).clearWarnings();
+          return Optional.empty();
+        });
+
+    assertThat(fixture.process(unsequenced("A", "1"))).isInstanceOf(Outcome.TryAgain.class);
+    assertThat(fixture.failures()).containsExactly(FailureClassifier.Kind.FAILED);
   }
 
   private void assertAttemptFailsAndConnectionStaysOpen() throws SQLException {
