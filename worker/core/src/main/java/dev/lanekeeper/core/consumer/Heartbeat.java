@@ -8,6 +8,7 @@ import dev.lanekeeper.core.store.consumer.WorkerHealth;
 import dev.lanekeeper.core.store.consumer.WorkerRow;
 import dev.lanekeeper.core.store.consumer.WorkerRows;
 import dev.lanekeeper.core.store.consumer.WorkerState;
+import java.util.function.Supplier;
 import org.jdbi.v3.core.Jdbi;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -66,8 +67,13 @@ final class Heartbeat {
     member.beginBeats();
   }
 
-  /** Reports the status unless the row has it. Must be called every second. */
-  synchronized void run(Status current) {
+  /**
+   * Reports the status unless the row has it. Must be called every second.
+   *
+   * @param source is read under the lock, so that an older status cannot replace a newer one
+   */
+  synchronized void run(Supplier<Status> source) {
+    Status current = source.get();
     if (!isPeriodic) {
       isPeriodic = true;
       member
@@ -81,6 +87,15 @@ final class Heartbeat {
       member.setReceiving(false);
       log.debug("cannot report to the database that this worker runs", unavailable);
     }
+  }
+
+  /**
+   * Reports that the worker is not paused, and runs a step before any other heartbeat. The step
+   * also runs if the report fails, because a pause would hide the outage of a read-only database.
+   */
+  synchronized void runAsReceiving(Runnable step) {
+    run(() -> new Status(false, status.running(), status.health()));
+    step.run();
   }
 
   private void beat(Status current) {

@@ -83,15 +83,16 @@ final class Membership {
     this.shared = shared;
     this.member = member;
     this.gate = member.gate();
-    this.pause =
-        new PauseWatch(
-            () -> polling.withHandle(handle -> new ConsumerPauses().current(handle, name)),
-            events,
-            gate);
     var admission =
         new Admission(
             identity, keyRules, site, build, consumer.spelling(), preparation, events, gate);
     this.heartbeat = new Heartbeat(jdbi, shared.reserved(), member, identity, admission);
+    this.pause =
+        new PauseWatch(
+            () -> polling.withHandle(handle -> new ConsumerPauses().current(handle, name)),
+            heartbeat::runAsReceiving,
+            events,
+            gate);
     this.peers =
         new PeerWatch(
             jdbi,
@@ -109,6 +110,9 @@ final class Membership {
     heartbeat.start(
         new Heartbeat.Status(
             gate.has(Hindrance.PAUSED), 0, WorkerHealth.GOOD.with(WaitReport.NONE)));
+    if (!gate.has(Hindrance.PAUSED)) {
+      pause.run(); // A pause that began before the row existed has not waited for this worker.
+    }
     shared.join(member);
     peers.check(worker -> false);
   }
@@ -135,7 +139,7 @@ final class Membership {
                 () ->
                     peers.isDue()
                         || (member.has(Kind.SILENT_WORKER) && !gate.has(Hindrance.PAUSED))),
-        urgent("other workers", SECOND, () -> heartbeat.run(status.get()))
+        urgent("other workers", SECOND, () -> heartbeat.run(status))
             .always()
             .atStop(
                 () -> {

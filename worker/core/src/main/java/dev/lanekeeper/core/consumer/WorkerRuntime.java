@@ -379,7 +379,8 @@ public final class WorkerRuntime {
   private Heartbeat.Status status() {
     GateState state = gate.state(); // First, because a pause stops what is counted.
     // A rewind waits until paused workers are not busy.
-    boolean isFinishing = receiver().hasUnstoredOffsets() || receiver().hasMessagesNearLimit();
+    boolean isFinishing =
+        !lanes.isHalted() || receiver().hasUnstoredOffsets() || receiver().hasMessagesNearLimit();
     int finishing = state.isPaused() && isFinishing ? 1 : 0;
     int busy = lanes.busy() + housekeeping.running();
     return new Heartbeat.Status(

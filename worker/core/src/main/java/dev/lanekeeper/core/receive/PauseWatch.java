@@ -5,6 +5,7 @@ import dev.lanekeeper.core.gate.Hindrance;
 import dev.lanekeeper.core.store.consumer.ConsumerListener;
 import dev.lanekeeper.core.store.consumer.ConsumerPause;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -13,34 +14,49 @@ import org.slf4j.LoggerFactory;
  * Polls the database to learn whether the consumer group is paused. If the database is unavailable,
  * the last result stays valid, because the group may have been paused for database maintenance. One
  * thread runs this task.
+ *
+ * <p>An operator writes a pause, and then reads the workers' rows. So a worker that continues first
+ * writes its row, and then polls again. At least one of the two sees the other.
  */
 public final class PauseWatch implements Runnable {
   private static final Logger log = LoggerFactory.getLogger(PauseWatch.class);
 
   private final Supplier<Optional<ConsumerPause>> database;
+  private final Consumer<Runnable> asReceiving;
   private final ConsumerListener listener;
   private final Gate gate;
   private volatile Optional<String> problem = Optional.empty();
 
   /**
    * @param database queries the consumer group's current pause; returns empty if it is not paused
+   * @param asReceiving runs a step while the worker's row does not report a pause
    */
   public PauseWatch(
-      Supplier<Optional<ConsumerPause>> database, ConsumerListener listener, Gate gate) {
+      Supplier<Optional<ConsumerPause>> database,
+      Consumer<Runnable> asReceiving,
+      ConsumerListener listener,
+      Gate gate) {
     this.gate = gate;
     this.database = database;
+    this.asReceiving = asReceiving;
     this.listener = listener;
   }
 
   @Override
   public void run() {
-    Optional<ConsumerPause> current;
     try {
-      current = database.get();
+      Optional<ConsumerPause> current = database.get();
+      if (current.isEmpty() && gate.has(Hindrance.PAUSED)) {
+        asReceiving.accept(() -> apply(database.get()));
+      } else {
+        apply(current);
+      }
     } catch (RuntimeException unavailable) {
       log.debug("cannot read whether the consumer group is paused", unavailable);
-      return;
     }
+  }
+
+  private void apply(Optional<ConsumerPause> current) {
     problem = current.filter(ConsumerPause::isAutomatic).map(ConsumerPause::reason);
     if (gate.set(Hindrance.PAUSED, current.isPresent())) {
       current.ifPresentOrElse(listener::paused, listener::resumed);

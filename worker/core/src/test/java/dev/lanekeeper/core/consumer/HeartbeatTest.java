@@ -36,16 +36,16 @@ class HeartbeatTest {
 
   @Test
   void rowTracksTheWorkersStateUntilItStops() {
-    heartbeat.run(worker.status());
+    heartbeat.run(worker::status);
     assertThat(rows()).containsExactly("receiving 3 1");
 
     beat();
     assertThat(rows()).containsExactly("receiving 3 2");
 
     worker.paused = true;
-    heartbeat.run(worker.status());
+    heartbeat.run(worker::status);
     worker.running = 0;
-    heartbeat.run(worker.status());
+    heartbeat.run(worker::status);
     assertThat(rows()).as("a pause is reported at once").containsExactly("paused 0 4");
 
     heartbeat.end();
@@ -54,7 +54,7 @@ class HeartbeatTest {
 
   @Test
   void workerRegistersAgainInADatabaseThatLostItsRow() {
-    heartbeat.run(worker.status());
+    heartbeat.run(worker::status);
     execute("delete from worker");
 
     beat();
@@ -64,7 +64,7 @@ class HeartbeatTest {
 
   @Test
   void crashIsSuspectedUntilTheLostWorkersMessagesAreRedelivered() {
-    heartbeat.run(worker.status());
+    heartbeat.run(worker::status);
     assertThat(worker.mayHaveCrashed()).as("nobody was there before").isFalse();
     worker.addAnother("alive", "receiving", "1");
     beat();
@@ -84,7 +84,7 @@ class HeartbeatTest {
 
   @Test
   void workerThatWasKilledDuringAPauseMakesNoMessageASuspect() {
-    heartbeat.run(worker.status());
+    heartbeat.run(worker::status);
     worker.addAnother("killed", "paused", "-60");
     assertThat(worker.mayHaveCrashed()).isFalse();
 
@@ -98,7 +98,7 @@ class HeartbeatTest {
         "insert into message_group (consumer_group, topic, name, state, last_sequence, held_count,"
             + " changed_by, changed_at) values ('shop', 'orders', 'A', 'open', 1, 0, 'a',"
             + " current_timestamp)");
-    heartbeat.run(worker.status());
+    heartbeat.run(worker::status);
     assertThat(worker.mayHaveCrashed()).isTrue();
     worker.hoursPass("none");
     beat();

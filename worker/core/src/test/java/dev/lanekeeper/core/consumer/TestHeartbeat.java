@@ -69,14 +69,14 @@ public final class TestHeartbeat implements ConsumerListener {
 
   public void beat() {
     now += Duration.ofSeconds(5).toNanos();
-    heartbeat.run(status());
+    heartbeat.run(this::status);
   }
 
   /** Writes a heartbeat in each of several seconds, and then judges the other workers. */
   void beatSteadily(int seconds) {
     for (int second = 0; second < seconds; second++) {
       now += Duration.ofSeconds(1).toNanos();
-      heartbeat.run(status());
+      heartbeat.run(this::status);
     }
     peers.check(disconnected::contains);
   }

@@ -5,40 +5,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.api.Message;
-import dev.lanekeeper.common.broker.BrokerConnection;
-import dev.lanekeeper.common.broker.ReceiveBudget;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
-import dev.lanekeeper.common.jdbc.SessionMark;
-import dev.lanekeeper.common.jdbc.SqlDatabase;
-import dev.lanekeeper.common.settings.Spelling;
-import dev.lanekeeper.common.tracing.MessageSpans;
-import dev.lanekeeper.core.admin.ProbeResult;
-import dev.lanekeeper.core.admin.TopicRoute;
 import dev.lanekeeper.core.config.CoreSettings;
-import dev.lanekeeper.core.config.Mode;
-import dev.lanekeeper.core.consumer.ConsumerDefinition;
-import dev.lanekeeper.core.consumer.ReceiverFactory;
-import dev.lanekeeper.core.consumer.Transport;
 import dev.lanekeeper.core.consumer.WorkerRuntime;
 import dev.lanekeeper.core.message.RawMessage;
 import dev.lanekeeper.core.schedule.Deadline;
 import dev.lanekeeper.core.schedule.TimeSource;
 import dev.lanekeeper.core.settings.ConsumerSettings;
-import dev.lanekeeper.core.shared.Host;
-import dev.lanekeeper.core.shared.SharedPool;
 import dev.lanekeeper.core.shared.SharedRuntime;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.testing.TestDatabases;
-import io.micrometer.core.instrument.Tags;
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
-import org.apache.rocketmq.client.apis.ClientConfiguration;
-import org.apache.rocketmq.client.apis.consumer.FilterExpression;
 import org.apache.rocketmq.client.apis.message.MessageView;
 import org.jdbi.v3.core.Handle;
 import org.junit.jupiter.api.AutoClose;
@@ -98,33 +80,8 @@ class CoreLedgerTest {
         new ConsumerSettings(Map.of())
             .withDefault(CoreSettings.CONCURRENCY, 2)
             .withDefault(CoreSettings.MAX_ATTEMPTS, 2);
-    var nowhere =
-        BrokerConnection.of(ClientConfiguration.newBuilder().setEndpoints("127.0.0.1:1").build());
-    var consumer =
-        new ConsumerDefinition(
-            "test",
-            "ledger",
-            Map.of("test", FilterExpression.SUB_ALL),
-            Tags.empty(),
-            CoreLedgerTest::book,
-            List.of("booking"),
-            settings,
-            new ScriptedTransport(broker),
-            Optional.of(nowhere),
-            1,
-            Spelling.COMMAND_LINE);
-    return new WorkerRuntime(
-        consumer,
-        "ledger",
-        database,
-        database.jdbi(),
-        new TestHost(database),
-        new SharedPool(List.of(settings)),
-        shared,
-        new SimpleMeterRegistry(),
-        MessageSpans.OFF,
-        /* features= */ List.of(),
-        fatal::add);
+    return ScriptedWorkers.create(
+        database, shared, broker, settings, CoreLedgerTest::book, fatal::add);
   }
 
   private void deliver(RawMessage... messages) {
@@ -133,39 +90,5 @@ class CoreLedgerTest {
 
   private List<String> query(String sql) {
     return database.jdbi().withHandle(handle -> handle.select(sql).mapTo(String.class).list());
-  }
-
-  private record ScriptedTransport(ScriptedConsumer client) implements Transport {
-    @Override
-    public String label() {
-      return Mode.SIMPLE.label();
-    }
-
-    @Override
-    public Optional<ProbeResult<TopicRoute>> route(BrokerConnection connection, String topic) {
-      return Optional.empty();
-    }
-
-    @Override
-    public Receiver receiver(ReceiverFactory receivers) {
-      return receivers.simple(budget -> client.connection(() -> 1), ReceiveBudget.unlimited());
-    }
-  }
-
-  private record TestHost(SqlDatabase tables) implements Host {
-    @Override
-    public SqlDatabase database(ConsumerSettings settings, SessionMark mark) {
-      return tables;
-    }
-
-    @Override
-    public String databaseFlags() {
-      return "";
-    }
-
-    @Override
-    public boolean isDedicated() {
-      return false;
-    }
   }
 }

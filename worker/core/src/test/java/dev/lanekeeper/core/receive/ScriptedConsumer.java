@@ -21,7 +21,7 @@ import org.apache.rocketmq.client.java.message.MessageViewImpl;
  * treats receipt handles like rocketmq-client-java 5.2.2, as ReceiptHandleIT verifies: a successful
  * extension replaces the handle, and a failed one clears it. Thread-safe.
  */
-final class ScriptedConsumer implements SimpleConsumer {
+public final class ScriptedConsumer implements SimpleConsumer {
   private final Deque<List<MessageView>> deliveries = new ArrayDeque<>();
   private final Deque<CompletableFuture<List<MessageView>>> unanswered = new ArrayDeque<>();
   private final List<String> calls = new ArrayList<>();

@@ -1,0 +1,197 @@
+package dev.lanekeeper.core.consumer;
+
+import static dev.lanekeeper.core.receive.ScriptedWorkers.CONSUMER_GROUP;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.core.config.CoreSettings;
+import dev.lanekeeper.core.gate.Hindrance;
+import dev.lanekeeper.core.receive.ScriptedConsumer;
+import dev.lanekeeper.core.receive.ScriptedWorkers;
+import dev.lanekeeper.core.schedule.Deadline;
+import dev.lanekeeper.core.schedule.TimeSource;
+import dev.lanekeeper.core.settings.ConsumerSettings;
+import dev.lanekeeper.core.shared.SharedRuntime;
+import dev.lanekeeper.core.store.consumer.ConsumerPauses;
+import dev.lanekeeper.program.database.Database;
+import dev.lanekeeper.testing.EachDatabase;
+import dev.lanekeeper.testing.TestDatabases;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jdbi.v3.core.statement.SqlLogger;
+import org.jdbi.v3.core.statement.StatementContext;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+
+/**
+ * The commands {@code pause} and {@code rewind} trust the workers' rows. So a worker must not work
+ * while its row is missing or paused. Each test runs the worker's tasks one by one.
+ */
+@ParameterizedClass
+@EachDatabase
+class MembershipTest {
+  private static final String POLL = "a pause";
+  private static final String GATE = "the gate";
+  private static final String HEARTBEAT = "other workers";
+
+  private final SharedRuntime shared = new SharedRuntime(TimeSource.SYSTEM);
+  private final List<Throwable> fatal = new CopyOnWriteArrayList<>();
+  private final Database database;
+  private final WorkerRuntime worker;
+  private final ManualWorker steps;
+
+  MembershipTest(DatabaseProduct product) {
+    database = TestDatabases.create(product);
+    worker =
+        ScriptedWorkers.create(
+            database,
+            shared,
+            new ScriptedConsumer(),
+            new ConsumerSettings(Map.of()).withDefault(CoreSettings.CONCURRENCY, 2),
+            (message, handle) -> Optional.empty(),
+            fatal::add);
+    steps = new ManualWorker(worker);
+  }
+
+  @AfterEach
+  void close() {
+    worker.stop();
+    shared.stop(Deadline.after(Duration.ofMinutes(1), System::nanoTime));
+    database.close();
+    assertThat(fatal).isEmpty();
+  }
+
+  @Test
+  void rowIsNoLongerPausedWhenTheWorkerContinues() {
+    registerPausedAndResume();
+
+    run(POLL);
+
+    assertThat(isPaused()).isFalse();
+    assertThat(column("state")).isEqualTo("receiving");
+  }
+
+  @Test
+  void pauseThatBeginsWhileTheRowIsStillPausedKeepsTheWorkerPaused() {
+    registerPausedAndResume();
+    afterPoll(1, this::pause);
+
+    run(POLL);
+
+    assertThat(isPaused()).isTrue();
+    run(HEARTBEAT);
+    assertThat(column("state")).isEqualTo("paused");
+  }
+
+  @Test
+  void pauseThatBeginsBeforeTheWorkerHasARowKeepsTheWorkerPaused() {
+    afterPoll(1, this::pause);
+
+    steps.register();
+
+    assertThat(isPaused()).isTrue();
+  }
+
+  @Test
+  void concurrentHeartbeatDoesNotReportThePauseAgain() throws InterruptedException {
+    registerPausedAndResume();
+    Thread heartbeat = new Thread(() -> run(HEARTBEAT));
+    afterPoll(
+        2,
+        () -> {
+          heartbeat.start();
+          await().until(() -> !heartbeat.isAlive() || heartbeat.getState() == Thread.State.BLOCKED);
+        });
+
+    run(POLL);
+    heartbeat.join();
+
+    assertThat(heartbeat.getState()).isEqualTo(Thread.State.TERMINATED);
+    assertThat(isPaused()).isFalse();
+    assertThat(column("state")).isEqualTo("receiving");
+  }
+
+  @Test
+  void pausedWorkerIsBusyUntilItsLanesHaveHalted() {
+    steps.register();
+    pause();
+    run(POLL);
+
+    run(HEARTBEAT);
+    assertThat(column("running")).isEqualTo("1");
+
+    run(GATE);
+    run(HEARTBEAT);
+    assertThat(column("running")).isEqualTo("0");
+  }
+
+  /** A worker that stayed paused would hide the outage of a read-only database. */
+  @Test
+  void pauseEndsAlthoughTheRowCannotBeWritten() {
+    registerPausedAndResume();
+    execute("alter table worker add constraint stays_paused check (state = 'paused')");
+
+    run(POLL);
+
+    assertThat(column("state")).isEqualTo("paused");
+    assertThat(isPaused()).isFalse();
+  }
+
+  private void registerPausedAndResume() {
+    pause();
+    steps.register();
+    run(HEARTBEAT);
+    assertThat(column("state")).isEqualTo("paused");
+    database.jdbi().useHandle(handle -> new ConsumerPauses().end(handle, CONSUMER_GROUP));
+  }
+
+  private void pause() {
+    database
+        .jdbi()
+        .useTransaction(
+            handle ->
+                new ConsumerPauses()
+                    .begin(handle, CONSUMER_GROUP, "ada", "disk", Optional.empty()));
+  }
+
+  /** Runs an action when the database has answered the given poll, counted from now. */
+  private void afterPoll(int number, Runnable action) {
+    AtomicInteger polls = new AtomicInteger();
+    steps
+        .polling()
+        .setSqlLogger(
+            new SqlLogger() {
+              @Override
+              public void logAfterExecution(StatementContext context) {
+                if (context.getRawSql().contains("from consumer_pause")
+                    && polls.incrementAndGet() == number) {
+                  action.run();
+                }
+              }
+            });
+  }
+
+  private void run(String name) {
+    Task task =
+        worker.tasks().stream().filter(each -> each.name.equals(name)).findAny().orElseThrow();
+    task.steps.forEach(Runnable::run);
+  }
+
+  private boolean isPaused() {
+    return worker.member().gate().has(Hindrance.PAUSED);
+  }
+
+  private String column(String name) {
+    return TestDatabases.query(database.jdbi(), "select " + name + " from worker").get(0);
+  }
+
+  private void execute(String sql) {
+    database.jdbi().useHandle(handle -> handle.execute(sql));
+  }
+}
