@@ -39,6 +39,7 @@ final class Heartbeat {
   private boolean hasRow;
   private boolean isPeriodic;
   private boolean isStopping;
+  private boolean hasEnded;
   private Status status = new Status(false, 0, WorkerHealth.GOOD);
   private long checkedChanges;
 
@@ -99,6 +100,9 @@ final class Heartbeat {
   }
 
   private void beat(Status current) {
+    if (hasEnded) {
+      return; // A late heartbeat would make the stop look like a crash.
+    }
     boolean wasAdmitted = isAdmitted();
     boolean isPaused = current.isPaused() || !wasAdmitted || isStopping;
     WorkerHealth health = admission.describe(current.health());
@@ -167,7 +171,8 @@ final class Heartbeat {
   }
 
   /** Records that the worker has stopped. After a fatal error, that counts as a crash. */
-  void end() {
+  synchronized void end() {
+    hasEnded = true;
     member.setReceiving(false);
     jdbi.useTransaction(
         handle -> {

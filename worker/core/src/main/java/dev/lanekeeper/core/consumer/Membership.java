@@ -18,7 +18,6 @@ import dev.lanekeeper.core.schedule.TimeSource;
 import dev.lanekeeper.core.shared.Member;
 import dev.lanekeeper.core.shared.SharedDatabase;
 import dev.lanekeeper.core.store.consumer.Admission;
-import dev.lanekeeper.core.store.consumer.ConsumerPauses;
 import dev.lanekeeper.core.store.consumer.ConsumerRules;
 import dev.lanekeeper.core.store.consumer.HandlerBuild;
 import dev.lanekeeper.core.store.consumer.PendingWork.Kind;
@@ -60,7 +59,6 @@ final class Membership {
       TimeSource time) {
     String name = member.consumerGroup();
     Jdbi jdbi = database.jdbi();
-    Jdbi polling = shared.polling();
     var identity =
         new WorkerRow.Identity(
             name,
@@ -89,10 +87,7 @@ final class Membership {
     this.heartbeat = new Heartbeat(jdbi, shared.reserved(), member, identity, admission);
     this.pause =
         new PauseWatch(
-            () -> polling.withHandle(handle -> new ConsumerPauses().current(handle, name)),
-            heartbeat::runAsReceiving,
-            events,
-            gate);
+            name, shared.polling(), shared.reserved(), heartbeat::runAsReceiving, events, gate);
     this.peers =
         new PeerWatch(
             jdbi,

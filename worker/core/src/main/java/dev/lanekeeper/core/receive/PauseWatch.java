@@ -4,9 +4,10 @@ import dev.lanekeeper.core.gate.Gate;
 import dev.lanekeeper.core.gate.Hindrance;
 import dev.lanekeeper.core.store.consumer.ConsumerListener;
 import dev.lanekeeper.core.store.consumer.ConsumerPause;
+import dev.lanekeeper.core.store.consumer.ConsumerPauses;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
+import org.jdbi.v3.core.Jdbi;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,23 +22,29 @@ import org.slf4j.LoggerFactory;
 public final class PauseWatch implements Runnable {
   private static final Logger log = LoggerFactory.getLogger(PauseWatch.class);
 
-  private final Supplier<Optional<ConsumerPause>> database;
+  private final String consumerGroup;
+  private final Jdbi polling;
+  private final Jdbi reserved;
   private final Consumer<Runnable> asReceiving;
   private final ConsumerListener listener;
   private final Gate gate;
   private volatile Optional<String> problem = Optional.empty();
 
   /**
-   * @param database queries the consumer group's current pause; returns empty if it is not paused
+   * @param reserved runs the second poll, which delays heartbeats and so must not wait for the pool
    * @param asReceiving runs a step while the worker's row does not report a pause
    */
   public PauseWatch(
-      Supplier<Optional<ConsumerPause>> database,
+      String consumerGroup,
+      Jdbi polling,
+      Jdbi reserved,
       Consumer<Runnable> asReceiving,
       ConsumerListener listener,
       Gate gate) {
     this.gate = gate;
-    this.database = database;
+    this.consumerGroup = consumerGroup;
+    this.polling = polling;
+    this.reserved = reserved;
     this.asReceiving = asReceiving;
     this.listener = listener;
   }
@@ -45,15 +52,19 @@ public final class PauseWatch implements Runnable {
   @Override
   public void run() {
     try {
-      Optional<ConsumerPause> current = database.get();
+      Optional<ConsumerPause> current = poll(polling);
       if (current.isEmpty() && gate.has(Hindrance.PAUSED)) {
-        asReceiving.accept(() -> apply(database.get()));
+        asReceiving.accept(() -> apply(poll(reserved)));
       } else {
         apply(current);
       }
     } catch (RuntimeException unavailable) {
       log.debug("cannot read whether the consumer group is paused", unavailable);
     }
+  }
+
+  private Optional<ConsumerPause> poll(Jdbi jdbi) {
+    return jdbi.withHandle(handle -> new ConsumerPauses().current(handle, consumerGroup));
   }
 
   private void apply(Optional<ConsumerPause> current) {

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jdbi.v3.core.Jdbi;
 import org.jdbi.v3.core.statement.SqlLogger;
 import org.jdbi.v3.core.statement.StatementContext;
 import org.junit.jupiter.api.AfterEach;
@@ -80,7 +81,7 @@ class MembershipTest {
   @Test
   void pauseThatBeginsWhileTheRowIsStillPausedKeepsTheWorkerPaused() {
     registerPausedAndResume();
-    afterPoll(1, this::pause);
+    afterPoll(steps.polling(), this::pause);
 
     run(POLL);
 
@@ -91,7 +92,7 @@ class MembershipTest {
 
   @Test
   void pauseThatBeginsBeforeTheWorkerHasARowKeepsTheWorkerPaused() {
-    afterPoll(1, this::pause);
+    afterPoll(steps.polling(), this::pause);
 
     steps.register();
 
@@ -103,7 +104,7 @@ class MembershipTest {
     registerPausedAndResume();
     Thread heartbeat = new Thread(() -> run(HEARTBEAT));
     afterPoll(
-        2,
+        worker.shared.reserved(),
         () -> {
           heartbeat.start();
           await().until(() -> !heartbeat.isAlive() || heartbeat.getState() == Thread.State.BLOCKED);
@@ -115,6 +116,28 @@ class MembershipTest {
     assertThat(heartbeat.getState()).isEqualTo(Thread.State.TERMINATED);
     assertThat(isPaused()).isFalse();
     assertThat(column("state")).isEqualTo("receiving");
+  }
+
+  @Test
+  void heartbeatsDoNotWaitForASecondPollThroughThePool() {
+    registerPausedAndResume();
+    AtomicInteger polls = new AtomicInteger();
+    afterPoll(steps.polling(), polls::incrementAndGet);
+
+    run(POLL);
+
+    assertThat(isPaused()).isFalse();
+    assertThat(polls).hasValue(1);
+  }
+
+  @Test
+  void workerThatStopsDuringAPollStaysStopped() {
+    registerPausedAndResume();
+    afterPoll(steps.polling(), worker.membership.heartbeat::end);
+
+    run(POLL);
+
+    assertThat(column("state")).isEqualTo("stopped");
   }
 
   @Test
@@ -160,21 +183,17 @@ class MembershipTest {
                     .begin(handle, CONSUMER_GROUP, "ada", "disk", Optional.empty()));
   }
 
-  /** Runs an action when the database has answered the given poll, counted from now. */
-  private void afterPoll(int number, Runnable action) {
-    AtomicInteger polls = new AtomicInteger();
-    steps
-        .polling()
-        .setSqlLogger(
-            new SqlLogger() {
-              @Override
-              public void logAfterExecution(StatementContext context) {
-                if (context.getRawSql().contains("from consumer_pause")
-                    && polls.incrementAndGet() == number) {
-                  action.run();
-                }
-              }
-            });
+  /** Runs an action whenever the database has answered a poll through the given connections. */
+  private static void afterPoll(Jdbi connections, Runnable action) {
+    connections.setSqlLogger(
+        new SqlLogger() {
+          @Override
+          public void logAfterExecution(StatementContext context) {
+            if (context.getRawSql().startsWith("select author")) {
+              action.run();
+            }
+          }
+        });
   }
 
   private void run(String name) {
