@@ -54,12 +54,22 @@ public final class PauseWatch implements Runnable {
     try {
       Optional<ConsumerPause> current = poll(polling);
       if (current.isEmpty() && gate.has(Hindrance.PAUSED)) {
-        asReceiving.accept(() -> apply(poll(reserved)));
+        asReceiving.accept(() -> apply(pollAgain()));
       } else {
         apply(current);
       }
     } catch (RuntimeException unavailable) {
       log.debug("cannot read whether the consumer group is paused", unavailable);
+    }
+  }
+
+  /** Keeps the first result after a failure, because a pause would hide an outage of writes. */
+  private Optional<ConsumerPause> pollAgain() {
+    try {
+      return poll(reserved);
+    } catch (RuntimeException unavailable) {
+      log.debug("cannot confirm that the pause is over", unavailable);
+      return Optional.empty();
     }
   }
 

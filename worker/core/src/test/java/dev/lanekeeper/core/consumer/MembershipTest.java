@@ -166,6 +166,20 @@ class MembershipTest {
     assertThat(isPaused()).isFalse();
   }
 
+  @Test
+  void pauseEndsAlthoughTheSecondPollFails() {
+    registerPausedAndResume();
+    afterPoll(
+        worker.shared.reserved(),
+        () -> {
+          throw new IllegalStateException("the database does not answer");
+        });
+
+    run(POLL);
+
+    assertThat(isPaused()).isFalse();
+  }
+
   private void registerPausedAndResume() {
     pause();
     steps.register();
