@@ -18,6 +18,8 @@ import dev.lanekeeper.core.schedule.TimeSource;
 import dev.lanekeeper.core.shared.Member;
 import dev.lanekeeper.core.shared.SharedDatabase;
 import dev.lanekeeper.core.store.consumer.Admission;
+import dev.lanekeeper.core.store.consumer.ConsumerPause;
+import dev.lanekeeper.core.store.consumer.ConsumerPauses;
 import dev.lanekeeper.core.store.consumer.ConsumerRules;
 import dev.lanekeeper.core.store.consumer.HandlerBuild;
 import dev.lanekeeper.core.store.consumer.PendingWork.Kind;
@@ -87,7 +89,11 @@ final class Membership {
     this.heartbeat = new Heartbeat(jdbi, shared.reserved(), member, identity, admission);
     this.pause =
         new PauseWatch(
-            name, shared.polling(), shared.reserved(), heartbeat::runAsReceiving, events, gate);
+            pausePoll(shared.polling(), name),
+            pausePoll(shared.reserved(), name),
+            heartbeat::runAsReceiving,
+            events,
+            gate);
     this.peers =
         new PeerWatch(
             jdbi,
@@ -95,6 +101,10 @@ final class Membership {
             heartbeat,
             consumer.settings().get(CoreSettings.CAUTIOUS_START),
             time::nanoTime);
+  }
+
+  private static Supplier<Optional<ConsumerPause>> pausePoll(Jdbi jdbi, String consumerGroup) {
+    return () -> jdbi.withHandle(handle -> new ConsumerPauses().current(handle, consumerGroup));
   }
 
   /** Registers the worker, and throws if that fails. */

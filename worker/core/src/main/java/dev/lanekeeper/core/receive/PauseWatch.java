@@ -4,10 +4,9 @@ import dev.lanekeeper.core.gate.Gate;
 import dev.lanekeeper.core.gate.Hindrance;
 import dev.lanekeeper.core.store.consumer.ConsumerListener;
 import dev.lanekeeper.core.store.consumer.ConsumerPause;
-import dev.lanekeeper.core.store.consumer.ConsumerPauses;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.jdbi.v3.core.Jdbi;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,29 +21,26 @@ import org.slf4j.LoggerFactory;
 public final class PauseWatch implements Runnable {
   private static final Logger log = LoggerFactory.getLogger(PauseWatch.class);
 
-  private final String consumerGroup;
-  private final Jdbi polling;
-  private final Jdbi reserved;
+  private final Supplier<Optional<ConsumerPause>> poll;
+  private final Supplier<Optional<ConsumerPause>> secondPoll;
   private final Consumer<Runnable> asReceiving;
   private final ConsumerListener listener;
   private final Gate gate;
   private volatile Optional<String> problem = Optional.empty();
 
   /**
-   * @param reserved runs the second poll, which delays heartbeats and so must not wait for the pool
+   * @param secondPoll delays heartbeats, and so must not wait for the pool
    * @param asReceiving runs a step while the worker's row does not report a pause
    */
   public PauseWatch(
-      String consumerGroup,
-      Jdbi polling,
-      Jdbi reserved,
+      Supplier<Optional<ConsumerPause>> poll,
+      Supplier<Optional<ConsumerPause>> secondPoll,
       Consumer<Runnable> asReceiving,
       ConsumerListener listener,
       Gate gate) {
     this.gate = gate;
-    this.consumerGroup = consumerGroup;
-    this.polling = polling;
-    this.reserved = reserved;
+    this.poll = poll;
+    this.secondPoll = secondPoll;
     this.asReceiving = asReceiving;
     this.listener = listener;
   }
@@ -52,7 +48,7 @@ public final class PauseWatch implements Runnable {
   @Override
   public void run() {
     try {
-      Optional<ConsumerPause> current = poll(polling);
+      Optional<ConsumerPause> current = poll.get();
       if (current.isEmpty() && gate.has(Hindrance.PAUSED)) {
         asReceiving.accept(() -> apply(pollAgain()));
       } else {
@@ -66,15 +62,11 @@ public final class PauseWatch implements Runnable {
   /** Keeps the first result after a failure, because a pause would hide an outage of writes. */
   private Optional<ConsumerPause> pollAgain() {
     try {
-      return poll(reserved);
+      return secondPoll.get();
     } catch (RuntimeException unavailable) {
       log.debug("cannot confirm that the pause is over", unavailable);
       return Optional.empty();
     }
-  }
-
-  private Optional<ConsumerPause> poll(Jdbi jdbi) {
-    return jdbi.withHandle(handle -> new ConsumerPauses().current(handle, consumerGroup));
   }
 
   private void apply(Optional<ConsumerPause> current) {
