@@ -35,23 +35,10 @@ public final class Wrappers {
   /**
    * Returns the driver's connection. Asks for the driver's own type, because some proxies, such as
    * Spring's lazy one, return themselves as a {@link Connection}.
-   *
-   * @throws SQLException if the connection is closed
    */
   public static Connection physical(Connection connection) throws SQLException {
-    Optional<Object> physical = unwrap(requireOpen(connection), DRIVER_CONNECTIONS);
+    Optional<Object> physical = unwrap(connection, DRIVER_CONNECTIONS);
     return physical.isPresent() ? (Connection) physical.get() : connection.unwrap(Connection.class);
-  }
-
-  /**
-   * Returns the connection, or throws if it is closed. Druid unwraps even a closed one, although
-   * the pool may have lent the driver's connection to someone else.
-   */
-  public static Connection requireOpen(Connection connection) throws SQLException {
-    if (connection.isClosed()) {
-      throw new SQLException("the connection is closed"); // No SQL state: it may not be lost.
-    }
-    return connection;
   }
 
   /** Returns the wrapped object that has one of the given types. */

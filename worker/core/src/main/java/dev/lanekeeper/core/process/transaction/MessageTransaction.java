@@ -104,7 +104,7 @@ public final class MessageTransaction {
    */
   public void abort() {
     try (handle;
-        Connection physical = Wrappers.physical(connection)) {
+        Connection physical = ownPhysicalConnection()) {
       physical.abort(Runnable::run);
     } catch (SQLException | RuntimeException failure) {
       log.debug("an aborted connection did not close cleanly", failure);
@@ -275,10 +275,18 @@ public final class MessageTransaction {
   /** Closes the driver's connection. The next call then fails, so the pool replaces it. */
   private void discardConnection() {
     try {
-      Wrappers.physical(connection).abort(Runnable::run);
+      ownPhysicalConnection().abort(Runnable::run);
     } catch (SQLException | RuntimeException failure) {
       log.debug("a discarded connection did not close cleanly", failure);
     }
+  }
+
+  /** Druid unwraps even a connection that is back in the pool, where others may be using it. */
+  private Connection ownPhysicalConnection() throws SQLException {
+    if (connection.isClosed()) {
+      throw new SQLException("the connection is closed");
+    }
+    return Wrappers.physical(connection);
   }
 
   private void rollBack() {

@@ -7,7 +7,6 @@ import dev.lanekeeper.common.jdbc.ConnectionChanges;
 import dev.lanekeeper.common.jdbc.Proxies;
 import dev.lanekeeper.common.jdbc.SqlDatabase;
 import dev.lanekeeper.common.jdbc.SqlFailures;
-import dev.lanekeeper.common.jdbc.Wrappers;
 import dev.lanekeeper.core.process.transaction.LateVerification;
 import dev.lanekeeper.core.process.transaction.MessageTransaction;
 import dev.lanekeeper.engine.TransactionProvider;
@@ -74,7 +73,9 @@ public final class ProvidedTransaction
         return autoCommit;
       }
       case "isClosed" -> {
-        return false;
+        // The provider may have released the connection before its rollback returns.
+        Connection current = connection;
+        return current != null && current.isClosed();
       }
       case "setAutoCommit" -> {
         autoCommit = Boolean.TRUE.equals(argument);
@@ -91,10 +92,6 @@ public final class ProvidedTransaction
         }
       }
       case "close" -> {} // The provider releases the connection when the transaction ends.
-      case "unwrap" -> {
-        // The provider may have released the connection before its rollback returns.
-        return Proxies.call(Wrappers.requireOpen(connection()), method, arguments);
-      }
       default -> {
         return Proxies.call(connection(), method, arguments);
       }
