@@ -114,7 +114,19 @@ public final class ProvidedTransaction
     } catch (Exception failure) {
       throw SqlFailures.noConnection(failure);
     }
-    Connection provided = transaction.connection();
+    try {
+      join(transaction.connection());
+    } catch (SQLException | RuntimeException failure) {
+      try {
+        rollback(); // Jdbi has not begun yet, and so would not roll back.
+      } catch (SQLException rollbackFailure) {
+        failure.addSuppressed(rollbackFailure);
+      }
+      throw failure;
+    }
+  }
+
+  private void join(Connection provided) throws SQLException {
     if (provided.getAutoCommit()) {
       throw SqlFailures.noConnection(
           new IllegalStateException(
