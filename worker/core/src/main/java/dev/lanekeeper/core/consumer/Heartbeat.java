@@ -25,7 +25,11 @@ final class Heartbeat {
    *
    * @param running the number of messages that are being processed
    */
-  record Status(boolean isPaused, int running, WorkerHealth health) {}
+  record Status(boolean isPaused, int running, WorkerHealth health) {
+    Status withoutPause() {
+      return new Status(false, running, health);
+    }
+  }
 
   private final WorkerRows rows = new WorkerRows();
   private final WorkerCrashes crashes = new WorkerCrashes();
@@ -36,6 +40,7 @@ final class Heartbeat {
   private final Admission admission;
   private volatile boolean hadUnregisteredWorkers;
   private volatile boolean hasFailed;
+  private volatile boolean isResuming;
   private boolean hasRow;
   private boolean isPeriodic;
   private boolean isStopping;
@@ -74,7 +79,7 @@ final class Heartbeat {
    * @param source is read under the lock, so that an older status cannot replace a newer one
    */
   synchronized void run(Supplier<Status> source) {
-    Status current = source.get();
+    Status current = isResuming ? source.get().withoutPause() : source.get();
     if (!isPeriodic) {
       isPeriodic = true;
       member
@@ -91,12 +96,17 @@ final class Heartbeat {
   }
 
   /**
-   * Reports that the worker is not paused, and runs a step before any other heartbeat. The step
-   * also runs if the report fails, because a pause would hide the outage of a read-only database.
+   * Reports that the worker is not paused, and keeps to that while a step runs. The step also runs
+   * if the report fails, because a pause would hide the outage of a read-only database.
    */
-  synchronized void runAsReceiving(Runnable step) {
-    run(() -> new Status(false, status.running(), status.health()));
-    step.run();
+  void runAsReceiving(Runnable step) {
+    isResuming = true;
+    try {
+      run(() -> status);
+      step.run();
+    } finally {
+      isResuming = false;
+    }
   }
 
   private void beat(Status current) {

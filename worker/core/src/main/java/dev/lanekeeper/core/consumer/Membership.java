@@ -18,7 +18,6 @@ import dev.lanekeeper.core.schedule.TimeSource;
 import dev.lanekeeper.core.shared.Member;
 import dev.lanekeeper.core.shared.SharedDatabase;
 import dev.lanekeeper.core.store.consumer.Admission;
-import dev.lanekeeper.core.store.consumer.ConsumerPause;
 import dev.lanekeeper.core.store.consumer.ConsumerPauses;
 import dev.lanekeeper.core.store.consumer.ConsumerRules;
 import dev.lanekeeper.core.store.consumer.HandlerBuild;
@@ -61,6 +60,7 @@ final class Membership {
       TimeSource time) {
     String name = member.consumerGroup();
     Jdbi jdbi = database.jdbi();
+    Jdbi polling = shared.polling();
     var identity =
         new WorkerRow.Identity(
             name,
@@ -89,8 +89,7 @@ final class Membership {
     this.heartbeat = new Heartbeat(jdbi, shared.reserved(), member, identity, admission);
     this.pause =
         new PauseWatch(
-            pausePoll(shared.polling(), name),
-            pausePoll(shared.reserved(), name),
+            () -> polling.withHandle(handle -> new ConsumerPauses().current(handle, name)),
             heartbeat::runAsReceiving,
             events,
             gate);
@@ -101,10 +100,6 @@ final class Membership {
             heartbeat,
             consumer.settings().get(CoreSettings.CAUTIOUS_START),
             time::nanoTime);
-  }
-
-  private static Supplier<Optional<ConsumerPause>> pausePoll(Jdbi jdbi, String consumerGroup) {
-    return () -> jdbi.withHandle(handle -> new ConsumerPauses().current(handle, consumerGroup));
   }
 
   /** Registers the worker, and throws if that fails. */

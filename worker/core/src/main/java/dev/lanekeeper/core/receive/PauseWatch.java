@@ -22,25 +22,22 @@ public final class PauseWatch implements Runnable {
   private static final Logger log = LoggerFactory.getLogger(PauseWatch.class);
 
   private final Supplier<Optional<ConsumerPause>> poll;
-  private final Supplier<Optional<ConsumerPause>> secondPoll;
   private final Consumer<Runnable> asReceiving;
   private final ConsumerListener listener;
   private final Gate gate;
   private volatile Optional<String> problem = Optional.empty();
 
   /**
-   * @param secondPoll delays heartbeats, and so must not wait for the pool
+   * @param poll queries the consumer group's current pause; returns empty if it is not paused
    * @param asReceiving runs a step while the worker's row does not report a pause
    */
   public PauseWatch(
       Supplier<Optional<ConsumerPause>> poll,
-      Supplier<Optional<ConsumerPause>> secondPoll,
       Consumer<Runnable> asReceiving,
       ConsumerListener listener,
       Gate gate) {
     this.gate = gate;
     this.poll = poll;
-    this.secondPoll = secondPoll;
     this.asReceiving = asReceiving;
     this.listener = listener;
   }
@@ -62,7 +59,7 @@ public final class PauseWatch implements Runnable {
   /** Keeps the first result after a failure, because a pause would hide an outage of writes. */
   private Optional<ConsumerPause> pollAgain() {
     try {
-      return secondPoll.get();
+      return poll.get();
     } catch (RuntimeException unavailable) {
       log.debug("cannot confirm that the pause is over", unavailable);
       return Optional.empty();

@@ -1,8 +1,9 @@
 package dev.lanekeeper.core.consumer;
 
 import static dev.lanekeeper.core.receive.ScriptedWorkers.CONSUMER_GROUP;
+import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.core.config.CoreSettings;
@@ -21,9 +22,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.jdbi.v3.core.Jdbi;
 import org.jdbi.v3.core.statement.SqlLogger;
 import org.jdbi.v3.core.statement.StatementContext;
 import org.junit.jupiter.api.AfterEach;
@@ -46,6 +47,7 @@ class MembershipTest {
   private final Database database;
   private final WorkerRuntime worker;
   private final ManualWorker steps;
+  private boolean secondPollHasEnded;
 
   MembershipTest(DatabaseProduct product) {
     database = TestDatabases.create(product);
@@ -81,7 +83,7 @@ class MembershipTest {
   @Test
   void pauseThatBeginsWhileTheRowIsStillPausedKeepsTheWorkerPaused() {
     registerPausedAndResume();
-    afterPoll(steps.polling(), this::pause);
+    afterPoll(this::pause);
 
     run(POLL);
 
@@ -92,7 +94,7 @@ class MembershipTest {
 
   @Test
   void pauseThatBeginsBeforeTheWorkerHasARowKeepsTheWorkerPaused() {
-    afterPoll(steps.polling(), this::pause);
+    afterPoll(this::pause);
 
     steps.register();
 
@@ -100,40 +102,39 @@ class MembershipTest {
   }
 
   @Test
-  void concurrentHeartbeatDoesNotReportThePauseAgain() throws InterruptedException {
+  void heartbeatDuringTheSecondPollNeitherWaitsNorReportsThePause() {
     registerPausedAndResume();
-    Thread heartbeat = new Thread(() -> run(HEARTBEAT));
-    afterPoll(
-        worker.shared.reserved(),
-        () -> {
-          heartbeat.start();
-          await().until(() -> !heartbeat.isAlive() || heartbeat.getState() == Thread.State.BLOCKED);
-        });
+    afterSecondPoll(
+        () -> CompletableFuture.runAsync(() -> run(HEARTBEAT)).orTimeout(30, SECONDS).join());
 
     run(POLL);
-    heartbeat.join();
 
-    assertThat(heartbeat.getState()).isEqualTo(Thread.State.TERMINATED);
+    assertThat(secondPollHasEnded).isTrue();
     assertThat(isPaused()).isFalse();
     assertThat(column("state")).isEqualTo("receiving");
   }
 
+  /**
+   * After an application has switched its pool to a copy, heartbeats can still use the original.
+   */
   @Test
-  void heartbeatsDoNotWaitForASecondPollThroughThePool() {
-    registerPausedAndResume();
-    AtomicInteger polls = new AtomicInteger();
-    afterPoll(steps.polling(), polls::incrementAndGet);
+  void pauseEndsAlthoughTheReservedConnectionStillSeesIt() {
+    assumeTrue(database.product() == DatabaseProduct.POSTGRESQL);
+    pause();
+    steps.register();
+    String original = "create temporary table consumer_pause as select * from consumer_pause";
+    worker.shared.reserved().useHandle(handle -> handle.execute(original));
+    resume();
 
     run(POLL);
 
     assertThat(isPaused()).isFalse();
-    assertThat(polls).hasValue(1);
   }
 
   @Test
   void workerThatStopsDuringAPollStaysStopped() {
     registerPausedAndResume();
-    afterPoll(steps.polling(), worker.membership.heartbeat::end);
+    afterPoll(worker.membership.heartbeat::end);
 
     run(POLL);
 
@@ -169,8 +170,7 @@ class MembershipTest {
   @Test
   void pauseEndsAlthoughTheSecondPollFails() {
     registerPausedAndResume();
-    afterPoll(
-        worker.shared.reserved(),
+    afterSecondPoll(
         () -> {
           throw new IllegalStateException("the database does not answer");
         });
@@ -185,6 +185,10 @@ class MembershipTest {
     steps.register();
     run(HEARTBEAT);
     assertThat(column("state")).isEqualTo("paused");
+    resume();
+  }
+
+  private void resume() {
     database.jdbi().useHandle(handle -> new ConsumerPauses().end(handle, CONSUMER_GROUP));
   }
 
@@ -197,17 +201,30 @@ class MembershipTest {
                     .begin(handle, CONSUMER_GROUP, "ada", "disk", Optional.empty()));
   }
 
-  /** Runs an action whenever the database has answered a poll through the given connections. */
-  private static void afterPoll(Jdbi connections, Runnable action) {
-    connections.setSqlLogger(
-        new SqlLogger() {
-          @Override
-          public void logAfterExecution(StatementContext context) {
-            if (context.getRawSql().startsWith("select author")) {
-              action.run();
-            }
+  private void afterSecondPoll(Runnable action) {
+    AtomicInteger polls = new AtomicInteger();
+    afterPoll(
+        () -> {
+          if (polls.incrementAndGet() == 2) {
+            action.run();
+            secondPollHasEnded = true;
           }
         });
+  }
+
+  /** Runs an action whenever the database has answered a poll. */
+  private void afterPoll(Runnable action) {
+    steps
+        .polling()
+        .setSqlLogger(
+            new SqlLogger() {
+              @Override
+              public void logAfterExecution(StatementContext context) {
+                if (context.getRawSql().startsWith("select author")) {
+                  action.run();
+                }
+              }
+            });
   }
 
   private void run(String name) {
