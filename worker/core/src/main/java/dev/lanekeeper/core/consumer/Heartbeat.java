@@ -79,6 +79,7 @@ final class Heartbeat {
    * @param source is read under the lock, so that an older status cannot replace a newer one
    */
   synchronized void run(Supplier<Status> source) {
+    // The flag is read first, because it is cleared only after the source has changed.
     Status current = isResuming ? source.get().withoutPause() : source.get();
     if (!isPeriodic) {
       isPeriodic = true;

@@ -142,6 +142,17 @@ class MembershipTest {
   }
 
   @Test
+  void workerThatStopsDuringTheSecondPollStaysStopped() {
+    registerPausedAndResume();
+    afterSecondPoll(worker.membership.heartbeat::end);
+
+    run(POLL);
+    run(HEARTBEAT);
+
+    assertThat(column("state")).isEqualTo("stopped");
+  }
+
+  @Test
   void pausedWorkerIsBusyUntilItsLanesHaveHalted() {
     steps.register();
     pause();
