@@ -10,7 +10,6 @@ import dev.lanekeeper.core.process.HandlerWatchdog;
 import dev.lanekeeper.core.process.Outcome;
 import dev.lanekeeper.core.process.failure.FailureClassifier;
 import dev.lanekeeper.core.store.group.FirstSequence;
-import dev.lanekeeper.engine.TransactionProvider;
 import dev.lanekeeper.testing.ApplicationPool;
 import dev.lanekeeper.testing.PoolTransactions;
 import dev.lanekeeper.testing.ProcessingFixture;
@@ -100,25 +99,5 @@ class ReturnedConnectionTest {
         .processing()
         .watchdog()
         .check(new HandlerWatchdog.Limits(Duration.ofDays(1), Duration.ZERO));
-  }
-
-  /** Runs an action after the rollback has released the connection. */
-  private record AfterRollback(TransactionProvider.Transaction transaction, Runnable action)
-      implements TransactionProvider.Transaction {
-    @Override
-    public Connection connection() {
-      return transaction.connection();
-    }
-
-    @Override
-    public void commit() throws Exception {
-      transaction.commit();
-    }
-
-    @Override
-    public void rollback() throws Exception {
-      transaction.rollback();
-      action.run();
-    }
   }
 }
