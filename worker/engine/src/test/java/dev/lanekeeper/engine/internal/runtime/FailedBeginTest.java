@@ -11,14 +11,13 @@ import dev.lanekeeper.core.store.group.FirstSequence;
 import dev.lanekeeper.testing.ApplicationPool;
 import dev.lanekeeper.testing.PoolTransactions;
 import dev.lanekeeper.testing.ProcessingFixture;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** The connection is lost just after the provider has begun its transaction. */
 class FailedBeginTest {
-  private final AtomicBoolean isFirst = new AtomicBoolean(true);
+  private final AtomicInteger begins = new AtomicInteger();
   private final AtomicInteger rollbacks = new AtomicInteger();
 
   @AutoClose
@@ -34,7 +33,7 @@ class FailedBeginTest {
                 database,
                 callbacks -> {
                   var transaction = new PoolTransactions(pool).begin(callbacks);
-                  if (isFirst.getAndSet(false)) {
+                  if (begins.incrementAndGet() == 1) {
                     Wrappers.physical(transaction.connection()).abort(Runnable::run);
                   }
                   return new AfterRollback(transaction, rollbacks::incrementAndGet);
@@ -42,6 +41,7 @@ class FailedBeginTest {
 
     fixture.process(unsequenced("A", "1"));
 
+    assertThat(begins).hasValue(1);
     assertThat(rollbacks).hasValue(1);
     assertThat(fixture.failures()).containsExactly(FailureClassifier.Kind.ENVIRONMENT);
     fixture.processWithRetries(unsequenced("A", "1"));
