@@ -1121,7 +1121,7 @@
           <configuration>
             <oldVersion>
               <file>
-                <path>${project.basedir}/released/${project.artifactId}-1.1.0.jar</path>
+                <path>${project.basedir}/released/${project.artifactId}-1.2.0.jar</path>
               </file>
             </oldVersion>
             <newVersion>

@@ -117,7 +117,7 @@ class ReleasedReplayTest {
     return file;
   }
 
-  static InputStream released(String name) {
+  private static InputStream released(String name) {
     String path = "/released/0.1.0/" + name;
     return requireNonNull(ReleasedReplayTest.class.getResourceAsStream(path), path);
   }
