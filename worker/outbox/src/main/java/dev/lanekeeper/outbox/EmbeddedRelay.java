@@ -63,7 +63,7 @@ public final class EmbeddedRelay implements AutoCloseable {
    * @param topics the topics to relay; empty for every topic that has unsent rows
    * @param connect starts a sender for a topic
    * @param mayPoll returns false while the database must be left alone. The relay then sends what
-   *     it has, and reclaims its claims
+   *     it has, and releases its claims
    * @param nanoTime a monotonic clock
    */
   public EmbeddedRelay(
@@ -221,7 +221,7 @@ public final class EmbeddedRelay implements AutoCloseable {
   }
 
   /**
-   * Waits for the messages in flight and reclaims the claims that keep other processes from
+   * Waits for the messages in flight and releases the claims that keep other processes from
    * relaying the same topics. Unsent rows stay in the outbox.
    */
   @Override

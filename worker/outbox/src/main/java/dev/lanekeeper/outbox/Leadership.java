@@ -101,7 +101,7 @@ final class Leadership {
   }
 
   /**
-   * Reclaims the claim after a failed send. Changes are not logged until {@link #endOutage},
+   * Releases the claim after a failed send. Changes are not logged until {@link #endOutage},
    * because the relays take turns while the broker is down for all.
    */
   void handOver() {
@@ -113,7 +113,7 @@ final class Leadership {
     isInOutage = false;
   }
 
-  /** Reclaims the claim, so that another relay can take over at once. */
+  /** Releases the claim, so that another relay can take over at once. */
   void release() {
     if (epoch.isPresent()) {
       try {

@@ -161,7 +161,7 @@ record RelayClaim(String topic, String holder, QueueSelector selector, Duration 
     return Rows.of(query, Row.class).findOne();
   }
 
-  /** Reclaims the claim, so that another relay need not wait for its expiry. */
+  /** Releases the claim, so that another relay need not wait for its expiry. */
   void release(Handle handle, long epoch) {
     handle
         .createUpdate(RELEASE)

@@ -12,7 +12,7 @@ import org.jdbi.v3.core.statement.PreparedBatch;
 import org.jdbi.v3.core.statement.SqlStatement;
 
 /**
- * Takes, renews and reclaims the claims that only avoid duplicate work. No write depends on them,
+ * Takes, renews and releases the claims that only avoid duplicate work. No write depends on them,
  * and the database's clock decides when they expire. Each kind stays in its own table, where
  * workers of earlier versions look for it. Immutable.
  *

@@ -169,7 +169,7 @@ class FollowUpEventsIT {
 
   @Test
   @Tag("long")
-  void pausedWorkerReclaimsItsRelayUntilItResumes() throws Exception {
+  void pausedWorkerReleasesItsRelayUntilItResumes() throws Exception {
     broker.createTopic(events, 2);
     broker.createGroup(events, true);
     LedgerDatabase database = database("POSTGRESQL");

@@ -170,7 +170,7 @@ final class RequestClaims {
     return isShared && row.isClaimed() && row.owner().isPresent() && !isOwn(row);
   }
 
-  /** Ends a request on which no process works, or reclaims it if work is left. */
+  /** Ends a request on which no process works, or releases it if work is left. */
   private void leave(Handle handle, boolean isComplete, boolean hasCanaryFailed) {
     State state = State.STARTED;
     if (isStopping && items.hasUnavailable(handle)) {

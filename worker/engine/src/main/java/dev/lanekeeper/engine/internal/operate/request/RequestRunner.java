@@ -154,7 +154,7 @@ public final class RequestRunner {
     return executions.size();
   }
 
-  /** Reclaims each item after its current message, so that another worker can continue it. */
+  /** Releases each item after its current message, so that another worker can continue it. */
   public synchronized void shutdown() {
     isShutDown = true;
     threads.shutdown();
