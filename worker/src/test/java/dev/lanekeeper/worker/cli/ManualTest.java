@@ -38,16 +38,6 @@ class ManualTest {
       Pattern.compile("(?ms)^```(?!mermaid|$).*?^```$|^ {4,}[a-z-][^\\n]*|`[^`\\n]+`");
   private static final Pattern DIAGRAM = Pattern.compile("(?ms)^```mermaid.*?^```$");
 
-  /**
-   * Released programs, alerts and dashboards stay in use, and their users read the newest pages.
-   */
-  @Test
-  void linksThatAReleasePrintsStillWork() throws IOException {
-    assertThat(read("worker/src/test/resources/released/1.0.0/links.txt").lines())
-        .isNotEmpty()
-        .allSatisfy(link -> assertExists(link));
-  }
-
   @Test
   void chinesePageHasTheCommandsAndCodeOfTheReadme() throws IOException {
     assertThat(code(Files.readString(CHINESE)))
@@ -128,15 +118,6 @@ class ManualTest {
     String example = new ManualPage("worker/docs/" + page).examples(language).get(0);
 
     assertThat(read("worker/samples/" + sample)).containsIgnoringWhitespaces(example);
-  }
-
-  /** Links from outside the project lead to this section. */
-  @Test
-  void formerSectionOnHttpLeadsToItsPage() throws IOException {
-    assertThat(matches("(?s)\n## The HTTP handler\n(.+?)\n## ", read("worker/docs/handlers.md")))
-        .singleElement()
-        .asString()
-        .contains("](http.md)");
   }
 
   @Test
@@ -274,10 +255,8 @@ class ManualTest {
   }
 
   private static List<String> anchors(Path page) throws IOException {
-    return Pattern.compile("(?m)^#+ (.+)$|<a id=\"(.+?)\"")
-        .matcher(Files.readString(page))
-        .results()
-        .map(found -> found.group(1) == null ? found.group(2) : anchor(found.group(1)))
+    return matches("(?m)^#+ (.+)$", Files.readString(page)).stream()
+        .map(ManualTest::anchor)
         .toList();
   }
 

@@ -61,7 +61,7 @@ record Handover(
           .log(
               "consumer group {} stops with {} and {} in the database. Only a worker applies them, and any other listener overtakes them."
                   + " Before you go back to such a listener, start a worker, resolve the parked groups, and wait until lanekeeper_deferred is 0;"
-                  + " see worker/docs/pull-mode.md#go-back-to-the-listener",
+                  + " see worker/docs/takeover.md#go-back-to-the-listener",
               name,
               CountText.of(deferred, "deferred message"),
               CountText.of(held, "held message"));

@@ -131,7 +131,7 @@ class SpringServiceIT {
     }
   }
 
-  /** Follows the steps in docs/pull-mode.md. */
+  /** Follows the steps in worker/docs/takeover.md. */
   @Test
   @Tag("long")
   void listenerContinuesAtThePositionOfTheOldOne(TestBroker broker) throws Exception {

@@ -46,7 +46,7 @@ record PullConsumersCheck(ClusterReader cluster, boolean hasCredentials) impleme
                 + ": "
                 + String.join(", ", others),
             "until they stop, workers defer no messages, and detect fewer lost commits",
-            "finish the takeover; see worker/docs/pull-mode.md#take-over-from-another-consumer");
+            "finish the takeover; see worker/docs/takeover.md#in-pull-mode");
   }
 
   private Finding failed(ProbeResult.Failed<Set<String>> failed) {
