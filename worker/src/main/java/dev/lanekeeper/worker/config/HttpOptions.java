@@ -99,7 +99,7 @@ public final class HttpOptions {
       paramLabel = "BYTES",
       defaultValue = "65536",
       description =
-          "How many bytes of a response body to store as the result, from 0 to 1000000. The handler returns this result if the message arrives again. Default: ${DEFAULT-VALUE}.")
+          "How many bytes of a response body to store as the result, from 0 to 1000000. It is kept in inbox.result, and the endpoint never gets it back. Default: ${DEFAULT-VALUE}.")
   @InSection(Section.RARE)
   private int resultLimit = 65_536;
 

@@ -29,7 +29,7 @@ import picocli.CommandLine.Option;
     description = {
       "Pause all workers of a consumer group, for example to stop the database.",
       "",
-      "The workers finish the messages that they are processing, and return the others to the broker. Then they keep no database connection open until the pause is over. Workers that start during the pause stay paused too."
+      "The workers finish the messages that they are processing, and return the others to the broker. Then they close their idle database connections, but still poll for the end of the pause. Workers that start during the pause stay paused too."
     },
     exitCodeList = {
       "0:All workers have stopped processing.",
