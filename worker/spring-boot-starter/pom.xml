@@ -14,30 +14,18 @@
   <properties>
     <module.name>dev.lanekeeper.spring</module.name>
     <maven.deploy.skip>false</maven.deploy.skip>
-    <!-- Use what is new since 3.0 only after a check. The test service "listeners" runs on 3.0. -->
-    <spring-boot.version>3.2.0</spring-boot.version>
-    <spring-boot4.version>4.2.0</spring-boot4.version>
+    <!-- The oldest supported release, in its latest patch. -->
+    <spring-boot.version>3.5.16</spring-boot.version>
+    <spring-boot4.version>4.2.1</spring-boot4.version>
     <jackson.version>${jackson.libraries.version}</jackson.version>
     <!-- The parent's logback-classic would not match the logback-core that Spring Boot manages. -->
-    <logback.version>1.4.11</logback.version>
+    <logback.version>1.5.34</logback.version>
     <!-- These tests run on Spring Boot 3, which would load the auto-configurations of this part of version 4. -->
     <maven.test.dependency.excludes>org.springframework.boot:spring-boot-health</maven.test.dependency.excludes>
   </properties>
 
   <dependencyManagement>
     <dependencies>
-      <!-- The tests also use Jackson 3, which needs this version. An application manages its own. -->
-      <dependency>
-        <groupId>com.fasterxml.jackson.core</groupId>
-        <artifactId>jackson-annotations</artifactId>
-        <version>2.21</version>
-      </dependency>
-      <!-- The embedded databases of the tests need this version. -->
-      <dependency>
-        <groupId>org.apache.commons</groupId>
-        <artifactId>commons-lang3</artifactId>
-        <version>3.17.0</version>
-      </dependency>
       <dependency>
         <groupId>org.junit</groupId>
         <artifactId>junit-bom</artifactId>
@@ -142,8 +130,15 @@
     <dependency>
       <groupId>com.baomidou</groupId>
       <artifactId>dynamic-datasource-spring</artifactId>
-      <version>4.3.1</version>
+      <version>4.6.0</version>
       <optional>true</optional>
+      <exclusions>
+        <!-- Its version 2 does not work with Spring 6, and would replace that of the tests. -->
+        <exclusion>
+          <groupId>org.mybatis</groupId>
+          <artifactId>mybatis-spring</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>jakarta.validation</groupId>
@@ -173,6 +168,7 @@
     <dependency>
       <groupId>org.mybatis.spring.boot</groupId>
       <artifactId>mybatis-spring-boot-starter</artifactId>
+      <!-- Version 4 needs Spring Boot 4. -->
       <version>3.0.5</version>
       <scope>test</scope>
     </dependency>
@@ -254,7 +250,6 @@
       </exclusions>
     </dependency>
   </dependencies>
-
 
   <profiles>
     <profile>

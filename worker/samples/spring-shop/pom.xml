@@ -4,7 +4,7 @@
   <parent>
     <groupId>org.springframework.boot</groupId>
     <artifactId>spring-boot-starter-parent</artifactId>
-    <version>4.2.0</version>
+    <version>4.2.1</version>
     <relativePath/>
   </parent>
   <groupId>com.example</groupId>
@@ -12,6 +12,7 @@
   <version>1.0.0-SNAPSHOT</version>
   <name>Sample: Spring Boot shop</name>
   <properties>
+    <java.version>25</java.version>
     <lanekeeper.version>1.2.0</lanekeeper.version>
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <project.build.outputTimestamp>2026-11-30T00:00:00Z</project.build.outputTimestamp>
@@ -73,6 +74,7 @@
         </property>
       </activation>
       <properties>
+    <java.version>25</java.version>
         <maven.test.skip>true</maven.test.skip>
       </properties>
     </profile>

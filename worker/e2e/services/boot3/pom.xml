@@ -4,7 +4,8 @@
   <parent>
     <groupId>org.springframework.boot</groupId>
     <artifactId>spring-boot-starter-parent</artifactId>
-    <version>3.2.0</version>
+    <!-- The oldest supported release. -->
+    <version>3.5.16</version>
     <relativePath/>
   </parent>
   <!-- Only tests use this module. Spring Boot manages its library versions, as in a user's service. -->
@@ -13,6 +14,7 @@
   <version>1.0.0-SNAPSHOT</version>
   <name>Test service: Spring Boot 3, typical stack</name>
   <properties>
+    <java.version>25</java.version>
     <project.build.outputTimestamp>2026-11-30T00:00:00Z</project.build.outputTimestamp>
   </properties>
   <!-- The version that the classic client gets anyway. For its range, Maven would query a repository of snapshots. -->
@@ -37,22 +39,22 @@
     <dependency>
       <groupId>org.apache.rocketmq</groupId>
       <artifactId>rocketmq-spring-boot-starter</artifactId>
-      <version>2.3.4</version>
+      <version>2.3.6</version>
     </dependency>
     <dependency>
       <groupId>com.baomidou</groupId>
       <artifactId>mybatis-plus-spring-boot3-starter</artifactId>
-      <version>3.5.12</version>
+      <version>3.5.19</version>
     </dependency>
     <dependency>
       <groupId>com.baomidou</groupId>
       <artifactId>dynamic-datasource-spring-boot3-starter</artifactId>
-      <version>4.3.1</version>
+      <version>4.6.0</version>
     </dependency>
     <dependency>
       <groupId>com.alibaba</groupId>
       <artifactId>druid-spring-boot-3-starter</artifactId>
-      <version>1.2.24</version>
+      <version>1.2.28</version>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>

@@ -5,7 +5,7 @@
     <groupId>org.springframework.boot</groupId>
     <artifactId>spring-boot-starter-parent</artifactId>
     <!-- The newest supported release. -->
-    <version>4.2.0</version>
+    <version>4.2.1</version>
     <relativePath/>
   </parent>
   <!-- Only tests use this module. Spring Boot manages its library versions, as in a user's service. -->
@@ -14,6 +14,7 @@
   <version>1.0.0-SNAPSHOT</version>
   <name>Test service: Spring Boot 4</name>
   <properties>
+    <java.version>25</java.version>
     <project.build.outputTimestamp>2026-11-30T00:00:00Z</project.build.outputTimestamp>
   </properties>
   <dependencies>

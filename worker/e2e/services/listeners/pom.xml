@@ -5,7 +5,7 @@
     <groupId>org.springframework.boot</groupId>
     <artifactId>spring-boot-starter-parent</artifactId>
     <!-- The oldest supported release. -->
-    <version>3.0.0</version>
+    <version>3.5.16</version>
     <relativePath/>
   </parent>
   <!-- Only tests use this module. Spring Boot manages its library versions, as in a user's service. -->
@@ -14,6 +14,9 @@
   <version>1.0.0-SNAPSHOT</version>
   <name>Test service: existing listeners, before and after the switch</name>
   <properties>
+    <java.version>25</java.version>
+    <!-- The Jackson 2 of Spring Boot 3.5.5. The starter must work although its annotations are too old for Jackson 3. -->
+    <jackson-bom.version>2.19.2</jackson-bom.version>
     <project.build.outputTimestamp>2026-11-30T00:00:00Z</project.build.outputTimestamp>
   </properties>
   <!-- The version that the classic client gets anyway. For its range, Maven would query a repository of snapshots. -->
@@ -38,7 +41,7 @@
     <dependency>
       <groupId>org.apache.rocketmq</groupId>
       <artifactId>rocketmq-spring-boot-starter</artifactId>
-      <version>2.3.4</version>
+      <version>2.3.6</version>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>

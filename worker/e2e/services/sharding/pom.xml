@@ -5,7 +5,7 @@
     <groupId>org.springframework.boot</groupId>
     <artifactId>spring-boot-starter-parent</artifactId>
     <!-- The oldest supported release. -->
-    <version>3.0.0</version>
+    <version>3.5.16</version>
     <relativePath/>
   </parent>
   <!-- StepOneIT adds these jars to the service "listeners". They are large, so the basic build has none. -->
@@ -14,18 +14,41 @@
   <version>1.0.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Test service: the jars of ShardingSphere</name>
+  <properties>
+    <java.version>25</java.version>
+    <shardingsphere.version>5.5.3</shardingsphere.version>
+  </properties>
 
   <dependencies>
     <dependency>
       <groupId>org.apache.shardingsphere</groupId>
-      <artifactId>shardingsphere-jdbc-core</artifactId>
-      <version>5.3.2</version>
+      <artifactId>shardingsphere-jdbc</artifactId>
+      <version>${shardingsphere.version}</version>
     </dependency>
-    <!-- ShardingSphere needs the JAXB of Java EE. -->
     <dependency>
-      <groupId>org.glassfish.jaxb</groupId>
-      <artifactId>jaxb-runtime</artifactId>
-      <version>2.3.8</version>
+      <groupId>org.apache.shardingsphere</groupId>
+      <artifactId>shardingsphere-authority-simple</artifactId>
+      <version>${shardingsphere.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.shardingsphere</groupId>
+      <artifactId>shardingsphere-infra-data-source-pool-hikari</artifactId>
+      <version>${shardingsphere.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.shardingsphere</groupId>
+      <artifactId>shardingsphere-infra-url-absolutepath</artifactId>
+      <version>${shardingsphere.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.shardingsphere</groupId>
+      <artifactId>shardingsphere-parser-sql-engine-postgresql</artifactId>
+      <version>${shardingsphere.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.shardingsphere</groupId>
+      <artifactId>shardingsphere-standalone-mode-repository-memory</artifactId>
+      <version>${shardingsphere.version}</version>
     </dependency>
   </dependencies>
 

@@ -21,7 +21,7 @@ public final class ClassicClientVersion {
       List.of("rocketmq-client", "rocketmq-common", "rocketmq-remoting");
   private static final Pattern TOO_OLD = Pattern.compile("([0-4]|5\\.[01])\\..*");
   private static final String RECOMMENDED = "5.3.2";
-  private static final String RECOMMENDED_SPRING = "2.3.4";
+  private static final String RECOMMENDED_SPRING = "2.3.6";
 
   private ClassicClientVersion() {}
 

@@ -169,6 +169,9 @@ class StepOneIT {
         jdbcUrl: %s
         username: postgres
         maximumPoolSize: 4
+    rules:
+      - !SINGLE
+        tables: ["*.*.*"]
     """
                 .formatted(service.url));
 

@@ -95,12 +95,13 @@ class SwitchIT {
   private static void assertStepTwoWorksAndWarns(ListenerService service, JavaProcess process) {
     service.awaitCount(MESSAGES, "outbox where type = 'after-acme'");
     service.awaitCount(MESSAGES, "outbox where type = 'inside'");
+    service.awaitCount(MESSAGES / CUSTOMERS, "outbox where type = 'separate'");
     assertThat(process.stdout())
         .containsOnlyOnce("surrounds the listener")
         .contains(
             "ConsumedMarker] surrounds the listener com.example.listeners.StepTwo",
             "StepTwo has prepareStart",
-            "sending in an after-commit action needs Spring Boot 3.2");
+            "is sent after its transaction has ended");
   }
 
   @Test

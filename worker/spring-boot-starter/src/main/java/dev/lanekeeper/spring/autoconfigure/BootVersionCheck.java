@@ -19,11 +19,11 @@ final class BootVersionCheck
   }
 
   static void check(@Nullable String version) {
-    if (version != null && version.matches("[12]\\..*")) {
+    if (version != null && version.matches("([12]|3\\.[0-4])\\..*")) {
       throw new SetupException(
           "Lanekeeper's starter does not support Spring Boot "
               + version
-              + "; it needs 3.0 or later.",
+              + "; it needs 3.5 or later.",
           "Upgrade Spring Boot, or run your handler in worker.jar.");
     }
   }

@@ -236,13 +236,16 @@ class SetupTest {
   }
 
   @Test
-  void springBoot2IsRefusedInOneSentence() {
-    assertThatThrownBy(() -> BootVersionCheck.check("2.7.18"))
-        .hasMessageStartingWith(
-            "Lanekeeper's starter does not support Spring Boot 2.7.18; it needs 3.0 or later.");
+  void oldSpringBootIsRefusedInOneSentence() {
+    for (String version : List.of("2.7.18", "3.0.0", "3.4.13")) {
+      assertThatThrownBy(() -> BootVersionCheck.check(version))
+          .hasMessageStartingWith(
+              "Lanekeeper's starter does not support Spring Boot %s; it needs 3.5 or later.",
+              version);
+    }
     assertThat(new SpringApplication().getInitializers())
         .hasAtLeastOneElementOfType(BootVersionCheck.class);
-    List.of("3.0.0", "3.1.12", "3.10.1", "4.0.0").forEach(BootVersionCheck::check);
+    List.of("3.5.5", "3.10.1", "4.0.0").forEach(BootVersionCheck::check);
   }
 
   @Test

@@ -9,9 +9,7 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.event.TransactionalEventListener;
 
-/**
- * A listener that has skipped the checklist. It uses the parts that differ before Spring Boot 3.2.
- */
+/** A listener that has skipped the checklist: it has a marker, and sends after the commit. */
 @Profile("after")
 @LaneListener(topic = "${topic}", consumerGroup = "after-two", dedupKey = "key")
 class StepTwo extends Shapes.TenantWithHook {
@@ -43,6 +41,6 @@ class StepTwo extends Shapes.TenantWithHook {
 
   @TransactionalEventListener(condition = "#root.args[0].customer() == 'c0'")
   public void sendWithoutTransaction(Purchase purchase) {
-    outbox.send("mail", purchase.customer(), "refused", purchase);
+    outbox.send("mail", purchase.customer(), "separate", purchase);
   }
 }
