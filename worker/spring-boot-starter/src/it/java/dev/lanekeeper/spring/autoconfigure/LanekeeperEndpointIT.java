@@ -43,17 +43,17 @@ class LanekeeperEndpointIT {
 
   @ParameterizedTest
   @CsvSource({
-    "'', READ_ONLY",
-    "endpoint.lanekeeper.enabled=true, READ_ONLY",
-    "endpoints.enabled-by-default=true, READ_ONLY",
-    "endpoint.lanekeeper.access=unrestricted, UNRESTRICTED",
-    "endpoints.access.default=unrestricted, UNRESTRICTED",
-    "endpoints.access.default=unrestricted endpoint.lanekeeper.access=read-only, READ_ONLY",
-    "endpoint.lanekeeper.access=unrestricted endpoints.access.max-permitted=read-only, READ_ONLY",
-    "endpoints.access.default=none, NONE",
-    "endpoints.access.default=none endpoint.lanekeeper.enabled=true, READ_ONLY"
+    "'', false",
+    "endpoint.lanekeeper.enabled=true, false",
+    "endpoints.enabled-by-default=true, false",
+    "endpoint.lanekeeper.access=unrestricted, true",
+    "endpoints.access.default=unrestricted, true",
+    "endpoints.access.default=unrestricted endpoint.lanekeeper.access=read-only, false",
+    "endpoint.lanekeeper.access=unrestricted endpoints.access.max-permitted=read-only, false",
+    "endpoints.access.default=none, false",
+    "endpoints.access.default=none endpoint.lanekeeper.enabled=true, false"
   })
-  void accessFollowsSpringBootsProperties(String properties, EndpointAccess expected) {
+  void actionsNeedUnrestrictedAccess(String properties, boolean expected) {
     Map<String, Object> values = new HashMap<>();
     for (String property : properties.split(" ", -1)) {
       String[] parts = property.split("=", -1);
@@ -62,7 +62,7 @@ class LanekeeperEndpointIT {
     StandardEnvironment environment = new StandardEnvironment();
     environment.getPropertySources().addFirst(new MapPropertySource("test", values));
 
-    assertThat(EndpointAccess.of(environment)).isEqualTo(expected);
+    assertThat(EndpointAccess.allowsActions(environment)).isEqualTo(expected);
   }
 
   @Test

@@ -5,18 +5,16 @@ import org.springframework.boot.actuate.autoconfigure.endpoint.condition.Conditi
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 
 /** The endpoint for the actuator of Spring Boot 3 and 4. */
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnClass(ConditionalOnAvailableEndpoint.class)
-@Conditional(EndpointAccess.IsPermitted.class)
 class EndpointConfiguration {
   @Bean
   @ConditionalOnAvailableEndpoint
   LanekeeperEndpoint lanekeeperEndpoint(Lanekeeper engine, ApplicationContext context) {
     EndpointExposure.warnIfOpen(context);
-    return new LanekeeperEndpoint(engine, EndpointAccess.of(context.getEnvironment()));
+    return new LanekeeperEndpoint(engine, EndpointAccess.allowsActions(context.getEnvironment()));
   }
 }

@@ -37,11 +37,11 @@ class LanekeeperEndpoint {
   private static final Map<String, Object> DONE = Map.of("done", true);
 
   private final Lanekeeper engine;
-  private final EndpointAccess access;
+  private final boolean allowsActions;
 
-  LanekeeperEndpoint(Lanekeeper engine, EndpointAccess access) {
+  LanekeeperEndpoint(Lanekeeper engine, boolean allowsActions) {
     this.engine = engine;
-    this.access = access;
+    this.allowsActions = allowsActions;
   }
 
   /** Returns the consumers and the outbox, from memory. */
@@ -50,7 +50,7 @@ class LanekeeperEndpoint {
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("consumers", engine.consumers().stream().map(LanekeeperEndpoint::describe).toList());
     fields.put("outbox", OutboxReport.health(engine).details());
-    fields.put("actionsAllowed", access == EndpointAccess.UNRESTRICTED);
+    fields.put("actionsAllowed", allowsActions);
     return fields;
   }
 
@@ -103,7 +103,7 @@ class LanekeeperEndpoint {
     return respond(
         () -> {
           Refusal.unless(
-              access == EndpointAccess.UNRESTRICTED,
+              allowsActions,
               403,
               "actions are off; set " + EndpointAccess.PROPERTY + "=unrestricted");
           String user =

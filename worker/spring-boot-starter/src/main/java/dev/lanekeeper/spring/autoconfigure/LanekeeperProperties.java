@@ -30,7 +30,6 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyS
 import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
 import org.springframework.boot.context.properties.source.UnboundElementsSourceFilter;
 import org.springframework.boot.origin.PropertySourceOrigin;
-import org.springframework.boot.origin.SystemEnvironmentOrigin;
 import org.springframework.core.ParameterizedTypeReference;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.env.Environment;
@@ -367,10 +366,6 @@ final class LanekeeperProperties {
       ConfigurationProperty property = source.getConfigurationProperty(name);
       if (property != null && property.getOrigin() instanceof PropertySourceOrigin origin) {
         return origin.getPropertyName();
-      }
-      // Spring Boot 3.2 reports environment variables with this origin.
-      if (property != null && property.getOrigin() instanceof SystemEnvironmentOrigin origin) {
-        return origin.getProperty();
       }
     }
     return name.toString();

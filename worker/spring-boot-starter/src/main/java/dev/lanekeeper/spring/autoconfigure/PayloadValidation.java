@@ -18,17 +18,11 @@ final class PayloadValidation {
           "jakarta.validation.ConstraintViolationException",
           PayloadValidation.class.getClassLoader());
 
-  /** Spring has had its own exception since Spring Boot 3.2. */
-  private static final boolean HAS_METHOD_VALIDATION =
-      ClassUtils.isPresent(
-          "org.springframework.validation.method.MethodValidationException",
-          PayloadValidation.class.getClassLoader());
-
   private PayloadValidation() {}
 
   /** Returns whether a handler method has failed because its payload violates a constraint. */
   static boolean rejects(Throwable failure, Method handler, Object payload) {
-    if (HAS_METHOD_VALIDATION && failure instanceof MethodValidationException invalid) {
+    if (failure instanceof MethodValidationException invalid) {
       return !invalid.isForReturnValue()
           && invalid.getMethod().getName().equals(handler.getName())
           && invalid.getMethod().getDeclaringClass().isAssignableFrom(handler.getDeclaringClass());

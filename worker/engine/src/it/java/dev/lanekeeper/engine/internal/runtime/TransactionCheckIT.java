@@ -69,7 +69,7 @@ class TransactionCheckIT {
     }
   }
 
-  /** Imitates the driver of Spring Boot 3.2.0, which cannot share a class path with the newest. */
+  /** Imitates Connector/J 8.1, which cannot share a class path with the newest. */
   private static Connection likeConnectorJ81(Connection connection) throws SQLException {
     DatabaseMetaData actual = connection.getMetaData();
     DatabaseMetaData driver =
