@@ -20,22 +20,13 @@ jobs:
   verify:
     runs-on: ubuntu-latest
     timeout-minutes: 40
-    strategy:
-      fail-fast: false
-      matrix:
-        java: [17, 25]
     steps:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: ${{ matrix.java }}
-          cache: maven
+      - uses: ./.github/actions/toolchain
       - run: mvn -B verify -Plint
       - name: Build and start the images
-        if: matrix.java == 17
         run: |
           docker build -f ops/container/worker.Dockerfile -t lanekeeper/worker worker/target
           docker build -f ops/container/producer-tool.Dockerfile -t lanekeeper/producer-tool producer-tool/target
@@ -44,7 +35,7 @@ jobs:
       - uses: actions/upload-artifact@v6
         if: failure()
         with:
-          name: test-logs-jdk-${{ matrix.java }}
+          name: test-logs-verify
           path: "**/target/*-reports/"
 
   ci:
@@ -58,11 +49,7 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: 17
-          cache: maven
+      - uses: ./.github/actions/toolchain
       - uses: mamba-org/setup-micromamba@v3
       - run: .ci/run ${{ matrix.part }}
       - uses: actions/upload-artifact@v6
@@ -80,11 +67,7 @@ jobs:
         with:
           persist-credentials: false
           fetch-depth: 0 # SideBySideIT builds the last release.
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: 17
-          cache: maven
+      - uses: ./.github/actions/toolchain
       - uses: mamba-org/setup-micromamba@v3
       - run: .ci/install "$RUNNER_TEMP/tools"
       # The package starts a server on port 9090, which ComposeIT needs.
@@ -110,10 +93,9 @@ jobs:
         with:
           persist-credentials: false
       # Without a cache, so that no other run can affect the downloads.
-      - uses: actions/setup-java@v5
+      - uses: ./.github/actions/toolchain
         with:
-          distribution: temurin
-          java-version: 17
+          cache: ""
       - run: mvn -B -Dquick -Plint package -pl worker,producer-tool -am
       - name: Attach the downloads to a release
         env:

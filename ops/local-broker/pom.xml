@@ -17,7 +17,8 @@
     <maven.jar.forceCreation>true</maven.jar.forceCreation>
   </properties>
 
-  <!-- The servers' poms declare conflicting versions. These are the newest ones that any of them requires. -->
+  <!-- The servers' poms declare conflicting versions. These are the newest ones that any of them requires,
+       not the latest releases, so that this broker behaves like a stock one. -->
   <dependencyManagement>
     <dependencies>
       <dependency>
@@ -166,6 +167,7 @@
                   <manifestEntries>
                     <Implementation-Title>${project.name}</Implementation-Title>
                     <Implementation-Version>${project.version}</Implementation-Version>
+                    <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
                     <Multi-Release>true</Multi-Release>
                   </manifestEntries>
                 </transformer>

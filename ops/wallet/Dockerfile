@@ -2,11 +2,11 @@
 # Settings and secrets stay outside, so that one image serves all environments.
 FROM lanekeeper/worker:1.2.0 AS worker
 
-FROM eclipse-temurin:17-jdk-jammy AS build
+FROM eclipse-temurin:25-jdk-noble AS build
 WORKDIR /build
 COPY --from=worker /opt/lanekeeper/worker.jar ./
 COPY *.java ./
-RUN javac -encoding UTF-8 --release 17 -parameters -cp worker.jar -d classes *.java && jar cf wallet.jar -C classes .
+RUN javac --release 25 -parameters -cp worker.jar -d classes *.java && jar cf wallet.jar -C classes .
 
 FROM worker
 COPY --from=build --chmod=0444 /build/wallet.jar /opt/lanekeeper/wallet.jar

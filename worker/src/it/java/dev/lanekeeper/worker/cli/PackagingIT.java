@@ -220,9 +220,9 @@ class PackagingIT {
   @ValueSource(strings = {"worker", "producer-tool"})
   void imageStartsWithTheClassesThatItsBuildArchived(String program) throws IOException {
     List<String> lines = instructions(program);
-    String archive = "/opt/lanekeeper/" + program + ".jsa";
+    String archive = "/opt/lanekeeper/" + program + ".aot";
     assertThat(lineStartingWith(lines, "RUN --mount"))
-        .contains("-XX:ArchiveClassesAtExit=" + archive + " ");
+        .contains("-XX:AOTCacheOutput=" + archive + " ");
     assertThat(lineStartingWith(lines, "ENTRYPOINT "))
         .contains("\"-XX:SharedArchiveFile=" + archive + "\"");
   }
@@ -296,7 +296,7 @@ class PackagingIT {
     String withoutPrograms = "! PATH=/nowhere \"$BASH\" .ci/install " + folder;
 
     assertThat(Tool.onThePath("bash", "bash").run(Checkout.ROOT, "-c", withoutPrograms))
-        .contains("shellcheck", "sudo", "actionlint", "micromamba");
+        .contains("shellcheck", "sudo", "actionlint", "micromamba", "Node.js 26");
   }
 
   @Test
@@ -307,6 +307,7 @@ class PackagingIT {
             "../.ci/run",
             "../.ci/install",
             "demo",
+            "lanekeeper",
             "test",
             "release-check",
             "reproducible",

@@ -28,7 +28,7 @@ final class Containers {
         .or(
             () ->
                 DockerImages.reasonToSkip(
-                    "eclipse-temurin:17-jdk-jammy", "eclipse-temurin:17-jre-jammy", POSTGRES))
+                    "eclipse-temurin:25-jdk-noble", "eclipse-temurin:25-jre-noble", POSTGRES))
         .ifPresent(Assumptions::abort);
   }
 

@@ -1,6 +1,7 @@
 package dev.lanekeeper.e2e.packaging;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.testing.Checkout;
 import dev.lanekeeper.testing.Jars;
@@ -10,9 +11,10 @@ import dev.lanekeeper.testing.Tool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.jar.JarFile;
@@ -21,74 +23,82 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Tests how the JVM is started: by {@code ops/lanekeeper}, the images and the jars' manifests. */
 class LauncherIT {
+  private static final String FROM_THE_CACHE = "picocli.CommandLine source: shared objects file";
+
   @TempDir private Path folder = Path.of("");
 
   @Test
-  void secondCommandLoadsItsClassesFromAnArchive() throws Exception {
+  void firstCommandLeavesACacheForTheNextOnes() throws Exception {
     Path installed = Files.createDirectory(folder.resolve("with a space"));
-    Files.copy(Checkout.ROOT.resolve("ops/lanekeeper"), installed.resolve("lanekeeper"));
+    String launcher = installed.resolve("lanekeeper").toString();
+    Files.copy(Checkout.ROOT.resolve("ops/lanekeeper"), Path.of(launcher));
     Files.createLink(installed.resolve("worker.jar"), Jars.worker());
+    String database = "LANEKEEPER_DB=jdbc:h2:" + folder.resolve("worker");
+    String[] migrate = {database, "JAVA_OPTS=-Xlog:class+load", "sh", launcher, "migrate"};
 
-    String[] migrate = {
-      "JAVA_OPTS=-Xlog:class+load",
-      "sh",
-      installed.resolve("lanekeeper").toString(),
-      "migrate",
-      "--db",
-      "jdbc:h2:" + folder.resolve("worker")
-    };
-    assertThat(fromArchive(migrate)).isZero();
-    assertThat(archives(installed)).hasSize(1);
-    assertThat(fromArchive(migrate)).isGreaterThan(500);
-    assertThat(archives(installed)).hasSize(1);
+    assertThat(env(migrate)).doesNotContain(FROM_THE_CACHE);
+    awaitCache(installed);
+
+    assertThat(env(migrate)).contains(FROM_THE_CACHE);
+    assertThat(env(database, "JAVA_TOOL_OPTIONS=-Xshare:off", "sh", launcher, "migrate"))
+        .contains("migrations applied: 0");
+    assertThat(
+            env(database, "JAVA_OPTS=--add-modules=java.instrument", "sh", launcher, "migrate"))
+        .as("an agent adds this module, with which the JVM ignores the cache")
+        .isEqualTo(env(database, "sh", launcher, "migrate"));
+  }
+
+  @Test
+  void commandDoesNotWaitForTheCache() throws Exception {
+    installWithJava("25.0.1+8");
+    env("mkfifo", "gate");
+
+    assertThat(launch("status")).doesNotContain(".aot");
+
+    Files.writeString(folder.resolve("gate"), "open\n");
+    awaitCache(folder);
+    assertThat(launch("run")).contains("worker-25.0.1+8.aot");
+  }
+
+  /** {@code mv} and package managers keep the time of a jar, which can precede the cache. */
+  @Test
+  void cacheOfAReplacedJarIsNotUsed() throws Exception {
+    installWithJava("25");
+    launch("status");
+    awaitCache(folder);
+
+    Files.setLastModifiedTime(folder.resolve("worker.jar"), FileTime.from(Instant.EPOCH));
+
+    assertThat(launch("run")).doesNotContain(".aot");
   }
 
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "JAVA_OPTS=-Xmx1g -javaagent:agent.jar",
-        "JAVA_TOOL_OPTIONS=-javaagent:agent.jar",
-        "JDK_JAVA_OPTIONS=-agentpath:agent.so",
-        "_JAVA_OPTIONS=-agentlib:agent"
-      })
-  void archiveIsNeitherReadNorWrittenWithAnAgent(String variable) throws Exception {
+  @CsvSource({"lanekeeper, 17.0.15+6", "lanekeeper, 1.8.0_452-b09", "demo, 24.0.2+12"})
+  void olderJavaGetsOneLineThatNamesTheRequiredOne(String script, String version) throws Exception {
+    installWithJava(version);
+    Path program = script.equals("demo") ? Checkout.ROOT.resolve("ops/demo") : Path.of(script);
+
+    String output = withStandIn("bash", "-c", "bash \"$0\"; echo $?", program.toString());
+
+    assertThat(output.lines())
+        .satisfiesExactly(
+            line -> assertThat(line).contains("25 or newer"),
+            status -> assertThat(status).isEqualTo("78"));
+  }
+
+  /** The command loads RocketMQ's client, with its native libraries, before it fails. */
+  @Test
+  void launcherPrintsNoWarningOfTheJvm() throws Exception {
     Files.copy(Checkout.ROOT.resolve("ops/lanekeeper"), folder.resolve("lanekeeper"));
-    Files.createFile(folder.resolve("worker.jar"));
+    Files.createLink(folder.resolve("worker.jar"), Jars.worker());
+    String run = "run --preflight off --db jdbc:h2:mem:test --http-port 0 --endpoints 127.0.0.1:1";
 
-    for (String command : List.of("run", "status")) {
-      List<String> launcher = List.of("sh", "lanekeeper", command);
-      assertThat(javaArguments("JAVA_OPTS=-Xmx1g", launcher)).contains(".jsa");
-      assertThat(javaArguments(variable, launcher))
-          .doesNotContain(".jsa")
-          .endsWith("worker.jar\n" + command + "\n");
-    }
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "worker, JAVA_TOOL_OPTIONS=-javaagent:agent.jar",
-    "worker, JDK_JAVA_OPTIONS=-Xmx1g -agentpath:agent.so",
-    "producer-tool, JAVA_TOOL_OPTIONS=-javaagent:agent.jar"
-  })
-  void imageLeavesOutOnlyItsArchiveForAnAgent(String program, String variable) throws Exception {
-    String entrypoint =
-        Files.readString(Checkout.ROOT.resolve("ops/container/" + program + ".Dockerfile"))
-            .replace("\\\n", "")
-            .replaceFirst("(?s).*\nENTRYPOINT ([^\n]+).*", "$1");
-    List<String> command =
-        new ArrayList<>(List.of(JsonMapper.shared().readValue(entrypoint, String[].class)));
-    command.add("two words");
-    String archive = "-XX:SharedArchiveFile=/opt/lanekeeper/" + program + ".jsa\n";
-
-    String usual = javaArguments("JAVA_TOOL_OPTIONS=-Xmx1g", command);
-
-    assertThat(usual).contains(archive).endsWith(program + ".jar\ntwo words\n");
-    assertThat(javaArguments(variable, command)).isEqualTo(usual.replace(archive, ""));
+    assertThat(env("sh", "-c", "sh lanekeeper " + run + " || true"))
+        .contains("127.0.0.1:1")
+        .doesNotContain("WARNING:", "VM warning");
   }
 
   /** From Java 26 on, the JVM would warn about {@code ProxyChannels}. */
@@ -127,30 +137,49 @@ class LauncherIT {
     assertThat(verify.stderr()).contains("the producer-tool would not send this ledger");
   }
 
-  /** Runs a command with one variable, and returns the arguments that it gives to java. */
-  private String javaArguments(String variable, List<String> command)
-      throws IOException, InterruptedException {
-    Path programs = Files.createDirectories(folder.resolve("jdk/bin"));
-    Files.writeString(folder.resolve("jdk/release"), "JAVA_VERSION=\"17\"\n");
-    Path java = Files.writeString(programs.resolve("java"), "#!/bin/sh\nprintf '%s\\n' \"$@\"\n");
+  /**
+   * Installs the launcher with a stand-in for java, which prints its arguments. It writes a cache
+   * only after it has read the file {@code gate}, if that exists.
+   */
+  private void installWithJava(String version) throws IOException {
+    Files.copy(Checkout.ROOT.resolve("ops/lanekeeper"), folder.resolve("lanekeeper"));
+    Files.createFile(folder.resolve("worker.jar"));
+    String script =
+        """
+        #!/bin/sh
+        for argument; do
+          case $argument in
+            -fullversion) echo 'openjdk full version "%s"' >&2 ;;
+            -XX:AOTCacheOutput=*) cat gate; touch "${argument#*=}" ;;
+            *) echo "$argument" ;;
+          esac
+        done
+        """;
+    Path java = Files.createDirectory(folder.resolve("bin")).resolve("java");
+    Files.writeString(java, script.formatted(version));
     Files.setPosixFilePermissions(java, PosixFilePermissions.fromString("rwx------"));
-    List<String> all =
-        new ArrayList<>(List.of("-i", "PATH=" + programs + ":" + System.getenv("PATH"), variable));
-    all.addAll(command);
-    return Tool.onThePath("env", "coreutils").run(folder, all.toArray(String[]::new));
   }
 
-  private long fromArchive(String... command) throws IOException, InterruptedException {
-    return Tool.onThePath("env", "coreutils")
-        .run(folder, command)
-        .lines()
-        .filter(line -> line.contains("source: shared objects file (top)"))
-        .count();
+  private String launch(String command) throws IOException, InterruptedException {
+    return withStandIn("sh", "lanekeeper", command);
   }
 
-  private static List<Path> archives(Path folder) throws IOException {
-    try (Stream<Path> files = Files.list(folder)) {
-      return files.filter(file -> file.toString().endsWith(".jsa")).toList();
-    }
+  private String withStandIn(String... command) throws IOException, InterruptedException {
+    String path = "PATH=" + folder.resolve("bin") + ":" + System.getenv("PATH");
+    return env(Stream.concat(Stream.of("-i", path), Stream.of(command)).toArray(String[]::new));
+  }
+
+  private String env(String... arguments) throws IOException, InterruptedException {
+    return Tool.onThePath("env", "coreutils").run(folder, arguments);
+  }
+
+  private static void awaitCache(Path installed) {
+    await()
+        .atMost(Duration.ofMinutes(5))
+        .untilAsserted(
+            () ->
+                assertThat(installed)
+                    .isDirectoryContaining("glob:**.aot")
+                    .isDirectoryNotContaining("glob:**.started"));
   }
 }
