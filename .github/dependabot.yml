@@ -10,15 +10,17 @@ updates:
     groups:
       patches:
         update-types: [patch]
-    # Later versions do not run on JDK 17.
+    # Only what would break a supported stack stays behind. The poms give the reasons.
     ignore:
-      - dependency-name: com.google.errorprone:error_prone_core
+      - dependency-name: org.apache.rocketmq:rocketmq-client
+      - dependency-name: io.netty:*
+        update-types: [version-update:semver-major, version-update:semver-minor]
   - package-ecosystem: npm
     directory: /worker/samples/node
     schedule:
       interval: monthly
   - package-ecosystem: github-actions
-    directory: /
+    directories: [/, /.github/actions/toolchain]
     schedule:
       interval: monthly
   - package-ecosystem: docker-compose

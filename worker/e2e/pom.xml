@@ -336,7 +336,7 @@
                     <artifactItem>
                       <groupId>org.mybatis</groupId>
                       <artifactId>mybatis</artifactId>
-                      <version>3.5.19</version>
+                      <version>3.6.0</version>
                     </artifactItem>
                     <artifactItem>
                       <groupId>org.jdbi</groupId>
@@ -456,7 +456,7 @@
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>exec-maven-plugin</artifactId>
-            <version>3.6.4</version>
+            <version>3.8.1</version>
             <executions>
               <execution>
                 <id>cluster</id>

@@ -26,7 +26,7 @@
     <dependency>
       <groupId>org.jdbi</groupId>
       <artifactId>jdbi3-core</artifactId>
-      <version>3.55.0</version>
+      <version>3.56.0</version>
       <scope>provided</scope>
     </dependency>
     <dependency>
@@ -38,7 +38,7 @@
     <dependency>
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-core</artifactId>
-      <version>1.17.4</version>
+      <version>1.18.1</version>
       <scope>provided</scope>
     </dependency>
     <!-- The jar contains the handler's own libraries. Their versions may differ from the worker's. -->
@@ -88,7 +88,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.7.0</version>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

@@ -25,7 +25,7 @@ public final class MariaDbDriver implements AutoCloseable {
   }
 
   public Connection connect(String url) throws SQLException {
-    return driver.connect(url + MariaDbProcess.WITHOUT_TLS, new Properties());
+    return driver.connect(url, new Properties());
   }
 
   /** Returns a data source without a pool. */

@@ -86,7 +86,11 @@ final class MariaDbServer extends DB implements DatabaseServer {
   }
 
   private String url(String database) {
-    return "jdbc:mariadb://127.0.0.1:" + configuration.getPort() + "/" + database + "?user=root";
+    return "jdbc:mariadb://127.0.0.1:"
+        + configuration.getPort()
+        + "/"
+        + database
+        + "?user=root&sslMode=disable";
   }
 
   @Override

@@ -49,9 +49,13 @@ final class MariaDbDataSource extends SettingsDataSource {
         }
       }
     }
+    // The URL decides on TLS. The driver's own default would refuse a stock MySQL or MariaDB 10.
+    // Unlike sslMode, this property cannot override any spelling of the URL's options.
+    Properties properties = properties();
+    properties.setProperty("useSsl", "false");
     org.mariadb.jdbc.Connection first =
         new org.mariadb.jdbc.Driver()
-            .connect(url.replaceFirst("^" + MYSQL, "jdbc:mariadb:"), properties());
+            .connect(url.replaceFirst("^" + MYSQL, "jdbc:mariadb:"), properties);
     return SingleSession.wrap(primary.follow(first));
   }
 
