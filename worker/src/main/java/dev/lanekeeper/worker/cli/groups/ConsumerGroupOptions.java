@@ -79,11 +79,7 @@ public final class ConsumerGroupOptions {
     if (hasExplicitTopic()) {
       return ReceiveOptions.split(topic).stream().map(name -> named(name, known)).toList();
     }
-    // Earlier versions have selected the default topic, also if the group has moved to another.
-    TopicConsumer standard = new TopicConsumer(group, DEFAULT_TOPIC);
-    return known.isEmpty() || (known.contains(standard) && hasOneName(known))
-        ? List.of(standard)
-        : known;
+    return known.isEmpty() ? List.of(new TopicConsumer(group, DEFAULT_TOPIC)) : known;
   }
 
   private TopicConsumer named(String name, List<TopicConsumer> known) {
@@ -183,17 +179,16 @@ public final class ConsumerGroupOptions {
    * @throws ProgramException if the database fails or the operation is refused
    */
   public <T> T read(CommandSpec command, DatabaseCallback<T> callback) throws Exception {
-    return runForAll(
-        open -> {
-          PrintWriter err = command.commandLine().getErr();
-          err.println("reading " + Database.nameOf(database.url()));
-          KnownGroups known = new KnownGroups(open.reading());
-          if (!hasExplicitConsumerGroup(command)) {
-            known.onlyConsumerGroup().ifPresent(only -> select(only, err));
-          }
-          known.noGroupsHint(consumerGroup).ifPresent(err::println);
-          return callback.apply(open);
-        });
+    return runForAll(open -> {
+      PrintWriter err = command.commandLine().getErr();
+      err.println("reading " + Database.nameOf(database.url()));
+      KnownGroups known = new KnownGroups(open.reading());
+      if (!hasExplicitConsumerGroup(command)) {
+        known.onlyConsumerGroup().ifPresent(only -> select(only, err));
+      }
+      known.noGroupsHint(consumerGroup).ifPresent(err::println);
+      return callback.apply(open);
+    });
   }
 
   /**
