@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 
 import dev.lanekeeper.api.HandlerContext;
 import dev.lanekeeper.api.HandlerProvider;
-import dev.lanekeeper.api.HandlerSettings;
 import dev.lanekeeper.api.MessageHandler;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
@@ -45,22 +44,21 @@ final class HandlerClass implements HandlerProvider {
   }
 
   boolean takesResources() {
-    return bestConstructors().stream().anyMatch(constructor -> constructor.getParameterCount() > 0);
+    return longestConstructors().stream()
+        .anyMatch(constructor -> constructor.getParameterCount() > 0);
   }
 
   /**
    * Returns a warning for each unused constructor that takes a resource which the chosen one lacks.
    */
   Stream<HandlerWarning> constructorWarnings() {
-    return bestConstructors().stream()
-        .flatMap(
-            chosen ->
-                usableConstructors().stream()
-                    .filter(
-                        other ->
-                            !List.of(chosen.getParameterTypes())
-                                .containsAll(List.of(other.getParameterTypes())))
-                    .map(other -> unusedWarning(signature(chosen), signature(other))));
+    return longestConstructors().stream()
+        .flatMap(chosen ->
+            usableConstructors().stream()
+                .filter(other ->
+                    !List.of(chosen.getParameterTypes())
+                        .containsAll(List.of(other.getParameterTypes())))
+                .map(other -> unusedWarning(signature(chosen), signature(other))));
   }
 
   private HandlerWarning unusedWarning(String chosen, String unused) {
@@ -86,26 +84,16 @@ final class HandlerClass implements HandlerProvider {
 
   private List<Constructor<?>> usableConstructors() {
     return Stream.of(type.getDeclaredConstructors())
-        .filter(
-            constructor ->
-                Stream.of(constructor.getParameterTypes()).allMatch(CreationContext::recognizes))
+        .filter(constructor ->
+            Stream.of(constructor.getParameterTypes()).allMatch(CreationContext::recognizes))
         .toList();
   }
 
-  /** Returns the usable constructors of the highest rank. */
-  private List<Constructor<?>> bestConstructors() {
+  /** Returns the usable constructors with the most parameters. */
+  private List<Constructor<?>> longestConstructors() {
     List<Constructor<?>> usable = usableConstructors();
-    int best = usable.stream().mapToInt(HandlerClass::rank).max().orElse(0);
-    return usable.stream().filter(constructor -> rank(constructor) == best).toList();
-  }
-
-  /** Ranks the two constructors that every version calls first, and the others by their length. */
-  private static int rank(Constructor<?> constructor) {
-    List<Class<?>> parameters = List.of(constructor.getParameterTypes());
-    if (parameters.equals(List.of(HandlerSettings.class))) {
-      return Integer.MAX_VALUE;
-    }
-    return parameters.isEmpty() ? Integer.MAX_VALUE - 1 : parameters.size();
+    int most = usable.stream().mapToInt(Constructor::getParameterCount).max().orElse(0);
+    return usable.stream().filter(constructor -> constructor.getParameterCount() == most).toList();
   }
 
   HandlerCandidate candidate(LoadedCode code) {
@@ -137,7 +125,7 @@ final class HandlerClass implements HandlerProvider {
     if (!isHandler()) {
       throw new IllegalStateException("it must be a concrete class that implements MessageHandler");
     }
-    List<Constructor<?>> constructors = bestConstructors();
+    List<Constructor<?>> constructors = longestConstructors();
     if (constructors.isEmpty()) {
       throw new IllegalStateException(
           "it needs a constructor without parameters or with any of "

@@ -67,30 +67,35 @@ class HandlerResourcesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"Stock()", "Stock() {} Stock(HandlerSettings s)"})
-  void constructorOfEarlierVersionsStaysInUse(String constructors) throws Exception {
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "Stock() {} | Outbox o",
+        "Stock() {} Stock(HandlerSettings s) {} | HandlerSettings s, Outbox o"
+      })
+  void longestConstructorIsCalled(String shorter, String parameters) throws Exception {
     try (Handlers handlers =
-        open(
-            Form.JAR,
-            constructors + " { result = \"old\"; } Stock(HandlerSettings s, Outbox o) {}")) {
-      assertThat(handlers.handler().handle(MESSAGE, database)).contains("old");
-      assertThat(handlers.takesOutbox()).isFalse();
+        open(Form.JAR, shorter + " Stock(" + parameters + ") { result = \"longest\"; }")) {
+      assertThat(handlers.handler().handle(MESSAGE, database)).contains("longest");
+      assertThat(handlers.takesOutbox()).isTrue();
     }
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "Stock() {} Stock(Outbox o) {}, 1",
-    "Stock() {} Stock(HandlerSettings s) {}, 0",
-    "Stock() {} Stock(String forTests) {}, 0"
-  })
-  void unusedConstructorWithAFurtherResourceCausesAWarning(String constructors, int warnings)
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "Stock(Outbox o) {} | 1",
+        "Stock() {} Stock(HandlerSettings s) {} | 0",
+        "Stock(String forTests) {} | 0"
+      })
+  void unusedConstructorWithAFurtherResourceCausesAWarning(String others, int warnings)
       throws IOException {
-    try (Handlers handlers = open(Form.SOURCE, constructors)) {
+    try (Handlers handlers =
+        open(Form.SOURCE, others + " Stock(HandlerSettings s, MeterRegistry m) {}")) {
       assertThat(handlers.warnings())
           .hasSize(warnings)
-          .allMatch(
-              warning -> warning.text().contains("with Stock(), so Stock(Outbox) is not called"));
+          .allMatch(warning -> warning.text().contains("so Stock(Outbox) is not called"));
     }
   }
 
@@ -102,11 +107,10 @@ class HandlerResourcesTest {
 
   @Test
   void constructorCannotSend() {
-    assertThatThrownBy(
-            () ->
-                open(
-                    Form.JAR,
-                    "Stock(Outbox o) throws Exception { o.send((java.sql.Connection) null, \"a\", \"b\", \"c\", \"{}\"); }"))
+    assertThatThrownBy(() ->
+            open(
+                Form.JAR,
+                "Stock(Outbox o) throws Exception { o.send((java.sql.Connection) null, \"a\", \"b\", \"c\", \"{}\"); }"))
         .hasMessageContaining("cannot send yet");
   }
 
@@ -151,10 +155,9 @@ class HandlerResourcesTest {
       for (int attempt = 1; attempt <= 2; attempt++) {
         assertThatThrownBy(
                 () -> HandlerCode.guarded(() -> handlers.handler().messageGroupOf(MESSAGE)))
-            .satisfies(
-                failure ->
-                    assertThat(ErrorText.brief(failure))
-                        .contains("shares only", "jdbi3-core", "--handlers-path"));
+            .satisfies(failure ->
+                assertThat(ErrorText.brief(failure))
+                    .contains("shares only", "jdbi3-core", "--handlers-path"));
       }
     }
   }
