@@ -15,6 +15,8 @@ import dev.lanekeeper.core.store.consumer.WorkerRow;
 import dev.lanekeeper.core.store.consumer.WorkerRows;
 import dev.lanekeeper.core.store.consumer.WorkerState;
 import dev.lanekeeper.core.store.group.FirstSequence;
+import dev.lanekeeper.engine.internal.operate.ConsumerOperations;
+import dev.lanekeeper.engine.internal.operate.Operator;
 import dev.lanekeeper.engine.internal.operate.request.Requests;
 import dev.lanekeeper.testing.ProcessingFixture;
 import dev.lanekeeper.testing.RequestWorker;
@@ -89,6 +91,22 @@ class WorkerRequestsIT {
   }
 
   @Test
+  void processingOptionIsRefusedUntilTheWorkersArePaused() {
+    park("A");
+    registerWorker("ledger");
+
+    assertThat(run(64, "groups", "redrive", "A", "--max-attempts=3").err())
+        .contains("--max-attempts", "pause");
+    assertThat(localRuns).hasValue(0);
+    assertThat(requests.open()).isEmpty();
+
+    new ConsumerOperations(fixture.database().jdbi())
+        .pause(CONSUMER_GROUP, Operator.of("ada", ""), Optional.empty());
+    run(0, "groups", "redrive", "A", "--max-attempts=3");
+    assertThat(localRuns).hasValue(2);
+  }
+
+  @Test
   void workerReplaysADeadLetter() {
     park("A");
     startWorker();
@@ -104,11 +122,10 @@ class WorkerRequestsIT {
     park("A");
     startWorker();
     List<String> bodies = new CopyOnWriteArrayList<>();
-    fixture.handlerDoes(
-        (message, handle) -> {
-          bodies.add(new String(message.body(), StandardCharsets.UTF_8));
-          return Optional.empty();
-        });
+    fixture.handlerDoes((message, handle) -> {
+      bodies.add(new String(message.body(), StandardCharsets.UTF_8));
+      return Optional.empty();
+    });
     String record =
         "{'op':'create','order_id':'A','txn_id':'t','amount':'10.99','currency':'eur'}"
             .replace('\'', '"');

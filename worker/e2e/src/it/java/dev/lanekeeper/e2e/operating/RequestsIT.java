@@ -74,12 +74,14 @@ class RequestsIT {
     awaitRows("select reason from message_group", "unknown effect");
 
     assertThat(run(65, "groups redrive A")).contains("leaves the decision to an operator");
+    assertThat(run(65, "effects reconcile")).contains("its handler does not know either");
+    run(0, "pause --reason test");
     assertThat(run(65, "groups redrive A " + httpHandler()))
         .contains("leaves the decision to an operator");
-    assertThat(run(65, "effects reconcile")).contains("its handler does not know either");
     assertThat(endpoint.requests()).hasSize(1);
 
     run(0, "groups redrive A --on-unknown-effect again " + httpHandler());
+    run(0, "resume");
     sender.sendPlain("A", "a1", "{}");
     sender.sendPlain("A", "a2", "{}");
     awaitRows("select event_id from inbox order by event_id", "a1", "a2");

@@ -62,7 +62,7 @@ public final class LocalHandler implements AutoCloseable {
     this.options = options;
     this.handlers = options.handling().loader(builtIn, TopicSettings.sourceOf(command));
     options.process().settings();
-    if (options.areOnCommandLine(command)) {
+    if (!options.onCommandLine(command).isEmpty()) {
       handlers.load(options.handling().names());
     }
   }
@@ -71,21 +71,37 @@ public final class LocalHandler implements AutoCloseable {
    * Returns a client that submits requests, and executes them with this handler if no worker can.
    */
   public RequestClient newClient(Database database, String consumerGroup) {
-    return newClient(database, consumerGroup, () -> {});
+    return new RequestClient(
+        database, consumerGroup, false, () -> actions(database, consumerGroup, () -> {}));
   }
 
   /**
-   * Returns a client that needs a confirmation to run the handler, unless the command line asks for
-   * that.
+   * Returns a client for one request of a command. It needs a confirmation to run the handler,
+   * unless the command line has options for processing messages.
    *
    * @param confirmation throws a {@link ProgramException} to refuse
+   * @throws ProgramException if there are such options, and workers could take the request
    */
   RequestClient newClient(Database database, String consumerGroup, Runnable confirmation) {
-    return new RequestClient(
-        database,
-        consumerGroup,
-        options.areOnCommandLine(command),
-        () -> actions(database, consumerGroup, confirmation));
+    List<String> given = options.onCommandLine(command);
+    if (given.isEmpty()) {
+      return new RequestClient(
+          database, consumerGroup, false, () -> actions(database, consumerGroup, confirmation));
+    }
+    RequestClient client =
+        new RequestClient(
+            database, consumerGroup, true, () -> actions(database, consumerGroup, () -> {}));
+    if (client.canWorkersTakeRequests()) {
+      client.close();
+      throw new ProgramException(
+          ErrorCategory.USAGE,
+          "consumer group "
+              + consumerGroup
+              + " has running workers, which process messages with their own settings. Leave out "
+              + String.join(", ", given)
+              + ". To run the handler in this process instead, 'pause' or stop the workers first");
+    }
+    return client;
   }
 
   /**
@@ -103,9 +119,7 @@ public final class LocalHandler implements AutoCloseable {
         .warnings()
         .forEach(warning -> command.commandLine().getErr().println("warning: " + warning.text()));
     announce(loaded.build(), workers.currentHandlers());
-    if (!options.areOnCommandLine(command)) {
-      confirmation.run();
-    }
+    confirmation.run();
     handlers.sendThrough(new JdbcOutbox(database, leftToTheWorkers -> {}));
     MessageHandler handler = loaded.handler();
     ConsumerSettings settings = HttpProvider.withDefaults(topic.settings(), topic.handlerNames());
@@ -150,13 +164,11 @@ public final class LocalHandler implements AutoCloseable {
     try {
       return handlers.load(topic.handlerNames());
     } catch (ProgramException invalid) {
-      throw options.areOnCommandLine(command)
-          ? invalid
-          : new ProgramException(
-              invalid.category(),
-              "no worker takes the request, and this process cannot run the handler: "
-                  + invalid.getMessage(),
-              invalid);
+      throw new ProgramException(
+          invalid.category(),
+          "no worker takes the request, and this process cannot run the handler: "
+              + invalid.getMessage(),
+          invalid);
     }
   }
 
@@ -166,11 +178,8 @@ public final class LocalHandler implements AutoCloseable {
    */
   private void announce(HandlerBuild own, HandlerBuild workers) {
     PrintWriter err = command.commandLine().getErr();
-    String cause = options.areOnCommandLine(command) ? "" : "no worker takes the request, so ";
     err.println(
-        "note: "
-            + cause
-            + "this process runs the handler "
+        "note: no worker takes the request, so this process runs the handler "
             + own.label()
             + " itself, with its own settings and variables");
     if (own.hasOtherCodeThan(workers)) {
@@ -213,14 +222,11 @@ public final class LocalHandler implements AutoCloseable {
           String.format(
               Locale.ROOT,
               "the workers of consumer group %s process messages with --handler %s, and this"
-                  + " command would use the handler %s. %s, or give it their --handler and its"
+                  + " command would use the handler %s. Start or resume a worker and repeat the command, or give it their --handler and its"
                   + " settings, such as --handlers-path or --http-url. --force allows another handler",
               consumerGroup,
               String.join(",", allowed),
-              String.join(",", names),
-              options.areOnCommandLine(command)
-                  ? "Leave out the handler options so that a worker does the work"
-                  : "Start or resume a worker and repeat the command"));
+              String.join(",", names)));
     }
   }
 

@@ -4,6 +4,7 @@ import dev.lanekeeper.common.settings.Section;
 import dev.lanekeeper.program.help.InSection;
 import dev.lanekeeper.worker.config.HandlerOptions;
 import dev.lanekeeper.worker.config.ProcessOptions;
+import java.util.List;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -40,16 +41,17 @@ public final class LocalHandlerOptions {
   }
 
   /**
-   * Returns whether an option of this mixin, other than {@code --force}, is on the command line. A
-   * worker would ignore such an option, so this process must then run the handler itself.
+   * Returns the options of this mixin that are on the command line, except {@code --force}. A
+   * worker would ignore them.
    *
    * <p>Values from the settings file and environment variables do not count: operators reuse those
    * to connect to the database, and they may have been written for another consumer group.
    */
-  boolean areOnCommandLine(CommandSpec command) {
+  List<String> onCommandLine(CommandSpec command) {
     return mixin.options().stream()
         .map(OptionSpec::longestName)
         .filter(name -> !name.equals("--force"))
-        .anyMatch(command.commandLine().getParseResult()::hasMatchedOption);
+        .filter(command.commandLine().getParseResult()::hasMatchedOption)
+        .toList();
   }
 }

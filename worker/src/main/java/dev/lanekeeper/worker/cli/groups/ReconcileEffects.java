@@ -33,7 +33,7 @@ import picocli.CommandLine.Parameters;
     description = {
       "Ask the handlers whether unknown effects happened, and record the answers.",
       "",
-      "A running worker asks its handlers. With handler options, or without a worker, this process does it. Redrive the groups of the messages afterwards."
+      "A running worker asks its handlers. Without a worker, this process does it. Redrive the groups of the messages afterwards."
     },
     exitCodeList = {"0:No effect is unknown any more.", "65:At least one effect is still unknown."},
     footer = {
@@ -73,9 +73,8 @@ final class ReconcileEffects extends RequestCommand {
     ExitCode exitCode = exitCode(submit(database, handler, request, items, addRow));
     table.print(out(), output.format());
     out().flush();
-    reconciled.forEach(
-        group ->
-            err().println("if the group is parked: " + hints().group("groups redrive", group)));
+    reconciled.forEach(group ->
+        err().println("if the group is parked: " + hints().group("groups redrive", group)));
     err().flush();
     return exitCode.code();
   }

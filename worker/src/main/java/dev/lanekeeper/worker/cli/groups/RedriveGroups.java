@@ -32,7 +32,7 @@ import picocli.CommandLine.Parameters;
     description = {
       "Process the held messages of parked groups in order.",
       "",
-      "The running workers share the groups. With handler options, or without a worker, this process handles one group after the other. A group stops at its first failure and stays parked. Run the command again to continue."
+      "The running workers share the groups. Without a worker, this process handles one group after the other. A group stops at its first failure and stays parked. Run the command again to continue."
     },
     exitCodeList = {
       "0:All groups are open again.",
@@ -129,15 +129,14 @@ final class RedriveGroups extends RequestCommand {
             "state",
             "error");
     if (dryRun || groups.isEmpty()) {
-      groups.forEach(
-          group ->
-              table.row(
-                  group.key().topic(),
-                  group.key().name(),
-                  0,
-                  String.valueOf(group.heldCount()),
-                  group.state().label(),
-                  ""));
+      groups.forEach(group ->
+          table.row(
+              group.key().topic(),
+              group.key().name(),
+              0,
+              String.valueOf(group.heldCount()),
+              group.state().label(),
+              ""));
       return print(table, ExitCode.OK);
     }
     Request.Limits limits =
@@ -186,11 +185,10 @@ final class RedriveGroups extends RequestCommand {
     return names.stream()
         .distinct()
         .map(name -> groupOptions.key(jdbi, name))
-        .map(
-            key ->
-                new BlockedGroups(jdbi)
-                    .parked(key)
-                    .orElseThrow(() -> new KnownGroups(jdbi).notParked(key)))
+        .map(key ->
+            new BlockedGroups(jdbi)
+                .parked(key)
+                .orElseThrow(() -> new KnownGroups(jdbi).notParked(key)))
         .map(this::requireReason)
         .toList();
   }

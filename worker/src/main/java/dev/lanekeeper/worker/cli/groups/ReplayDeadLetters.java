@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
     description = {
       "Process dead letters now, out of order.",
       "",
-      "Their groups have already continued without them. A running worker tries each message once. With handler options, or without a worker, this process does it. A message that fails stays a dead letter."
+      "Their groups have already continued without them. A running worker tries each message once. Without a worker, this process does it. A message that fails stays a dead letter."
     },
     exitCodeList = {
       "0:All dead letters were applied.",

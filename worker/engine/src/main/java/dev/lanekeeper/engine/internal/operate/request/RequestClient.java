@@ -126,7 +126,8 @@ public final class RequestClient implements AutoCloseable {
     }
   }
 
-  private boolean canWorkersTakeRequests() {
+  /** Returns whether the consumer group has a live worker, and is not paused. */
+  public boolean canWorkersTakeRequests() {
     ConsumerStatus status = status();
     return status.pause().isEmpty()
         && status.workers().stream().anyMatch(WorkerRow::isAlive)
