@@ -5,20 +5,12 @@ import dev.lanekeeper.common.settings.Setting;
 import dev.lanekeeper.core.config.InvalidRuleException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 
 /**
  * The fields that together form a key, such as {@code key,json:/source/lsn}. All key options, such
  * as {@code --dedup-key}, share this syntax. Immutable.
  */
 public final class KeyExpression {
-  /**
-   * Matches a single property whose name contains a comma. Earlier versions accepted such names,
-   * because they did not support lists of fields.
-   */
-  private static final Pattern PROPERTY_WITH_COMMA =
-      Pattern.compile("property:[^,]+(,(?!(key|tag|message-id)(,|$))[^,: ]+)+");
-
   private final Setting<?> option;
   private final List<MessageField> fields;
   private final boolean readsBody;
@@ -36,13 +28,9 @@ public final class KeyExpression {
    * @throws IllegalArgumentException if the text is not a list of fields
    */
   static KeyExpression parse(Setting<?> option, String text, String... keywords) {
-    List<String> names =
-        PROPERTY_WITH_COMMA.matcher(text).matches()
-            ? List.of(text)
-            : List.of(text.split(", *", -1));
     boolean allowsMessageId = List.of(keywords).contains(MessageField.MESSAGE_ID.name());
     List<MessageField> fields = new ArrayList<>();
-    for (String name : names) {
+    for (String name : text.split(", *", -1)) {
       fields.add(
           MessageField.parse(name)
               .filter(field -> allowsMessageId || !field.equals(MessageField.MESSAGE_ID))

@@ -4,7 +4,6 @@ import static dev.lanekeeper.testing.Messages.inGroup;
 import static dev.lanekeeper.testing.Messages.last;
 import static dev.lanekeeper.testing.Messages.sequenced;
 import static dev.lanekeeper.testing.Messages.unsequenced;
-import static dev.lanekeeper.testing.Messages.with;
 import static dev.lanekeeper.testing.RecordedStream.plain;
 import static dev.lanekeeper.testing.RecordedStream.read;
 import static dev.lanekeeper.testing.RecordedStream.rules;
@@ -58,12 +57,10 @@ class KeyRulesTest {
 
     assertThat(
             values.stream()
-                .flatMap(
-                    left ->
-                        values.stream()
-                            .map(
-                                right ->
-                                    expression.key(plain("", "['" + left + "','" + right + "']")))))
+                .flatMap(left ->
+                    values.stream()
+                        .map(right ->
+                            expression.key(plain("", "['" + left + "','" + right + "']")))))
         .doesNotHaveDuplicates();
   }
 
@@ -74,10 +71,9 @@ class KeyRulesTest {
   }
 
   @Test
-  void propertyNameCanContainAComma() {
-    assertThat(
-            decode("--dedup-key property:a,b", with(sequenced("A", 1), "a,b", "x")).dedupKey().id())
-        .isEqualTo("x");
+  void commaAfterAPropertyStartsTheNextField() {
+    assertThatThrownBy(() -> rules("--dedup-key property:a,b").keys())
+        .hasMessageContainingAll("--dedup-key: \"b\"", "property:NAME");
   }
 
   @Test
@@ -97,11 +93,9 @@ class KeyRulesTest {
   void missingValueNamesTheRule(String option) {
     for (String body :
         List.of("{}", "{'v':null}", "{'v':' '}", "{'v':[1]}", "text", "[".repeat(5000))) {
-      assertThatThrownBy(
-              () ->
-                  decode(
-                      (option.equals("--dedup-key") ? "" : ID) + option + " json:/v",
-                      plain("", body)))
+      assertThatThrownBy(() ->
+              decode(
+                  (option.equals("--dedup-key") ? "" : ID) + option + " json:/v", plain("", body)))
           .isInstanceOf(UndecodableMessageException.class)
           .hasMessageContaining("which " + option + " json:/v needs");
     }
