@@ -155,7 +155,7 @@ class ReplayCommandTest {
             "--client-log-level=off",
             LedgerFiles.ofCase("ids/equal-content.csv"));
 
-    assertThat(run.exitCode()).isEqualTo(69);
+    assertThat(run.exitCode()).isEqualTo(78);
     assertThat(run.err())
         .startsWith("error: the host name 'mq_proxy' has an underscore")
         .contains("alias");

@@ -91,9 +91,7 @@ record FailureExplanation(ClientStart start) {
               failure);
       case UNAUTHORIZED -> unauthorized(failure);
       case REFUSED -> configuration("RocketMQ refuses: " + reason(failure), failure);
-      case INVALID_HOST ->
-          new ProgramException(
-              ErrorCategory.UNAVAILABLE, reason(failure) + "; " + HostNames.REMEDY, failure);
+      case INVALID_HOST -> configuration(reason(failure) + "; " + HostNames.REMEDY, failure);
       case UNKNOWN_HOST -> unavailable("the host is unknown", failure);
       case UNREACHABLE, UNREACHABLE_ROUTE -> unavailable(reason(failure), failure);
       case TIMED_OUT ->

@@ -29,8 +29,7 @@ record EndpointsCheck(BrokerResponses responses, Tls tls) implements Check {
       return ok(response.address() + " answers, " + tls.describe());
     }
     if (failed.kind() == ClientFailure.INVALID_HOST) {
-      return Finding.unreachable(
-          name(), failed.reason(), "nothing can be received", HostNames.REMEDY);
+      return error(failed.reason(), "nothing can be received", HostNames.REMEDY);
     }
     if (failed.kind() == ClientFailure.UNTRUSTED) {
       return error(

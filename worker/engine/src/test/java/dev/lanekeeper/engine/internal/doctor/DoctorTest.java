@@ -216,7 +216,7 @@ class DoctorTest {
         .singleElement()
         .satisfies(
             found -> {
-              assertThat(found.severity()).isEqualTo(Severity.UNREACHABLE);
+              assertThat(found.severity()).isEqualTo(Severity.ERROR);
               assertThat(found.line()).contains("'mq_proxy' has an underscore", "alias");
             });
   }
