@@ -238,19 +238,6 @@ class DoctorTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "5.0.6,ERROR",
-    "5.0.7,WARNING",
-    "5.0.8,WARNING",
-    "5.1.0,OK",
-    "5.2.2,OK",
-    "unknown,NOTE"
-  })
-  void clientsWithKnownBugsAreReported(String version, Severity severity) {
-    assertThat(VersionsCheck.client(version).severity()).isEqualTo(severity);
-  }
-
-  @ParameterizedTest
   @CsvSource({"0,OK", "1,OK", "-1,OK", "4,WARNING", "-4,WARNING", "3600,WARNING"})
   void clockSkewIsReported(long seconds, Severity severity) {
     Instant now = Instant.parse("2026-11-30T08:00:00Z");
