@@ -13,8 +13,8 @@ import java.util.Optional;
 
 /** A handler in a Java source file. Immutable. */
 record HandlerSource(Path file) {
-  /** Compiles for the Java of our image, whatever the JDK and the platform's encoding are. */
-  static final String JAVAC = "javac -encoding UTF-8 --release 17 -parameters";
+  /** Compiles for the Java of our image, also with a newer JDK. */
+  static final String JAVAC = "javac --release 25 -parameters";
 
   /** Returns the source file that a value of {@code --handler} names, if it names one. */
   static Optional<HandlerSource> named(String name) {

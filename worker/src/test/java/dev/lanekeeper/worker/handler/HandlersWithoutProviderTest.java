@@ -175,7 +175,7 @@ class HandlersWithoutProviderTest {
       code[7] = Byte.MAX_VALUE; // The major version.
       Files.write(entries.getPath("shop/Shop.class"), code);
     }
-    assertRefused(() -> select(List.of(jar), "shop.Shop"), "javac -encoding UTF-8 --release 17");
+    assertRefused(() -> select(List.of(jar), "shop.Shop"), "javac --release 25");
   }
 
   @ParameterizedTest

@@ -266,7 +266,7 @@ class OneFileHandlerIT {
     assertThat(refused.exitCode()).as(refused.stderr()).isEqualTo(78);
 
     String advice = refused.stderr().replaceFirst("(?s).*(javac .*) Then run.*", "$1");
-    assertThat(advice).contains("-encoding UTF-8 --release 17");
+    assertThat(advice).contains("--release 25");
     Terminal.Shell build =
         Terminal.paste(folder, Map.of(), advice.replace("worker.jar", Jars.worker().toString()));
     assertThat(build.exitCode()).as(build.output()).isZero();
