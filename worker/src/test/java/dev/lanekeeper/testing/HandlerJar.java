@@ -3,6 +3,7 @@ package dev.lanekeeper.testing;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.StringWriter;
@@ -41,6 +42,7 @@ public final class HandlerJar {
   private final Map<String, String> sources = new TreeMap<>();
   private final List<String> services = new ArrayList<>();
   private final List<Path> libraries = new ArrayList<>();
+  private final List<String> options = new ArrayList<>(List.of("-proc:none"));
 
   /** Creates a builder that writes to the given folder. */
   public HandlerJar(Path folder) {
@@ -77,6 +79,12 @@ public final class HandlerJar {
     return this;
   }
 
+  /** Compiles for this version of Java instead of the running one. */
+  public HandlerJar release(int version) {
+    options.add("--release=" + version);
+    return this;
+  }
+
   /** Compiles the sources and returns the jar. */
   public Path build(String jarName) {
     try {
@@ -103,6 +111,9 @@ public final class HandlerJar {
     }
     List<String> classPath = new ArrayList<>(libraries.stream().map(Path::toString).toList());
     classPath.add(System.getProperty("java.class.path"));
+    List<String> arguments = new ArrayList<>(options);
+    arguments.addAll(
+        List.of("-d", classes.toString(), "-cp", String.join(File.pathSeparator, classPath)));
     JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
     StringWriter messages = new StringWriter();
     try (StandardJavaFileManager manager = compiler.getStandardFileManager(null, null, UTF_8)) {
@@ -112,12 +123,7 @@ public final class HandlerJar {
                   messages,
                   manager,
                   null,
-                  List.of(
-                      "-proc:none",
-                      "-d",
-                      classes.toString(),
-                      "-cp",
-                      String.join(System.getProperty("path.separator"), classPath)),
+                  arguments,
                   null,
                   manager.getJavaFileObjectsFromPaths(files))
               .call();
