@@ -332,6 +332,24 @@
                 </includes>
                 <excludes>
                   <exclude>dev.lanekeeper.engine.internal</exclude>
+                  <!-- Removed since the last release; the changelog has the upgrade steps. -->
+                  <exclude>dev.lanekeeper.engine.Operations#skipHead(java.lang.String)</exclude>
+                  <exclude>dev.lanekeeper.engine.Operations#redrive(java.lang.String)</exclude>
+                  <!-- Abstract since the last release. -->
+                  <exclude>dev.lanekeeper.engine.ConsumerHealth#problem()</exclude>
+                  <exclude>dev.lanekeeper.engine.Lanekeeper#consumer(java.lang.String,java.lang.String)</exclude>
+                  <exclude>dev.lanekeeper.engine.Lanekeeper#deliversLocally()</exclude>
+                  <exclude>dev.lanekeeper.engine.Lanekeeper#outboxHealth()</exclude>
+                  <exclude>dev.lanekeeper.engine.Lanekeeper$Builder#localDelivery(boolean)</exclude>
+                  <exclude>dev.lanekeeper.engine.Lanekeeper$Builder#outbox()</exclude>
+                  <exclude>dev.lanekeeper.engine.Operations#acceptLoss()</exclude>
+                  <exclude>dev.lanekeeper.engine.Operations#parkedGroup(java.lang.String)</exclude>
+                  <exclude>dev.lanekeeper.engine.Operations#parkedGroups(int)</exclude>
+                  <exclude>dev.lanekeeper.engine.Operations#payload(java.lang.String)</exclude>
+                  <exclude>dev.lanekeeper.engine.Operations#redriveAll()</exclude>
+                  <exclude>dev.lanekeeper.engine.Operations#redriveWithResult(java.lang.String)</exclude>
+                  <exclude>dev.lanekeeper.engine.Operations#replayDeadLetters()</exclude>
+                  <exclude>dev.lanekeeper.engine.Operations#skipHead(java.lang.String,java.lang.String)</exclude>
                 </excludes>
                 <!-- Applications implement only the functional interfaces; see package-info.java. -->
                 <overrideCompatibilityChangeParameters>

@@ -41,9 +41,7 @@ public interface ConsumerHealth {
    * Returns why the consumer cannot start, while it connects in the background, or why it has
    * paused by itself.
    */
-  default Optional<String> problem() {
-    return Optional.empty();
-  }
+  Optional<String> problem();
 
   /** Returns the number of message groups that wait for an operator. */
   long parkedGroups();

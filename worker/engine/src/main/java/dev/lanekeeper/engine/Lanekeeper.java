@@ -90,14 +90,10 @@ public interface Lanekeeper extends AutoCloseable {
    * Returns the topics that have unsent messages in the outbox, from memory. The list lags by a few
    * seconds, and is empty unless this object is started.
    */
-  default List<OutboxHealth> outboxHealth() {
-    return List.of();
-  }
+  List<OutboxHealth> outboxHealth();
 
   /** Returns whether {@linkplain Builder#localDelivery local delivery} replaces the broker. */
-  default boolean deliversLocally() {
-    return false;
-  }
+  boolean deliversLocally();
 
   /** Returns the consumers in the order in which they were added. */
   List<LaneConsumer> consumers();
@@ -114,15 +110,7 @@ public interface Lanekeeper extends AutoCloseable {
    *
    * @throws IllegalArgumentException if there is none
    */
-  default LaneConsumer consumer(String topic, String consumerGroup) {
-    return consumers().stream()
-        .filter(each -> each.topic().equals(topic) && each.consumerGroup().equals(consumerGroup))
-        .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "consumer group " + consumerGroup + " has no topic " + topic));
-  }
+  LaneConsumer consumer(String topic, String consumerGroup);
 
   /**
    * Configures a {@link Lanekeeper}. Its settings and interceptors apply to all consumers. Not
@@ -160,9 +148,7 @@ public interface Lanekeeper extends AutoCloseable {
      * Returns the outbox of the engine that {@link #build} will create, for the constructor of a
      * handler. Its messages need a {@link #relay}, in this process or in another.
      */
-    default Outbox outbox() {
-      throw new UnsupportedOperationException("this builder has no outbox");
-    }
+    Outbox outbox();
 
     /**
      * Sets whether {@link Lanekeeper#start} returns although the broker is unavailable; by default
@@ -178,9 +164,7 @@ public interface Lanekeeper extends AutoCloseable {
      * other service gets them. Messages of topics without a consumer stay in the outbox. The
      * broker, the mode and the topics of {@link #relay} are ignored.
      */
-    default Builder localDelivery(boolean enabled) {
-      throw new UnsupportedOperationException();
-    }
+    Builder localDelivery(boolean enabled);
 
     /**
      * Publishes metrics to this registry, with the tag {@code consumer_group}. If a consumer group

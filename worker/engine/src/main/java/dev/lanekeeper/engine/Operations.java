@@ -14,19 +14,13 @@ public interface Operations {
    *
    * @param limit the maximum number of groups, at least 1
    */
-  default List<ParkedGroupDetails> parkedGroups(int limit) {
-    throw new UnsupportedOperationException();
-  }
+  List<ParkedGroupDetails> parkedGroups(int limit);
 
   /** Reads a message group if it is parked. */
-  default Optional<ParkedGroupDetails> parkedGroup(String messageGroup) {
-    throw new UnsupportedOperationException();
-  }
+  Optional<ParkedGroupDetails> parkedGroup(String messageGroup);
 
   /** Reads the body of the message that blocks a group; empty unless the group is parked. */
-  default Optional<byte[]> payload(String messageGroup) {
-    throw new UnsupportedOperationException();
-  }
+  Optional<byte[]> payload(String messageGroup);
 
   /** Pauses the consumer group. Returns before the current messages have finished. */
   void pause();
@@ -38,9 +32,7 @@ public interface Operations {
    * Resumes a consumer group that has paused because the database lacks acknowledged messages, and
    * continues without them. That is right if another listener has applied them.
    */
-  default void acceptLoss() {
-    throw new UnsupportedOperationException();
-  }
+  void acceptLoss();
 
   /** Pauses a message group, so that its new messages are held. */
   void pauseGroup(String messageGroup);
@@ -53,45 +45,30 @@ public interface Operations {
    * missing sequence numbers, skips those instead. A paused group loses its first held message too,
    * and stays paused; but not if it has a gap, or that message has a conflict, may be partly
    * applied, or has a call with an unknown outcome.
-   */
-  void skipHead(String messageGroup);
-
-  /**
-   * Skips like {@link #skipHead(String)}, but only if the expected message blocks the group. A
-   * repeated call therefore cannot skip the next message.
+   *
+   * <p>Skips only if the expected message blocks the group. A repeated call therefore cannot skip
+   * the next message.
    *
    * @param eventId the group's {@link ParkedGroupDetails#eventId}
    * @return a description of what was skipped
    */
-  default String skipHead(String messageGroup, String eventId) {
-    throw new UnsupportedOperationException();
-  }
+  String skipHead(String messageGroup, String eventId);
 
   /**
-   * Processes the held messages of a parked group in order, and waits for the result.
-   *
-   * @return false if the group is still parked
+   * Processes the held messages of a parked group in order, and waits for the result. That has the
+   * reason if the group is still parked.
    */
-  boolean redrive(String messageGroup) throws InterruptedException;
-
-  /** Redrives like {@link #redrive}, and returns the reason if the group is still parked. */
-  default RedriveResult redriveWithResult(String messageGroup) throws InterruptedException {
-    throw new UnsupportedOperationException();
-  }
+  RedriveResult redriveWithResult(String messageGroup) throws InterruptedException;
 
   /**
    * Redrives all parked groups, several at a time, and waits for the result. A group that fails
    * again does not stop the others.
    */
-  default RedriveResult redriveAll() throws InterruptedException {
-    throw new UnsupportedOperationException();
-  }
+  RedriveResult redriveAll() throws InterruptedException;
 
   /**
    * Tries each dead letter once, and waits for the result. They are applied out of order, because
    * their groups have continued without them.
    */
-  default RedriveResult replayDeadLetters() throws InterruptedException {
-    throw new UnsupportedOperationException();
-  }
+  RedriveResult replayDeadLetters() throws InterruptedException;
 }

@@ -166,7 +166,7 @@ class EngineBuilderTest {
       assertThat(keeper.migrate()).isZero();
       Operations operations = keeper.consumer("points").operations("ann", "test");
       operations.pauseGroup("a");
-      assertThat(failure(Category.NOT_POSSIBLE, () -> operations.skipHead("a")))
+      assertThat(failure(Category.NOT_POSSIBLE, () -> operations.skipHead("a", "1")))
           .contains("is paused");
       operations.resumeGroup("a");
       assertThat(failure(Category.NOT_POSSIBLE, () -> operations.resumeGroup("a")))

@@ -112,7 +112,7 @@ class IdleConsumerIT {
   /** Returns the time from the request to the handler's call. */
   private Duration redrive(EngineConsumer consumer, String group) throws Exception {
     long requestedAt = System.nanoTime();
-    assertThat(consumer.operations("ann", "test").redrive(group)).isTrue();
+    assertThat(consumer.operations("ann", "test").redriveWithResult(group).problem()).isEmpty();
     return Duration.ofNanos(redrivenAt - requestedAt);
   }
 

@@ -97,7 +97,7 @@ final class GuestApplication {
           .allMatch(name -> name.endsWith(".histogram"));
       fault = () -> {};
       keeper.start();
-      assertThat(operations.redrive("order")).isTrue();
+      assertThat(operations.redriveWithResult("order").problem()).isEmpty();
       await().atMost(TIMEOUT).until(() -> held(first) == 0 && held(second) == 2);
 
       fault =

@@ -88,14 +88,6 @@ record EngineOperations(EngineConsumer consumer, Operator operator, Spelling spe
   }
 
   @Override
-  public void skipHead(String messageGroup) {
-    run(
-        jdbi ->
-            new GroupOperations(jdbi)
-                .execute(key(messageGroup), new SkipHeadAction(ExpectedHead.ANY), operator));
-  }
-
-  @Override
   public String skipHead(String messageGroup, String eventId) {
     return ApiFailures.call(
         spelling,
@@ -103,11 +95,6 @@ record EngineOperations(EngineConsumer consumer, Operator operator, Spelling spe
             new GroupOperations(consumer.database().jdbi())
                 .execute(
                     key(messageGroup), new SkipHeadAction(ExpectedHead.event(eventId)), operator));
-  }
-
-  @Override
-  public boolean redrive(String messageGroup) throws InterruptedException {
-    return redriveWithResult(messageGroup).problem().isEmpty();
   }
 
   @Override

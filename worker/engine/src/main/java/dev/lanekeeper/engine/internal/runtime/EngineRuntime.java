@@ -218,7 +218,13 @@ public final class EngineRuntime implements Lanekeeper {
 
   @Override
   public EngineConsumer consumer(String topic, String consumerGroup) {
-    return (EngineConsumer) Lanekeeper.super.consumer(topic, consumerGroup);
+    return consumersOf(consumerGroup).stream()
+        .filter(consumer -> consumer.topic().equals(topic))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new IllegalArgumentException(
+                    "consumer group " + consumerGroup + " has no topic " + topic));
   }
 
   private List<EngineConsumer> consumersOf(String consumerGroup) {
