@@ -87,6 +87,9 @@
               <parameter>
                 <excludes>
                   <exclude>dev.lanekeeper.api.internal</exclude>
+                  <!-- Removed since the last release; the changelog has the upgrade steps. -->
+                  <exclude>dev.lanekeeper.api.MessageHandler#isIdempotent()</exclude>
+                  <exclude>dev.lanekeeper.api.Message#Message(java.lang.String,java.lang.String,java.lang.String,dev.lanekeeper.api.DedupKey,java.lang.String,java.util.Optional,java.util.Optional,java.util.OptionalLong,boolean,java.util.Optional,java.util.Optional,java.util.Map,byte[],java.lang.String,int)</exclude>
                 </excludes>
               </parameter>
             </configuration>

@@ -86,11 +86,11 @@ public interface EffectHandler extends MessageHandler {
   }
 
   /**
-   * Returns whether it is safe to call again with the same key if the outcome is unknown. The
-   * default is {@link MessageHandler#isIdempotent}.
+   * Returns whether it is safe to call again with the same key if the outcome is unknown. By
+   * default it is not.
    */
   default boolean mayCallAgain(Message message) {
-    return isIdempotent();
+    return false;
   }
 
   /** Handles messages without an effect. Override it if {@link #hasEffect} can return false. */

@@ -61,42 +61,6 @@ public record Message(
     properties = Map.copyOf(properties);
   }
 
-  /** Creates a message without its original. */
-  public Message(
-      String consumerGroup,
-      String topic,
-      String messageGroup,
-      DedupKey dedupKey,
-      String type,
-      Optional<String> subject,
-      Optional<OffsetDateTime> time,
-      OptionalLong sequence,
-      boolean lastInSequence,
-      Optional<String> contentType,
-      Optional<String> traceParent,
-      Map<String, String> properties,
-      byte[] body,
-      String messageId,
-      int attempt) {
-    this(
-        consumerGroup,
-        topic,
-        messageGroup,
-        dedupKey,
-        type,
-        subject,
-        time,
-        sequence,
-        lastInSequence,
-        contentType,
-        traceParent,
-        properties,
-        body,
-        messageId,
-        attempt,
-        Optional.empty());
-  }
-
   /** Returns a copy for another attempt. */
   public Message withAttempt(int number) {
     return copy(number, original);

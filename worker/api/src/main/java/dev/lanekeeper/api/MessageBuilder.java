@@ -115,6 +115,7 @@ public final class MessageBuilder {
         properties,
         body,
         dedupKey.toString(),
-        attempt);
+        attempt,
+        Optional.empty());
   }
 }

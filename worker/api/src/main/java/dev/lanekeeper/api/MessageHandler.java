@@ -66,17 +66,6 @@ public interface MessageHandler {
   }
 
   /**
-   * Returns whether it is harmless to handle a message twice, including effects outside the
-   * database.
-   *
-   * <p>The worker keeps the order and prevents repeats in any case. For an {@link EffectHandler},
-   * this is the default of {@link EffectHandler#mayCallAgain}.
-   */
-  default boolean isIdempotent() {
-    return false;
-  }
-
-  /**
    * Returns whether several messages may be handled in one transaction, which is faster when many
    * are waiting. If one of them fails, all are rolled back and handled again, and that one gets its
    * own transaction.

@@ -129,11 +129,10 @@ public final class ProcessingFixture implements AutoCloseable {
     this.database = database;
     database
         .jdbi()
-        .useHandle(
-            handle ->
-                handle.execute(
-                    "create table if not exists effect_log (number serial,"
-                        + " message_group varchar(255), event_id varchar(255))"));
+        .useHandle(handle ->
+            handle.execute(
+                "create table if not exists effect_log (number serial,"
+                    + " message_group varchar(255), event_id varchar(255))"));
     this.jdbi = database.jdbi();
     this.handlerJdbi = jdbi;
     this.processing = wire();
@@ -221,11 +220,6 @@ public final class ProcessingFixture implements AutoCloseable {
     @Override
     public Optional<String> handle(Message message, Handle handle) throws Exception {
       return run(message, handle);
-    }
-
-    @Override
-    public boolean isIdempotent() {
-      return lastStep.isIdempotent();
     }
 
     @Override
@@ -333,12 +327,11 @@ public final class ProcessingFixture implements AutoCloseable {
   public void backdateAttempts() {
     database
         .jdbi()
-        .useHandle(
-            handle -> {
-              String longAgo = "timestamp '2020-01-01 00:00:00'";
-              handle.execute("update held_message set started_at = " + longAgo);
-              handle.execute("update attempt set last_started_at = " + longAgo);
-            });
+        .useHandle(handle -> {
+          String longAgo = "timestamp '2020-01-01 00:00:00'";
+          handle.execute("update held_message set started_at = " + longAgo);
+          handle.execute("update attempt set last_started_at = " + longAgo);
+        });
   }
 
   /** Makes the handler report this message group for every body. */
@@ -504,16 +497,15 @@ public final class ProcessingFixture implements AutoCloseable {
   public void backdateGroups() {
     database
         .jdbi()
-        .useHandle(
-            handle -> {
-              String longAgo = "timestamp '2020-01-01 00:00:00'";
-              handle.execute("update held_message set held_at = " + longAgo);
-              handle.execute("update message_group set changed_at = " + longAgo);
-              handle.execute(
-                  "insert into receiving_period values (?, current_timestamp - interval '2' hour,"
-                      + " current_timestamp)",
-                  CONSUMER_GROUP);
-            });
+        .useHandle(handle -> {
+          String longAgo = "timestamp '2020-01-01 00:00:00'";
+          handle.execute("update held_message set held_at = " + longAgo);
+          handle.execute("update message_group set changed_at = " + longAgo);
+          handle.execute(
+              "insert into receiving_period values (?, current_timestamp - interval '2' hour,"
+                  + " current_timestamp)",
+              CONSUMER_GROUP);
+        });
   }
 
   /** Returns descriptions of the group state changes. */

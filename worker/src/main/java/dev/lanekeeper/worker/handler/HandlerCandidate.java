@@ -112,20 +112,18 @@ record HandlerCandidate(
     return code.flatMap(LoadedCode::jars)
         .map(jars -> jars.containing(className))
         .filter(jars -> jars.size() > 1)
-        .map(
-            jars ->
-                String.format(
-                    Locale.ROOT,
-                    "handler '%s' is in several jars: %s. %s is in use; leave only one release in the folder",
-                    name,
-                    jars.stream().map(Path::toString).collect(Collectors.joining(", ")),
-                    jars.get(0)))
-        .map(
-            text ->
-                new HandlerWarning(
-                    text,
-                    "the first jar by name runs, which is often the older release",
-                    "remove the jars of other releases"));
+        .map(jars ->
+            String.format(
+                Locale.ROOT,
+                "handler '%s' is in several jars: %s. %s is in use; leave only one release in the folder",
+                name,
+                jars.stream().map(Path::toString).collect(Collectors.joining(", ")),
+                jars.get(0)))
+        .map(text ->
+            new HandlerWarning(
+                text,
+                "the first jar by name runs, which is often the older release",
+                "remove the jars of other releases"));
   }
 
   /**
@@ -209,13 +207,9 @@ record HandlerCandidate(
         advice);
   }
 
-  /**
-   * Returns the handler's name and origin, such as {@code ledger (built in)}.
-   *
-   * @param suffix text to append to the origin, such as {@code ", idempotent"}; may be empty
-   */
-  String label(String suffix) {
-    return String.format(Locale.ROOT, "%s (%s%s)", name, origin(), suffix);
+  /** Returns the handler's name and origin, such as {@code ledger (built in)}. */
+  String label() {
+    return name + " (" + origin() + ")";
   }
 
   /** Describes a failure in one line. */

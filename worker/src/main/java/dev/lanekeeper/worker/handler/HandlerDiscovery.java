@@ -64,14 +64,13 @@ final class HandlerDiscovery implements AutoCloseable {
   /** Searches jars for handlers, which loads their classes. */
   private static Stream<HandlerCandidate> handlerClasses(JarSet jars, LoadedCode code) {
     return jars.classNames().stream()
-        .flatMap(
-            name -> {
-              try {
-                return HandlerClass.find(name, code.classLoader()).stream();
-              } catch (LinkageError | SecurityException unusable) {
-                return Stream.empty(); // Libraries have classes for optional dependencies.
-              }
-            })
+        .flatMap(name -> {
+          try {
+            return HandlerClass.find(name, code.classLoader()).stream();
+          } catch (LinkageError | SecurityException unusable) {
+            return Stream.empty(); // Libraries have classes for optional dependencies.
+          }
+        })
         .filter(HandlerClass::isHandler)
         .map(handler -> handler.candidate(code));
   }
@@ -162,17 +161,16 @@ final class HandlerDiscovery implements AutoCloseable {
   /** Returns the providers' handlers, and the handler classes of the jars without a provider. */
   private List<HandlerCandidate> known() {
     List<HandlerCandidate> known = new ArrayList<>(candidates);
-    jarSets.forEach(
-        (jars, code) -> {
-          if (!anyIsFrom(code, candidates)) {
-            handlerClasses(jars, code).forEach(known::add);
-          }
-        });
+    jarSets.forEach((jars, code) -> {
+      if (!anyIsFrom(code, candidates)) {
+        handlerClasses(jars, code).forEach(known::add);
+      }
+    });
     return known;
   }
 
   static String list(List<HandlerCandidate> handlers) {
-    return handlers.stream().map(handler -> handler.label("")).collect(Collectors.joining(", "));
+    return handlers.stream().map(HandlerCandidate::label).collect(Collectors.joining(", "));
   }
 
   @Override

@@ -84,11 +84,10 @@ public final class Handlers implements AutoCloseable {
   /** Returns the names by which other processes recognize handlers: files have no folder. */
   public static List<String> recordedNames(List<String> names) {
     return names.stream()
-        .map(
-            name ->
-                HandlerSource.named(name)
-                    .map(source -> String.valueOf(source.file().getFileName()))
-                    .orElse(name))
+        .map(name ->
+            HandlerSource.named(name)
+                .map(source -> String.valueOf(source.file().getFileName()))
+                .orElse(name))
         .toList();
   }
 
@@ -119,8 +118,8 @@ public final class Handlers implements AutoCloseable {
 
   /** Describes the selected handlers, their origins and the digest of their code. */
   public String description() {
-    return selected.entrySet().stream()
-        .map(entry -> entry.getKey().label(entry.getValue().isIdempotent() ? ", idempotent" : ""))
+    return selected.keySet().stream()
+        .map(HandlerCandidate::label)
         .collect(
             Collectors.joining(", ", "", build.code().isEmpty() ? "" : ", digest " + build.code()));
   }

@@ -36,26 +36,25 @@ final class RoutedHandler implements EffectHandler {
   static RoutedHandler of(Map<HandlerCandidate, MessageHandler> handlers) {
     Map<String, MessageHandler> byType = new TreeMap<>();
     Map<String, HandlerCandidate> owners = new TreeMap<>();
-    handlers.forEach(
-        (candidate, handler) -> {
-          if (candidate.types().isEmpty()) {
-            throw configurationError(
-                candidate + " declares no types, so it cannot be combined with other handlers");
-          }
-          for (String type : candidate.types()) {
-            HandlerCandidate other = owners.putIfAbsent(type, candidate);
-            if (other != null) {
-              throw configurationError(
-                  String.format(
-                      Locale.ROOT,
-                      "type %s: both %s and %s handle it; name one of them",
-                      type,
-                      other,
-                      candidate));
-            }
-            byType.put(type, handler);
-          }
-        });
+    handlers.forEach((candidate, handler) -> {
+      if (candidate.types().isEmpty()) {
+        throw configurationError(
+            candidate + " declares no types, so it cannot be combined with other handlers");
+      }
+      for (String type : candidate.types()) {
+        HandlerCandidate other = owners.putIfAbsent(type, candidate);
+        if (other != null) {
+          throw configurationError(
+              String.format(
+                  Locale.ROOT,
+                  "type %s: both %s and %s handle it; name one of them",
+                  type,
+                  other,
+                  candidate));
+        }
+        byType.put(type, handler);
+      }
+    });
     return new RoutedHandler(byType);
   }
 
@@ -119,11 +118,6 @@ final class RoutedHandler implements EffectHandler {
         .distinct()
         .flatMap(handler -> handler.setUpStatements().stream())
         .toList();
-  }
-
-  @Override
-  public boolean isIdempotent() {
-    return byType.values().stream().allMatch(MessageHandler::isIdempotent);
   }
 
   @Override

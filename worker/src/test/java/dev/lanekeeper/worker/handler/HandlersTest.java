@@ -167,21 +167,13 @@ class HandlersTest {
   }
 
   @Test
-  void idempotentHandlerIsMarkedInTheDescription() {
+  void descriptionNamesEachHandlerAndItsOrigin() {
     Path jar =
         new HandlerJar(folder)
-            .handler(
-                "twice",
-                List.of("t"),
-                "return java.util.Optional.empty(); } public boolean isIdempotent() { return true;")
-            .build("twice.jar");
-    try (Handlers handlers = open(List.of(jar), "twice", "ledger")) {
-      assertThat(handlers.description())
-          .startsWith("twice (" + jar + ", idempotent), ledger (built in)");
-      assertThat(handlers.handler().isIdempotent()).isFalse();
-    }
-    try (Handlers handlers = open(List.of(jar), "twice")) {
-      assertThat(handlers.handler().isIdempotent()).isTrue();
+            .handler("own", List.of("t"), "return java.util.Optional.empty();")
+            .build("own.jar");
+    try (Handlers handlers = open(List.of(jar), "own", "ledger")) {
+      assertThat(handlers.description()).startsWith("own (" + jar + "), ledger (built in)");
     }
   }
 
@@ -336,10 +328,9 @@ class HandlersTest {
   }
 
   private static void assertRefused(List<Path> paths, List<String> names, String... parts) {
-    assertThatThrownBy(
-            () ->
-                new Handlers(
-                    BUILT_IN, paths, names, HandlerResources.detached(SettingLookup.of(Map.of()))))
+    assertThatThrownBy(() ->
+            new Handlers(
+                BUILT_IN, paths, names, HandlerResources.detached(SettingLookup.of(Map.of()))))
         .isInstanceOfSatisfying(
             ProgramException.class,
             failure -> assertThat(failure.category()).isEqualTo(ErrorCategory.CONFIGURATION))

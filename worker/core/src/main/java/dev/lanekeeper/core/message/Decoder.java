@@ -107,11 +107,10 @@ public final class Decoder {
   private String type(Event event) {
     return rules
         .typeKey()
-        .map(
-            rule ->
-                rule.readsBody() && ChangeEvents.hasNullBody(event.raw())
-                    ? NULL_TYPE
-                    : KeyLimit.TYPE.check(rule.key(event.raw())))
+        .map(rule ->
+            rule.readsBody() && ChangeEvents.hasNullBody(event.raw())
+                ? NULL_TYPE
+                : KeyLimit.TYPE.check(rule.key(event.raw())))
         .orElseGet(event::type);
   }
 
@@ -188,7 +187,8 @@ public final class Decoder {
             event.attributes(),
             event.payload().bytes(),
             raw.messageId(),
-            1);
+            1,
+            Optional.empty());
     boolean hasUnsortedKeys =
         rules.dedupKey().filter(KeyExpression::readsKeysAsSent).isPresent()
             && dedupKey.id().equals(raw.keys())
@@ -225,7 +225,8 @@ public final class Decoder {
             raw.properties(),
             raw.body(),
             raw.messageId(),
-            1);
+            1,
+            Optional.empty());
     return new DecodedMessage(
         raw,
         placeholder,

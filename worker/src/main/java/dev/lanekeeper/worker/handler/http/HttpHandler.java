@@ -161,7 +161,7 @@ public final class HttpHandler implements EffectHandler, AutoCloseable {
    * Idempotency-Key}.
    */
   @Override
-  public boolean isIdempotent() {
+  public boolean mayCallAgain(Message message) {
     return true;
   }
 

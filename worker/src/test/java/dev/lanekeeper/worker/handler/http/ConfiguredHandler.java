@@ -56,7 +56,8 @@ final class ConfiguredHandler implements AutoCloseable {
         Map.of(),
         body.getBytes(UTF_8),
         "message-1",
-        1);
+        1,
+        Optional.empty());
   }
 
   Handlers handlers() {

@@ -105,34 +105,10 @@ class HandlerResultsTest {
     assertThat(fixture.groupsToDrain()).doesNotContain(key("A"));
   }
 
-  /** With an idempotent handler, order and inbox are kept (ops/adr/0007). */
-  @Test
-  void handlerThatIsIdempotentTakesTheSamePath() {
-    handler.idempotent = true;
-    handler.answer = Optional.of("yes");
-    fixture.process(sequenced("A", 2));
-    assertThat(fixture.runs()).isZero();
-    fixture.process(sequenced("A", 1));
-    fixture.drain("A");
-    assertThat(fixture.effects("A")).containsExactly("1", "2");
-
-    fixture.process(redelivered(sequenced("A", 1), 2));
-    assertThat(fixture.runs()).isEqualTo(2);
-    assertThat(handler.repeatedCalls).containsExactly("1: yes");
-    assertThat(fixture.query("select event_id from inbox order by event_id"))
-        .containsExactly("1", "2");
-  }
-
   private static final class ResultHandler implements MessageHandler {
     private final List<String> repeatedCalls = new ArrayList<>();
     private Optional<String> answer = Optional.empty();
     private boolean broken;
-    private boolean idempotent;
-
-    @Override
-    public boolean isIdempotent() {
-      return idempotent;
-    }
 
     @Override
     public Optional<String> handle(Message message, Handle handle) {

@@ -99,9 +99,9 @@ class UnknownEffectsTest {
   @ParameterizedTest
   @CsvSource({"PARK, true", "RECONCILE, true", "AUTO, false"})
   void wrongPointerInACallThatMayNotBeRepeatedLeavesTheEffectUnknown(
-      OnUnknownEffect policy, boolean isIdempotent) {
+      OnUnknownEffect policy, boolean mayCallAgain) {
     effects.policy(policy);
-    caller.mayCallAgain = isIdempotent;
+    caller.mayCallAgain = mayCallAgain;
     caller.failure = Optional.of(new UnexpectedBodyException("/total is missing"));
 
     assertThat(fixture.processWithRetries(sequenced("A", 1))).isEqualTo(UNKNOWN);

@@ -117,11 +117,6 @@ public sealed class ApplicationHandler implements EffectHandler, AutoCloseable {
   }
 
   @Override
-  public boolean isIdempotent() {
-    return scope.call(handler::isIdempotent);
-  }
-
-  @Override
   public void repeated(Message message, String result) throws Exception {
     intercepted(
         message,

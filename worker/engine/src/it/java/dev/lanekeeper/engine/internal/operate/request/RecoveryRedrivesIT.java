@@ -216,9 +216,9 @@ class RecoveryRedrivesIT {
   @ParameterizedTest
   @CsvSource({"AGAIN, false", "AUTO, true"})
   void callThatMayBeRepeatedRecoversAndCanBeCorrected(
-      OnUnknownEffect policy, boolean isIdempotent) {
-    runRelease(charge("/total", policy, isIdempotent));
-    charge("/group", policy, isIdempotent);
+      OnUnknownEffect policy, boolean mayCallAgain) {
+    runRelease(charge("/total", policy, mayCallAgain));
+    charge("/group", policy, mayCallAgain);
     new GroupOperations(fixture.database().jdbi())
         .execute(
             ProcessingFixture.key("G0"),
@@ -252,7 +252,7 @@ class RecoveryRedrivesIT {
   }
 
   /** Installs a handler that charges a customer, and then reads the body. */
-  private EffectHandler charge(String pointer, OnUnknownEffect policy, boolean isIdempotent) {
+  private EffectHandler charge(String pointer, OnUnknownEffect policy, boolean mayCallAgain) {
     EffectHandler handler =
         new EffectHandler() {
           @Override
@@ -262,8 +262,8 @@ class RecoveryRedrivesIT {
           }
 
           @Override
-          public boolean isIdempotent() {
-            return isIdempotent;
+          public boolean mayCallAgain(Message message) {
+            return mayCallAgain;
           }
         };
     fixture.useEffectHandler(handler, policy);
