@@ -1,5 +1,6 @@
 package dev.lanekeeper.program;
 
+import dev.lanekeeper.common.settings.Spelling;
 import dev.lanekeeper.common.settings.Suggestion;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -36,7 +37,7 @@ final class FailureText {
                 "unknown %s '%s'%s",
                 option ? "option" : "argument",
                 name,
-                Suggestion.didYouMean(name, candidates(spec, option))));
+                Suggestion.forSetting(name, candidates(spec, option), Spelling.COMMAND_LINE)));
       }
       value = option && !argument.contains("=");
     }

@@ -26,13 +26,6 @@ public final class NameServerOptions {
   private @Nullable Endpoints nameServer;
 
   @Option(
-      names = "--admin-endpoint",
-      paramLabel = "HOST:PORT",
-      converter = EndpointsConverter.Hosts.class,
-      description = "The earlier name of --name-server.")
-  private @Nullable Endpoints adminEndpoint;
-
-  @Option(
       names = "--namespace",
       paramLabel = "NAME",
       description =
@@ -56,13 +49,12 @@ public final class NameServerOptions {
    * @throws ProgramException if no NameServer is set
    */
   public NameServers nameServers() {
-    Endpoints endpoints = nameServer == null ? adminEndpoint : nameServer;
-    if (endpoints == null) {
+    if (nameServer == null) {
       throw new ProgramException(
           ErrorCategory.USAGE, "--name-server is missing; write the HOST:PORT of a NameServer");
     }
     Tls protection = new Tls(tls == null ? tlsCa != null : tls, Optional.ofNullable(tlsCa));
-    return BrokerOptions.nameServers(endpoints, protection, System.getenv())
+    return BrokerOptions.nameServers(nameServer, protection, System.getenv())
         .withNamespace(namespace == null ? "" : namespace);
   }
 }

@@ -57,12 +57,11 @@ class ConfigCommandTest {
     Result run = run(Map.of(), "show", "--origin", "--output", "json", "--mode", "push");
     JsonNode settings = JsonMapper.shared().readTree(run.out());
     assertThat(settings.valueStream())
-        .anySatisfy(
-            setting -> {
-              assertThat(setting.path("setting").asString()).isEqualTo("mode");
-              assertThat(setting.path("value").asString()).isEqualTo("push");
-              assertThat(setting.path("origin").asString()).isEqualTo("flag");
-            });
+        .anySatisfy(setting -> {
+          assertThat(setting.path("setting").asString()).isEqualTo("mode");
+          assertThat(setting.path("value").asString()).isEqualTo("push");
+          assertThat(setting.path("origin").asString()).isEqualTo("flag");
+        });
   }
 
   @Test
@@ -223,13 +222,28 @@ class ConfigCommandTest {
   }
 
   @Test
+  void removedSettingIsRefusedWithItsSuccessor() throws IOException {
+    Result flag = run(Map.of(), "check", "--admin-endpoint=localhost:9876");
+    Result line = run(Map.of(), "check", "--config=" + file("admin-endpoint=localhost:9876"));
+    Result variable = run(Map.of("LANEKEEPER_ADMIN_ENDPOINT", "localhost:9876"), "check");
+
+    assertThat(flag.exitCode()).isNotZero();
+    assertThat(flag.err()).contains("'--admin-endpoint'; it was removed, use --name-server");
+    assertThat(line.exitCode()).isEqualTo(78);
+    assertThat(line.err()).contains("'admin-endpoint'; it was removed, use name-server");
+    assertThat(variable.exitCode()).isEqualTo(78);
+    assertThat(variable.err())
+        .contains("'LANEKEEPER_ADMIN_ENDPOINT'; it was removed, use LANEKEEPER_NAME_SERVER");
+  }
+
+  @Test
   void checkReportsAllErrorsAtOnce() throws IOException {
     Path file =
         file("max-atempts=5\nzebra=1\nconcurrency=many\ndb-password=x\ninvisible-time=1s\n");
     Result run =
         run(
             Map.of(
-                "LANEKEEPER_WATCHDOG", "soon",
+                "LANEKEEPER_DRAIN_TIMEOUT", "soon",
                 "LANEKEEPER_TOPICS", "a",
                 "LANEKEEPER_ACCESS_KEY", "alone",
                 "LANEKEEPER_RECEIVE_BATCH", "33"),
@@ -245,7 +259,7 @@ class ConfigCommandTest {
         .contains(file + ": 'db-password' is a secret and cannot be set here")
         .contains("'many' is not an int (from concurrency in " + file + ")\n")
         .contains("'soon' is not a duration")
-        .contains("(from LANEKEEPER_WATCHDOG in the environment)\n")
+        .contains("(from LANEKEEPER_DRAIN_TIMEOUT in the environment)\n")
         .contains("error: --invisible-time has to be from 10s to 12h\n")
         .contains("error: --receive-batch has to be from 1 to 32\n")
         .contains("only one of LANEKEEPER_ACCESS_KEY");
@@ -254,7 +268,8 @@ class ConfigCommandTest {
 
   @Test
   void allInvalidFlagsAreReportedAtOnce() {
-    Result run = run(Map.of(), "check", "--max-attempt", "4", "--concurrency=x", "--watchdog", "y");
+    Result run =
+        run(Map.of(), "check", "--max-attempt", "4", "--concurrency=x", "--drain-timeout", "y");
     assertThat(run.exitCode()).isEqualTo(64);
     assertThat(run.err())
         .contains("unknown option '--max-attempt'; did you mean '--max-attempts'?")
@@ -448,12 +463,12 @@ class ConfigCommandTest {
 
   private static String reading(String className, String setting) {
     return """
-        import dev.lanekeeper.api.*;
-        class %1$s implements BatchHandler {
-          %1$s(HandlerSettings settings) { settings.has("%2$s"); }
-          public void handleBatch(java.util.List<Message> messages, org.jdbi.v3.core.Handle handle) {}
-        }
-        """
+    import dev.lanekeeper.api.*;
+    class %1$s implements BatchHandler {
+      %1$s(HandlerSettings settings) { settings.has("%2$s"); }
+      public void handleBatch(java.util.List<Message> messages, org.jdbi.v3.core.Handle handle) {}
+    }
+    """
         .formatted(className, setting);
   }
 

@@ -79,21 +79,13 @@ class BoundsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"simple, 7, 10", "push, 28, 25", "push, 10, 10"})
-  void shortestDrainTimeoutAndWatchdogOfEachReleaseAreAccepted(
-      String mode, int drain, int watchdog) {
+  @CsvSource({"simple, 7", "push, 10"})
+  void shortestDrainTimeoutIsAccepted(String mode, int drain) {
     ConsumerSettings settings =
         new ConsumerSettings(
-            Map.of(
-                CoreSettings.MODE,
-                mode,
-                CoreSettings.DRAIN_TIMEOUT,
-                drain + "s",
-                CoreSettings.WATCHDOG,
-                watchdog + "s"));
+            Map.of(CoreSettings.MODE, mode, CoreSettings.DRAIN_TIMEOUT, drain + "s"));
 
     assertThat(settings.drainTime(REQUEST_TIMEOUT).total()).hasSeconds(drain);
-    assertThat(settings.receiving("orders", "shop").watchdog()).hasSeconds(watchdog);
   }
 
   @Test

@@ -75,6 +75,19 @@ class EngineBuilderTest {
   }
 
   @Test
+  void removedSettingIsRefusedWithItsSuccessor() {
+    builder
+        .settingNames(name -> "shop." + name)
+        .set("adminEndpoint", "localhost:9876")
+        .set("watchdog", "45s");
+
+    assertThat(failure(Category.CONFIGURATION, builder::build))
+        .contains(
+            "shop.adminEndpoint; it was removed, use shop.name-server",
+            "shop.watchdog; it was removed, and nothing replaces it");
+  }
+
+  @Test
   void valueThatLooksLikeASettingIsQuotedAsItIs() {
     builder
         .settingNames(name -> "shop." + name)
@@ -212,16 +225,13 @@ class EngineBuilderTest {
             SettingOptions.mixin(CoreSettings.storage()),
             new LifecycleOptions(),
             new DatabaseOptions())
-        .forEach(
-            options ->
-                run.addMixin(
-                    options.getClass().getName(), CommandSpec.forAnnotatedObject(options)));
+        .forEach(options ->
+            run.addMixin(options.getClass().getName(), CommandSpec.forAnnotatedObject(options)));
     Map<String, Optional<String>> options = new TreeMap<>();
     run.options()
-        .forEach(
-            option ->
-                options.put(
-                    option.longestName().substring(2), Optional.ofNullable(option.defaultValue())));
+        .forEach(option ->
+            options.put(
+                option.longestName().substring(2), Optional.ofNullable(option.defaultValue())));
     options
         .keySet()
         .removeAll(

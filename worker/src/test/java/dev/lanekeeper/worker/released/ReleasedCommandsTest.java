@@ -2,4 +2,8 @@ package dev.lanekeeper.worker.released;
 
 import dev.lanekeeper.testing.ReleasedCommandsContract;
 
-class ReleasedCommandsTest extends ReleasedCommandsContract {}
+class ReleasedCommandsTest extends ReleasedCommandsContract {
+  ReleasedCommandsTest() {
+    super("--admin-endpoint", "--watchdog");
+  }
+}

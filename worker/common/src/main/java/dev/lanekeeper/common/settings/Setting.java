@@ -44,10 +44,12 @@ public final class Setting<T> {
 
   /** Finds a setting by name, ignoring case, hyphens and underscores. */
   public static Optional<Setting<?>> named(String name, List<Setting<?>> settings) {
-    String letters = name.replaceAll("[-_]", "");
-    return settings.stream()
-        .filter(setting -> setting.key.replace("-", "").equalsIgnoreCase(letters))
-        .findFirst();
+    return settings.stream().filter(setting -> isSpelled(setting.key, name)).findFirst();
+  }
+
+  /** Returns whether a name differs from a key at most in case, hyphens and underscores. */
+  static boolean isSpelled(String key, String name) {
+    return key.replace("-", "").equalsIgnoreCase(name.replaceAll("[-_]", ""));
   }
 
   public String key() {

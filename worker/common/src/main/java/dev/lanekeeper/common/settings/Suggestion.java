@@ -18,6 +18,16 @@ public final class Suggestion {
   }
 
   /**
+   * Returns the suffix of the error for an unknown setting: its successor if it was removed, or
+   * else what {@link #didYouMean} returns.
+   */
+  public static String forSetting(String name, Collection<String> candidates, Spelling spelling) {
+    return RemovedSetting.named(name)
+        .map(removed -> removed.hint(spelling))
+        .orElseGet(() -> didYouMean(name, candidates));
+  }
+
+  /**
    * Returns the closest candidate that starts with the word, or differs from it in at most a third
    * of the letters.
    */

@@ -130,12 +130,6 @@ public final class CoreSettings {
   public static final Setting<Endpoints> NAME_SERVER =
       add(RECEIVING, ConnectionSettings.NAME_SERVER);
 
-  public static final Setting<Endpoints> ADMIN_ENDPOINT =
-      add(
-          RECEIVING,
-          Setting.of("admin-endpoint", ValueType.HOSTS)
-              .help(Section.RARE, "The earlier name of {name-server}."));
-
   public static final Setting<String> NAMESPACE_V2 =
       add(
           RECEIVING,
@@ -190,18 +184,6 @@ public final class CoreSettings {
               .help(
                   Section.RARE,
                   "The most receive loops to run in simple mode. A worker runs at most one loop per queue."));
-
-  public static final Setting<Duration> WATCHDOG =
-      add(
-          RECEIVING,
-          Setting.of("watchdog", ValueType.DURATION)
-              .byDefault("45s")
-              .range(new Range<>("at least 10s", time -> time.toSeconds() >= 10))
-              .applicationHelp(
-                  "How long push mode may go without a completed receive. The minimum is 10s. The RocketMQ client reconnects by itself.")
-              .help(
-                  Section.RARE,
-                  "How long push mode may go without a completed receive. After this time, {until-idle} assumes that the connection is lost. The minimum is 10s. The RocketMQ client reconnects by itself."));
 
   public static final Setting<Integer> MAX_ATTEMPTS =
       add(

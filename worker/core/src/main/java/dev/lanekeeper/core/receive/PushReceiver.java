@@ -27,6 +27,9 @@ public final class PushReceiver implements Receiver {
   private static final Duration MAX_ANSWER_TIME = Duration.ofHours(1);
   private static final Duration SLOW_LINK_DELAY = Duration.ofMillis(200);
 
+  /** After this time without a completed receive call, the connection counts as lost. */
+  private static final Duration MAX_SILENCE = Duration.ofSeconds(45);
+
   private final ClientStart start;
   private final ReceiveBudget budget;
   private final ReceiveSettings settings;
@@ -166,12 +169,11 @@ public final class PushReceiver implements Receiver {
   @Override
   public void start() {
     use(
-        start.start(
-            () -> {
-              Connection built = new Connection();
-              built.client.connect();
-              return built;
-            }));
+        start.start(() -> {
+          Connection built = new Connection();
+          built.client.connect();
+          return built;
+        }));
   }
 
   private synchronized void use(Connection built) {
@@ -185,7 +187,7 @@ public final class PushReceiver implements Receiver {
   @Override
   public boolean isReceiving() {
     return (connection == null || connection.dispatcher.isIdle())
-        && watchdog.silentFor().compareTo(settings.watchdog()) < 0;
+        && watchdog.silentFor().compareTo(MAX_SILENCE) < 0;
   }
 
   @Override

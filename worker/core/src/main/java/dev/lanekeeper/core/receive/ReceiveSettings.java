@@ -15,8 +15,6 @@ import org.apache.rocketmq.client.apis.consumer.FilterExpression;
  * @param receiveSize how many messages to receive at once; empty for the mode's default
  * @param invisibleTime how long the broker reserves a queue in this mode, unless the worker renews
  *     that
- * @param watchdog the time without a completed receive call after which a receiver in push mode is
- *     considered disconnected
  * @param linger how long messages gather before a receive call in simple and push mode
  */
 public record ReceiveSettings(
@@ -26,7 +24,6 @@ public record ReceiveSettings(
     int loops,
     OptionalInt receiveSize,
     Duration invisibleTime,
-    Duration watchdog,
     ReceiveLinger.Intervals linger) {
 
   /**

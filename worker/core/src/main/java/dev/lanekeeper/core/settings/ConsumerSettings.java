@@ -113,7 +113,6 @@ public record ConsumerSettings(Map<Setting<?>, String> values) {
     copy.remove(CoreSettings.MODE);
     copy.remove(CoreSettings.RECEIVE_BATCH);
     copy.remove(CoreSettings.NAME_SERVER);
-    copy.remove(CoreSettings.ADMIN_ENDPOINT);
     copy.remove(CoreSettings.ON_LOST_COMMITS);
     copy.remove(CoreSettings.START_FROM);
     copy.put(CoreSettings.PREFLIGHT, "off");
@@ -163,12 +162,12 @@ public record ConsumerSettings(Map<Setting<?>, String> values) {
     requireClient(problems);
     problems
         .require(
-            onLostCommits() == OnLostCommits.PAUSE || nameServerAddresses().isPresent(),
+            onLostCommits() == OnLostCommits.PAUSE || find(CoreSettings.NAME_SERVER).isPresent(),
             Phrase.format(
                 "%s has to be pause, unless %s is set",
                 CoreSettings.ON_LOST_COMMITS, CoreSettings.NAME_SERVER))
         .require(
-            startFrom() == StartFrom.FIRST || nameServerAddresses().isPresent(),
+            startFrom() == StartFrom.FIRST || find(CoreSettings.NAME_SERVER).isPresent(),
             Phrase.format(
                 "%s has to be first, unless %s is set",
                 CoreSettings.START_FROM, CoreSettings.NAME_SERVER))
@@ -186,7 +185,6 @@ public record ConsumerSettings(Map<Setting<?>, String> values) {
         find(CoreSettings.RECEIVE_LOOPS).orElse(Math.min(concurrency(), MAX_DEFAULT_LOOPS)),
         find(CoreSettings.RECEIVE_BATCH).map(OptionalInt::of).orElse(OptionalInt.empty()),
         mode().lockTime(invisibleTime),
-        get(CoreSettings.WATCHDOG),
         values.containsKey(CoreSettings.RECEIVE_LINGER)
             ? ReceiveLinger.Intervals.atMost(get(CoreSettings.RECEIVE_LINGER))
             : ReceiveLinger.Intervals.DEFAULT);
@@ -226,19 +224,14 @@ public record ConsumerSettings(Map<Setting<?>, String> values) {
   public Optional<NameServers> nameServers(BrokerConnection broker) {
     ClientConfiguration client = broker.clientConfiguration();
     String namespace = mode().usesProxy() ? "" : client.getNamespace();
-    return nameServerAddresses()
-        .map(
-            endpoints ->
-                new NameServers(
-                    endpoints,
-                    client.getCredentialsProvider(),
-                    Tls.of(client),
-                    namespace,
-                    values.getOrDefault(CoreSettings.NAMESPACE_V2, "")));
-  }
-
-  private Optional<Endpoints> nameServerAddresses() {
-    return find(CoreSettings.NAME_SERVER).or(() -> find(CoreSettings.ADMIN_ENDPOINT));
+    return find(CoreSettings.NAME_SERVER)
+        .map(endpoints ->
+            new NameServers(
+                endpoints,
+                client.getCredentialsProvider(),
+                Tls.of(client),
+                namespace,
+                values.getOrDefault(CoreSettings.NAMESPACE_V2, "")));
   }
 
   /** Checks that the client of the mode is on the class path, and knows where to connect. */
@@ -247,7 +240,7 @@ public record ConsumerSettings(Map<Setting<?>, String> values) {
       problems
           .collect(PullClient::load)
           .require(
-              nameServerAddresses().isPresent(),
+              find(CoreSettings.NAME_SERVER).isPresent(),
               Phrase.format(
                   "pull mode needs %s, the HOST:PORT of a NameServer", CoreSettings.NAME_SERVER));
     }
@@ -261,10 +254,9 @@ public record ConsumerSettings(Map<Setting<?>, String> values) {
     if (mode().usesProxy()) {
       return configured;
     }
-    return nameServerAddresses()
-        .map(
-            nameServers ->
-                configured.orElseGet(() -> plainConnection(nameServers)).to(nameServers));
+    return find(CoreSettings.NAME_SERVER)
+        .map(nameServers ->
+            configured.orElseGet(() -> plainConnection(nameServers)).to(nameServers));
   }
 
   private static BrokerConnection plainConnection(Endpoints servers) {

@@ -81,7 +81,6 @@ final class ScriptedReceiver {
         1,
         receiveSize,
         LEASE,
-        LEASE,
         ReceiveLinger.Intervals.DEFAULT);
   }
 

@@ -93,7 +93,7 @@ class BacklogIT {
     try (RunningProgram worker =
             programs.faultyProcess( // The client's log belongs to the JVM.
                 new LedgerDatabase(DatabaseProduct.H2, folder),
-                "--admin-endpoint",
+                "--name-server",
                 broker.nameServer(),
                 "--log-format=json",
                 "--client-log-dir=" + Files.createFile(folder.resolve("in-the-way")) + "/log");

@@ -49,7 +49,6 @@ final class ReceiverFixture implements AutoCloseable {
   private static final Duration OUTAGE_THRESHOLD = Duration.ofSeconds(1);
   private static final Duration TIMEOUT = Duration.ofSeconds(40);
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(1);
-  private static final Duration WATCHDOG = Duration.ofSeconds(45);
   private static final int LOOPS = 3;
 
   private final AtomicLong clockOffset = new AtomicLong();
@@ -158,7 +157,6 @@ final class ReceiverFixture implements AutoCloseable {
         LOOPS,
         receiveSize,
         INVISIBLE_TIME,
-        WATCHDOG,
         ReceiveLinger.Intervals.DEFAULT);
   }
 

@@ -59,7 +59,7 @@ class RestoreIT {
   private final LedgerDatabase database;
   private final String databaseName;
   private final String name;
-  private final String adminEndpoint;
+  private final String nameServerOption;
   private final String handlerPath;
   private final Programs programs;
   private final Sender sender;
@@ -75,7 +75,7 @@ class RestoreIT {
     name = "restore-" + databaseName;
     broker.createTopic(name, 2);
     broker.createGroup(name, true);
-    adminEndpoint = "--admin-endpoint=" + broker.nameServer();
+    nameServerOption = "--name-server=" + broker.nameServer();
     handlerPath = "--handlers-path=" + StepsJar.build(folder, ArrivalsHandler.class);
     programs = new Programs(folder, broker, name, name);
     sender = new Sender(broker.endpoints(), name);
@@ -275,7 +275,7 @@ class RestoreIT {
   private ProgramResult rewind(int exitCode, String... options) {
     return operate(
         exitCode,
-        Stream.concat(Stream.of("rewind", adminEndpoint, "--reason=test"), Stream.of(options))
+        Stream.concat(Stream.of("rewind", nameServerOption, "--reason=test"), Stream.of(options))
             .toArray(String[]::new));
   }
 

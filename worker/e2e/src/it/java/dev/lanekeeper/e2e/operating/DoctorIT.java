@@ -241,7 +241,7 @@ class DoctorIT {
   }
 
   @Test
-  void adminEndpointEnablesRetentionAndStartOffsetChecks(TestBroker anyBroker) throws IOException {
+  void nameServerEnablesRetentionAndStartOffsetChecks(TestBroker anyBroker) throws IOException {
     assumeThat(anyBroker).isInstanceOf(LocalTestBroker.class); // Its NameServer can be reached.
     LocalTestBroker broker = (LocalTestBroker) anyBroker;
     DoctorReport report =

@@ -3,6 +3,7 @@ package dev.lanekeeper.program.settings;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.lanekeeper.api.internal.SettingLookup;
+import dev.lanekeeper.common.settings.SettingName;
 import dev.lanekeeper.common.settings.Suggestion;
 import java.io.IOException;
 import java.io.InputStream;
@@ -109,7 +110,8 @@ public final class SettingNames {
                 secret.variable()));
       }
     }
-    return Optional.of("unknown setting '" + key + "'" + Suggestion.didYouMean(key, known));
+    return Optional.of(
+        "unknown setting '" + key + "'" + Suggestion.forSetting(key, known, SettingName::key));
   }
 
   /**

@@ -1,6 +1,7 @@
 package dev.lanekeeper.program.settings;
 
 import dev.lanekeeper.api.internal.SettingLookup;
+import dev.lanekeeper.common.settings.RemovedSetting;
 import dev.lanekeeper.common.settings.Suggestion;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -18,9 +19,10 @@ import java.util.stream.Collectors;
  *
  * <p>The environment is shared: a worker may see the producer tool's variables, and Kubernetes adds
  * variables for a service called lanekeeper. A variable is therefore reported only if it resembles
- * a setting of this program and matches no setting of either program.
+ * a setting of this program and matches no setting of either program, or if it names a {@link
+ * RemovedSetting}.
  *
- * @param problems the errors for misspelled names
+ * @param problems the errors for misspelled and removed names
  * @param warnings the warnings for a setting's name with other words, which a script may use for
  *     itself
  */
@@ -63,7 +65,13 @@ record UnknownVariables(List<String> problems, List<String> warnings) {
     for (String name : unknown) {
       String variable = "variable '" + SettingNames.variable(name) + "'";
       Optional<String> nearest = Suggestion.nearest(name, candidates);
-      if (nearest.isPresent() && !PORT.matcher(name).matches()) {
+      // Only the worker, which has the setting "handler", had the removed settings.
+      Optional<RemovedSetting> removed =
+          RemovedSetting.named(name).filter(_ -> candidates.contains("handler"));
+      if (removed.isPresent()) {
+        problems.add(
+            "unknown " + variable + removed.get().hint(it -> SettingNames.variable(it.key())));
+      } else if (nearest.isPresent() && !PORT.matcher(name).matches()) {
         problems.add("unknown " + variable + didYouMean(nearest.get()));
       } else {
         containedSetting(name, candidates)

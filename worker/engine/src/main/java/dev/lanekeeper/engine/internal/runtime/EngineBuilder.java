@@ -355,7 +355,8 @@ public final class EngineBuilder extends ConfigurationScope<Lanekeeper.Builder>
         problems.add(
             "unknown setting "
                 + origin(entry)
-                + Suggestion.didYouMean(entry.name(), EngineSettings.defaults().keySet()));
+                + Suggestion.forSetting(
+                    entry.name(), EngineSettings.defaults().keySet(), spelling(given)));
       }
     }
     ConsumerSettings settings = settings(given);
