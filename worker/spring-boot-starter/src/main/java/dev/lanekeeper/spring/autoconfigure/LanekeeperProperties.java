@@ -2,6 +2,7 @@ package dev.lanekeeper.spring.autoconfigure;
 
 import dev.lanekeeper.common.broker.Endpoints;
 import dev.lanekeeper.common.broker.Tls;
+import dev.lanekeeper.common.settings.RemovedSetting;
 import dev.lanekeeper.engine.Configurable;
 import dev.lanekeeper.engine.Lanekeeper;
 import java.time.Duration;
@@ -173,10 +174,9 @@ final class LanekeeperProperties {
     boolean pulls =
         find("mode", String.class)
             .map("pull"::equalsIgnoreCase)
-            .orElseGet(
-                () ->
-                    find("endpoints", String.class).isEmpty()
-                        && ClassUtils.isPresent(PULL_MODULE, getClass().getClassLoader()));
+            .orElseGet(() ->
+                find("endpoints", String.class).isEmpty()
+                    && ClassUtils.isPresent(PULL_MODULE, getClass().getClassLoader()));
     Optional<String> inherited = rocketMq("name-server");
     // The credentials of rocketmq-spring must not go to another cluster.
     return pulls
@@ -260,10 +260,9 @@ final class LanekeeperProperties {
 
   private Optional<StaticSessionCredentialsProvider> inheritedCredentials(String role) {
     return rocketMq(role + ".access-key")
-        .flatMap(
-            user ->
-                rocketMq(role + ".secret-key")
-                    .map(secret -> new StaticSessionCredentialsProvider(user, secret)));
+        .flatMap(user ->
+            rocketMq(role + ".secret-key")
+                .map(secret -> new StaticSessionCredentialsProvider(user, secret)));
   }
 
   private static boolean isRemote(String endpoints) {
@@ -316,7 +315,12 @@ final class LanekeeperProperties {
 
   private void apply(
       Configurable<?> target, ConfigurationPropertyName scope, Stream<String> otherNames) {
-    Set<String> settings = Lanekeeper.settings().keySet();
+    // The engine refuses removed settings. Only binding them by name finds their variables too.
+    List<String> settings =
+        Stream.concat(
+                Lanekeeper.settings().keySet().stream(),
+                Stream.of(RemovedSetting.values()).map(RemovedSetting::key))
+            .toList();
     for (String setting : settings) {
       ConfigurationPropertyName name = scope.append(setting);
       // A list would lose the spaces after the commas in an SQL literal.
@@ -351,9 +355,8 @@ final class LanekeeperProperties {
         names.stream()
             .filter(scope::isAncestorOf)
             .filter(name -> !isBlank(source.getConfigurationProperty(name))) // An empty section.
-            .filter(
-                name ->
-                    known.stream().noneMatch(each -> each.equals(name) || each.isAncestorOf(name)))
+            .filter(name ->
+                known.stream().noneMatch(each -> each.equals(name) || each.isAncestorOf(name)))
             .forEach(unknown::add);
       }
     }
