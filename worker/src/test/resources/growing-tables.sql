@@ -30,9 +30,9 @@ select 'tests', 'test', grp, 'redrive', 'worker', '', 1, at
 
 insert into held_message
   (consumer_group, topic, message_group, position, status, why, source, event_id, fingerprint,
-   message_keys, properties, body, message_id, delivery_attempt, born_at, attempts, held_at)
+   message_keys, properties, body, message_id, delivery_attempt, born_at, attempts, received_at, held_at)
 select 'tests', 'test', concat('dead-', id), 1, 'dead', 'rejected', '/dead', id, '',
-       '', '{}', '{}', id, 1, at, 1, at
+       '', '{}', '{}', id, 1, at, 1, at, at
   from <numbers>;
 
 insert into outbox (topic, message_group, sequence, source, event_id, type, body, sent_at)

@@ -26,9 +26,9 @@ public record ManyRows(Database database) {
       insert into held_message
         (consumer_group, topic, message_group, position, status, why, source, event_id, fingerprint,
          message_keys, properties, body, message_id, delivery_attempt, born_at, attempts, last_error,
-         held_at)
+         received_at, held_at)
       select 'tests', 'test', <group>, x, :status, :why, '/many', concat('e', x), '',
-             '', '{}', :body, concat('m', x), 1, <time>, 1, :error, <time>
+             '', '{}', :body, concat('m', x), 1, <time>, 1, :error, <time>, <time>
         from <numbers>
       """;
 

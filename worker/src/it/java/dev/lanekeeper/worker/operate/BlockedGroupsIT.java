@@ -82,25 +82,24 @@ class BlockedGroupsIT {
     fixture
         .database()
         .jdbi()
-        .useHandle(
-            handle -> {
-              handle.execute(
-                  "insert into message_group (consumer_group, topic, name, state, last_sequence,"
-                      + " held_count, reason, changed_by, changed_at) select ?, 'test', concat('G', x),"
-                      + " 'parked', 0, 1, 'attempts', 'worker', current_timestamp from "
-                      + numbers,
-                  CONSUMER_GROUP);
-              handle.execute(
-                  "insert into held_message (consumer_group, topic, message_group, position, status,"
-                      + " why, source, event_id, sequence, fingerprint, message_keys, properties,"
-                      + " body, message_id, delivery_attempt, born_at, attempts, last_error,"
-                      + " held_at) select ?, 'test', concat('G', x), 1, 'held', 'attempts', 's', concat('e', x),"
-                      + " 1, 'f', '', '{}', ?, 'm', 1, current_timestamp, 5, concat('no answer after ', x),"
-                      + " current_timestamp from "
-                      + numbers,
-                  CONSUMER_GROUP,
-                  "{}".getBytes(UTF_8));
-            });
+        .useHandle(handle -> {
+          handle.execute(
+              "insert into message_group (consumer_group, topic, name, state, last_sequence,"
+                  + " held_count, reason, changed_by, changed_at) select ?, 'test', concat('G', x),"
+                  + " 'parked', 0, 1, 'attempts', 'worker', current_timestamp from "
+                  + numbers,
+              CONSUMER_GROUP);
+          handle.execute(
+              "insert into held_message (consumer_group, topic, message_group, position, status,"
+                  + " why, source, event_id, sequence, fingerprint, message_keys, properties,"
+                  + " body, message_id, delivery_attempt, born_at, attempts, last_error,"
+                  + " received_at, held_at) select ?, 'test', concat('G', x), 1, 'held', 'attempts', 's', concat('e', x),"
+                  + " 1, 'f', '', '{}', ?, 'm', 1, current_timestamp, 5, concat('no answer after ', x),"
+                  + " current_timestamp, current_timestamp from "
+                  + numbers,
+              CONSUMER_GROUP,
+              "{}".getBytes(UTF_8));
+        });
 
     assertThat(groups.causes(CONSUMER_GROUP, BLOCKED_STATES))
         .extracting(cause -> cause.groups() + " " + cause.error())
@@ -200,10 +199,9 @@ class BlockedGroupsIT {
   }
 
   private void reject(String group, String error) {
-    fixture.handlerDoes(
-        (message, handle) -> {
-          throw new RejectedMessageException(error);
-        });
+    fixture.handlerDoes((message, handle) -> {
+      throw new RejectedMessageException(error);
+    });
     fixture.process(sequenced(group, 1));
   }
 

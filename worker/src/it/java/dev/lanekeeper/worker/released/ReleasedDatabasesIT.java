@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.core.store.consumer.WorkerRow;
+import dev.lanekeeper.core.store.consumer.WorkerRows;
+import dev.lanekeeper.core.store.consumer.WorkerState;
+import dev.lanekeeper.testing.EachDatabase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +28,13 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** A database written by a released version migrates without loss, and processing continues. */
 class ReleasedDatabasesIT {
+  private static final String RULES =
+      """
+      select concat(consumer_group, ' ', name, ' ', setting)
+        from consumer_rule
+       order by consumer_group, name
+      """;
+
   @TempDir Path folder = Path.of("");
 
   private final List<String> applied = new ArrayList<>();
@@ -130,6 +141,78 @@ class ReleasedDatabasesIT {
     assertHeldMessagesAreApplied();
   }
 
+  @ParameterizedTest
+  @EachDatabase
+  void earlyConsumerGroupKeepsTheOrderOfItsKeys(DatabaseProduct product) throws Exception {
+    url = new ReleasedDatabase("0.2.0").copy(product, folder);
+    addGroup("forgotten", "A", "open");
+
+    run(0, "migrate");
+
+    assertThat(query(RULES))
+        .containsExactly(
+            "forgotten key-order as-sent",
+            "on-" + product.name().toLowerCase(Locale.ROOT) + " key-order as-sent");
+  }
+
+  @ParameterizedTest
+  @EachDatabase
+  void earlyMessagesWithoutAGroupAreRecordedAsItsGroupKey(DatabaseProduct product)
+      throws Exception {
+    url = new ReleasedDatabase("0.2.0").copy(product, folder);
+    addGroup("settled", "MESSAGE-ID", "ended");
+    execute("update held_message set message_id = message_group where message_group = 'G-1'");
+
+    run(0, "migrate");
+
+    assertThat(query(RULES))
+        .filteredOn(rule -> rule.contains("group-key"))
+        .containsExactly(
+            "on-" + product.name().toLowerCase(Locale.ROOT) + " group-key message",
+            "settled group-key message");
+  }
+
+  @ParameterizedTest
+  @EachDatabase
+  void migrationChangesNoRuleOfTheLastRelease(DatabaseProduct product) throws Exception {
+    url = new ReleasedDatabase("1.2.0").copy(product, folder);
+    addGroup("only-paused", "A", "paused");
+    execute("update held_message set message_id = message_group where message_group = 'G-1'");
+    List<String> rules = query(RULES);
+
+    run(0, "migrate");
+
+    assertThat(query(RULES)).isEqualTo(rules).anyMatch(rule -> rule.endsWith("key-order sorted"));
+  }
+
+  @ParameterizedTest
+  @EachDatabase
+  void lastReleaseAcceptsTheSchemaAndTheRowsOfNewWorkers(DatabaseProduct product) throws Exception {
+    url = new ReleasedDatabase("1.2.0").copy(product, folder);
+    run(0, "migrate");
+    var worker = new WorkerRow.Identity("new", "ledger", "host", 1, "2", "simple", List.of());
+
+    Jdbi.create(url)
+        .useHandle(handle -> new WorkerRows().insert(handle, "id", worker, WorkerState.RECEIVING));
+
+    assertThat(query("select oldest_version from schema_compatibility")).containsExactly("30.2");
+    assertThat(query("select consumer_group from worker where records_offsets")).contains("new");
+  }
+
+  private void addGroup(String consumerGroup, String name, String state) {
+    execute(
+        """
+        insert into message_group
+          (consumer_group, topic, name, state, last_sequence, held_count, changed_by, changed_at)
+        values ('%s', 'ledger', '%s', '%s', 0, 0, 'test', current_timestamp)
+        """
+            .formatted(consumerGroup, name, state));
+  }
+
+  private void execute(String sql) {
+    Jdbi.create(url).useHandle(handle -> handle.execute(sql));
+  }
+
   static Stream<Arguments> pausedDatabases() {
     return ReleasedDatabase.since("0.2.0", DatabaseProduct.values());
   }
@@ -186,10 +269,9 @@ class ReleasedDatabasesIT {
 
   private static List<String> fields(JsonNode rows, String... names) {
     return rows.valueStream()
-        .map(
-            row ->
-                String.join(
-                    " ", List.of(names).stream().map(name -> row.path(name).asString()).toList()))
+        .map(row ->
+            String.join(
+                " ", List.of(names).stream().map(name -> row.path(name).asString()).toList()))
         .toList();
   }
 }

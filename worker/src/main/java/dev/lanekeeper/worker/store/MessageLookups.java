@@ -35,7 +35,7 @@ public record MessageLookups(Handle handle, String consumerGroup, int maxRows) {
              position, source, event_id, event_id as id,
              case when why = 'replaced' then why else status end as state,
              coalesce(type, '') as known_type, coalesce(message_keys, '') as known_keys, coalesce(sequence, rising_sequence) as sequence, message_keys, message_id, attempts,
-             coalesce(received_at, held_at) as received_at, held_at as stored_at
+             received_at, held_at as stored_at
         from held_message
        where consumer_group = :consumer_group
       """;
@@ -87,9 +87,9 @@ public record MessageLookups(Handle handle, String consumerGroup, int maxRows) {
       "select * from ("
           + HELD
           + """
-       fetch first :scanned rows only) scanned
-       where stored_at > :after and stored_at <= :until
-      """
+           fetch first :scanned rows only) scanned
+           where stored_at > :after and stored_at <= :until
+          """
           + MATCHES_TEXT
           + NEWEST_ROWS;
 
@@ -114,9 +114,9 @@ public record MessageLookups(Handle handle, String consumerGroup, int maxRows) {
           + INBOX
           + IN_GROUP
           + """
-       order by sequence desc
-       fetch first 2000 rows only) latest
-      """
+           order by sequence desc
+           fetch first 2000 rows only) latest
+          """
           + NEWEST_ROWS;
 
   private static final String INBOX_CONTENT =
@@ -247,12 +247,11 @@ public record MessageLookups(Handle handle, String consumerGroup, int maxRows) {
         };
     return Rows.of(query, FoundMessage.Content.class)
         .findOne()
-        .map(
-            content ->
-                new FoundMessage.Content(
-                    content.payload(),
-                    content.result(),
-                    HeldStatus.errorOf(message.state(), content.error())));
+        .map(content ->
+            new FoundMessage.Content(
+                content.payload(),
+                content.result(),
+                HeldStatus.errorOf(message.state(), content.error())));
   }
 
   private static Query atPosition(Query query, FoundMessage message) {

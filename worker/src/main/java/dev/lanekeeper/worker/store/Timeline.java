@@ -40,7 +40,7 @@ public final class Timeline {
                  and message_group = :message_group
                  and source <> 'lanekeeper:skipped-gap'
               union all
-              select coalesce(received_at, held_at), coalesce(received_at, held_at), 'received',
+              select received_at, received_at, 'received',
                      '', source, event_id, sequence, 0, 1, '', '', -1
                 from held_message held
                where consumer_group = :consumer_group

@@ -35,7 +35,7 @@ record ReleasedDatabase(String version) {
   private static final List<String> VERSIONS =
       List.of(
           "0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0", "0.10.0", "1.0.0",
-          "1.1.0");
+          "1.1.0", "1.2.0");
 
   /**
    * Returns each version from the given one on, with each product. CI opens all versions on
@@ -47,10 +47,9 @@ record ReleasedDatabase(String version) {
     List<String> selected =
         TestOptions.tier() == TestOptions.Tier.CI ? List.of(first, all.get(all.size() - 1)) : all;
     return Stream.of(products)
-        .flatMap(
-            product ->
-                (product == DatabaseProduct.POSTGRESQL ? all : selected)
-                    .stream().map(version -> Arguments.of(new ReleasedDatabase(version), product)));
+        .flatMap(product ->
+            (product == DatabaseProduct.POSTGRESQL ? all : selected)
+                .stream().map(version -> Arguments.of(new ReleasedDatabase(version), product)));
   }
 
   /** Returns the URL of a new copy, which no later version has opened yet. */

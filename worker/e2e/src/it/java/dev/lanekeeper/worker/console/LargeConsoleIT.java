@@ -136,13 +136,13 @@ class LargeConsoleIT {
         insert into held_message
           (consumer_group, topic, message_group, position, status, why, source, event_id, sequence,
            fingerprint, message_keys, properties, body, message_id, delivery_attempt, born_at,
-           attempts, last_error, held_at)
+           attempts, last_error, received_at, held_at)
         select 'tests', 'test', 'G' || x / 10 + 1, x % 10 + 1,
                case when x % 100 = 99 then 'dead' else 'held' end,
                case when x % 10 = 0 then 'attempts' else 'behind' end, 's', 'h' || x, x % 10 + 1,
                'f', '', '{}', convert_to(repeat('x', 500), 'UTF8'), 'm', 1, now(), 5,
                case when x % 10 = 0 then 'no answer after ' || x end,
-               now() - x * interval '100 milliseconds'
+               now() - x * interval '100 milliseconds', now() - x * interval '100 milliseconds'
           from generate_series(0, 999999) x
         """);
     handle.execute(

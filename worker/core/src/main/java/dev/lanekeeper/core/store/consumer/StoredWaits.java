@@ -46,18 +46,18 @@ public record StoredWaits(String consumerGroup) {
   /** Reads one message of each waiting group. An open or ended group holds none. */
   private static final String HELD =
       "select known.topic, known.name as message_group, current_timestamp as read_at,"
-          + " (select coalesce(held.received_at, held.held_at) "
+          + " (select held.received_at "
           + OF_FIRST_HELD
           + ") as first_received, (select held.born_at "
           + OF_FIRST_HELD
           + """
-            ) as first_born
-              from message_group known
-             where known.consumer_group = :consumer_group and known.state = 'waiting'
-               and known.held_count > 0
-             order by first_received
-             fetch first :limit rows only
-            """;
+          ) as first_born
+            from message_group known
+           where known.consumer_group = :consumer_group and known.state = 'waiting'
+             and known.held_count > 0
+           order by first_received
+           fetch first :limit rows only
+          """;
 
   /**
    * An unordered message has no time of delivery, so that of its queue's last one counts. Its group

@@ -8,7 +8,6 @@ import dev.lanekeeper.core.message.StoredKeys;
 import dev.lanekeeper.core.store.Columns;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Timestamp;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -36,17 +35,8 @@ public record HeldRow(
     return new HeldRow(
         row.getLong("position"),
         message(row),
-        receivedAt(row),
+        row.getTimestamp("received_at").toInstant(),
         Columns.optionalLong(row, "queue_offset"));
-  }
-
-  /**
-   * Returns the delivery time. For rows of earlier Lanekeeper versions, which lack it, returns the
-   * time at which the message was held.
-   */
-  private static Instant receivedAt(ResultSet row) throws SQLException {
-    Timestamp received = row.getTimestamp("received_at");
-    return (received == null ? row.getTimestamp("held_at") : received).toInstant();
   }
 
   static HeldMessage message(ResultSet row) throws SQLException {

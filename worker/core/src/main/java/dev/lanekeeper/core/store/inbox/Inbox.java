@@ -72,10 +72,10 @@ public final class Inbox {
   private static final KeyLookup FIND_ALL =
       new KeyLookup(
           """
-      select topic, source, event_id, type, message_id, fingerprint, fate, result, json_fingerprint,
-             body, attempt_id from inbox
-       where consumer_group = :consumer_group and source = :source and event_id in (<keys>)
-      """);
+          select topic, source, event_id, type, message_id, fingerprint, fate, result, json_fingerprint,
+                 body, attempt_id from inbox
+           where consumer_group = :consumer_group and source = :source and event_id in (<keys>)
+          """);
 
   private static final String SKIP_GAP =
       """
@@ -95,7 +95,7 @@ public final class Inbox {
          fate, attempts, received_at, settled_at, message_id, delivery_attempt, body)
       select consumer_group, source, event_id, type, topic, message_group,
              coalesce(sequence, rising_sequence), fingerprint,
-             :fate, attempts, coalesce(received_at, held_at), current_timestamp, message_id,
+             :fate, attempts, received_at, current_timestamp, message_id,
              delivery_attempt, body
         from held_message
        where consumer_group = :consumer_group
@@ -185,22 +185,21 @@ public final class Inbox {
     Map<DedupKey, KnownMessage> known = new HashMap<>();
     attemptIds.keySet().stream()
         .collect(Collectors.groupingBy(DedupKey::source))
-        .forEach(
-            (source, keys) ->
-                FIND_ALL
-                    .of(handle, keys.stream().map(DedupKey::id).toList())
-                    .bind("consumer_group", messages.get(0).message().consumerGroup())
-                    .bind("source", source)
-                    .reduceResultSet(
-                        known,
-                        (found, row, context) -> {
-                          DedupKey key = new DedupKey(source, row.getString("event_id"));
-                          Long attemptId = attemptIds.get(key);
-                          if (attemptId != null && attemptId != row.getLong("attempt_id")) {
-                            found.put(key, KnownMessage.settled(row));
-                          }
-                          return found;
-                        }));
+        .forEach((source, keys) ->
+            FIND_ALL
+                .of(handle, keys.stream().map(DedupKey::id).toList())
+                .bind("consumer_group", messages.get(0).message().consumerGroup())
+                .bind("source", source)
+                .reduceResultSet(
+                    known,
+                    (found, row, context) -> {
+                      DedupKey key = new DedupKey(source, row.getString("event_id"));
+                      Long attemptId = attemptIds.get(key);
+                      if (attemptId != null && attemptId != row.getLong("attempt_id")) {
+                        found.put(key, KnownMessage.settled(row));
+                      }
+                      return found;
+                    }));
     return known;
   }
 
