@@ -181,7 +181,9 @@ public interface Lanekeeper extends AutoCloseable {
     /**
      * Sets the function that maps a setting's name to the name shown in error messages, for example
      * {@code name -> "lanekeeper." + name}. The function also gets the names {@code endpoints},
-     * {@code tls}, {@code access-key} and {@code secret-key} for the parts of {@link #broker}.
+     * {@code tls}, {@code access-key} and {@code secret-key} for the parts of {@link #broker}. A
+     * setting that must apply to one consumer alone is named {@code consumers.GROUP.NAME}, or
+     * {@code consumers.GROUP.topics.TOPIC.NAME} if its consumer group has several topics.
      */
     Builder settingNames(UnaryOperator<String> spelling);
 

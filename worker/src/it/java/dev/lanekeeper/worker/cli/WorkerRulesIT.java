@@ -1,8 +1,6 @@
 package dev.lanekeeper.worker.cli;
 
 import static dev.lanekeeper.testing.Messages.sequenced;
-import static dev.lanekeeper.testing.Messages.unsequenced;
-import static dev.lanekeeper.testing.Messages.with;
 import static dev.lanekeeper.testing.ProcessingFixture.CONSUMER_GROUP;
 import static dev.lanekeeper.testing.RecordedStream.plain;
 import static dev.lanekeeper.testing.RecordedStream.rules;
@@ -22,11 +20,17 @@ import dev.lanekeeper.core.store.consumer.Rule;
 import dev.lanekeeper.core.store.group.FirstSequence;
 import dev.lanekeeper.testing.EachDatabase;
 import dev.lanekeeper.testing.ProcessingFixture;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.slf4j.LoggerFactory;
 
@@ -61,30 +65,73 @@ class WorkerRulesIT {
   }
 
   @Test
-  void olderConsumerGroupWithOnlyGroupedMessagesGetsQueueOrderAndKeepsItsKeys() {
-    fixture.process(with(unsequenced("A", "1"), "lastinsequence", "true"));
-    start("");
-    ConsumerRules rules = start("");
+  void pauseOfAGroupBeforeTheFirstStartLeavesKeysSorted() {
+    CommandRun pause =
+        CommandRun.of(
+            fixture, (_, _) -> Optional.empty(), "groups", "pause", "a b", "--reason=test");
+    assertThat(fixture.query("select state from message_group"))
+        .as(pause.err())
+        .containsExactly("paused");
 
-    assertThat(rules.get(Rule.GROUP_KEY)).isEqualTo("queue");
-    assertThat(rules.get(Rule.KEY_ORDER)).isEqualTo(Rule.KEYS_AS_SENT);
+    assertThat(start("--group-key key").get(Rule.KEY_ORDER)).isEqualTo("sorted");
+  }
+
+  @Test
+  void orderOfKeysStaysAsItIsRecorded() {
+    start("");
+    fixture.execute("update consumer_rule set setting = 'as-sent' where name = 'key-order'");
+
+    assertThat(start("").get(Rule.KEY_ORDER)).isEqualTo(Rule.KEYS_AS_SENT);
     assertThat(log.list).isEmpty();
   }
 
   @Test
-  void consumerGroupThatProcessedMessagesByThemselvesKeepsThatUntilItIsChanged() {
-    fixture.uses(rules("--group-key message --dedup-key key"));
-    fixture.process(fixture.grouped(plain("1", "{}")));
+  void workerWithoutTheRecordedRulesStopsAndPrintsThem() throws IOException {
+    start("--group-key message --dedup-key json:/event id");
 
-    assertThat(
-            Stream.of("", "", "--group-key queue", "")
-                .map(options -> start(options).get(Rule.GROUP_KEY)))
-        .containsExactly("message", "message", "queue", "queue");
-    assertThat(log.list)
-        .hasSize(3)
-        .first()
-        .asString()
-        .contains("WARN", "keeps --group-key message");
+    assertThat(refusedStart("--topic=test"))
+        .containsSubsequence(
+            "--group-key message",
+            "--dedup-key 'json:/event id'",
+            "--group-key queue",
+            "--dedup-key cloudevents");
+  }
+
+  @Test
+  void defaultInTheSettingsFileIsAnExplicitChange(@TempDir Path folder) throws IOException {
+    start("--group-key message --dedup-key key --type-key tag --ignore-types viewed");
+    Path file =
+        Files.writeString(
+            folder.resolve("worker.properties"),
+            "group-key=queue\ndedup-key=cloudevents\ntopics.test.ignore-types=\n");
+
+    assertThat(refusedStart("--topic=test", "--config=" + file))
+        .contains("--type-key tag")
+        .doesNotContain("--group-key", "--dedup-key", "--ignore-types");
+  }
+
+  @Test
+  void ruleOfOneOfSeveralTopicsIsPrintedForThatTopic() throws IOException {
+    start("--dedup-key key");
+
+    assertThat(refusedStart("--topic=test,zebra")).contains("topics.test.dedup-key=key");
+  }
+
+  /** Runs a worker that must stop before it asks the broker, and returns its error. */
+  private String refusedStart(String... options) throws IOException {
+    try (ServerSocket silentBroker = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      Stream<String> command =
+          Stream.of(
+              "run",
+              "--http-port=0",
+              "--group=" + CONSUMER_GROUP,
+              "--endpoints=127.0.0.1:" + silentBroker.getLocalPort());
+      CommandRun run =
+          CommandRun.onDatabase(
+              fixture, Stream.concat(command, Stream.of(options)).toArray(String[]::new));
+      assertThat(run.exitCode()).as(run.err()).isEqualTo(78);
+      return run.err();
+    }
   }
 
   @Test

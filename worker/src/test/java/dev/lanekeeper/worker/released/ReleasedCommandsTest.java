@@ -4,6 +4,6 @@ import dev.lanekeeper.testing.ReleasedCommandsContract;
 
 class ReleasedCommandsTest extends ReleasedCommandsContract {
   ReleasedCommandsTest() {
-    super("--admin-endpoint", "--watchdog");
+    super("--admin-endpoint", "--watchdog", "rule_kept");
   }
 }

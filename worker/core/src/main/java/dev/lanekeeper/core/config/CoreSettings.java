@@ -304,7 +304,7 @@ public final class CoreSettings {
       add(
           PROCESSING,
           Setting.of("group-key", ValueType.text("RULE"))
-              .defaultInWords("queue, or message if the consumer group already uses it")
+              .byDefault("queue")
               .help(
                   Section.PROCESSING,
                   "The message group of messages that were sent without one: queue, message, or fields as for {dedup-key}. With queue, each queue keeps its order. With message, there is no order."));

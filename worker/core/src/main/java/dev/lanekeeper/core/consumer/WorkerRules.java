@@ -20,25 +20,14 @@ public final class WorkerRules {
   private WorkerRules() {}
 
   /**
-   * Returns the rules that the worker has to use. Call it before the worker writes any other row.
+   * Returns the configured rules with the consumer group's order of keys, which no setting changes.
+   * Records the rules that have no value in the database yet.
    */
   public static ConsumerRules resolve(
       Jdbi jdbi, String consumerGroup, ConsumerRules configured, Spelling spelling) {
     ConsumerRules recorded = jdbi.withHandle(handle -> TABLE.read(handle, consumerGroup));
-    ConsumerRules rules = configured.orElse(recorded.inherited());
-    jdbi.useTransaction(
-        handle -> TABLE.writeMissing(handle, consumerGroup, recorded.orElse(rules)));
-    if (!rules.get(Rule.GROUP_KEY).equals(configured.get(Rule.GROUP_KEY))) {
-      LogEvent.RULE_KEPT
-          .line()
-          .log(
-              spelling.format(
-                  "consumer group {} keeps %s message, so messages without a group have no order."
-                      + " Set %s queue to keep the order of each queue, or %s message to turn off this "
-                      + "warning",
-                  CoreSettings.GROUP_KEY, CoreSettings.GROUP_KEY, CoreSettings.GROUP_KEY),
-              consumerGroup);
-    }
+    ConsumerRules rules = configured.with(Rule.KEY_ORDER, recorded.get(Rule.KEY_ORDER));
+    jdbi.useTransaction(handle -> TABLE.writeMissing(handle, consumerGroup, rules));
     if (!rules.get(Rule.TAGS).isEmpty() && rules.sequences().isConsecutive()) {
       LogEvent.TAGS_FILTERED
           .line()

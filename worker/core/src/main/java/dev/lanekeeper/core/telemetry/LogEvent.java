@@ -47,9 +47,6 @@ public enum LogEvent {
   WORKER_GONE(Level.WARN, "another worker has stopped reporting, and its work is taken over"),
   WORKER_RETURNED(Level.WARN, "this worker was declared gone, and has joined again"),
   TAGS_FILTERED(Level.WARN, "`" + CoreSettings.TAGS + "` can leave gaps in consecutive sequences"),
-  RULE_KEPT(
-      Level.WARN,
-      "the consumer group keeps `" + CoreSettings.GROUP_KEY + " message`, which gives no order"),
   RESENT(
       Level.INFO,
       "a producer sent a message again, or used an id for several events; at most once a minute"),

@@ -78,6 +78,10 @@ public final class SettingOptions {
   }
 
   private static boolean isSet(OptionSpec option, Object value) {
+    if (value instanceof String) {
+      // A key rule that is set to its default is an explicit change, also in the environment.
+      return Settings.isGiven(option);
+    }
     if (value instanceof Duration time && option.defaultValue() != null) {
       // Unlike a default, the same time from the environment must not follow other settings.
       return Settings.isGiven(option) || !time.equals(Durations.parse(option.defaultValue()));

@@ -3,7 +3,6 @@ package dev.lanekeeper.core.store.consumer;
 import dev.lanekeeper.common.settings.Phrase;
 import dev.lanekeeper.core.config.CoreSettings;
 import dev.lanekeeper.core.config.InvalidRuleException;
-import dev.lanekeeper.core.message.GroupKeyRule;
 import dev.lanekeeper.core.message.KeyRules;
 import dev.lanekeeper.core.message.SequenceRule;
 import dev.lanekeeper.core.store.group.FirstSequence;
@@ -63,19 +62,6 @@ public record ConsumerRules(Map<Rule, String> values) {
     Map<Rule, String> merged = new HashMap<>(fallback.values);
     merged.putAll(values);
     return new ConsumerRules(merged);
-  }
-
-  /**
-   * Returns the rules that a starting worker inherits from this set unless it is configured
-   * otherwise: whether RocketMQ keys are sorted, and {@code --group-key message} if it is in use.
-   * An upgrade therefore does not change how an existing consumer group identifies and groups
-   * messages.
-   */
-  public ConsumerRules inherited() {
-    ConsumerRules inherited = DEFAULT.with(Rule.KEY_ORDER, get(Rule.KEY_ORDER));
-    return get(Rule.GROUP_KEY).equals(GroupKeyRule.MESSAGE)
-        ? inherited.with(Rule.GROUP_KEY, GroupKeyRule.MESSAGE)
-        : inherited;
   }
 
   /** Returns the rules that are set in {@code recorded} and have a different value here. */

@@ -3,7 +3,6 @@ package dev.lanekeeper.core.store.consumer;
 import dev.lanekeeper.common.settings.Setting;
 import dev.lanekeeper.common.settings.SettingName;
 import dev.lanekeeper.core.config.CoreSettings;
-import dev.lanekeeper.core.message.GroupKeyRule;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -15,7 +14,7 @@ import java.util.stream.Stream;
  */
 public enum Rule {
   GROUP_KEY(
-      GroupKeyRule.QUEUE,
+      CoreSettings.GROUP_KEY,
       "New messages can belong to other groups than earlier ones. They can overtake held messages,"
           + " and their sequences start again"),
   DEDUP_KEY(
@@ -41,7 +40,7 @@ public enum Rule {
       CoreSettings.FIRST_SEQUENCE, "Groups whose sequence has started keep their position"),
   IGNORE_TYPES(
       "", "Known messages stay applied or ignored. The new list also applies to held messages"),
-  /** The tags, or an SQL92 filter. As one rule, earlier versions compare both kinds. */
+  /** The tags, or an SQL92 filter. A consumer group has only one of them. */
   TAGS(
       "",
       "The broker does not deliver messages that the old filter has skipped, unless you rewind"),
@@ -52,7 +51,7 @@ public enum Rule {
    */
   KEY_ORDER("sorted", "Known messages with several keys may not be recognized");
 
-  /** The value of {@link #KEY_ORDER} for consumer groups that earlier versions have used. */
+  /** The value of {@link #KEY_ORDER} for consumer groups that a version before 0.3.0 has used. */
   public static final String KEYS_AS_SENT = "as-sent";
 
   /** Precedes an SQL92 filter in a value of {@link #TAGS}. */
@@ -78,6 +77,11 @@ public enum Rule {
   /** Returns the name of the setting for the rule. */
   public SettingName setting() {
     return SettingName.of(label());
+  }
+
+  /** Returns whether this is a setting for keys, sequences, comparing or ignored types. */
+  public boolean isKeyRule() {
+    return this != TAGS && this != KEY_ORDER;
   }
 
   public String defaultValue() {

@@ -7,8 +7,10 @@ import dev.lanekeeper.api.Outbox;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.broker.BrokerConnection;
 import dev.lanekeeper.common.broker.ClientOverrides;
+import dev.lanekeeper.common.output.ShellWord;
 import dev.lanekeeper.common.settings.Problems;
 import dev.lanekeeper.common.settings.Setting;
+import dev.lanekeeper.common.settings.SettingName;
 import dev.lanekeeper.common.settings.Spelling;
 import dev.lanekeeper.common.settings.Suggestion;
 import dev.lanekeeper.common.tracing.MessageSpans;
@@ -72,7 +74,7 @@ public final class EngineBuilder extends ConfigurationScope<Lanekeeper.Builder>
   private MeterRegistry registry = new SimpleMeterRegistry();
   private MessageSpans spans = MessageSpans.OFF;
   private Optional<TransactionProvider> transactions = Optional.empty();
-  private UnaryOperator<String> settingNames = UnaryOperator.identity();
+  private Optional<UnaryOperator<String>> settingNames = Optional.empty();
   private Consumer<Throwable> onFatal =
       error -> log.error("a fatal error stops the consumer; restart the application", error);
 
@@ -154,7 +156,7 @@ public final class EngineBuilder extends ConfigurationScope<Lanekeeper.Builder>
 
   @Override
   public EngineBuilder settingNames(UnaryOperator<String> spelling) {
-    settingNames = requireNonNull(spelling, "spelling");
+    settingNames = Optional.of(requireNonNull(spelling, "spelling"));
     return this;
   }
 
@@ -205,20 +207,21 @@ public final class EngineBuilder extends ConfigurationScope<Lanekeeper.Builder>
             settings(entries),
             relayTopics),
         consumers.stream()
-            .map(
-                consumer ->
-                    new EngineConsumer(
-                        define(consumer, broker),
-                        consumer.knownTypes.map(
-                            known ->
-                                known.and(settingsOf(consumer).keyRules().keys().ignoredTypes())),
-                        hostOf(consumer),
-                        transactionsOf(consumer),
-                        pools.computeIfAbsent(hostOf(consumer), this::pool),
-                        shared,
-                        registry,
-                        spans,
-                        onFatal))
+            .map(consumer ->
+                new EngineConsumer(
+                    define(consumer, broker),
+                    new KeyRuleCheck(
+                        settings(concat(entries, consumer.entries)).keyRules(),
+                        (name, value) -> settingLine(consumer, name, value)),
+                    consumer.knownTypes.map(
+                        known -> known.and(settingsOf(consumer).keyRules().keys().ignoredTypes())),
+                    hostOf(consumer),
+                    transactionsOf(consumer),
+                    pools.computeIfAbsent(hostOf(consumer), this::pool),
+                    shared,
+                    registry,
+                    spans,
+                    onFatal))
             .toList(),
         connectsInBackground);
   }
@@ -261,10 +264,8 @@ public final class EngineBuilder extends ConfigurationScope<Lanekeeper.Builder>
 
   private void validate(Duration requestTimeout) {
     Set<String> problems = new LinkedHashSet<>(problems(entries, ConsumerSettings::checkTypes));
-    relayTopics.ifPresent(
-        topics ->
-            problems.addAll(
-                problems(entries, settings -> new OutboxSettings(settings).check(topics))));
+    relayTopics.ifPresent(topics ->
+        problems.addAll(problems(entries, settings -> new OutboxSettings(settings).check(topics))));
     if (deliversLocally && relayTopics.isEmpty()) {
       problems.addAll(problems(entries, settings -> new OutboxSettings(settings).check(Set.of())));
     }
@@ -411,11 +412,27 @@ public final class EngineBuilder extends ConfigurationScope<Lanekeeper.Builder>
       EngineSettings.named(entry.name())
           .ifPresent(setting -> origins.put(setting.key(), origin(entry)));
     }
-    return new PropertyNames(origins, settingNames);
+    return new PropertyNames(origins, this::settingName);
   }
 
   private String origin(Entry entry) {
-    return entry.origin().orElseGet(() -> settingNames.apply(entry.name()));
+    return entry.origin().orElseGet(() -> settingName(entry.name()));
+  }
+
+  private String settingName(String name) {
+    return settingNames.map(names -> names.apply(name)).orElse(name);
+  }
+
+  /** Returns what a user writes to give a setting a value, without affecting other consumers. */
+  private String settingLine(ConsumerScope consumer, String name, String value) {
+    boolean sharesGroup = groupOf(consumer).count() > 1;
+    String key = sharesGroup ? "topics." + consumer.topic + "." + name : name;
+    if (host.isDedicated()) {
+      return sharesGroup ? key + "=" + value : SettingName.of(name) + " " + ShellWord.of(value);
+    }
+    return settingNames.isPresent()
+        ? settingName("consumers." + consumer.group + "." + key) + "=" + value
+        : "consumer.set(\"" + name + "\", \"" + value + "\")";
   }
 
   private static <T> List<T> concat(List<T> first, List<T> second) {

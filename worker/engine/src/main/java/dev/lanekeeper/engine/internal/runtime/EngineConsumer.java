@@ -30,6 +30,7 @@ import dev.lanekeeper.core.shared.SharedRuntime;
 import dev.lanekeeper.core.store.consumer.ConsumerNames;
 import dev.lanekeeper.core.store.consumer.ConsumerRules;
 import dev.lanekeeper.core.store.consumer.KnownBrokers;
+import dev.lanekeeper.core.store.consumer.RecordedRules;
 import dev.lanekeeper.core.store.consumer.TopicRegistration;
 import dev.lanekeeper.core.store.group.GroupQueries;
 import dev.lanekeeper.core.store.sql.Dialect;
@@ -66,6 +67,7 @@ public final class EngineConsumer implements LaneConsumer {
   private static final Logger log = LoggerFactory.getLogger(EngineConsumer.class);
 
   private final ConsumerDefinition definition;
+  private final KeyRuleCheck keyRules;
   private final Optional<KnownTypes> knownTypes;
   private final Host host;
   private final Optional<TransactionProvider> transactions;
@@ -84,6 +86,7 @@ public final class EngineConsumer implements LaneConsumer {
 
   EngineConsumer(
       ConsumerDefinition definition,
+      KeyRuleCheck keyRules,
       Optional<KnownTypes> knownTypes,
       Host host,
       Optional<TransactionProvider> transactions,
@@ -93,6 +96,7 @@ public final class EngineConsumer implements LaneConsumer {
       MessageSpans spans,
       Consumer<Throwable> onFatal) {
     this.definition = definition;
+    this.keyRules = keyRules;
     this.knownTypes = knownTypes;
     this.host = host;
     this.transactions = transactions;
@@ -132,14 +136,12 @@ public final class EngineConsumer implements LaneConsumer {
 
   /** Returns the name that {@link #storedName} would return, without recording it. */
   private String expectedName() {
-    return storedName.orElseGet(
-        () ->
-            database()
-                .reading()
-                .withHandle(
-                    handle ->
-                        new ConsumerNames(consumerGroup())
-                            .find(handle, topic(), definition.subscriptions().keySet())));
+    return storedName.orElseGet(() ->
+        database()
+            .reading()
+            .withHandle(handle ->
+                new ConsumerNames(consumerGroup())
+                    .find(handle, topic(), definition.subscriptions().keySet())));
   }
 
   String label() {
@@ -212,10 +214,15 @@ public final class EngineConsumer implements LaneConsumer {
       schema.requireCurrent();
     }
     String name = expectedName();
+    keyRules.run(definition, recordedRules(name));
     if (!host.isDedicated()) {
       TrialTransaction.run(database, handlerJdbi(database), name, topic());
     }
     features(definition.with(settings), name, database).forEach(Feature::check);
+  }
+
+  private ConsumerRules recordedRules(String name) {
+    return database().reading().withHandle(handle -> new RecordedRules().read(handle, name));
   }
 
   /** Returns all that joins the core. */
@@ -316,19 +323,18 @@ public final class EngineConsumer implements LaneConsumer {
             : "Its dedup keys include the topic, so an event that was sent to both is applied twice";
     new GroupQueries(database.reading(), consumerGroup)
         .otherTopic(topic)
-        .ifPresent(
-            other ->
-                LogEvent.SECOND_TOPIC
-                    .line()
-                    .addKeyValue("consumer_group", consumerGroup)
-                    .addKeyValue("topic", topic)
-                    .log(
-                        "consumer group {} has processed topic {} before, and receives from {} now."
-                            + " {}. Unless the events moved, use another consumer group",
-                        consumerGroup,
-                        other,
-                        topic,
-                        effect));
+        .ifPresent(other ->
+            LogEvent.SECOND_TOPIC
+                .line()
+                .addKeyValue("consumer_group", consumerGroup)
+                .addKeyValue("topic", topic)
+                .log(
+                    "consumer group {} has processed topic {} before, and receives from {} now."
+                        + " {}. Unless the events moved, use another consumer group",
+                    consumerGroup,
+                    other,
+                    topic,
+                    effect));
   }
 
   void start() {
@@ -418,13 +424,19 @@ public final class EngineConsumer implements LaneConsumer {
    */
   public Processing processing(
       UnaryOperator<MessageHandler> decorator, Listeners<ProcessListener> listeners) {
-    SqlDatabase database = database();
+    Jdbi jdbi = database().jdbi();
     String name = storedName();
-    MessageHandler handler = decorator.apply(definition.handler());
     ConsumerRules rules =
         WorkerRules.resolve(
-            database.jdbi(), name, definition.settings().consumerRules(), definition.spelling());
-    WorkerRules.record(database.jdbi(), name, rules, definition.spelling());
+            jdbi, name, definition.settings().consumerRules(), definition.spelling());
+    WorkerRules.record(jdbi, name, rules, definition.spelling());
+    return processing(decorator.apply(definition.handler()), rules, listeners);
+  }
+
+  private Processing processing(
+      MessageHandler handler, ConsumerRules rules, Listeners<ProcessListener> listeners) {
+    SqlDatabase database = database();
+    String name = storedName();
     return Processing.of(
         new ProcessingScope(
             database.jdbi(),
@@ -442,9 +454,17 @@ public final class EngineConsumer implements LaneConsumer {
         shared.suspects());
   }
 
-  /** Returns the actions with which the caller executes a request itself. */
+  /**
+   * Returns the actions with which the caller executes a request itself. Like a command, they use
+   * the recorded key rules unless others are set, and record none.
+   */
   RequestActions requestActions() {
-    Processing processing = processing(UnaryOperator.identity(), Listeners.of());
+    ConsumerRules rules =
+        keyRules
+            .given()
+            .orElse(recordedRules(storedName()))
+            .orElse(definition.settings().keyRules());
+    Processing processing = processing(definition.handler(), rules, Listeners.of());
     return new RequestActions(
         database().jdbi(),
         processing.redrives(),
