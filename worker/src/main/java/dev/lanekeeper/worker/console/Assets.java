@@ -15,7 +15,7 @@ import java.util.zip.CRC32;
  * can cache the files indefinitely. Immutable and thread-safe.
  */
 final class Assets {
-  private static final String HTMX = "/META-INF/resources/webjars/htmx.org/2.0.10/dist/htmx.min.js";
+  private static final String HTMX = "/META-INF/resources/webjars/htmx.org/2.0.11/dist/htmx.min.js";
 
   private final Map<String, Asset> assets =
       Map.of(
