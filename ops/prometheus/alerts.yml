@@ -36,11 +36,6 @@ groups:
           (max_over_time(lanekeeper_leases_lost_total[15m]) unless last_over_time(lanekeeper_leases_lost_total[1h] offset 15m))
           or (lanekeeper_leases_lost_total > 0 and on (job, instance) time() - process_start_time_seconds < 900)
           or increase(lanekeeper_leases_lost_total[15m])
-      - record: lanekeeper:messages:increase5m
-        expr: |
-          (max_over_time(lanekeeper_messages_total[5m]) unless last_over_time(lanekeeper_messages_total[1h] offset 5m))
-          or (lanekeeper_messages_total > 0 and on (job, instance) time() - process_start_time_seconds < 300)
-          or increase(lanekeeper_messages_total[5m])
       - record: lanekeeper:messages:increase10m
         expr: |
           (max_over_time(lanekeeper_messages_total[10m]) unless last_over_time(lanekeeper_messages_total[1h] offset 10m))
@@ -240,16 +235,8 @@ groups:
           summary: "{{ $labels.job }}: {{ $value }} messages wait, and the backlog grows"
           runbook: ops/README.md#messages-are-late
 
-      # The second part is for workers of 1.0.0 and before, which lack the first gauge.
       - alert: LanekeeperLate
-        expr: |
-          max by (job) (
-            (lanekeeper_unfinished_oldest_seconds > 300
-             or (((lanekeeper_backlog_oldest_seconds > 300 unless lanekeeper:backlog:paused)
-                  or lanekeeper_deferred_oldest_seconds > 300
-                  or (lanekeeper_lag_seconds and on (job, instance) lanekeeper:messages:increase5m{fate="applied"} > 0) > 300)
-                 unless on (job, instance) lanekeeper_unfinished_oldest_seconds))
-            unless lanekeeper_paused == 1)
+        expr: max by (job) (lanekeeper_unfinished_oldest_seconds > 300 unless lanekeeper_paused == 1)
         for: 5m
         labels: {severity: ticket}
         annotations:

@@ -348,31 +348,11 @@ tests:
   - name: LanekeeperLate
     interval: 1m
     input_series:
-      - series: 'lanekeeper_lag_seconds{job="lanekeeper", instance="one"}'
-        values: '600x30'
-      - series: 'lanekeeper_messages_total{job="lanekeeper", instance="one", fate="applied"}'
-        values: '0+60x30'
-      - series: 'lanekeeper_lag_seconds{job="idle", instance="three"}'
-        values: '600x30'
-      - series: 'lanekeeper_messages_total{job="idle", instance="three", fate="applied"}'
-        values: '60x30'
-      - series: 'lanekeeper_lag_seconds{job="outage", instance="four"}'
-        values: '1x300'
-      - series: 'lanekeeper_messages_total{job="outage", instance="four", fate="applied"}'
-        values: '60x30'
-      - series: 'lanekeeper_backlog_oldest_seconds{job="outage", instance="four", consumer_group="g", topic="t"}'
-        values: '0+60x30'
       - series: 'lanekeeper_unfinished_oldest_seconds{job="waiting", instance="five"}'
         values: '420x30'
       - series: 'lanekeeper_unfinished_oldest_seconds{job="paused", instance="six"}'
         values: '420x30'
       - series: 'lanekeeper_paused{job="paused", instance="six"}'
-        values: '1x30'
-      - series: 'lanekeeper_backlog{job="paused", instance="older", consumer_group="g", topic="t"}'
-        values: '5x30'
-      - series: 'lanekeeper_backlog_oldest_seconds{job="paused", instance="older", consumer_group="g", topic="t"}'
-        values: '420x30'
-      - series: 'lanekeeper_paused{job="paused", instance="older", consumer_group="g"}'
         values: '1x30'
       - series: 'lanekeeper_unfinished_oldest_seconds{job="two-topics", instance="eight", consumer_group="g", topic="paused"}'
         values: '3600x30'
@@ -390,8 +370,6 @@ tests:
         values: '2x30'
       - series: 'lanekeeper_backlog_oldest_seconds{job="wrong-clock", instance="seven", consumer_group="g", topic="t"}'
         values: '3600x30'
-      - series: 'lanekeeper_unfinished_oldest_seconds{job="outage", instance="newer"}'
-        values: '0x30'
     alert_rule_test:
       - eval_time: 20m
         alertname: LanekeeperLate
@@ -403,14 +381,6 @@ tests:
           - exp_labels: {severity: ticket, job: waiting}
             exp_annotations:
               summary: "waiting: a message has waited for 7m 0s"
-              runbook: ops/README.md#messages-are-late
-          - exp_labels: {severity: ticket, job: lanekeeper}
-            exp_annotations:
-              summary: "lanekeeper: a message has waited for 10m 0s"
-              runbook: ops/README.md#messages-are-late
-          - exp_labels: {severity: ticket, job: outage}
-            exp_annotations:
-              summary: "outage: a message has waited for 20m 0s"
               runbook: ops/README.md#messages-are-late
   - name: LanekeeperGroupsParked
     interval: 1m
@@ -536,7 +506,7 @@ tests:
     input_series:
       - series: 'lanekeeper_handlers_hanging{job="lanekeeper", instance="one"}'
         values: '0x10 1x20'
-      - series: 'lanekeeper_deferred_oldest_seconds{job="lanekeeper", instance="one"}'
+      - series: 'lanekeeper_unfinished_oldest_seconds{job="lanekeeper", instance="one"}'
         values: '0x10 600x20'
       - series: 'lanekeeper_handlers_hanging{job="none", instance="three"}'
         values: '0x30'

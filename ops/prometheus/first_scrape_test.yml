@@ -92,15 +92,6 @@ tests:
       - expr: group by (job) (max_over_time(ALERTS{alertname="LanekeeperEarlyArrivals", alertstate="firing"}[20m]))
         eval_time: 49m
         exp_samples: [{labels: '{job="new"}', value: 1}]
-  - name: LanekeeperLate
-    interval: 1m
-    input_series:
-      - {series: 'lanekeeper_lag_seconds{job="new"}', values: '_x30 900x20'}
-      - {series: 'lanekeeper_messages_total{job="new", fate="applied"}', values: '_x30 50 50 51x20'}
-    promql_expr_test:
-      - expr: group by (job) (max_over_time(ALERTS{alertname="LanekeeperLate", alertstate="firing"}[20m]))
-        eval_time: 49m
-        exp_samples: [{labels: '{job="new"}', value: 1}]
   - name: LanekeeperDeadLetters
     interval: 1m
     input_series:
