@@ -250,21 +250,6 @@
           <scope>test</scope>
         </dependency>
         <dependency>
-          <groupId>org.flywaydb</groupId>
-          <artifactId>flyway-core</artifactId>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>org.flywaydb</groupId>
-          <artifactId>flyway-database-postgresql</artifactId>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>org.flywaydb</groupId>
-          <artifactId>flyway-mysql</artifactId>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
           <groupId>tools.jackson.dataformat</groupId>
           <artifactId>jackson-dataformat-yaml</artifactId>
           <scope>test</scope>

@@ -77,10 +77,9 @@ class DeploymentIT {
       assertThatThrownBy(schema::migrate).hasMessageContainingAll("migration 15", "--lock-timeout");
       application.rollback();
 
-      flyway(url, RELEASED_VERSION).validate();
       assertThat(schema.history().hasFailures()).isFalse();
       schema.migrate();
-      assertComplete(schema, url);
+      assertComplete(schema);
     }
   }
 
@@ -94,7 +93,7 @@ class DeploymentIT {
       administrator.execute("create user clerk");
       administrator.execute("grant all on shop.* to clerk");
       String url = server.url("shop").replace("user=root", "user=clerk");
-      flyway(url, RELEASED_VERSION).migrate();
+      migrateAsReleased(url);
       List<String> migrate = List.of("migrate", "--db", url);
 
       for (String right : List.of("ALTER", "INSERT")) {
@@ -102,12 +101,13 @@ class DeploymentIT {
         ProgramResult refused = InProcessCommands.worker(migrate);
         assertThat(refused.stderr()).contains("migration 15", right + " command denied");
         assertThat(refused.exitCode()).isEqualTo(ExitCode.CONFIGURATION.code());
-        flyway(url, RELEASED_VERSION).validate();
         administrator.execute("grant all on shop.* to clerk");
       }
 
       assertThat(InProcessCommands.worker(migrate).exitCode()).isZero();
-      flyway(url, "latest").validate();
+      try (Database database = Database.open(TestDatabases.settings(url))) {
+        assertComplete(new Schema(database));
+      }
     } finally {
       server.kill();
     }
@@ -119,14 +119,13 @@ class DeploymentIT {
     try (Database database = Database.open(TestDatabases.settings(url))) {
       database
           .jdbi()
-          .useHandle(
-              handle -> {
-                handle.execute("alter table worker drop column handlers");
-                handle.execute(
-                    "update " + Schema.HISTORY + " set success = false where version = '14'");
-              });
+          .useHandle(handle -> {
+            handle.execute("alter table worker drop column handlers");
+            handle.execute(
+                "update " + Schema.HISTORY + " set success = false where version = '14'");
+          });
       new Schema(database).migrate();
-      assertComplete(new Schema(database), url);
+      assertComplete(new Schema(database));
     }
   }
 
@@ -138,7 +137,7 @@ class DeploymentIT {
       int pending = schema.pending();
       CompletableFuture<Integer> other = CompletableFuture.supplyAsync(schema::migrate);
       assertThat(schema.migrate() + other.join()).isEqualTo(pending);
-      assertComplete(schema, database.dataSource().getJdbcUrl());
+      assertComplete(schema);
     }
   }
 
@@ -218,30 +217,30 @@ class DeploymentIT {
     }
   }
 
-  private static void assertComplete(Schema schema, String url) {
+  private static void assertComplete(Schema schema) {
     schema.requireCurrent();
     assertThat(schema.missing()).isEmpty();
-    flyway(url, "latest").validate();
   }
 
   private static String releasedDatabase(DatabaseProduct product) {
     String url = TestDatabases.newUrl(product);
-    flyway(url, RELEASED_VERSION).migrate();
+    migrateAsReleased(url);
     return url;
   }
 
-  /** Returns the tool with which released versions write and validate the history. */
-  private static Flyway flyway(String url, String target) {
+  /** Migrates with Flyway, which wrote the history of early versions. */
+  private static void migrateAsReleased(String url) {
     DatabaseProduct product = DatabaseProduct.ofUrl(url).orElseThrow();
-    return Flyway.configure()
+    Flyway.configure()
         .dataSource(url, null, null)
         .table(Schema.HISTORY)
-        .target(target)
+        .target(RELEASED_VERSION)
         .locations(
             MigrationFiles.folders(product).stream()
                 .map(name -> "filesystem:" + Checkout.ROOT.resolve("sql/" + name))
                 .toArray(String[]::new))
         .placeholders(Jdbi.create(url).withHandle(Dialect.of(product)::placeholders))
-        .load();
+        .load()
+        .migrate();
   }
 }

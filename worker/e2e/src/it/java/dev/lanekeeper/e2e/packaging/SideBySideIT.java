@@ -26,7 +26,6 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,7 +40,7 @@ import tools.jackson.databind.json.JsonMapper;
 @ExtendWith(BrokerExtension.class)
 @Tag("long")
 class SideBySideIT {
-  private static final String LAST_RELEASE = "a46368d6";
+  private static final String LAST_RELEASE = "0c824d01";
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
   private static final List<String> CUSTOMERS = List.of("a", "b", "c", "d");
 
@@ -53,14 +52,13 @@ class SideBySideIT {
   @BeforeAll
   static void findOrBuildOtherVersion() throws Exception {
     String given = System.getProperty("lanekeeper.jar.other-worker");
-    otherJar =
-        given == null ? build(System.getProperty("test.commit", LAST_RELEASE)) : Path.of(given);
+    otherJar = given == null ? buildLastRelease() : Path.of(given);
   }
 
-  private static Path build(String commit) throws Exception {
+  private static Path buildLastRelease() throws Exception {
     Tool git = Tool.onThePath("git", "git");
     git.run(Checkout.ROOT, "clone", "--shared", "--no-checkout", ".", source.toString());
-    git.run(source, "checkout", commit);
+    git.run(source, "checkout", LAST_RELEASE);
     Tool.onThePath("mvn", "maven")
         .run(
             source,
@@ -135,10 +133,6 @@ class SideBySideIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"simple", "push"})
-  @DisabledIfSystemProperty(
-      named = "test.commit",
-      matches = ".+",
-      disabledReason = "early workers have no relay")
   void eachVersionTakesOverTheRelayOfTheOther(String mode, TestBroker broker) throws Exception {
     String name = "relay-versions-" + mode;
     String events = name + "-events";
@@ -170,10 +164,9 @@ class SideBySideIT {
           sendPoints(sender, 41, 50);
           await()
               .atMost(TIMEOUT)
-              .until(
-                  () ->
-                      audit.query("select customer from audit where points = 50").size()
-                          >= CUSTOMERS.size());
+              .until(() ->
+                  audit.query("select customer from audit where points = 50").size()
+                      >= CUSTOMERS.size());
         }
       }
     }
