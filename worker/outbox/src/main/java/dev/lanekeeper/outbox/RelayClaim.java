@@ -26,8 +26,8 @@ import org.jdbi.v3.core.statement.Query;
  */
 record RelayClaim(String topic, String holder, QueueSelector selector, Duration duration) {
   /**
-   * Marks a holder with {@link QueueSelector#ORDERLY}. A column would stay unchanged when a relay
-   * of an earlier version takes over, which chooses other queues.
+   * Marks a holder with {@link QueueSelector#ORDERLY}. As a part of the holder, the mark changes
+   * whenever another relay takes over.
    */
   private static final String ORDERLY_PREFIX = "orderly:";
 
@@ -103,22 +103,21 @@ record RelayClaim(String topic, String holder, QueueSelector selector, Duration 
    * @throws ProgramException if its last holder has chosen queues in another way
    */
   Result acquire(Handle handle) {
-    return handle.inTransaction(
-        transaction -> {
-          Optional<ClaimState> current = readHolder(transaction);
-          current.map(ClaimState::holder).ifPresent(this::requireSameSelector);
-          if (current.isEmpty()) {
-            transaction.createUpdate(INSERT_IF_ABSENT).bind("topic", topic).execute();
-          } else if (!current.get().hasExpired() && !current.get().holder().equals(holder)) {
-            // Return before the locking query. MariaDB would lock the claim row even if it did not
-            // match the WHERE clause, which would block the active relay's renewal.
-            return new HeldByAnother();
-          }
-          boolean wasHolder = current.filter(row -> row.holder().equals(holder)).isPresent();
-          return lock(transaction)
-              .<Result>map(row -> acquire(transaction, row))
-              .orElseGet(() -> wasHolder ? new Locked() : new HeldByAnother());
-        });
+    return handle.inTransaction(transaction -> {
+      Optional<ClaimState> current = readHolder(transaction);
+      current.map(ClaimState::holder).ifPresent(this::requireSameSelector);
+      if (current.isEmpty()) {
+        transaction.createUpdate(INSERT_IF_ABSENT).bind("topic", topic).execute();
+      } else if (!current.get().hasExpired() && !current.get().holder().equals(holder)) {
+        // Return before the locking query. MariaDB would lock the claim row even if it did not
+        // match the WHERE clause, which would block the active relay's renewal.
+        return new HeldByAnother();
+      }
+      boolean wasHolder = current.filter(row -> row.holder().equals(holder)).isPresent();
+      return lock(transaction)
+          .<Result>map(row -> acquire(transaction, row))
+          .orElseGet(() -> wasHolder ? new Locked() : new HeldByAnother());
+    });
   }
 
   private void requireSameSelector(String lastHolder) {

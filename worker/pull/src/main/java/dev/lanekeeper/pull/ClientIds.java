@@ -5,8 +5,7 @@ import java.util.Optional;
 
 /**
  * The names of a worker at the brokers. They contain the id of its row in the database, so that
- * others can leave it out and release its locks when it is gone. Workers of 0.4.0 have no such
- * names.
+ * others can leave it out and release its locks when it is gone.
  */
 final class ClientIds {
   private static final String MARK = "#worker-";

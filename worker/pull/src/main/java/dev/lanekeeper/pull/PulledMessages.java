@@ -32,12 +32,11 @@ final class PulledMessages {
     Map<String, String> properties = new HashMap<>();
     message
         .getProperties()
-        .forEach(
-            (name, value) -> {
-              if (!MessageConst.STRING_HASH_SET.contains(name)) {
-                properties.put(name, value);
-              }
-            });
+        .forEach((name, value) -> {
+          if (!MessageConst.STRING_HASH_SET.contains(name)) {
+            properties.put(name, value);
+          }
+        });
     byte[] body = message.getBody() == null ? new byte[0] : message.getBody();
     if (MessageSysFlag.check(message.getSysFlag(), MessageSysFlag.COMPRESSED_FLAG)) {
       try {
@@ -69,9 +68,7 @@ final class PulledMessages {
 
   static Bookmark bookmark(MessageExt message) {
     return new Bookmark(
-        message.getQueueOffset(),
-        message.getCommitLogOffset(),
-        Instant.ofEpochMilli(message.getStoreTimestamp()));
+        message.getQueueOffset(), Instant.ofEpochMilli(message.getStoreTimestamp()));
   }
 
   /** Classic clients before 5.0 end a list of keys with a space. */

@@ -44,19 +44,13 @@ record QueueAllocation(
     List<String> workers =
         members.stream().filter(id -> PullClient.isWorkerOf(id, topic)).distinct().toList();
     own.addAll(share(worker, ofWorkers, workers));
-    // Only the shares of frozen workers move, since workers of 0.4.0 know nothing of the verdict.
+    // Only the shares of frozen workers move. All workers must compute the same shares.
     List<MessageQueue> orphaned =
         workers.stream()
             .filter(this::isGone)
             .flatMap(id -> share(id, ofWorkers, workers).stream())
             .toList();
-    own.addAll(
-        share(
-            worker,
-            orphaned,
-            workers.stream()
-                .filter(id -> ClientIds.worker(id).isPresent() && !isGone(id))
-                .toList()));
+    own.addAll(share(worker, orphaned, workers.stream().filter(id -> !isGone(id)).toList()));
     others.forEach(other -> own.removeAll(other.consumed()));
     return own;
   }

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class QueueAllocationTest {
   private static final String WORKER = "10.0.0.1@lanekeeper-orders#a#worker-1";
-  private static final String SECOND_WORKER = "10.0.0.2@lanekeeper-orders#b";
+  private static final String SECOND_WORKER = "10.0.0.2@lanekeeper-orders#b#worker-2";
   private static final String OLD_INSTANCE = "10.0.0.3@17#4711";
   private static final List<String> ALL = List.of(WORKER, SECOND_WORKER, OLD_INSTANCE);
   private static final List<MessageQueue> QUEUES =
@@ -50,12 +50,12 @@ class QueueAllocationTest {
   }
 
   @Test
-  void shareOfAFrozenWorkerGoesToThoseThatKnowTheVerdict() {
+  void shareOfAFrozenWorkerIsDividedAmongTheOthers() {
     assertThat(
             allocate(
                 List.of(WORKER, SECOND_WORKER, "10.0.0.3@lanekeeper-orders#c#worker-frozen"),
                 List.of()))
-        .containsExactly(0, 1, 4, 5);
+        .containsExactly(0, 1, 4);
   }
 
   @Test

@@ -13,7 +13,9 @@ import dev.lanekeeper.common.output.ShellWord;
 import dev.lanekeeper.common.settings.Spelling;
 import dev.lanekeeper.core.config.InboxBody;
 import dev.lanekeeper.core.config.OnExhausted;
+import dev.lanekeeper.core.config.OnUnknownEffect;
 import dev.lanekeeper.core.consumer.WorkerRules;
+import dev.lanekeeper.core.consumer.WorkerSettings;
 import dev.lanekeeper.core.message.RawMessage;
 import dev.lanekeeper.core.store.consumer.ConsumerRules;
 import dev.lanekeeper.core.store.consumer.Rule;
@@ -32,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -81,7 +84,7 @@ class OperatorCommandsIT {
    */
   @Test
   void redriveWithADifferentHandlerThanTheWorkersIsRefused() {
-    registerWorkerWithHandlers("http");
+    addStoppedWorker("http");
 
     CommandRun forgotten = run("groups", "redrive", "A");
     assertThat(forgotten.exitCode()).isEqualTo(78);
@@ -89,19 +92,21 @@ class OperatorCommandsIT {
     assertThat(run("groups", "redrive", "A", "--handler", "ledger").exitCode()).isEqualTo(78);
     assertThat(run("groups", "redrive", "A", "--handler", "ledger", "--force").exitCode()).isZero();
 
-    registerWorkerWithHandlers("ledger", "http");
+    addStoppedWorker("ledger", "http");
     assertThat(run("groups", "redrive", "B").exitCode()).isZero();
   }
 
-  private void registerWorkerWithHandlers(String... handlers) {
+  private void addStoppedWorker(String... handlers) {
     WorkerRow.Identity worker =
         new WorkerRow.Identity(
             ProcessingFixture.CONSUMER_GROUP, "test", "host", 1, "1", "simple", List.of(handlers));
-    fixture
-        .database()
-        .jdbi()
-        .useTransaction(
-            handle -> new WorkerRows().insert(handle, "w", worker, WorkerState.RECEIVING));
+    Jdbi jdbi = fixture.database().jdbi();
+    new WorkerSettings(jdbi, worker.consumerGroup())
+        .record(worker.handlers(), OnUnknownEffect.AUTO);
+    jdbi.useTransaction(handle -> {
+      new WorkerRows().insert(handle, "w", worker, WorkerState.RECEIVING);
+      new WorkerRows().stop(handle, worker.consumerGroup(), "w");
+    });
   }
 
   @Test
@@ -187,10 +192,9 @@ class OperatorCommandsIT {
   /** With --help a command is parsed and not run. */
   @Test
   void everySuggestedCommandParses() throws IOException {
-    fixture.handlerDoes(
-        (message, handle) -> {
-          throw new RejectedMessageException("the amount is negative");
-        });
+    fixture.handlerDoes((message, handle) -> {
+      throw new RejectedMessageException("the amount is negative");
+    });
     fixture.process(sequenced("rejected", 1));
     fixture.handlerSucceeds();
     fixture.process(sequenced("conflict", 2));

@@ -68,11 +68,9 @@ final class GroupChanges {
   }
 
   private String acceptHead(Form form) {
-    // The forms of released versions have no such field.
-    ExpectedHead expected = form.text("head").isEmpty() ? ExpectedHead.ANY : head(form);
     AcceptHeadAction.Result result =
         groups.execute(
-            form.group(), new AcceptHeadAction(expected, true), form.operatorWithReason());
+            form.group(), new AcceptHeadAction(head(form), true), form.operatorWithReason());
     return result.conflicts() == 0
         ? form.group().name() + " continues with its latest content."
         : form.group().name()

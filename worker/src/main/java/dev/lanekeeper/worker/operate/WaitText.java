@@ -13,11 +13,10 @@ public final class WaitText {
   /** Returns its age, place and group, such as "12 s, deferred, group A". */
   public static String figure(LongestWait wait) {
     return wait.age()
-        .map(
-            age ->
-                wait.message()
-                    .map(message -> DurationText.of(age) + ", " + location(message))
-                    .orElse("none"))
+        .map(age ->
+            wait.message()
+                .map(message -> DurationText.of(age) + ", " + location(message))
+                .orElse("none"))
         .orElse("unknown");
   }
 
@@ -39,8 +38,6 @@ public final class WaitText {
           Optional.of(
               "The broker is not seen, so only received messages count. Workers read it with"
                   + " --name-server, unless they have an SQL filter.");
-      case OLDER_WORKER ->
-          Optional.of("The broker is not seen, and a worker of an older version reports no age.");
       case NO_WORKER -> Optional.of("The broker is not seen, because no worker reports.");
     };
   }

@@ -146,10 +146,9 @@ class EndlessRetriesTest {
 
   @Test
   void recordedErrorHasNoPassword() {
-    fixture.handlerDoes(
-        (message, handle) -> {
-          throw new EnvironmentException("cannot reach https://shop:s3cret@tax.example/rates");
-        });
+    fixture.handlerDoes((message, handle) -> {
+      throw new EnvironmentException("cannot reach https://shop:s3cret@tax.example/rates");
+    });
 
     first().fails(5);
 
@@ -227,7 +226,7 @@ class EndlessRetriesTest {
   }
 
   @Test
-  void rowThatAnOlderWorkerHasLeftBehindDoesNotConcernTheNextReader() {
+  void rowThatIsLeftOverFromAnAppliedMessageDoesNotConcernTheNextReader() {
     failInBroker(TestDelivery.first(), 5);
     fixture.simulateCrash();
     fixture.handlerSucceeds();
@@ -308,11 +307,8 @@ class EndlessRetriesTest {
   void explainShowsWhyARedriveStoppedAtALaterMessage() {
     parkB("no currency");
     fixture.process(unsequenced("B", "2"));
-    fixture.handlerDoes(
-        (message, handle) ->
-            message.dedupKey().id().equals("1")
-                ? Optional.empty()
-                : serviceIsDown(message, handle));
+    fixture.handlerDoes((message, handle) ->
+        message.dedupKey().id().equals("1") ? Optional.empty() : serviceIsDown(message, handle));
 
     fixture.redrive("B");
 
@@ -330,10 +326,9 @@ class EndlessRetriesTest {
   }
 
   private void parkB(String error) {
-    fixture.handlerDoes(
-        (message, handle) -> {
-          throw new RejectedMessageException(error);
-        });
+    fixture.handlerDoes((message, handle) -> {
+      throw new RejectedMessageException(error);
+    });
     fixture.process(unsequenced("B", "1"));
   }
 

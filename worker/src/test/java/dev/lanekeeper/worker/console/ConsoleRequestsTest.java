@@ -9,8 +9,6 @@ import dev.lanekeeper.api.RejectedMessageException;
 import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
-import dev.lanekeeper.core.config.OnUnknownEffect;
-import dev.lanekeeper.core.consumer.WorkerSettings;
 import dev.lanekeeper.engine.internal.operate.request.RequestClient;
 import dev.lanekeeper.testing.InProcessCommands;
 import dev.lanekeeper.testing.ProcessingFixture;
@@ -36,8 +34,6 @@ class ConsoleRequestsTest {
 
   @Test
   void workerExecutesARedriveAfterTheConsoleHasStopped() throws Exception {
-    new WorkerSettings(fixture.database().jdbi(), CONSUMER_GROUP)
-        .record(List.of("application"), OnUnknownEffect.AUTO);
     String page;
     try (Console console = consoleWithoutHandler()) {
       FormClient client = new FormClient(console.url());
@@ -62,6 +58,7 @@ class ConsoleRequestsTest {
 
   @Test
   void formShowsWhyNoProcessCanExecuteARequest() throws Exception {
+    fixture.execute("update worker set state = 'stopped'");
     try (Console console = consoleWithoutHandler()) {
       FormClient client = new FormClient(console.url());
       client.signIn(TOKEN);

@@ -100,17 +100,16 @@ public final class EventMessage {
 
   /**
    * Returns a copy that has each CloudEvents extension attribute twice: with and without the prefix
-   * {@code CE_}. The CloudEvents SDKs read only prefixed extensions, and older workers only
-   * unprefixed ones.
+   * {@code CE_}. The CloudEvents SDKs read only prefixed extensions, while other readers may expect
+   * the documented unprefixed ones.
    */
   public EventMessage withPrefixedExtensions() {
     Map<String, String> prefixed = new HashMap<>();
-    properties.forEach(
-        (name, value) -> {
-          if (!name.startsWith(MessageAttributes.PREFIX)) {
-            prefixed.put(MessageAttributes.PREFIX + name, value);
-          }
-        });
+    properties.forEach((name, value) -> {
+      if (!name.startsWith(MessageAttributes.PREFIX)) {
+        prefixed.put(MessageAttributes.PREFIX + name, value);
+      }
+    });
     return withPropertiesIfAllowed(prefixed);
   }
 

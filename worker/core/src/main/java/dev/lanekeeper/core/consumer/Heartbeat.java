@@ -38,7 +38,6 @@ final class Heartbeat {
   private final Member member;
   private final WorkerRow.Identity worker;
   private final Admission admission;
-  private volatile boolean hadUnregisteredWorkers;
   private volatile boolean hasFailed;
   private volatile boolean isResuming;
   private boolean hasRow;
@@ -58,13 +57,6 @@ final class Heartbeat {
     this.member = member;
     this.worker = worker;
     this.admission = admission;
-  }
-
-  /**
-   * Returns whether only workers without a row have run before, whose crashes cannot be detected.
-   */
-  boolean hadUnregisteredWorkers() {
-    return hadUnregisteredWorkers;
   }
 
   /** Writes the first heartbeat, and throws if that fails. */
@@ -148,10 +140,8 @@ final class Heartbeat {
     if (hasRow) {
       // In a transaction, a worker that freezes would keep its row locked against the verdict.
       boolean isKnown =
-          reserved.withHandle(
-              handle ->
-                  rows.heartbeat(
-                      handle, group, member.id(), state, runningCount, current, isPeriodic));
+          reserved.withHandle(handle ->
+              rows.heartbeat(handle, group, member.id(), state, runningCount, current, isPeriodic));
       if (isKnown) {
 
         return;
@@ -159,14 +149,10 @@ final class Heartbeat {
       // This worker's row is gone, as after a restore from a backup, so register again.
       hasRow = false;
     }
-    jdbi.useTransaction(
-        handle -> {
-          if (crashes.hadUnregisteredWorkers(handle, group)) {
-            hadUnregisteredWorkers = true;
-          }
-          rows.insert(handle, member.id(), worker, state);
-          rows.reportHealth(handle, group, member.id(), current);
-        });
+    jdbi.useTransaction(handle -> {
+      rows.insert(handle, member.id(), worker, state);
+      rows.reportHealth(handle, group, member.id(), current);
+    });
     hasRow = true;
   }
 
@@ -185,13 +171,12 @@ final class Heartbeat {
   synchronized void end() {
     hasEnded = true;
     member.setReceiving(false);
-    jdbi.useTransaction(
-        handle -> {
-          if (hasFailed) {
-            crashes.declareFailed(handle, worker.consumerGroup(), member.id());
-          } else {
-            rows.stop(handle, worker.consumerGroup(), member.id());
-          }
-        });
+    jdbi.useTransaction(handle -> {
+      if (hasFailed) {
+        crashes.declareFailed(handle, worker.consumerGroup(), member.id());
+      } else {
+        rows.stop(handle, worker.consumerGroup(), member.id());
+      }
+    });
   }
 }

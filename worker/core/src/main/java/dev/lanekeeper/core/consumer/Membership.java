@@ -95,11 +95,7 @@ final class Membership {
             gate);
     this.peers =
         new PeerWatch(
-            jdbi,
-            member,
-            heartbeat,
-            consumer.settings().get(CoreSettings.CAUTIOUS_START),
-            time::nanoTime);
+            jdbi, member, consumer.settings().get(CoreSettings.CAUTIOUS_START), time::nanoTime);
   }
 
   /** Registers the worker, and throws if that fails. */
@@ -135,18 +131,15 @@ final class Membership {
                 PeerWatch.POLL_INTERVAL,
                 () -> peers.check(receiver::isDisconnected))
             .always()
-            .onlyIf(
-                () ->
-                    peers.isDue()
-                        || (member.has(Kind.SILENT_WORKER) && !gate.has(Hindrance.PAUSED))),
+            .onlyIf(() ->
+                peers.isDue() || (member.has(Kind.SILENT_WORKER) && !gate.has(Hindrance.PAUSED))),
         urgent("other workers", SECOND, () -> heartbeat.run(status))
             .always()
-            .atStop(
-                () -> {
-                  pendingWrites.flush();
-                  heartbeat.end();
-                  handover.ifPresent(Handover::reportRest);
-                }));
+            .atStop(() -> {
+              pendingWrites.flush();
+              heartbeat.end();
+              handover.ifPresent(Handover::reportRest);
+            }));
   }
 
   /** Returns whether the heartbeats are late. They wait neither for handlers nor for the pool. */

@@ -42,8 +42,8 @@ final class PeerWatch {
   private static final Duration MAX_DISCONNECTED_SILENCE = Duration.ofSeconds(2);
 
   /**
-   * The silence after which a crash is assumed without a verdict, as for a worker of an older
-   * version.
+   * The silence after which a crash is assumed without a verdict, as when the own heartbeats of the
+   * judging worker are late.
    */
   private static final Duration SUSPICIOUS_SILENCE = Duration.ofSeconds(10);
 
@@ -55,7 +55,6 @@ final class PeerWatch {
   private final String consumerGroup;
   private final String id;
   private final Member member;
-  private final Heartbeat heartbeat;
   private final Duration cautiousStart;
   private final LongSupplier nanoTime;
   private final Set<String> freed = new HashSet<>();
@@ -74,18 +73,11 @@ final class PeerWatch {
    * @param cautiousStart how long after a crash its messages may be redelivered; zero to suspect
    *     none
    */
-  PeerWatch(
-      Jdbi jdbi,
-      Member member,
-      Heartbeat heartbeat,
-      Duration cautiousStart,
-      LongSupplier nanoTime) {
+  PeerWatch(Jdbi jdbi, Member member, Duration cautiousStart, LongSupplier nanoTime) {
     this.jdbi = jdbi;
     this.consumerGroup = member.consumerGroup();
     this.id = member.id();
     this.member = member;
-    this.heartbeat = heartbeat;
-
     this.cautiousStart = cautiousStart;
     this.nanoTime = nanoTime;
   }
@@ -118,14 +110,13 @@ final class PeerWatch {
   void check(Predicate<String> isDisconnected) {
     long changes = member.changes();
     checkedAt = nanoTime.getAsLong();
-    jdbi.useHandle(
-        handle -> {
-          List<Peer> all = crashes.unstopped(handle, consumerGroup);
-          all.stream()
-              .filter(peer -> peer.id().equals(id))
-              .findFirst()
-              .ifPresent(self -> check(handle, self, all, isDisconnected));
-        });
+    jdbi.useHandle(handle -> {
+      List<Peer> all = crashes.unstopped(handle, consumerGroup);
+      all.stream()
+          .filter(peer -> peer.id().equals(id))
+          .findFirst()
+          .ifPresent(self -> check(handle, self, all, isDisconnected));
+    });
     checkedChanges = changes;
   }
 
@@ -134,9 +125,6 @@ final class PeerWatch {
     boolean startedRecently = self.startedAt().plus(cautiousStart).isAfter(self.readAt());
     Set<String> nowGone = new HashSet<>();
     Set<String> nowCrashed = new HashSet<>();
-    if (startedRecently && heartbeat.hadUnregisteredWorkers()) {
-      nowCrashed.add("unregistered");
-    }
     for (Peer peer : all.stream().filter(other -> !other.equals(self)).toList()) {
       if (peer.isGone() || (isOverdue(peer, isDisconnected) && declareGone(handle, peer))) {
         nowGone.add(peer.id());

@@ -131,9 +131,7 @@ final class StoredWork {
   }
 
   private boolean hasDeferredWork() {
-    return member.has(Kind.DEFERRED)
-        || !deferrals.isEmpty()
-        || deferrals.backlog().hasOlderWorker();
+    return member.has(Kind.DEFERRED) || !deferrals.isEmpty();
   }
 
   /**

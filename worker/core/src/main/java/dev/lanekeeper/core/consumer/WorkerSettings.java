@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 import org.jdbi.v3.core.Jdbi;
 
 /**
@@ -46,45 +45,32 @@ public record WorkerSettings(Jdbi jdbi, String consumerGroup) {
       on conflict do nothing
       """;
 
-  /**
-   * Selects the names of a consumer group's handlers. Earlier worker versions recorded them only in
-   * the {@code worker} table, separated by commas.
-   */
   private static final String HANDLERS =
-      """
-      select name from consumer_handler where consumer_group = :consumer_group
-      union all
-      select handlers from worker where consumer_group = :consumer_group and handlers is not null
-      """;
+      "select name from consumer_handler where consumer_group = :consumer_group";
 
   /** Records the settings of a starting worker. */
   public void record(List<String> handlers, OnUnknownEffect policy) {
-    Set<String> names = new TreeSet<>(allHandlers());
-    names.addAll(handlers);
+    Set<String> names = new TreeSet<>(handlers);
     names.removeIf(name -> name.length() > MAX_NAME_LENGTH);
-    jdbi.useTransaction(
-        handle -> {
-          for (String sql : List.of(INSERT_POLICY, UPDATE_POLICY)) {
-            handle
-                .createUpdate(sql)
-                .bind("consumer_group", consumerGroup)
-                .bind("setting", policy.name().toLowerCase(Locale.ROOT))
-                .execute();
-          }
-          for (String name : names) {
-            handle
-                .createUpdate(INSERT_HANDLER)
-                .bind("consumer_group", consumerGroup)
-                .bind("name", name)
-                .execute();
-          }
-        });
+    jdbi.useTransaction(handle -> {
+      for (String sql : List.of(INSERT_POLICY, UPDATE_POLICY)) {
+        handle
+            .createUpdate(sql)
+            .bind("consumer_group", consumerGroup)
+            .bind("setting", policy.name().toLowerCase(Locale.ROOT))
+            .execute();
+      }
+      for (String name : names) {
+        handle
+            .createUpdate(INSERT_HANDLER)
+            .bind("consumer_group", consumerGroup)
+            .bind("name", name)
+            .execute();
+      }
+    });
   }
 
-  /**
-   * Returns the policy of the worker that started last; empty if only older worker versions, which
-   * do not record it, have run.
-   */
+  /** Returns the policy of the worker that started last; empty if no worker has recorded one. */
   public Optional<OnUnknownEffect> effectPolicy() {
     return query(POLICY).stream()
         .findFirst()
@@ -98,11 +84,7 @@ public record WorkerSettings(Jdbi jdbi, String consumerGroup) {
 
   /** Returns every handler that a worker has had, sorted by name. */
   public List<String> allHandlers() {
-    return query(HANDLERS).stream()
-        .flatMap(names -> Stream.of(names.split(",", -1)))
-        .distinct()
-        .sorted()
-        .toList();
+    return query(HANDLERS).stream().sorted().toList();
   }
 
   private List<String> query(String sql) {

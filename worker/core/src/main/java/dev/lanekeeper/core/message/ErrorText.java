@@ -30,7 +30,7 @@ public final class ErrorText {
 
   private static final String NO_MESSAGE = "the handler failed without a message";
 
-  /** Matches the class name that earlier versions stored in front of an error. */
+  /** Matches the class name in front of an error, as in MyBatis's errors and in old rows. */
   private static final Pattern CLASS_NAME =
       Pattern.compile("^(?:[a-z][a-z0-9_]*+\\.)++[A-Z][\\w$]*(?:: |$)");
 

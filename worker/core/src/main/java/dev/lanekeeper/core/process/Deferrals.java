@@ -10,7 +10,6 @@ import dev.lanekeeper.core.process.failure.FailureClassifier;
 import dev.lanekeeper.core.process.transaction.MessageTransaction;
 import dev.lanekeeper.core.store.GroupKey;
 import dev.lanekeeper.core.store.IncomingMessage;
-import dev.lanekeeper.core.store.consumer.OlderWorkers;
 import dev.lanekeeper.core.store.deferred.DeferredClaims;
 import dev.lanekeeper.core.store.deferred.DeferredCopy;
 import dev.lanekeeper.core.store.deferred.DeferredMessage;
@@ -69,7 +68,7 @@ public final class Deferrals {
   private final ProcessingScope scope;
   private final DeferredClaims claims;
   private final Decoder decoder;
-  private volatile DeferredBacklog backlog = DeferredBacklog.UNKNOWN;
+  private volatile DeferredBacklog backlog = DeferredBacklog.EMPTY;
 
   Deferrals(ProcessingScope scope, DeferredClaims claims, Decoder decoder) {
     this.scope = scope;
@@ -88,11 +87,6 @@ public final class Deferrals {
 
   private boolean store(List<Request> requests, int maxPerGroup, boolean isClaimed) {
     GroupKey first = requests.get(0).envelope().key();
-    if (backlog.hasOlderWorker()) {
-      return refuse(
-          first,
-          "a worker of an older version ran within the last hour and has not stopped cleanly");
-    }
     if (maxPerGroup != UNLIMITED
         && (totalMessages.get() >= (long) MAX_FULL_GROUPS * maxPerGroup
             || totalBytes.get() >= MAX_TOTAL_BYTES)) {
@@ -219,17 +213,16 @@ public final class Deferrals {
   public List<GroupKey> releaseEmpty(List<GroupKey> keys) {
     return scope
         .jdbi()
-        .withHandle(
-            handle -> {
-              List<GroupKey> empty = withoutMessages(handle, keys);
-              if (empty.isEmpty()) {
-                return empty;
-              }
-              claims.release(handle, empty);
-              // Check again: another worker may have deferred messages just before the release, and
-              // relied on this worker's claim to process them.
-              return withoutMessages(handle, empty);
-            });
+        .withHandle(handle -> {
+          List<GroupKey> empty = withoutMessages(handle, keys);
+          if (empty.isEmpty()) {
+            return empty;
+          }
+          claims.release(handle, empty);
+          // Check again: another worker may have deferred messages just before the release, and
+          // relied on this worker's claim to process them.
+          return withoutMessages(handle, empty);
+        });
   }
 
   private List<GroupKey> withoutMessages(Handle handle, List<GroupKey> keys) {
@@ -313,12 +306,8 @@ public final class Deferrals {
     backlog =
         scope
             .jdbi()
-            .withHandle(
-                handle ->
-                    new DeferredBacklog(
-                        messages.groups(handle, consumerGroup),
-                        claims.list(handle),
-                        new OlderWorkers().mayBeRunning(handle, consumerGroup)));
+            .withHandle(handle ->
+                new DeferredBacklog(messages.groups(handle, consumerGroup), claims.list(handle)));
     totalMessages.set(backlog.messages());
     totalBytes.set(backlog.bytes());
     return backlog;

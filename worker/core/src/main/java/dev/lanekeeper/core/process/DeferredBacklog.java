@@ -14,14 +14,10 @@ import java.util.stream.Stream;
  * @param groups the groups that have deferred messages, longest waiting first
  * @param claims the claims of all workers; a claim is an expiring, exclusive right to process a
  *     group's deferred messages
- * @param hasOlderWorker whether a worker of an older version, which does not support deferred
- *     messages, may be running
  */
-public record DeferredBacklog(
-    List<DeferredGroup> groups, Map<GroupKey, Claims.Status> claims, boolean hasOlderWorker) {
+public record DeferredBacklog(List<DeferredGroup> groups, Map<GroupKey, Claims.Status> claims) {
 
-  /** The value to use until the deferred messages have been read from the database. */
-  static final DeferredBacklog UNKNOWN = new DeferredBacklog(List.of(), Map.of(), true);
+  static final DeferredBacklog EMPTY = new DeferredBacklog(List.of(), Map.of());
 
   public long messages() {
     return groups.stream().mapToLong(DeferredGroup::messages).sum();

@@ -97,7 +97,6 @@ final class Audit {
   private final Set<QueueOffset> offsetsAfterGap = new HashSet<>();
 
   private final Set<String> truncatedQueues = new HashSet<>();
-  private boolean foundOlderWorker;
   private Optional<Gap> gap = Optional.empty();
 
   /**
@@ -123,20 +122,19 @@ final class Audit {
     this.checkpoints = settings.checkpoints().read(handle);
     expected
         .checkpoints()
-        .forEach(
-            (queue, known) -> {
-              Instant knownAt = known.reuse().map(Checkpoints.Reuse::at).orElse(Instant.EPOCH);
-              if (checkpoints.containsKey(queue)
-                  && reuse(queue).filter(reuse -> reuse.at().isAfter(knownAt)).isPresent()) {
-                truncatedQueues.add(queue);
-              }
-            });
+        .forEach((queue, known) -> {
+          Instant knownAt = known.reuse().map(Checkpoints.Reuse::at).orElse(Instant.EPOCH);
+          if (checkpoints.containsKey(queue)
+              && reuse(queue).filter(reuse -> reuse.at().isAfter(knownAt)).isPresent()) {
+            truncatedQueues.add(queue);
+          }
+        });
     this.expected = expected.without(truncatedQueues);
     checkpoints.forEach(
         (queue, checkpoint) -> firstUnrecordedOffset.put(queue, checkpoint.nextOffset()));
     settledOffsetRows.forEach(this::add);
     if (!hasGaps()) {
-      foundOlderWorker = !scan(scanStart(), now.plus(MAX_TIME_ERROR), this::add);
+      scan(scanStart(), now.plus(MAX_TIME_ERROR), this::add);
     }
   }
 
@@ -144,7 +142,7 @@ final class Audit {
    * Scans a period like {@link SettledOffsets#scanApplied}, but leaves out the offsets of messages
    * that the broker has lost.
    */
-  private boolean scan(Instant since, Instant until, Consumer<QueueOffset> action) {
+  private void scan(Instant since, Instant until, Consumer<QueueOffset> action) {
     Instant end =
         Stream.concat(
                 checkpoints.values().stream().flatMap(checkpoint -> checkpoint.reuse().stream()),
@@ -153,21 +151,22 @@ final class Audit {
             .filter(at -> at.isAfter(since) && at.isBefore(until))
             .min(Comparator.naturalOrder())
             .orElse(until);
-    boolean isComplete =
-        settings
-            .settledOffsets()
-            .scanApplied(
-                handle,
-                since,
-                end,
-                found -> {
-                  if (reuse(found.queue())
-                      .filter(reuse -> reuse.at().isAfter(since) && found.offset() >= reuse.from())
-                      .isEmpty()) {
-                    action.accept(found);
-                  }
-                });
-    return (end.equals(until) || scan(end, until, action)) && isComplete;
+    settings
+        .settledOffsets()
+        .scanApplied(
+            handle,
+            since,
+            end,
+            found -> {
+              if (reuse(found.queue())
+                  .filter(reuse -> reuse.at().isAfter(since) && found.offset() >= reuse.from())
+                  .isEmpty()) {
+                action.accept(found);
+              }
+            });
+    if (!end.equals(until)) {
+      scan(end, until, action);
+    }
   }
 
   /**
@@ -265,14 +264,13 @@ final class Audit {
     Map<String, Long> starts = new TreeMap<>();
     expected
         .startingPoints()
-        .forEach(
-            (queue, position) -> {
-              if (position.offset() > 0
-                  && !checkpoints.containsKey(queue)
-                  && settings.addedQueues().isAdded(handle, queue)) {
-                starts.put(queue, position.offset());
-              }
-            });
+        .forEach((queue, position) -> {
+          if (position.offset() > 0
+              && !checkpoints.containsKey(queue)
+              && settings.addedQueues().isAdded(handle, queue)) {
+            starts.put(queue, position.offset());
+          }
+        });
     if (!starts.isEmpty()) {
       Consumer<QueueOffset> lower =
           found ->
@@ -295,13 +293,12 @@ final class Audit {
     Set<String> brokers = new TreeSet<>();
     expected
         .startingPoints()
-        .forEach(
-            (queue, position) -> {
-              Checkpoint checkpoint = checkpoints.get(queue);
-              if (checkpoint != null && isRecreated(checkpoint, position)) {
-                brokers.add(broker(queue));
-              }
-            });
+        .forEach((queue, position) -> {
+          Checkpoint checkpoint = checkpoints.get(queue);
+          if (checkpoint != null && isRecreated(checkpoint, position)) {
+            brokers.add(broker(queue));
+          }
+        });
     return brokers;
   }
 
@@ -329,9 +326,8 @@ final class Audit {
     return expected.applied().stream()
         .filter(message -> !inbox.hasRowOf(handle, message))
         .findFirst()
-        .map(
-            message ->
-                "message " + message.raw().messageId() + " was applied, but is not in the inbox");
+        .map(message ->
+            "message " + message.raw().messageId() + " was applied, but is not in the inbox");
   }
 
   private Optional<String> missingCheckpoint() {
@@ -359,26 +355,24 @@ final class Audit {
 
   private Optional<Gap> gapBelow(String queue, long offset) {
     return missingBelow(queue, offset)
-        .map(
-            evidence -> {
-              long end =
-                  offsetsAfterGap.stream()
-                      .filter(recorded -> recorded.queue().equals(queue))
-                      .mapToLong(QueueOffset::offset)
-                      .reduce(offset, Math::min);
-              Instant advancedAt = Objects.requireNonNull(checkpoints.get(queue)).advancedAt();
-              boolean hasOtherReceivers =
-                  new WorkerRows()
-                      .hasOtherReceivers(
-                          handle, settings.consumerGroup(), settings.workerId(), advancedAt);
-              Duration margin =
-                  state.resolvedAt().isAfter(advancedAt) ? REPEATED_RESET_MARGIN : RESET_MARGIN;
-              return new Gap(
-                  queue,
-                  end,
-                  loss(
-                      hasOtherReceivers ? LossCause.UNKNOWN : LossCause.SKIPPED, evidence, margin));
-            });
+        .map(evidence -> {
+          long end =
+              offsetsAfterGap.stream()
+                  .filter(recorded -> recorded.queue().equals(queue))
+                  .mapToLong(QueueOffset::offset)
+                  .reduce(offset, Math::min);
+          Instant advancedAt = Objects.requireNonNull(checkpoints.get(queue)).advancedAt();
+          boolean hasOtherReceivers =
+              new WorkerRows()
+                  .hasOtherReceivers(
+                      handle, settings.consumerGroup(), settings.workerId(), advancedAt);
+          Duration margin =
+              state.resolvedAt().isAfter(advancedAt) ? REPEATED_RESET_MARGIN : RESET_MARGIN;
+          return new Gap(
+              queue,
+              end,
+              loss(hasOtherReceivers ? LossCause.UNKNOWN : LossCause.SKIPPED, evidence, margin));
+        });
   }
 
   /**
@@ -425,18 +419,16 @@ final class Audit {
 
   private Optional<String> missingOffset() {
     return expected.settled().stream()
-        .filter(
-            offset ->
-                offset.offset() >= firstUnrecordedOffset(offset.queue())
-                    && !offsetsAfterGap.contains(offset))
+        .filter(offset ->
+            offset.offset() >= firstUnrecordedOffset(offset.queue())
+                && !offsetsAfterGap.contains(offset))
         .findFirst()
-        .map(
-            offset ->
-                "offset "
-                    + offset.offset()
-                    + " of queue "
-                    + offset.queue()
-                    + " was settled, but is not recorded");
+        .map(offset ->
+            "offset "
+                + offset.offset()
+                + " of queue "
+                + offset.queue()
+                + " was settled, but is not recorded");
   }
 
   /**
@@ -449,10 +441,8 @@ final class Audit {
     Instant resetTo =
         checkpoints.values().stream()
             // Older versions have stored send times that are still in the future.
-            .map(
-                checkpoint ->
-                    new BrokerPosition(checkpoint.nextOffset(), checkpoint.sentAt())
-                        .storedAfter(now))
+            .map(checkpoint ->
+                new BrokerPosition(checkpoint.nextOffset(), checkpoint.sentAt()).storedAfter(now))
             .min(Comparator.naturalOrder())
             .map(time -> time.minus(safeMargin).truncatedTo(ChronoUnit.SECONDS))
             .orElse(Instant.EPOCH);
@@ -474,12 +464,11 @@ final class Audit {
   }
 
   /**
-   * Returns whether this worker uses a tag filter, shares its group with other consumers, or has
-   * found inbox rows that an older version wrote without offsets. All cause gaps in the recorded
-   * offsets, which the worker must report to the other workers.
+   * Returns whether this worker uses a tag filter, or shares its group with other consumers. Both
+   * cause gaps in the recorded offsets, which the worker must report to the other workers.
    */
   boolean hasUnreportedGaps() {
-    return settings.isFiltered() || expected.hadOtherConsumers() || foundOlderWorker;
+    return settings.isFiltered() || expected.hadOtherConsumers();
   }
 
   /** Returns a queue's first offset that has no record, or -1 if the queue has no checkpoint. */

@@ -25,30 +25,23 @@ import org.jdbi.v3.core.statement.SqlStatement;
  * a restore or a failover. A <em>rewind</em> repairs such a loss: it resets the broker's offsets to
  * the checkpoints, so that the messages are delivered again.
  *
- * <p>Tag filters, workers of older versions and unordered deliveries advance the broker's offset
- * without such records. While these <em>gaps</em> occur, a missing record does not prove a loss,
- * and the checkpoints are not <em>exact</em>.
+ * <p>Tag filters, other consumers and unordered deliveries advance the broker's offset without such
+ * records. While these <em>gaps</em> occur, a missing record does not prove a loss, and the
+ * checkpoints are not <em>exact</em>.
  */
 public record Checkpoints(String consumerGroup, String topic) {
 
   /**
    * Selects the {@link TopicState}. While a cause of gaps in the recorded offsets exists, workers
-   * refresh a timestamp every few seconds: {@code gaps_at} for a tag filter or inbox rows without
-   * offsets, {@code heartbeat_at} for an older worker, and {@code unordered_at} for unordered
-   * deliveries. The checkpoints were last compared with the inbox at {@code scanned_at}. Gaps are
-   * assumed if one of the three timestamps is at or after {@code scanned_at - 30 s}. A worker that
-   * stopped cleanly before that comparison is ignored.
+   * refresh a timestamp every few seconds: {@code gaps_at} for a tag filter or another consumer,
+   * and {@code unordered_at} for unordered deliveries. The checkpoints were last compared with the
+   * inbox at {@code scanned_at}. Gaps are assumed if either timestamp is at or after {@code
+   * scanned_at - 30 s}.
    */
   private static final String SELECT_TOPIC =
       """
       select scanned_at, resolved_at, recreated_at, retention_seconds,
              coalesce(t.gaps_at >= t.scanned_at - interval '30' second, false)
-             or exists (select 1
-                          from worker w
-                         where w.consumer_group = t.consumer_group and w.topic = t.topic
-                           and w.records_offsets is null
-                           and w.heartbeat_at >= t.scanned_at - interval '30' second
-                           and (w.state <> 'stopped' or w.heartbeat_at >= t.scanned_at))
              or exists (select 1
                           from queue_position p
                          where p.consumer_group = t.consumer_group and p.topic = t.topic
@@ -150,8 +143,8 @@ public record Checkpoints(String consumerGroup, String topic) {
       """;
 
   /**
-   * Selects the offsets in {@code queue_progress}, which only earlier versions write. They are the
-   * fallback for queues without a checkpoint.
+   * Selects the offsets that version 0.2.0 has stored, which are the fallback for queues without a
+   * checkpoint. They cannot become checkpoints, because they lack a safe {@code sent_at}.
    */
   private static final String SELECT_PROGRESS =
       """
@@ -200,7 +193,7 @@ public record Checkpoints(String consumerGroup, String topic) {
    *     operator; {@link Instant#EPOCH} if never
    * @param recreatedAt when workers last found that the topic was created again; {@link
    *     Instant#EPOCH} if never
-   * @param hasGaps whether a tag filter, an older worker or an unordered delivery may have left
+   * @param hasGaps whether a tag filter, another consumer or an unordered delivery may have left
    *     acknowledged offsets unrecorded since {@code scannedAt}
    * @param inboxRetention how long the workers keep inbox rows; empty if they never delete them
    */
@@ -219,10 +212,7 @@ public record Checkpoints(String consumerGroup, String topic) {
     }
   }
 
-  /**
-   * Returns the state of the topic's checkpoints; empty if only earlier versions have used the
-   * database.
-   */
+  /** Returns the state of the topic's checkpoints; empty until a worker has recorded it. */
   public Optional<TopicState> state(Handle handle) {
     return Rows.of(bind(handle.createQuery(SELECT_TOPIC)), TopicRow.class)
         .findOne()
@@ -252,11 +242,9 @@ public record Checkpoints(String consumerGroup, String topic) {
   public Map<String, Long> recoveryPoint(Handle handle) {
     Map<String, Long> offsets = new TreeMap<>();
     bind(handle.createQuery(SELECT_PROGRESS))
-        .map(
-            (row, context) ->
-                new QueueOffset(
-                    row.getString("broker") + "/" + row.getInt("queue"),
-                    row.getLong("next_offset")))
+        .map((row, context) ->
+            new QueueOffset(
+                row.getString("broker") + "/" + row.getInt("queue"), row.getLong("next_offset")))
         .forEach(progress -> offsets.put(progress.queue(), progress.offset()));
     read(handle).forEach((queue, checkpoint) -> offsets.put(queue, checkpoint.nextOffset()));
     return offsets;
@@ -347,18 +335,17 @@ public record Checkpoints(String consumerGroup, String topic) {
   void write(Handle handle, Map<String, Checkpoint> stored, Map<String, Checkpoint> current) {
     try (PreparedBatch inserts = handle.prepareBatch(INSERT_QUEUE);
         PreparedBatch updates = handle.prepareBatch(UPDATE_QUEUE)) {
-      current.forEach(
-          (queue, checkpoint) -> {
-            if (!stored.containsKey(queue)) {
-              Optional<Reuse> reuse = checkpoint.reuse();
-              bind(inserts, queue, checkpoint)
-                  .bind("reused_from", reuse.map(Reuse::from).orElse(null))
-                  .bind("reused_at", reuse.map(Reuse::at).map(Timestamp::from).orElse(null))
-                  .add();
-            } else if (!checkpoint.equals(stored.get(queue))) {
-              bind(updates, queue, checkpoint).add();
-            }
-          });
+      current.forEach((queue, checkpoint) -> {
+        if (!stored.containsKey(queue)) {
+          Optional<Reuse> reuse = checkpoint.reuse();
+          bind(inserts, queue, checkpoint)
+              .bind("reused_from", reuse.map(Reuse::from).orElse(null))
+              .bind("reused_at", reuse.map(Reuse::at).map(Timestamp::from).orElse(null))
+              .add();
+        } else if (!checkpoint.equals(stored.get(queue))) {
+          bind(updates, queue, checkpoint).add();
+        }
+      });
       inserts.execute();
       updates.execute();
     }

@@ -29,7 +29,7 @@ import org.jdbi.v3.core.statement.SqlStatement;
 public record QueueHistory(Jdbi jdbi, LossGuard guard, Decoder decoder, ConsumerListener listener) {
   private static final String SELECT =
       """
-      select queue_offset, log_offset, stored_at
+      select queue_offset, stored_at
         from queue_bookmark
        where consumer_group = :consumer_group and topic = :topic and queue_name = :queue_name
       """;
@@ -37,16 +37,16 @@ public record QueueHistory(Jdbi jdbi, LossGuard guard, Decoder decoder, Consumer
   private static final String INSERT =
       """
       insert into queue_bookmark
-        (consumer_group, topic, queue_name, queue_offset, log_offset, stored_at)
+        (consumer_group, topic, queue_name, queue_offset, stored_at)
       values
-        (:consumer_group, :topic, :queue_name, :queue_offset, :log_offset, :stored_at)
+        (:consumer_group, :topic, :queue_name, :queue_offset, :stored_at)
       on conflict do nothing
       """;
 
   private static final String UPDATE =
       """
       update queue_bookmark
-         set queue_offset = :queue_offset, log_offset = :log_offset, stored_at = :stored_at
+         set queue_offset = :queue_offset, stored_at = :stored_at
        where consumer_group = :consumer_group and topic = :topic and queue_name = :queue_name
       """;
 
@@ -59,7 +59,7 @@ public record QueueHistory(Jdbi jdbi, LossGuard guard, Decoder decoder, Consumer
 
   private static final String SELECT_TAKEOVER =
       """
-      select takeover_offset as queue_offset, 0 as log_offset, takeover_stored_at as stored_at
+      select takeover_offset as queue_offset, takeover_stored_at as stored_at
         from queue_bookmark
        where consumer_group = :consumer_group and topic = :topic and queue_name = :queue_name
          and takeover_offset is not null
@@ -103,30 +103,26 @@ public record QueueHistory(Jdbi jdbi, LossGuard guard, Decoder decoder, Consumer
 
   /** Returns the last message before workers last took the queue over from another consumer. */
   public Optional<Bookmark> takeover(String queue) {
-    return jdbi.withHandle(
-        handle ->
-            Rows.of(bind(handle.createQuery(SELECT_TAKEOVER), queue), Bookmark.class).findOne());
+    return jdbi.withHandle(handle ->
+        Rows.of(bind(handle.createQuery(SELECT_TAKEOVER), queue), Bookmark.class).findOne());
   }
 
   /** Records the last message that a consumer without bookmarks has finished. */
   public void saveTakeover(String queue, Bookmark last) {
-    jdbi.useTransaction(
-        handle -> {
-          save(handle, Map.of(queue, last));
-          bind(handle.createUpdate(MARK_TAKEOVER), queue).execute();
-        });
+    jdbi.useTransaction(handle -> {
+      save(handle, Map.of(queue, last));
+      bind(handle.createUpdate(MARK_TAKEOVER), queue).execute();
+    });
   }
 
   private int[] write(Handle handle, String sql, Map<String, Bookmark> bookmarks) {
     try (PreparedBatch batch = handle.prepareBatch(sql)) {
       new TreeMap<>(bookmarks)
-          .forEach(
-              (queue, bookmark) ->
-                  bind(batch, queue)
-                      .bind("queue_offset", bookmark.queueOffset())
-                      .bind("log_offset", bookmark.logOffset())
-                      .bind("stored_at", Timestamp.from(bookmark.storedAt()))
-                      .add());
+          .forEach((queue, bookmark) ->
+              bind(batch, queue)
+                  .bind("queue_offset", bookmark.queueOffset())
+                  .bind("stored_at", Timestamp.from(bookmark.storedAt()))
+                  .add());
       return batch.execute();
     }
   }
@@ -147,11 +143,10 @@ public record QueueHistory(Jdbi jdbi, LossGuard guard, Decoder decoder, Consumer
    * @param isRecreated whether none of the queue's earlier messages is left
    */
   public void truncated(QueueOffset next, long reached, boolean isRecreated) {
-    jdbi.useTransaction(
-        handle -> {
-          guard.settings().checkpoints().reuseOffsets(handle, next);
-          bind(handle.createUpdate(DELETE), next.queue()).execute();
-        });
+    jdbi.useTransaction(handle -> {
+      guard.settings().checkpoints().reuseOffsets(handle, next);
+      bind(handle.createUpdate(DELETE), next.queue()).execute();
+    });
     guard.expectations().forget(next.queue());
     listener.queueTruncated(next, reached);
     if (isRecreated) {
@@ -168,30 +163,29 @@ public record QueueHistory(Jdbi jdbi, LossGuard guard, Decoder decoder, Consumer
    */
   public void expired(QueueOffset next, long first) {
     LossSettings settings = guard.settings();
-    jdbi.useTransaction(
-        handle -> {
-          settings.checkpoints().lock(handle);
-          Checkpoints.Checkpoint checkpoint = settings.checkpoints().read(handle).get(next.queue());
-          // Without a checkpoint, the messages are from before the time of the workers.
-          if (checkpoint != null && Math.max(next.offset(), checkpoint.nextOffset()) < first) {
-            String evidence =
-                "queue "
-                    + next.queue()
-                    + " had reached offset "
-                    + next.offset()
-                    + ", but now begins at "
-                    + first;
-            LossWatch.recordAndPause(
-                handle,
-                settings,
-                new CommitLoss(
-                    settings.topic(),
-                    LossCause.EXPIRED,
-                    evidence,
-                    Dialect.of(handle).now(handle),
-                    checkpoint.sentAt()));
-          }
-        });
+    jdbi.useTransaction(handle -> {
+      settings.checkpoints().lock(handle);
+      Checkpoints.Checkpoint checkpoint = settings.checkpoints().read(handle).get(next.queue());
+      // Without a checkpoint, the messages are from before the time of the workers.
+      if (checkpoint != null && Math.max(next.offset(), checkpoint.nextOffset()) < first) {
+        String evidence =
+            "queue "
+                + next.queue()
+                + " had reached offset "
+                + next.offset()
+                + ", but now begins at "
+                + first;
+        LossWatch.recordAndPause(
+            handle,
+            settings,
+            new CommitLoss(
+                settings.topic(),
+                LossCause.EXPIRED,
+                evidence,
+                Dialect.of(handle).now(handle),
+                checkpoint.sentAt()));
+      }
+    });
     guard.requestAudit();
   }
 

@@ -1,12 +1,10 @@
 package dev.lanekeeper.core.shared;
 
 import dev.lanekeeper.common.jdbc.Rows;
-import dev.lanekeeper.core.store.consumer.ConsumerNames;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 import org.jdbi.v3.core.mapper.Nested;
@@ -70,12 +68,7 @@ final class SharedHeartbeat {
   }
 
   private boolean haveWorkersChanged(Handle handle, List<Member> members) {
-    // A worker of an earlier version can store a further topic under the group's own name.
-    List<String> groups =
-        Member.consumerGroups(members).stream()
-            .flatMap(name -> Stream.of(name, ConsumerNames.groupOf(name)))
-            .distinct()
-            .toList();
+    List<String> groups = Member.consumerGroups(members);
     Map<Worker, Long> before = known;
     known =
         Rows.of(handle.createQuery(WORKERS).bindList("consumer_groups", groups), Row.class)

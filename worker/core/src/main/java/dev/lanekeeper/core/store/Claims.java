@@ -13,8 +13,8 @@ import org.jdbi.v3.core.statement.SqlStatement;
 
 /**
  * Takes, renews and releases the claims that only avoid duplicate work. No write depends on them,
- * and the database's clock decides when they expire. Each kind stays in its own table, where
- * workers of earlier versions look for it. Immutable.
+ * and the database's clock decides when they expire. Each kind is stored in its own table.
+ * Immutable.
  *
  * <p>A claim is named by its kind, and by the values of that kind's key columns.
  *

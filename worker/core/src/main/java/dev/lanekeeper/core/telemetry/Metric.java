@@ -48,10 +48,7 @@ public enum Metric {
       Type.COUNTER,
       "deferrals",
       "messages that were stored and acknowledged before they were settled"),
-  DEFERRALS_REFUSED(
-      Type.COUNTER,
-      "deferrals.refused",
-      "attempts to defer that a limit or an older worker prevented"),
+  DEFERRALS_REFUSED(Type.COUNTER, "deferrals.refused", "attempts to defer that a limit prevented"),
   DEFERRED(
       Type.GAUGE,
       "deferred",

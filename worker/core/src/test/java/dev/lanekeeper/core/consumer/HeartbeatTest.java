@@ -71,12 +71,11 @@ class HeartbeatTest {
     worker.paused = true;
     beat();
 
-    heartbeat.runAsReceiving(
-        () -> {
-          new Thread(overlapping).start();
-          hasRead.join();
-          worker.paused = false;
-        });
+    heartbeat.runAsReceiving(() -> {
+      new Thread(overlapping).start();
+      hasRead.join();
+      worker.paused = false;
+    });
     hasResumed.complete(true);
 
     assertThat(overlapping).succeedsWithin(Duration.ofMinutes(1));
@@ -121,19 +120,6 @@ class HeartbeatTest {
 
     execute("update worker set running = 1 where id = 'killed'");
     assertThat(worker.mayHaveCrashed()).isTrue();
-  }
-
-  @Test
-  void upgradeFromAVersionWithoutHeartbeatsIsTreatedAsACrash() {
-    execute(
-        "insert into message_group (consumer_group, topic, name, state, last_sequence, held_count,"
-            + " changed_by, changed_at) values ('shop', 'orders', 'A', 'open', 1, 0, 'a',"
-            + " current_timestamp)");
-    heartbeat.run(worker::status);
-    assertThat(worker.mayHaveCrashed()).isTrue();
-    worker.hoursPass("none");
-    beat();
-    assertThat(worker.mayHaveCrashed()).isFalse();
   }
 
   @Test
@@ -203,9 +189,9 @@ class HeartbeatTest {
   }
 
   @Test
-  void workerOfAnOlderVersionIsNeverDeclaredGone() {
-    worker.addAnother("older", "receiving", "-20");
-    worker.disconnected.add("older");
+  void workerThatStillConnectsToTheBrokerIsNotDeclaredGone() {
+    worker.addAnother("connecting", "receiving", "-20");
+    worker.disconnected.add("connecting");
 
     worker.beatSteadily(10);
 
@@ -238,12 +224,11 @@ class HeartbeatTest {
   private String state(String id) {
     return database
         .jdbi()
-        .withHandle(
-            handle ->
-                handle
-                    .createQuery("select state from worker where id = '" + id + "'")
-                    .mapTo(String.class)
-                    .one());
+        .withHandle(handle ->
+            handle
+                .createQuery("select state from worker where id = '" + id + "'")
+                .mapTo(String.class)
+                .one());
   }
 
   private void beat() {
@@ -257,13 +242,12 @@ class HeartbeatTest {
   private List<String> rows() {
     return database
         .jdbi()
-        .withHandle(
-            handle ->
-                handle
-                    .createQuery(
-                        "select concat(state, ' ', running, ' ', heartbeats) from worker"
-                            + " order by heartbeats")
-                    .mapTo(String.class)
-                    .list());
+        .withHandle(handle ->
+            handle
+                .createQuery(
+                    "select concat(state, ' ', running, ' ', heartbeats) from worker"
+                        + " order by heartbeats")
+                .mapTo(String.class)
+                .list());
   }
 }

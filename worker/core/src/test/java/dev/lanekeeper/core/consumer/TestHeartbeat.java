@@ -52,7 +52,7 @@ public final class TestHeartbeat implements ConsumerListener {
             gate);
     member = new Member("shop", id, gate, () -> now);
     heartbeat = new Heartbeat(jdbi, jdbi, member, identity, admission);
-    peers = new PeerWatch(jdbi, member, heartbeat, Duration.ofMinutes(5), () -> now);
+    peers = new PeerWatch(jdbi, member, Duration.ofMinutes(5), () -> now);
   }
 
   Heartbeat.Status status() {

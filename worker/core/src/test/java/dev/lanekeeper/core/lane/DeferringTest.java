@@ -181,14 +181,13 @@ class DeferringTest {
   void attemptsAndTheTimeOfTheRetrySurviveAChangeOfWorker() throws Exception {
     Duration delay = Duration.ofSeconds(3);
     List<Long> starts = new CopyOnWriteArrayList<>();
-    fixture.handlerDoes(
-        (message, handle) -> {
-          starts.add(System.nanoTime());
-          if (starts.size() == 1) {
-            throw new TryAgainException("later", delay);
-          }
-          return Optional.empty();
-        });
+    fixture.handlerDoes((message, handle) -> {
+      starts.add(System.nanoTime());
+      if (starts.size() == 1) {
+        throw new TryAgainException("later", delay);
+      }
+      return Optional.empty();
+    });
     Submission submission = first.submit(unsequenced("A", "1"), unsequenced("A", "2"));
     await().until(() -> first.lanes.slowest(1).get(0).nextTry().isPresent());
     submission.awaitOrDefer(LaneWorker.TIMEOUT);
@@ -206,10 +205,9 @@ class DeferringTest {
 
   @Test
   void deferredMessagesOfAParkedGroupAreHeldInOrder() throws Exception {
-    fixture.handlerDoes(
-        (message, handle) -> {
-          throw new TryAgainException("broken", Duration.ofMillis(200));
-        });
+    fixture.handlerDoes((message, handle) -> {
+      throw new TryAgainException("broken", Duration.ofMillis(200));
+    });
     first.receive(unsequenced("A", "1"), unsequenced("A", "2"));
     second.receive(unsequenced("A", "3"));
     awaitCaughtUp();
@@ -248,17 +246,16 @@ class DeferringTest {
     fixture
         .database()
         .jdbi()
-        .useTransaction(
-            handle -> {
-              // The uncommitted claim delays the transaction that stores the message.
-              new DeferredClaims(ProcessingFixture.CONSUMER_GROUP, "test")
-                  .add(handle, List.of(ProcessingFixture.key("A")));
-              new Thread(deferring).start();
-              await().during(SEVERAL_DEFER_TIMES).until(() -> !deferring.isDone());
-              release.countDown();
-              first.awaitIdle();
-              handle.execute("delete from deferred_claim");
-            });
+        .useTransaction(handle -> {
+          // The uncommitted claim delays the transaction that stores the message.
+          new DeferredClaims(ProcessingFixture.CONSUMER_GROUP, "test")
+              .add(handle, List.of(ProcessingFixture.key("A")));
+          new Thread(deferring).start();
+          await().during(SEVERAL_DEFER_TIMES).until(() -> !deferring.isDone());
+          release.countDown();
+          first.awaitIdle();
+          handle.execute("delete from deferred_claim");
+        });
 
     assertThat(deferring.get()).isTrue();
     awaitCaughtUp();
@@ -307,31 +304,10 @@ class DeferringTest {
 
   @Test
   void nothingIsDeferredWhileAServiceFailsForAllGroups() throws Exception {
-    fixture.handlerDoes(
-        (message, handle) -> {
-          throw new EnvironmentException("overloaded", Duration.ofSeconds(5), null);
-        });
+    fixture.handlerDoes((message, handle) -> {
+      throw new EnvironmentException("overloaded", Duration.ofSeconds(5), null);
+    });
     assertNotDeferred(first.submit(unsequenced("A", "1"), unsequenced("B", "1")));
-  }
-
-  @Test
-  void nothingIsDeferredUntilOlderWorkersHaveStopped() throws Exception {
-    blockOnSlow();
-    execute(
-        """
-        insert into worker (consumer_group, id, topic, host, process_id, version, mode, state, running,
-                            started_at, heartbeats, heartbeat_at)
-        values ('tests', 'old', 'test', 'host', 1, '0', 'simple', 'receiving', 0,
-                current_timestamp, 0, current_timestamp)
-        """);
-    first.lanes.continueDeferred();
-    Submission submission = first.submit(unsequenced("A", "slow"));
-    assertNotDeferred(submission);
-
-    execute("update worker set state = 'stopped'");
-    first.lanes.continueDeferred();
-
-    assertThat(submission.awaitOrDefer(LaneWorker.TIMEOUT)).isTrue();
   }
 
   @Test
@@ -360,10 +336,9 @@ class DeferringTest {
 
   @Test
   void totalLimitKeepsFurtherGroupsInTheBroker() throws Exception {
-    fixture.handlerDoes(
-        (message, handle) -> {
-          throw new TryAgainException("later", ProcessingFixture.MAX_RETRY_AFTER);
-        });
+    fixture.handlerDoes((message, handle) -> {
+      throw new TryAgainException("later", ProcessingFixture.MAX_RETRY_AFTER);
+    });
     first.receive(
         IntStream.range(0, 20 * LaneWorker.MAX_DEFERRED)
             .mapToObj(i -> unsequenced("A", "" + i))
@@ -381,13 +356,12 @@ class DeferringTest {
 
     await()
         .atMost(LaneWorker.TIMEOUT)
-        .until(
-            () -> {
-              execute("update deferred_claim set renewed_at = timestamp '2020-01-01 00:00:00'");
-              first.lanes.continueDeferred();
-              second.lanes.continueDeferred();
-              return fixture.effects("A").size() == 2;
-            });
+        .until(() -> {
+          execute("update deferred_claim set renewed_at = timestamp '2020-01-01 00:00:00'");
+          first.lanes.continueDeferred();
+          second.lanes.continueDeferred();
+          return fixture.effects("A").size() == 2;
+        });
     release.countDown();
 
     awaitCaughtUp();
@@ -400,10 +374,9 @@ class DeferringTest {
     fixture
         .database()
         .jdbi()
-        .useHandle(
-            handle ->
-                new DeferredClaims(ProcessingFixture.CONSUMER_GROUP, "dead")
-                    .add(handle, List.of(ProcessingFixture.key("A"))));
+        .useHandle(handle ->
+            new DeferredClaims(ProcessingFixture.CONSUMER_GROUP, "dead")
+                .add(handle, List.of(ProcessingFixture.key("A"))));
     execute("update deferred_claim set renewed_at = timestamp '2020-01-01 00:00:00'");
 
     first.lanes.continueDeferred();
@@ -436,17 +409,16 @@ class DeferringTest {
 
   private void blockOnSlow() {
     assumeThat(product).as("H2 runs one transaction at a time").isNotEqualTo(DatabaseProduct.H2);
-    fixture.handlerDoes(
-        (message, handle) -> {
-          if (message.dedupKey().id().equals("retried") && message.attempt() == 1) {
-            throw new TryAgainException("later", Duration.ofMillis(500));
-          }
-          if (message.dedupKey().id().equals("slow")) {
-            started.countDown();
-            release.await();
-          }
-          return Optional.empty();
-        });
+    fixture.handlerDoes((message, handle) -> {
+      if (message.dedupKey().id().equals("retried") && message.attempt() == 1) {
+        throw new TryAgainException("later", Duration.ofMillis(500));
+      }
+      if (message.dedupKey().id().equals("slow")) {
+        started.countDown();
+        release.await();
+      }
+      return Optional.empty();
+    });
   }
 
   private void assertNotDeferred(Submission submission) throws InterruptedException {

@@ -42,7 +42,6 @@ class SubmissionTest {
 
   @BeforeEach
   void submit() {
-    fixture.processing().deferrals().refresh(); // Learns that no older worker runs.
     lanes.add(messages);
   }
 

@@ -23,7 +23,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jdbi.v3.core.statement.SqlLogger;
 import org.jdbi.v3.core.statement.StatementContext;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -39,11 +38,6 @@ class DeferralsTest {
 
   private final Deferrals deferrals = fixture.processing().deferrals();
   private final Deferrals otherWorker = fixture.newProcess().deferrals();
-
-  @BeforeEach
-  void learnThatNoOlderWorkerRuns() {
-    deferrals.refresh();
-  }
 
   /** The first two are outages. */
   @ParameterizedTest

@@ -106,16 +106,14 @@ class DispatcherTest implements DeliveryCalls, DeliveryFilter {
 
   @BeforeEach
   void start() {
-    fixture.processing().deferrals().refresh(); // Learns that no older worker runs.
-    fixture.handlerDoes(
-        (message, handle) -> {
-          bodies.add(message.text());
-          if (message.dedupKey().id().equals(slowId)) {
-            handlerWaits.complete(true);
-            handlerMayEnd.join();
-          }
-          return Optional.empty();
-        });
+    fixture.handlerDoes((message, handle) -> {
+      bodies.add(message.text());
+      if (message.dedupKey().id().equals(slowId)) {
+        handlerWaits.complete(true);
+        handlerMayEnd.join();
+      }
+      return Optional.empty();
+    });
   }
 
   @AfterEach

@@ -106,7 +106,7 @@ class DriversIT {
             new LossGuard(settings, System::nanoTime),
             new Decoder(name, KeyRules.DEFAULT),
             new ConsumerListener() {});
-    Bookmark bookmark = new Bookmark(7, 700, Instant.parse("2026-01-02T03:04:05.678Z"));
+    Bookmark bookmark = new Bookmark(7, Instant.parse("2026-01-02T03:04:05.678Z"));
 
     history.save(Map.of("a/0", bookmark));
 
@@ -122,11 +122,10 @@ class DriversIT {
               + PlainStatements.query(frozen, "select connection_id()");
       await()
           .atMost(TIMEOUT)
-          .until(
-              () -> {
-                database.sessionSettings().mark().endStalledSessions(other);
-                return PlainStatements.query(other, sessions).equals("0");
-              });
+          .until(() -> {
+            database.sessionSettings().mark().endStalledSessions(other);
+            return PlainStatements.query(other, sessions).equals("0");
+          });
     }
   }
 }

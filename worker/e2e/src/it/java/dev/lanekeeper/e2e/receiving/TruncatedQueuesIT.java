@@ -115,12 +115,11 @@ class TruncatedQueuesIT {
         .forEach(each -> each.worker.awaitEvent(TIMEOUT, LogEvent.TOPIC_RECREATED));
     await()
         .atMost(TIMEOUT)
-        .until(
-            () ->
-                !stopped
-                    .database
-                    .query("select 1 from queue_checkpoint where next_offset between 5 and 9")
-                    .isEmpty());
+        .until(() ->
+            !stopped
+                .database
+                .query("select 1 from queue_checkpoint where next_offset between 5 and 9")
+                .isEmpty());
     assertThat(cases)
         .allSatisfy(
             each -> assertThat(each.database.query("select evidence from commit_loss")).isEmpty());
@@ -166,7 +165,7 @@ class TruncatedQueuesIT {
 
   @Test
   void messagesOfAnOldListenerAreNotRepeated() throws Exception {
-    Case tiered = new Case("tiered", 50, PULL);
+    Case rounded = new Case("rounded", 50, PULL);
     Case truncated = new Case("truncated", 50, PULL);
     Case deep = new Case("deep", PULL, "--tags=plain");
     cases.forEach(each -> each.send(2));
@@ -184,11 +183,11 @@ class TruncatedQueuesIT {
     }
 
     broker.crashBackTo(snapshot);
-    // Tiered storage returns other commit log offsets, and 0.5.0 could lose the fraction of a time.
-    tiered.database.execute(
-        "update queue_bookmark set log_offset = log_offset + 1000, stored_at = date_trunc('second', stored_at)");
+    // A bookmark that 0.5.0 has stored can lack the fraction of its time.
+    rounded.database.execute(
+        "update queue_bookmark set stored_at = date_trunc('second', stored_at)");
     // The snapshot may have no offsets, because a broker first writes them 10 s after its start.
-    List.of(tiered, truncated).forEach(each -> broker.storeOffset(each.name, each.name, 52));
+    List.of(rounded, truncated).forEach(each -> broker.storeOffset(each.name, each.name, 52));
     broker.storeOffset(deep.name, deep.name, 8);
     cases.forEach(each -> each.send(10));
     cases.forEach(Case::start);
@@ -199,7 +198,7 @@ class TruncatedQueuesIT {
     assertThat(cases)
         .allSatisfy(each -> assertThat(each.stream.applied("old").size()).as(each.name).isZero());
     cases.forEach(Case::awaitStored);
-    assertThat(tiered.worker.count(LogEvent.QUEUE_TRUNCATED)).isZero();
+    assertThat(rounded.worker.count(LogEvent.QUEUE_TRUNCATED)).isZero();
     truncated.worker.awaitEvent(TIMEOUT, LogEvent.QUEUE_TRUNCATED);
   }
 

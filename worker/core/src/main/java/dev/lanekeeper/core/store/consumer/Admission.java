@@ -41,6 +41,13 @@ public final class Admission {
 
   private record Subscription(WorkerRow.Identity worker, ConsumerRules rules, WorkerSite site) {
 
+    static Optional<Subscription> of(WorkerRow row) {
+      Optional<WorkerSite> site = row.health().flatMap(WorkerHealth::site);
+      return row.health()
+          .flatMap(WorkerHealth::rules)
+          .flatMap(rules -> site.map(known -> new Subscription(row.identity(), rules, known)));
+    }
+
     String topic() {
       return worker.topic();
     }
@@ -103,14 +110,12 @@ public final class Admission {
    */
   public void update(Jdbi jdbi) {
     Optional<Condition> reported = disagreement;
-    jdbi.useHandle(
-        handle -> {
-          List<WorkerRow> live =
-              new WorkerRows()
-                  .list(handle, consumerGroup).stream().filter(WorkerRow::isAlive).toList();
-          disagreement = findDisagreement(handle, live);
-          compareHandlers(live);
-        });
+    List<WorkerRow> live =
+        jdbi.withHandle(handle -> new WorkerRows().list(handle, consumerGroup)).stream()
+            .filter(WorkerRow::isAlive)
+            .toList();
+    disagreement = findDisagreement(live);
+    compareHandlers(live);
     if (disagreement.isPresent()) {
       withdraw();
       hasWaited = true;
@@ -161,18 +166,14 @@ public final class Admission {
             .sum();
   }
 
-  private Optional<Condition> findDisagreement(Handle handle, List<WorkerRow> live) {
+  private Optional<Condition> findDisagreement(List<WorkerRow> live) {
     boolean allWait = live.stream().allMatch(Admission::isWaiting);
     for (WorkerRow worker : live) {
-      // Older versions never wait, and record their rules when they start.
-      Subscription other =
-          new Subscription(
-              worker.identity(),
-              worker
-                  .health()
-                  .flatMap(WorkerHealth::rules)
-                  .orElseGet(() -> new RecordedRules().read(handle, consumerGroup)),
-              worker.health().flatMap(WorkerHealth::site).orElse(own.site));
+      Optional<Subscription> reported = Subscription.of(worker);
+      if (reported.isEmpty()) {
+        continue;
+      }
+      Subscription other = reported.get();
       // A worker that receives does not yield to one that is starting, whose state is still paused.
       boolean takesPrecedence =
           !gate.has(Hindrance.NOT_ADMITTED)
@@ -183,21 +184,7 @@ public final class Admission {
         return Optional.of(condition(worker, differences));
       }
     }
-    return findOtherInbox(handle);
-  }
-
-  /** Finds a worker of an earlier version that stores this topic under the group's own name. */
-  private Optional<Condition> findOtherInbox(Handle handle) {
-    String group = ConsumerNames.groupOf(consumerGroup);
-    if (group.equals(consumerGroup)) {
-      return Optional.empty();
-    }
-    return new WorkerRows()
-        .list(handle, group).stream()
-            .filter(worker -> worker.isAlive() && !isWaiting(worker))
-            .filter(worker -> worker.identity().topic().equals(own.topic()))
-            .findFirst()
-            .map(worker -> condition(worker, List.of(difference("inbox", consumerGroup, group))));
+    return Optional.empty();
   }
 
   private static boolean isWaiting(WorkerRow worker) {

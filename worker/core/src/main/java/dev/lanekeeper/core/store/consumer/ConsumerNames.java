@@ -17,7 +17,7 @@ import org.jdbi.v3.core.Handle;
  * <em>qualified</em> name {@code GROUP@TOPIC}, which RocketMQ allows for no group. The database
  * decides, so the order of the configured topics does not matter. Thread-safe.
  *
- * <p>A name is recorded as the rule {@code topic}, which earlier versions ignore.
+ * <p>A name is recorded as the rule {@code topic}.
  */
 public record ConsumerNames(String group) {
   private static final char SEPARATOR = '@';

@@ -17,7 +17,7 @@ public final class PendingWork {
     PAUSE,
     /** An open request has no owner, or is shared. */
     REQUEST,
-    /** There are deferred messages or claims, or a worker that does not know them. */
+    /** There are deferred messages or claims. */
     DEFERRED,
     UNORDERED,
     /** A held message is next in a group that may continue. */
@@ -52,10 +52,7 @@ public final class PendingWork {
                              or leased_until <= current_timestamp)) as has_request,
              exists (select 1 from deferred_message where consumer_group = own.consumer_group)
                or exists (select 1 from deferred_claim where consumer_group = own.consumer_group)
-               or exists (select 1 from worker
-                           where consumer_group = own.consumer_group
-                             and health is null and state <> 'stopped'
-                             and heartbeat_at > current_timestamp - interval '1' hour) as has_deferred,
+               as has_deferred,
              exists (select 1 from unordered_message
                       where consumer_group = own.consumer_group) as has_unordered,
              exists (select 1 from message_group known

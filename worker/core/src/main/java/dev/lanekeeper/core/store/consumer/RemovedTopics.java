@@ -8,7 +8,7 @@ import org.jdbi.v3.core.Handle;
  * not listed. Immutable.
  */
 public record RemovedTopics(String consumerGroup) {
-  /** A worker of an earlier version that receives the topic again leaves the row in place. */
+  /** A worker that was cut off during the removal registers again, and leaves the row in place. */
   private static final String LIST =
       """
       select topic

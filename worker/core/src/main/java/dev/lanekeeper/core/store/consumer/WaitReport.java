@@ -56,7 +56,7 @@ public record WaitReport(
         view(json));
   }
 
-  /** Workers of 1.1.0 write and read only {@code sees_broker}. */
+  /** {@code broker_view} is stored only for the views that {@code sees_broker} cannot express. */
   private static BrokerView view(JsonNode json) {
     if (json.has("broker_view")) {
       return json.path("broker_view").asString("").equals(BrokerView.FAILING.label())

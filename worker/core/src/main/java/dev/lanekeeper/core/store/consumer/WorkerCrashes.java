@@ -14,19 +14,6 @@ import org.jdbi.v3.core.Handle;
  */
 public final class WorkerCrashes {
 
-  /**
-   * Counts the message groups of a consumer group that has no row in {@code worker}. Workers from
-   * before migration V10 did not register, so only their message groups distinguish such a consumer
-   * group from a new one.
-   */
-  private static final String HAS_UNKNOWN_PAST =
-      """
-      select count(*)
-        from message_group
-       where consumer_group = :consumer_group
-         and not exists (select 1 from worker where consumer_group = :consumer_group)
-      """;
-
   private static final String SELECT_UNSTOPPED =
       """
       select id, host, process_id, state = 'receiving' as receives, started_at, heartbeat_at, gone_at,
@@ -76,19 +63,6 @@ public final class WorkerCrashes {
     public boolean isSilentFor(Duration time) {
       return heartbeatAt.plus(time).isBefore(readAt);
     }
-  }
-
-  /**
-   * Returns whether the consumer group was used only by old workers that did not register, whose
-   * crashes cannot be detected. Call this before registering a worker.
-   */
-  public boolean hadUnregisteredWorkers(Handle handle, String consumerGroup) {
-    return handle
-            .createQuery(HAS_UNKNOWN_PAST)
-            .bind("consumer_group", consumerGroup)
-            .mapTo(Long.class)
-            .one()
-        > 0;
   }
 
   /** Returns the workers that have neither stopped cleanly nor been lost for long. */

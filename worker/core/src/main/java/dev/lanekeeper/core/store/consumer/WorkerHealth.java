@@ -14,11 +14,11 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param conditions the current problems, such as outages
  * @param backlog the number of unacknowledged messages in the broker; empty if it is unknown
- * @param rules the worker's rules; empty if its version does not report them
+ * @param rules the worker's rules; empty until its {@link Admission} adds them
  * @param advice how to go faster, if the worker is falling behind
- * @param site where the worker writes and receives; empty if its version does not report that
+ * @param site where the worker writes and receives; empty until its {@link Admission} adds it
  * @param handler the worker's handlers; empty if it reports only their names
- * @param waits the oldest unfinished message that it knows; empty if its version reports no age
+ * @param waits the oldest unfinished message that it knows; empty until the heartbeat adds it
  */
 public record WorkerHealth(
     List<Condition> conditions,

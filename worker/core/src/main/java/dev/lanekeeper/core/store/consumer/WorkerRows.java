@@ -21,9 +21,9 @@ public final class WorkerRows {
       """
       insert into worker
         (consumer_group, id, topic, host, process_id, version, mode, state, running, started_at,
-         heartbeats, heartbeat_at, handlers, records_offsets)
+         heartbeats, heartbeat_at, handlers)
       values (:consumerGroup, :id, :topic, :host, :processId, :version, :mode, :state, 0,
-         current_timestamp, 0, current_timestamp, :handlers, true)
+         current_timestamp, 0, current_timestamp, :handlers)
       """;
 
   private static final String HEARTBEAT =

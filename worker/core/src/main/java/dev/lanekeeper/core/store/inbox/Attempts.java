@@ -21,10 +21,10 @@ public record Attempts(IncomingMessage message) {
       String.format(
           Locale.ROOT,
           """
-      select started, last_error, started_by, %s
-        from attempt
-       where consumer_group = :consumer_group and source = :source and event_id = :event_id
-      """,
+          select started, last_error, started_by, %s
+            from attempt
+           where consumer_group = :consumer_group and source = :source and event_id = :event_id
+          """,
           AttemptOwner.recently("last_started_at"));
 
   private static final String UPDATE =
@@ -71,8 +71,8 @@ public record Attempts(IncomingMessage message) {
       """;
 
   /**
-   * The age keeps a row whose message never returns from mattering for good. Workers of 1.1.0 can
-   * leave the row of an applied message.
+   * The age keeps a row whose message never returns from mattering for good. A row can also be left
+   * over from an applied message, as sql/README.md describes.
    */
   private static final String ANY_FAILED_IN_BROKER =
       """
@@ -141,12 +141,11 @@ public record Attempts(IncomingMessage message) {
 
   public Recorded read(Handle handle) {
     return bind(handle.createQuery(message.isHeld() ? READ_HELD : READ))
-        .map(
-            (row, context) ->
-                new Recorded(
-                    row.getInt("started"),
-                    Optional.ofNullable(row.getString("last_error")),
-                    AttemptOwner.read(row)))
+        .map((row, context) ->
+            new Recorded(
+                row.getInt("started"),
+                Optional.ofNullable(row.getString("last_error")),
+                AttemptOwner.read(row)))
         .findOne()
         .orElse(new Recorded(0, Optional.empty(), AttemptOwner.NONE));
   }

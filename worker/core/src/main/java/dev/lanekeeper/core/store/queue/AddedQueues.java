@@ -15,8 +15,7 @@ import org.jdbi.v3.core.statement.SqlStatement;
 /**
  * Records the queues that a topic had when workers first read its route, and the added queues whose
  * first messages the broker has skipped. Only the route tells an added queue from a quiet one,
- * which has no checkpoint either. Older workers ignore these rows of {@code consumer_rule}.
- * Thread-safe.
+ * which has no checkpoint either. The records are rows of {@code consumer_rule}. Thread-safe.
  */
 public record AddedQueues(String consumerGroup, String topic) {
   private static final String SELECT =
@@ -39,12 +38,11 @@ public record AddedQueues(String consumerGroup, String topic) {
   /** Records the topic's original queues, unless they are recorded. */
   public void recordOriginal(Handle handle, Map<String, Integer> queuesByBroker) {
     List<String> queues = new ArrayList<>();
-    queuesByBroker.forEach(
-        (broker, count) -> {
-          for (int id = 0; id < count; id++) {
-            queues.add(new QueueKey(broker, id).toString());
-          }
-        });
+    queuesByBroker.forEach((broker, count) -> {
+      for (int id = 0; id < count; id++) {
+        queues.add(new QueueKey(broker, id).toString());
+      }
+    });
     insert(handle, originalRow(), String.join(",", queues));
   }
 

@@ -6,6 +6,8 @@ import dev.lanekeeper.core.message.RawMessage;
 import dev.lanekeeper.core.store.sql.Column;
 import dev.lanekeeper.core.store.sql.Dialect;
 import dev.lanekeeper.core.store.sql.RowSet;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.sql.Timestamp;
 import java.time.Instant;
 import java.util.List;
@@ -138,40 +140,36 @@ public record SettledOffsets(String consumerGroup, String topic) {
         .createQuery(SELECT)
         .bind("consumer_group", consumerGroup)
         .bind("topic", topic)
-        .map(
-            (row, context) ->
-                new QueueOffset(row.getString("queue_name"), row.getLong("queue_offset")))
+        .map((row, context) ->
+            new QueueOffset(row.getString("queue_name"), row.getLong("queue_offset")))
         .set();
   }
 
   /**
    * Calls {@code action} with the queue offset of each message that was applied in the given
    * period.
-   *
-   * @return false if an older worker has applied a message without recording its offset
    */
-  public boolean scanApplied(
+  public void scanApplied(
       Handle handle, Instant since, Instant until, Consumer<QueueOffset> action) {
-    return handle
+    handle
         .createQuery(SELECT_APPLIED)
         .bind("consumer_group", consumerGroup)
         .bind("since", Timestamp.from(since))
         .bind("until", Timestamp.from(until))
         .setFetchSize(FETCH_SIZE)
-        .reduceResultSet(
-            true,
-            (complete, row, context) -> {
-              // Filter by topic in Java. With this condition in SQL, the query planner could scan
-              // all index entries of the topic instead of only the period.
-              if (!topic.equals(row.getString("topic"))) {
-                return complete;
-              }
-              String queue = row.getString("queue_name");
-              if (queue != null && !queue.isEmpty()) {
-                action.accept(new QueueOffset(queue, row.getLong("queue_offset")));
-              }
-              return complete && queue != null;
-            });
+        .map((row, _) -> appliedOffset(row))
+        .forEach(offset -> offset.ifPresent(action));
+  }
+
+  /**
+   * Filters by topic in Java. With this condition in SQL, the query planner could scan all index
+   * entries of the topic instead of only the period. Old inbox rows have no queue.
+   */
+  private Optional<QueueOffset> appliedOffset(ResultSet row) throws SQLException {
+    String queue = row.getString("queue_name");
+    return topic.equals(row.getString("topic")) && queue != null && !queue.isEmpty()
+        ? Optional.of(new QueueOffset(queue, row.getLong("queue_offset")))
+        : Optional.empty();
   }
 
   /** Returns whether the inbox has a delivered message at the offset of this delivery. */

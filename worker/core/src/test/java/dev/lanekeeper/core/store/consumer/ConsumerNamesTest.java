@@ -6,22 +6,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
-import dev.lanekeeper.common.settings.Spelling;
-import dev.lanekeeper.core.config.Mode;
 import dev.lanekeeper.core.config.OnExhausted;
-import dev.lanekeeper.core.config.OnLostCommits;
-import dev.lanekeeper.core.gate.Gate;
 import dev.lanekeeper.core.store.group.FirstSequence;
-import dev.lanekeeper.core.telemetry.ConsumerEvents;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.testing.EachDatabase;
 import dev.lanekeeper.testing.ProcessingFixture;
 import dev.lanekeeper.testing.TestDatabases;
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,13 +50,12 @@ class ConsumerNamesTest {
     try (Database database = TestDatabases.create(product)) {
       List<CompletableFuture<String>> workers =
           Stream.of("a", "b", "c", "d")
-              .map(
-                  topic ->
-                      CompletableFuture.supplyAsync(
-                          () ->
-                              new TopicRegistration(names, topic, List.of(topic, "z"))
-                                  .register(database.jdbi()),
-                          task -> new Thread(task).start()))
+              .map(topic ->
+                  CompletableFuture.supplyAsync(
+                      () ->
+                          new TopicRegistration(names, topic, List.of(topic, "z"))
+                              .register(database.jdbi()),
+                      task -> new Thread(task).start()))
               .toList();
 
       assertThat(workers.stream().map(CompletableFuture::join)).containsOnlyOnce("shop");
@@ -131,36 +125,16 @@ class ConsumerNamesTest {
   }
 
   @Test
-  void furtherTopicWaitsForAnEarlierVersionThatStoresItUnderTheGroupsName() {
-    try (Database database = TestDatabases.create(DatabaseProduct.H2)) {
-      Jdbi jdbi = database.jdbi();
-      WorkerRows rows = new WorkerRows();
-      jdbi.useHandle(handle -> rows.insert(handle, "old", worker("shop"), WorkerState.RECEIVING));
-      Gate gate = new Gate();
-      Admission admission =
-          new Admission(
-              worker("shop@bills"),
-              ConsumerRules.DEFAULT,
-              new WorkerSite("", "", "", "", ""),
-              Optional.empty(),
-              Spelling.COMMAND_LINE,
-              () -> {},
-              new ConsumerEvents(
-                  new SimpleMeterRegistry(),
-                  "bills",
-                  "tests",
-                  OnLostCommits.PAUSE,
-                  Mode.SIMPLE,
-                  System::nanoTime),
-              gate);
+  void removedTopicIsListedWhileAWorkerThatWasCutOffReceivesItAgain() {
+    try (Database database = TestDatabases.create(DatabaseProduct.H2);
+        Handle handle = database.jdbi().open()) {
+      RemovedTopics removed = new RemovedTopics("shop");
+      removed.add(handle, "bills");
+      assertThat(removed.list(handle)).containsExactly("bills");
 
-      admission.update(jdbi);
-      assertThat(gate.state().processes()).isFalse();
+      new WorkerRows().insert(handle, "returned", worker("shop"), WorkerState.RECEIVING);
 
-      jdbi.useHandle(handle -> rows.stop(handle, "shop", "old"));
-      admission.update(jdbi);
-      admission.update(jdbi);
-      assertThat(gate.state().processes()).isTrue();
+      assertThat(removed.list(handle)).isEmpty();
     }
   }
 

@@ -139,14 +139,13 @@ class LossDetectionIT {
     database
         .database()
         .jdbi()
-        .useTransaction(
-            handle -> {
-              TestCheckpoints.lock(first.guard.settings(), handle);
-              Worker second = new Worker();
-              second.guard.delivered(new QueueOffset(QUEUE, 2), SENT);
+        .useTransaction(handle -> {
+          TestCheckpoints.lock(first.guard.settings(), handle);
+          Worker second = new Worker();
+          second.guard.delivered(new QueueOffset(QUEUE, 2), SENT);
 
-              assertThat(second.process(2)).isInstanceOf(Outcome.TryAgain.class);
-            });
+          assertThat(second.process(2)).isInstanceOf(Outcome.TryAgain.class);
+        });
 
     assertThat(database.effects("A")).containsExactly("0");
   }
@@ -328,34 +327,6 @@ class LossDetectionIT {
     worker.receive(30);
 
     assertThat(database.effects("A")).containsExactly("3", "7", "20");
-  }
-
-  @Test
-  void gapsOfAnOlderWorkerAreNoLossUntilItHasStopped() {
-    Worker worker = new Worker();
-    worker.receive(0);
-    addWorkerRow();
-    execute("update worker set records_offsets = null");
-    worker.receive(10);
-    worker.tick();
-    execute("update worker set state = 'stopped', heartbeat_at = current_timestamp");
-    worker.tick();
-    worker.receive(20);
-    worker.tick();
-
-    new Worker().receive(30);
-
-    assertThat(database.effects("A")).containsExactly("0", "10", "20");
-  }
-
-  @Test
-  void olderWorkerWithoutHeartbeatsIsRecognizedByItsInboxRows() {
-    new Worker().receive(0, 1);
-    execute("update inbox set queue_name = null, queue_offset = null");
-
-    new Worker().receive(2);
-
-    assertThat(database.effects("A")).containsExactly("0", "1", "2");
   }
 
   @Test

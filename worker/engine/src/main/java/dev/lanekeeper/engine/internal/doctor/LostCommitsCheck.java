@@ -36,14 +36,13 @@ record LostCommitsCheck(SqlDatabase database, CheckContext context, boolean star
     if (!losses.isEmpty()) {
       Severity severity = starting ? Severity.WARNING : Severity.ERROR;
       return losses.stream()
-          .map(
-              loss ->
-                  new Finding(
-                      name(),
-                      severity,
-                      loss.description(),
-                      "the consumer group is paused",
-                      loss.remedy()))
+          .map(loss ->
+              new Finding(
+                  name(),
+                  severity,
+                  loss.description(),
+                  "the consumer group is paused",
+                  loss.remedy()))
           .toList();
     }
     Checkpoints checkpoints = new Checkpoints(context.consumerName(), context.topic());
@@ -54,7 +53,7 @@ record LostCommitsCheck(SqlDatabase database, CheckContext context, boolean star
   private Finding coverage(boolean hasGaps) {
     if (hasGaps || context.isFiltered()) {
       return note(
-          "with a filter, or after an older worker, another consumer or unordered deliveries, only a running worker notices the loss of its own commits",
+          "with a filter, or after another consumer or unordered deliveries, only a running worker notices the loss of its own commits",
           "offsets have gaps, so a restore while the workers are stopped is not detected",
           Phrase.format(
               "run 'worker.jar rewind %s' after a restore, before workers start%s",

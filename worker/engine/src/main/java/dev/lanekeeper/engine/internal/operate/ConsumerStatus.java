@@ -165,18 +165,7 @@ public record ConsumerStatus(
   }
 
   private static Stream<Condition> reportedBy(WorkerRow worker) {
-    return worker
-        .health()
-        .map(health -> health.conditions().stream())
-        .orElseGet(
-            () ->
-                Stream.of(
-                    new Condition(
-                        Condition.Kind.UNKNOWN,
-                        UNKNOWN,
-                        "The worker on "
-                            + worker.identity().host()
-                            + " has an older version, which does not report outages.")));
+    return worker.health().stream().flatMap(health -> health.conditions().stream());
   }
 
   private Optional<Condition> missingWorkers() {
@@ -188,12 +177,11 @@ public record ConsumerStatus(
             .filter(worker -> worker.state() != WorkerState.LOST)
             .findFirst()
             .map(ConsumerStatus::staleHeartbeat)
-            .orElseGet(
-                () ->
-                    new Condition(
-                        Condition.Kind.NO_WORKER,
-                        "No worker is running",
-                        "Messages wait in the broker until a worker starts." + inDatabase())));
+            .orElseGet(() ->
+                new Condition(
+                    Condition.Kind.NO_WORKER,
+                    "No worker is running",
+                    "Messages wait in the broker until a worker starts." + inDatabase())));
   }
 
   private static Condition staleHeartbeat(WorkerRow worker) {
@@ -218,12 +206,11 @@ public record ConsumerStatus(
     return outbox.stream()
         .filter(OutboxBacklog::isStuck)
         .findFirst()
-        .map(
-            backlog ->
-                new Condition(
-                    Condition.Kind.OUTBOX_STUCK,
-                    "The outbox is stuck",
-                    cause(backlog) + " See ops/README.md#the-outbox-is-stuck."));
+        .map(backlog ->
+            new Condition(
+                Condition.Kind.OUTBOX_STUCK,
+                "The outbox is stuck",
+                cause(backlog) + " See ops/README.md#the-outbox-is-stuck."));
   }
 
   private static String cause(OutboxBacklog backlog) {
@@ -238,15 +225,14 @@ public record ConsumerStatus(
   private String inDatabase() {
     return unattended
         .filter(stored -> stored.total() > 0)
-        .map(
-            stored ->
-                String.format(
-                    Locale.ROOT,
-                    " The database has %d more: %d deferred, %d unordered, %d held.",
-                    stored.total(),
-                    stored.deferred(),
-                    stored.unordered(),
-                    stored.held()))
+        .map(stored ->
+            String.format(
+                Locale.ROOT,
+                " The database has %d more: %d deferred, %d unordered, %d held.",
+                stored.total(),
+                stored.deferred(),
+                stored.unordered(),
+                stored.held()))
         .orElse("");
   }
 

@@ -44,8 +44,6 @@ public record LongestWait(
     INCOMPLETE,
     /** All workers report on the messages that they have received. */
     RECEIVED,
-    /** A worker is too old to report an age. */
-    OLDER_WORKER,
     NO_WORKER
   }
 
@@ -62,11 +60,10 @@ public record LongestWait(
         workers.stream()
             .flatMap(
                 worker -> report(worker).flatMap(it -> it.oldestAt(worker.heartbeatAt())).stream())
-            .filter(
-                message ->
-                    message.place() == Place.BROKER
-                        || stored.stream().anyMatch(row -> row.place() == message.place()));
-    Coverage coverage = coverage(workers.stream().map(LongestWait::report).toList());
+            .filter(message ->
+                message.place() == Place.BROKER
+                    || stored.stream().anyMatch(row -> row.place() == message.place()));
+    Coverage coverage = coverage(workers);
     return UnfinishedMessage.oldest(Stream.concat(stored.stream(), reported))
         .map(oldest -> withCause(handle, oldest, coverage))
         .orElseGet(() -> new LongestWait(Optional.empty(), OptionalLong.empty(), coverage));
@@ -76,21 +73,18 @@ public record LongestWait(
     return worker.health().flatMap(WorkerHealth::waits);
   }
 
-  private static Coverage coverage(List<Optional<WaitReport>> reports) {
-    if (reports.isEmpty()) {
+  private static Coverage coverage(List<WorkerRow> workers) {
+    List<BrokerView> views =
+        workers.stream().flatMap(worker -> report(worker).stream()).map(WaitReport::view).toList();
+    if (views.isEmpty()) {
       return Coverage.NO_WORKER;
     }
-    List<BrokerView> views =
-        reports.stream().flatMap(Optional::stream).map(WaitReport::view).toList();
     if (views.contains(BrokerView.COMPLETE)) {
       return Coverage.BACKLOG;
     }
-    if (views.stream().anyMatch(BrokerView::isImpaired)) {
-      return Coverage.INCOMPLETE;
-    }
-    return reports.stream().allMatch(Optional::isPresent)
-        ? Coverage.RECEIVED
-        : Coverage.OLDER_WORKER;
+    return views.stream().anyMatch(BrokerView::isImpaired)
+        ? Coverage.INCOMPLETE
+        : Coverage.RECEIVED;
   }
 
   /** Adds what keeps the next message of its group from finishing. */
@@ -121,7 +115,6 @@ public record LongestWait(
     Optional<Duration> known = message.map(oldest -> oldest.age().truncatedTo(ChronoUnit.SECONDS));
     return switch (coverage) {
       case BACKLOG, RECEIVED -> Optional.of(known.orElse(Duration.ZERO));
-      case OLDER_WORKER -> known.filter(age -> isLate());
       case INCOMPLETE, NO_WORKER -> known;
     };
   }

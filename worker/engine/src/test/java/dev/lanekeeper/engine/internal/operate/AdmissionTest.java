@@ -93,19 +93,6 @@ class AdmissionTest {
   }
 
   @Test
-  void olderWorkerHasTheRecordedRules() {
-    ConsumerRules paid = ConsumerRules.DEFAULT.with(Rule.TAGS, "paid");
-    WorkerRules.record(database.jdbi(), "shop", paid, Spelling.COMMAND_LINE);
-    start("orders", Rule.TAGS, "paid");
-    execute("update worker set health = '{}'");
-
-    WorkerRules.resolve(database.jdbi(), "shop", ConsumerRules.DEFAULT, Spelling.COMMAND_LINE);
-
-    assertThat(admitted(start("orders", Rule.TAGS, ""), start("orders", Rule.TAGS, "paid")))
-        .containsExactly(false, true);
-  }
-
-  @Test
   void deferredMessagesDelayReceivingOnlyAfterTheGroupKeyOrTheTopicHasChanged() {
     WorkerRules.record(database.jdbi(), "shop", ConsumerRules.DEFAULT, Spelling.COMMAND_LINE);
     RawMessage raw = Messages.unsequenced("A", "1");

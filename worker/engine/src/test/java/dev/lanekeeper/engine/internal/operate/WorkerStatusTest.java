@@ -56,7 +56,7 @@ class WorkerStatusTest {
   }
 
   @Test
-  void stateIsUnknownIfTheHeartbeatIsOldOrFromAnOlderVersion() {
+  void stateIsUnknownIfTheHeartbeatIsOld() {
     ConsumerOperations consumers = new ConsumerOperations(database.jdbi());
     worker.beat();
 
@@ -65,9 +65,6 @@ class WorkerStatusTest {
 
     worker.end();
     assertThat(consumers.status("shop").headline().kind()).isEqualTo(Condition.Kind.NO_WORKER);
-
-    worker.addAnother("older", "receiving", "0");
-    assertThat(consumers.status("shop").headline().detail()).contains("older version");
   }
 
   @Test

@@ -54,10 +54,9 @@ class SharedRedriveIT {
     this.product = product;
     fixture = new ProcessingFixture(product, OnExhausted.PARK, FirstSequence.ONE);
     requests = new Requests(fixture.database(), CONSUMER_GROUP);
-    fixture.handlerDoes(
-        (message, handle) -> {
-          throw new RejectedMessageException("not yet");
-        });
+    fixture.handlerDoes((message, handle) -> {
+      throw new RejectedMessageException("not yet");
+    });
     for (int i = 0; i < GROUPS; i++) {
       fixture.process(sequenced("G" + i, 1));
       fixture.process(sequenced("G" + i, 2));
@@ -113,7 +112,7 @@ class SharedRedriveIT {
 
     assertThat(requests.results(progress(), 0)).as("results keep their order").isEmpty();
     assertThat(fixture.query("select finished from operator_request"))
-        .as("where an older worker would continue")
+        .as("the position of the first unfinished item")
         .containsExactly("0");
   }
 
@@ -205,11 +204,11 @@ class SharedRedriveIT {
   }
 
   @Test
-  void requestOfAnOlderWorkerIsContinuedOnlyAfterItsClaim() {
+  void requestThatItsOwnerDoesNotShareIsContinuedOnlyAfterItsClaim() {
     submit(Request.Limits.NONE);
     execute(
-        "update operator_request set state = 'started', finished = 4, owner = 'older', shared_by = 'newer', leased_until = timestamp '2037-01-01 00:00:00'");
-    assertThat(progress().admits("newer", true)).isFalse();
+        "update operator_request set state = 'started', finished = 4, owner = 'second', shared_by = 'first', leased_until = timestamp '2037-01-01 00:00:00'");
+    assertThat(progress().admits("first", true)).isFalse();
 
     execute("update operator_request set leased_until = timestamp '2020-01-01 00:00:00'");
     startWorker();
@@ -227,24 +226,22 @@ class SharedRedriveIT {
 
   private void handlerBlocks(String prefix) {
     assumeFalse(product == DatabaseProduct.H2, "H2 runs one transaction at a time");
-    fixture.handlerDoes(
-        (message, handle) -> {
-          if (message.messageGroup().startsWith(prefix)) {
-            blocked.add(message.messageGroup());
-            latch.await();
-          }
-          return Optional.empty();
-        });
+    fixture.handlerDoes((message, handle) -> {
+      if (message.messageGroup().startsWith(prefix)) {
+        blocked.add(message.messageGroup());
+        latch.await();
+      }
+      return Optional.empty();
+    });
   }
 
   private void handlerThrows(String group, Runnable failure) {
-    fixture.handlerDoes(
-        (message, handle) -> {
-          if (message.messageGroup().equals(group)) {
-            failure.run();
-          }
-          return Optional.empty();
-        });
+    fixture.handlerDoes((message, handle) -> {
+      if (message.messageGroup().equals(group)) {
+        failure.run();
+      }
+      return Optional.empty();
+    });
   }
 
   private RequestWorker startWorker() {

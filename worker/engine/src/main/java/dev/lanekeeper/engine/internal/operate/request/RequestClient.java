@@ -3,7 +3,6 @@ package dev.lanekeeper.engine.internal.operate.request;
 import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.jdbc.SqlDatabase;
-import dev.lanekeeper.core.consumer.WorkerSettings;
 import dev.lanekeeper.core.schedule.TimeSource;
 import dev.lanekeeper.core.store.consumer.WorkerRow;
 import dev.lanekeeper.engine.internal.operate.ConsumerOperations;
@@ -35,8 +34,7 @@ public final class RequestClient implements AutoCloseable {
 
   /**
    * How long the client waits for a worker to take a request. The wait is limited, because a
-   * crashed worker appears alive in the database for a while, and old worker versions do not
-   * execute requests.
+   * crashed worker appears alive in the database for a while.
    */
   private static final Duration CLAIM_TIMEOUT = Duration.ofSeconds(5);
 
@@ -108,13 +106,12 @@ public final class RequestClient implements AutoCloseable {
     database.jdbi().useTransaction(rows::deleteExpired);
     database
         .jdbi()
-        .useTransaction(
-            handle -> {
-              rows.insert(handle, request, items);
-              if (local.isPresent()) {
-                runner.claim(handle, request, true);
-              }
-            });
+        .useTransaction(handle -> {
+          rows.insert(handle, request, items);
+          if (local.isPresent()) {
+            runner.claim(handle, request, true);
+          }
+        });
     return new Submission(
         request, local.map(actions -> runner.start(request, actions, /* isShared= */ false).end()));
   }
@@ -129,9 +126,7 @@ public final class RequestClient implements AutoCloseable {
   /** Returns whether the consumer group has a live worker, and is not paused. */
   public boolean canWorkersTakeRequests() {
     ConsumerStatus status = status();
-    return status.pause().isEmpty()
-        && status.workers().stream().anyMatch(WorkerRow::isAlive)
-        && new WorkerSettings(database.reading(), consumerGroup).effectPolicy().isPresent();
+    return status.pause().isEmpty() && status.workers().stream().anyMatch(WorkerRow::isAlive);
   }
 
   private ConsumerStatus status() {
@@ -176,11 +171,10 @@ public final class RequestClient implements AutoCloseable {
         RequestProgress progress =
             requests
                 .find(request.id())
-                .orElseThrow(
-                    () ->
-                        new ProgramException(
-                            ErrorCategory.TEMPORARY,
-                            "the database no longer has the request; run the command again"));
+                .orElseThrow(() ->
+                    new ProgramException(
+                        ErrorCategory.TEMPORARY,
+                        "the database no longer has the request; run the command again"));
         List<ItemResult> results = requests.results(progress, reported);
         results.forEach(listener);
         reported += results.size();
@@ -236,9 +230,8 @@ public final class RequestClient implements AutoCloseable {
         if (isNew
             && database
                 .jdbi()
-                .inTransaction(
-                    handle ->
-                        rows.endUnowned(handle, request.id(), RequestProgress.State.WITHDRAWN))) {
+                .inTransaction(handle ->
+                    rows.endUnowned(handle, request.id(), RequestProgress.State.WITHDRAWN))) {
           throw refusal;
         }
         return;
