@@ -2,7 +2,7 @@ package dev.lanekeeper.localbroker;
 
 import com.alibaba.fastjson2.JSON;
 import java.io.IOException;
-import java.io.Reader;
+import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -24,8 +24,9 @@ record Credentials(String accessKey, String secretKey) {
    */
   static Credentials read(Path file) throws RefusedException {
     Properties lines = new Properties();
-    try (Reader reader = Files.newBufferedReader(file)) {
-      lines.load(reader);
+    try {
+      // Windows editors start the file with a byte order mark.
+      lines.load(new StringReader(Files.readString(file).replaceFirst("^\\uFEFF", "")));
     } catch (IOException | IllegalArgumentException e) {
       throw new RefusedException(
           ExitStatus.IO,

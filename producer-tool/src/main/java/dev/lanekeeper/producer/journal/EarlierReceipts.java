@@ -1,6 +1,7 @@
 package dev.lanekeeper.producer.journal;
 
 import dev.lanekeeper.api.Receipt;
+import dev.lanekeeper.api.internal.TextFiles;
 import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.ledger.Position;
@@ -9,7 +10,6 @@ import dev.lanekeeper.producer.read.EarlierRuns.LatestTime;
 import dev.lanekeeper.producer.read.EarlierRuns.Sent;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -56,13 +56,14 @@ public final class EarlierReceipts {
 
   private void addFile(Path file) {
     long number = 0;
-    try (BufferedReader lines = Files.newBufferedReader(file)) {
+    try (BufferedReader lines = TextFiles.newReader(file)) {
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
         number++;
         add(Position.ofLine(file, number), ReceiptLine.read(line));
       }
     } catch (IOException failure) {
-      throw new ProgramException(ErrorCategory.IO, file + ": cannot be read: " + failure, failure);
+      throw new ProgramException(
+          ErrorCategory.IO, file + ": cannot be read: " + TextFiles.describe(failure), failure);
     } catch (IllegalArgumentException | IndexOutOfBoundsException invalid) {
       throw new ProgramException(
           ErrorCategory.DATA,

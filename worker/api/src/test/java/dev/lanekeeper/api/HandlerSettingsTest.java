@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -56,6 +57,28 @@ class HandlerSettingsTest {
     assertThat(settings().secret("key")).isEqualTo("sesame");
     environment.put("LANEKEEPER_APP_KEY", "other");
     assertThatThrownBy(() -> settings().secret("key")).hasMessageContaining("set twice");
+  }
+
+  @Test
+  void byteOrderMarkIsNotPartOfASecret(@TempDir Path folder) throws IOException {
+    Path key = Files.writeString(folder.resolve("key"), "\uFEFFsesame\r\n");
+    file.put("app.key-file", key.toString());
+    assertThat(settings().secret("key")).isEqualTo("sesame");
+  }
+
+  /** The value may be the secret itself, given in the wrong variable. */
+  @Test
+  void unreadableSecretFileIsExplainedWithoutItsName(@TempDir Path folder) throws IOException {
+    Path key = Files.writeString(folder.resolve("sesame"), "sesame", StandardCharsets.UTF_16);
+    Map.of(key, "save it as UTF-8", key.resolve("below"), "Not a directory")
+        .forEach(
+            (path, reason) -> {
+              environment.put("LANEKEEPER_APP_KEY_FILE", path.toString());
+              assertThatThrownBy(() -> settings().secret("key"))
+                  .hasMessageContainingAll("LANEKEEPER_APP_KEY_FILE", reason)
+                  .hasMessageNotContaining("sesame")
+                  .hasNoCause();
+            });
   }
 
   @Test

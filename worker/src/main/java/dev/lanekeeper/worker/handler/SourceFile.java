@@ -1,5 +1,6 @@
 package dev.lanekeeper.worker.handler;
 
+import dev.lanekeeper.api.internal.TextFiles;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
@@ -66,7 +67,7 @@ final class SourceFile extends SimpleJavaFileObject {
   public String getCharContent(boolean ignoreEncodingErrors) throws IOException {
     if (text == null) {
       try {
-        text = Files.readString(path).replaceFirst("^\\uFEFF", "").replace("\r\n", "\n");
+        text = TextFiles.read(path).replace("\r\n", "\n");
       } catch (CharacterCodingException otherEncoding) {
         throw new IOException("save the file as UTF-8", otherEncoding);
       }

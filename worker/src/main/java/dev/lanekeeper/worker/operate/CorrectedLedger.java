@@ -1,8 +1,7 @@
 package dev.lanekeeper.worker.operate;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
-import dev.lanekeeper.core.message.BodyText;
+import dev.lanekeeper.api.internal.TextFiles;
+import dev.lanekeeper.engine.internal.operate.NotPossibleException;
 import dev.lanekeeper.ledger.JsonObject;
 import dev.lanekeeper.ledger.JsonObjectParser;
 import dev.lanekeeper.ledger.LedgerObjectParser;
@@ -15,7 +14,7 @@ import dev.lanekeeper.ledger.Position;
 import dev.lanekeeper.ledger.ValueRules;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.nio.file.Files;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -28,8 +27,6 @@ import java.util.Set;
  * command. Not thread-safe.
  */
 final class CorrectedLedger {
-  private static final String BYTE_ORDER_MARK = "\uFEFF";
-
   private final Path file;
   private final LedgerObjectParser parser;
   private final Problems problems;
@@ -59,37 +56,29 @@ final class CorrectedLedger {
    *
    * @param orders the ids of the orders whose records are passed to {@code consumer}; other records
    *     are only validated
+   * @throws NotPossibleException if the file is not in UTF-8
    */
   void forEach(Set<String> orders, RecordConsumer consumer) throws IOException {
     long lineNumber = 0;
-    // ISO-8859-1 preserves the raw bytes. Each line is then decoded as UTF-8 separately, so that an
-    // encoding error can be reported with its line number.
-    try (BufferedReader lines = Files.newBufferedReader(file, ISO_8859_1)) {
+    try (BufferedReader lines = TextFiles.newReader(file)) {
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
         lineNumber++;
         Optional<LedgerRecord> record =
-            parse(line.getBytes(ISO_8859_1), lineNumber)
-                .filter(valid -> orders.contains(valid.orderId()));
+            parse(line, lineNumber).filter(valid -> orders.contains(valid.orderId()));
         if (record.isPresent()) {
           long count = counts.merge(record.get().orderId(), 1L, Long::sum);
           consumer.read(record.get(), record.get().sequence().orElse(count), lineNumber);
         }
       }
+    } catch (CharacterCodingException notUtf8) {
+      throw new NotPossibleException(file + ": " + TextFiles.describe(notUtf8));
     }
-  }
-
-  private Optional<LedgerRecord> parse(byte[] bytes, long lineNumber) {
-    Optional<String> text = BodyText.decode(bytes);
-    if (text.isEmpty()) {
-      problems.add(lineNumber, "not valid UTF-8; save the file as UTF-8");
-    }
-    return text.map(
-            line -> lineNumber == 1 && line.startsWith(BYTE_ORDER_MARK) ? line.substring(1) : line)
-        .filter(line -> !line.isBlank())
-        .flatMap(line -> parse(line, lineNumber));
   }
 
   private Optional<LedgerRecord> parse(String line, long lineNumber) {
+    if (line.isBlank()) {
+      return Optional.empty();
+    }
     try {
       ParsedRecord parsed =
           parser.parse(Position.ofLine(file, lineNumber), JsonObjectParser.parse(line));

@@ -1,15 +1,15 @@
 package dev.lanekeeper.worker.verify;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.lanekeeper.api.Receipt;
+import dev.lanekeeper.api.internal.TextFiles;
 import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
-import java.io.BufferedInputStream;
-import java.io.ByteArrayOutputStream;
+import java.io.BufferedReader;
 import java.io.Closeable;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
@@ -19,16 +19,13 @@ import java.util.Optional;
  * sent message. Not thread-safe.
  */
 public final class ReceiptsFile implements Closeable {
-  private static final int BUFFER_SIZE = 1 << 16;
-  private static final int MAX_LINE_BYTES = 1 << 16;
-
   private final Path path;
-  private final InputStream in;
+  private final BufferedReader in;
   private long line;
 
-  private ReceiptsFile(Path path, InputStream in) {
+  private ReceiptsFile(Path path, BufferedReader in) {
     this.path = path;
-    this.in = new BufferedInputStream(in, BUFFER_SIZE);
+    this.in = in;
   }
 
   /**
@@ -38,11 +35,9 @@ public final class ReceiptsFile implements Closeable {
    */
   public static ReceiptsFile open(Path path) {
     try {
-      ReceiptsFile file = new ReceiptsFile(path, Files.newInputStream(path));
+      ReceiptsFile file = new ReceiptsFile(path, TextFiles.newReader(path));
       file.requireNotEmpty();
       return file;
-    } catch (NoSuchFileException missing) {
-      throw new ProgramException(ErrorCategory.IO, path + ": there is no such file", missing);
     } catch (IOException failure) {
       throw unreadable(path, failure);
     }
@@ -68,27 +63,11 @@ public final class ReceiptsFile implements Closeable {
    * @throws ProgramException if the line is not a valid receipt
    */
   public Optional<Receipt> next() {
-    Optional<byte[]> bytes = nextLine();
-    try {
-      return bytes.map(Receipt::read);
-    } catch (IllegalArgumentException malformed) {
-      throw invalidReceipt(String.valueOf(malformed.getMessage()));
-    }
-  }
-
-  private Optional<byte[]> nextLine() {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream(512);
     line++;
     try {
-      int read = in.read();
-      while (read >= 0 && read != '\n') {
-        bytes.write(read);
-        if (bytes.size() > MAX_LINE_BYTES) {
-          throw invalidReceipt(String.format(Locale.ROOT, "more than %d bytes", MAX_LINE_BYTES));
-        }
-        read = in.read();
-      }
-      return read < 0 && bytes.size() == 0 ? Optional.empty() : Optional.of(bytes.toByteArray());
+      return Optional.ofNullable(in.readLine()).map(text -> Receipt.read(text.getBytes(UTF_8)));
+    } catch (IllegalArgumentException malformed) {
+      throw invalidReceipt(String.valueOf(malformed.getMessage()));
     } catch (IOException failure) {
       throw unreadable(path, failure);
     }
@@ -107,8 +86,15 @@ public final class ReceiptsFile implements Closeable {
   }
 
   private static ProgramException unreadable(Path path, IOException failure) {
-    return new ProgramException(
-        ErrorCategory.IO, path + ": cannot be read: " + failure.getMessage(), failure);
+    return failure instanceof CharacterCodingException
+        ? new ProgramException(
+            ErrorCategory.DATA,
+            path
+                + ": the file is not in UTF-8; name the file that 'producer-tool.jar replay"
+                + " --receipts' wrote",
+            failure)
+        : new ProgramException(
+            ErrorCategory.IO, path + ": " + TextFiles.describe(failure), failure);
   }
 
   @Override

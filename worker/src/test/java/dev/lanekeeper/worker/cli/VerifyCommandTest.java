@@ -56,6 +56,16 @@ class VerifyCommandTest {
   }
 
   @Test
+  void binaryReceiptsFileIsRefused() throws IOException {
+    Path receipts = Files.write(folder.resolve("sent.gz"), new byte[] {0x1F, (byte) 0x8B, 8});
+
+    Result run = run("--receipts", receipts, "--details", folder.resolve("details"));
+
+    assertThat(run.exitCode()).isEqualTo(65);
+    assertThat(run.err()).startsWith("error: " + receipts + ": the file is not in UTF-8; name");
+  }
+
+  @Test
   void emptyReceiptsFileIsRefused() throws IOException {
     Path receipts = Files.createFile(folder.resolve("sent.jsonl"));
 

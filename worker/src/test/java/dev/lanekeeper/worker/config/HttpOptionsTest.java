@@ -89,7 +89,7 @@ class HttpOptionsTest {
     Path file = Files.write(folder.resolve("secret"), new byte[] {(byte) 0xff, (byte) 0xfe, 1});
     assertRefused(
         parse("--handler=http", URL, "--http-secret-file=" + file),
-        "cannot be used: it is not text");
+        "cannot be used: it is not UTF-8; save it as UTF-8");
   }
 
   @Test

@@ -3,6 +3,7 @@ package dev.lanekeeper.worker.operate;
 import static dev.lanekeeper.testing.Messages.sequenced;
 import static dev.lanekeeper.testing.ProcessingFixture.CONSUMER_GROUP;
 import static dev.lanekeeper.testing.ProcessingFixture.key;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -142,6 +143,16 @@ class HeadReplacementsTest {
         ledger("\uFEFF" + record("A", 1, "1.50").replace("EUR", "eur").replace("seq", "Seq"));
 
     assertThat(check(ledger).get(0).payload().body()).asString().contains("\"currency\":\"EUR\"");
+  }
+
+  @Test
+  void ledgerInAnotherEncodingIsRefused() throws IOException {
+    Path ledger =
+        Files.writeString(folder.resolve("latin.jsonl"), record("Ä", 1, "1.50"), ISO_8859_1);
+
+    assertThatThrownBy(() -> check(ledger))
+        .isInstanceOf(NotPossibleException.class)
+        .hasMessage(ledger + ": it is not UTF-8; save it as UTF-8");
   }
 
   @Test

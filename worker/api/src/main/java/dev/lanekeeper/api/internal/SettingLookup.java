@@ -3,7 +3,6 @@ package dev.lanekeeper.api.internal;
 import dev.lanekeeper.api.HandlerSettings;
 import java.io.IOException;
 import java.math.BigDecimal;
-import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -126,15 +125,13 @@ public final class SettingLookup implements HandlerSettings {
   }
 
   private String readSecret(String name, String path) {
-    String expected = "the name of a readable text file that is not empty";
     try {
-      String secret = Files.readString(Path.of(path)).stripTrailing();
-      if (secret.isEmpty()) {
-        throw malformed(name + FILE_SUFFIX, expected);
-      }
-      return secret;
+      return TextFiles.readSecret(Path.of(path));
     } catch (IOException | InvalidPathException unreadable) {
-      throw malformed(name + FILE_SUFFIX, expected);
+      throw invalid(
+          name + FILE_SUFFIX,
+          "(from %s) names a file that cannot be used: %s"
+              .formatted(origin(name + FILE_SUFFIX), TextFiles.describe(unreadable)));
     }
   }
 
@@ -165,8 +162,11 @@ public final class SettingLookup implements HandlerSettings {
   }
 
   private IllegalArgumentException malformed(String name, String expected) {
-    String origin = inEnvironment(name).isPresent() ? variable(name) : "the settings file";
-    return invalid(name, "must be " + expected + "; correct it in " + origin);
+    return invalid(name, "must be " + expected + "; correct it in " + origin(name));
+  }
+
+  private String origin(String name) {
+    return inEnvironment(name).isPresent() ? variable(name) : "the settings file";
   }
 
   private static IllegalArgumentException invalid(String name, String problem) {

@@ -1,9 +1,9 @@
 package dev.lanekeeper.program.settings;
 
+import dev.lanekeeper.api.internal.TextFiles;
 import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -78,11 +78,7 @@ public enum Secret {
 
   private static String content(String variable, String name) {
     try {
-      String content = Files.readString(Path.of(name)).stripTrailing();
-      if (content.isEmpty()) {
-        throw new IOException("it is empty");
-      }
-      return content;
+      return TextFiles.readSecret(Path.of(name));
     } catch (IOException | InvalidPathException unreadable) {
       throw new ProgramException(
           ErrorCategory.CONFIGURATION,
@@ -91,7 +87,7 @@ public enum Secret {
               "cannot read the file that %s names, %s: %s",
               variable,
               name,
-              unreadable.getMessage()),
+              TextFiles.describe(unreadable)),
           unreadable);
     }
   }

@@ -1,12 +1,9 @@
 package dev.lanekeeper.program.settings;
 
+import dev.lanekeeper.api.internal.TextFiles;
 import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
-import java.nio.file.AccessDeniedException;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Locale;
 
@@ -24,19 +21,9 @@ public record SecretFile(String option, Path file) {
    */
   public String read() {
     try {
-      String text = Files.readString(file).stripTrailing();
-      if (text.isEmpty()) {
-        throw unusable("it is empty");
-      }
-      return text;
-    } catch (NoSuchFileException missing) {
-      throw unusable("there is no such file");
-    } catch (AccessDeniedException closed) {
-      throw unusable("this user may not read it");
-    } catch (CharacterCodingException binary) {
-      throw unusable("it is not text");
-    } catch (IOException other) {
-      throw unusable(String.valueOf(other.getMessage()));
+      return TextFiles.readSecret(file);
+    } catch (IOException unreadable) {
+      throw unusable(TextFiles.describe(unreadable));
     }
   }
 

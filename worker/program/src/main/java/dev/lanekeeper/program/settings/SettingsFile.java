@@ -1,14 +1,12 @@
 package dev.lanekeeper.program.settings;
 
+import dev.lanekeeper.api.internal.TextFiles;
 import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.program.FileNames;
 import java.io.IOException;
 import java.io.StringReader;
-import java.nio.charset.CharacterCodingException;
-import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -57,14 +55,9 @@ final class SettingsFile {
   static Map<String, String> read(Path path) {
     UniqueProperties properties = new UniqueProperties();
     try {
-      // Windows editors start the file with a byte order mark.
-      properties.load(new StringReader(Files.readString(path).replaceFirst("^\\uFEFF", "")));
-    } catch (NoSuchFileException missing) {
-      throw unreadable(path, "there is no such file", missing);
-    } catch (CharacterCodingException notUtf8) {
-      throw unreadable(path, "it is not UTF-8", notUtf8);
+      properties.load(new StringReader(TextFiles.read(path)));
     } catch (IOException | IllegalArgumentException unreadable) {
-      throw unreadable(path, String.valueOf(unreadable.getMessage()), unreadable);
+      throw unreadable(path, TextFiles.describe(unreadable), unreadable);
     }
     Map<String, String> settings = new TreeMap<>();
     properties.stringPropertyNames().forEach(n -> settings.put(n, properties.getProperty(n)));

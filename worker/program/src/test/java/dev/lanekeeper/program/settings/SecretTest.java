@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lanekeeper.common.ProgramException;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -22,6 +23,22 @@ class SecretTest {
     assertThat(Secret.read(Map.of("KEY", ""), "KEY")).isEmpty();
     assertThat(Secret.read(Map.of("KEY", "s3cret"), "KEY")).contains("s3cret");
     assertThat(Secret.read(Map.of("KEY_FILE", file.toString()), "KEY")).contains("s3cret");
+  }
+
+  @Test
+  void byteOrderMarkIsNotPartOfTheSecret() throws IOException {
+    Path file = Files.writeString(folder.resolve("key"), "\uFEFFs3cret\r\n");
+
+    assertThat(Secret.read(Map.of("KEY_FILE", file.toString()), "KEY")).contains("s3cret");
+    assertThat(new SecretFile("--token-file", file).read()).isEqualTo("s3cret");
+  }
+
+  @Test
+  void fileInAnotherEncodingIsRefusedWithTheFix() throws IOException {
+    Path file = Files.writeString(folder.resolve("key"), "s3cret", StandardCharsets.UTF_16);
+
+    assertThatThrownBy(() -> Secret.read(Map.of("KEY_FILE", file.toString()), "KEY"))
+        .hasMessageEndingWith(file + ": it is not UTF-8; save it as UTF-8");
   }
 
   @Test
