@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.apache.hc.client5.http.utils.DateUtils;
 import org.apache.hc.core5.http.Header;
 import org.apache.hc.core5.http.HttpResponse;
 
@@ -26,7 +27,7 @@ final class RetryAfter {
       return Optional.of(Duration.ofSeconds(Long.parseLong(text)));
     }
     Instant now = wallClock.get();
-    return HttpDate.parse(text, now)
+    return Optional.ofNullable(DateUtils.parseStandardDate(text))
         .map(date -> Duration.between(now, date))
         .map(left -> left.isNegative() ? Duration.ZERO : left);
   }
