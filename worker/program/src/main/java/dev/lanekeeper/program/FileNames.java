@@ -1,53 +1,36 @@
 package dev.lanekeeper.program;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import java.io.IOException;
-import java.net.URI;
-import java.net.URLEncoder;
-import java.nio.file.Files;
+import dev.lanekeeper.common.ErrorCategory;
+import dev.lanekeeper.common.ProgramException;
+import java.nio.charset.Charset;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.util.Arrays;
-import java.util.List;
 import picocli.CommandLine.TypeConversionException;
 
 /**
- * Supports UTF-8 arguments and file names in an ASCII-only locale, such as that of a cron job. In
- * such a locale, Java replaces non-ASCII characters in arguments, and rejects them in file names
- * that are not given as a URI. Stateless.
+ * Refuses arguments and file names that the locale cannot represent. In an ASCII-only locale, such
+ * as that of a cron job, Java silently replaces other characters in arguments. Stateless.
  */
 public final class FileNames {
   /** The advice to print if the locale cannot represent a name. */
   public static final String ADVICE = "start this program with LC_ALL=C.UTF-8";
 
-  private static final Path COMMAND_LINE = Path.of("/proc/self/cmdline");
+  /** The encoding of arguments and file names, which Java takes from the locale. */
+  private static final Charset ENCODING = Charset.forName(System.getProperty("sun.jnu.encoding"));
+
   private static final char REPLACEMENT_CHARACTER = '\uFFFD';
 
   private FileNames() {}
 
-  /** Recovers the arguments as they were typed, if the operating system provides them. */
-  static String[] recoverArguments(String... arguments) {
-    if (Arrays.stream(arguments)
-        .noneMatch(argument -> argument.indexOf(REPLACEMENT_CHARACTER) >= 0)) {
-      return arguments;
+  /**
+   * Throws if Java has replaced characters of an argument. It may be a secret, and is not shown.
+   */
+  static void requireIntact(String... arguments) {
+    for (String argument : arguments) {
+      if (argument.indexOf(REPLACEMENT_CHARACTER) >= 0) {
+        requireRepresentable(argument, "an argument");
+      }
     }
-    try {
-      byte[] line = Files.readAllBytes(COMMAND_LINE);
-      List<String> typed = last(arguments.length, new String(line, UTF_8));
-      boolean same = last(arguments.length, new String(line, US_ASCII)).equals(List.of(arguments));
-      return same ? typed.toArray(String[]::new) : arguments;
-    } catch (IOException unavailable) {
-      return arguments;
-    }
-  }
-
-  private static List<String> last(int number, String commandLine) {
-    List<String> all =
-        Arrays.asList(commandLine.split("\0", -1)); // The last argument is also terminated by NUL.
-    int end = all.size() - 1;
-    return all.subList(Math.max(0, end - number), end);
   }
 
   /**
@@ -64,35 +47,34 @@ public final class FileNames {
       throw new TypeConversionException(
           "'" + name + "' is in a directory whose name this locale cannot represent; " + ADVICE);
     }
-    return parse(name);
+    try {
+      return parse(name);
+    } catch (ProgramException refused) {
+      throw new TypeConversionException(refused.getMessage());
+    }
   }
 
   /**
    * Converts a file name to a path.
    *
+   * @throws ProgramException if the locale cannot represent the name
    * @throws InvalidPathException if the name is invalid
    */
   public static Path parse(String name) {
-    try {
-      return Path.of(name);
-    } catch (InvalidPathException refused) {
-      if (name.indexOf('\0') >= 0 || name.indexOf(REPLACEMENT_CHARACTER) >= 0) {
-        throw refused;
-      }
-      String encoded = URLEncoder.encode(name, UTF_8).replace("+", "%20").replace("%2F", "/");
-      Path workingDirectory = Path.of("").toAbsolutePath();
-      return name.startsWith("/")
-          ? Path.of(URI.create("file://" + encoded))
-          : workingDirectory.relativize(Path.of(URI.create(workingDirectory.toUri() + encoded)));
-    }
+    requireRepresentable(name, "the file name '" + name + "'");
+    return Path.of(name);
   }
 
   /** Returns the path with a suffix appended to its file name. */
   public static Path withSuffix(Path file, String suffix) {
-    try {
-      return file.resolveSibling(file.getFileName() + suffix);
-    } catch (InvalidPathException refused) {
-      return Path.of(URI.create(file.toUri() + suffix));
+    return file.resolveSibling(parse(file.getFileName() + suffix));
+  }
+
+  private static void requireRepresentable(String text, String subject) {
+    if (!ENCODING.newEncoder().canEncode(text)) {
+      throw new ProgramException(
+          ErrorCategory.CONFIGURATION,
+          subject + " has characters that this locale cannot represent; " + ADVICE);
     }
   }
 }

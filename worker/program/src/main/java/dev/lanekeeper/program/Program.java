@@ -105,12 +105,12 @@ public final class Program {
    * @param commands builds the commands that the given arguments need, or all commands if there are
    *     no arguments
    */
-  public int run(Function<String[], CommandLine> commands, String... given) {
-    String[] arguments = FileNames.recoverArguments(given);
+  public int run(Function<String[], CommandLine> commands, String... arguments) {
     CommandLine commandLine = commands.apply(arguments);
     FailureReport report = new FailureReport(err);
     int code;
     try {
+      FileNames.requireIntact(arguments);
       Settings settings =
           Settings.load(
               () -> commands.apply(new String[0]).getCommandSpec(), environment, arguments);

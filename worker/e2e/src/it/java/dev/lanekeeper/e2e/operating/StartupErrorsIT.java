@@ -121,7 +121,7 @@ class StartupErrorsIT {
       List<String> migrate = List.of("-jar", Jars.worker().toString(), "migrate", "--db", url);
       try (JavaProcess worker = JavaProcess.start(cafe, Map.of("LC_ALL", "C"), migrate)) {
         assertOneLineError(
-            worker.await(TIMEOUT), 78, "cannot represent its path", "LC_ALL=C.UTF-8");
+            worker.await(TIMEOUT), 78, "this locale cannot represent", "LC_ALL=C.UTF-8");
       }
       try (JavaProcess worker = JavaProcess.start(cafe, Map.of("LC_ALL", "C.UTF-8"), migrate)) {
         assertThat(worker.await(TIMEOUT).exitCode()).isZero();

@@ -72,7 +72,7 @@ class ProducerToolJarIT {
 
   /** The shell names the file, since this JVM may not be able to, either. */
   @Test
-  void fileNameAndTextAreUtf8WhateverTheLocale() throws Exception {
+  void argumentThatTheLocaleGarblesIsRefusedWithTheLocaleThatReadsIt() throws Exception {
     ProcessBuilder java = new JarProcess(folder).builder(List.of(), "balances");
     String script =
         """
@@ -87,7 +87,18 @@ class ProducerToolJarIT {
                 folder.toString(),
                 CASES.resolve("ids/look-alike.csv").toString()));
     command.addAll(java.command());
-    JarProcess.Result run = new JarProcess(folder).result(java.command(command).start());
+    JarProcess.Result refused = new JarProcess(folder).result(java.command(command).start());
+    assertThat(refused.exitCode()).isEqualTo(78);
+    assertThat(refused.err()).hasLineCount(1).contains("LC_ALL=C.UTF-8");
+
+    java.environment().put("LC_ALL", "C.UTF-8");
+    assertThat(new JarProcess(folder).result(java.start()).exitCode()).isZero();
+  }
+
+  @Test
+  void textIsUtf8WhateverTheLocale() throws Exception {
+    JarProcess.Result run =
+        new JarProcess(folder).run("balances", CASES.resolve("ids/look-alike.csv").toString());
     assertThat(run.err()).hasLineCount(1).contains("a spreadsheet has rounded");
     assertThat(run.out()).contains("caf\u00e9-7", "\ud83e\uddfe-1");
   }
