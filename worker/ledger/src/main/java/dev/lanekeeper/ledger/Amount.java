@@ -145,7 +145,7 @@ final class Amount {
     if (COMMA.matcher(text).matches()) {
       return "decimal comma; write " + text.replace(',', '.');
     }
-    if (text.startsWith("+") && Digits.isDecimal(text.substring(1))) {
+    if (text.startsWith("+") && NumberFormat.DOT.toPlain(text.substring(1)).isPresent()) {
       return "plus sign; write " + text.substring(1);
     }
     return "not a plain decimal; write it like 1234.56";

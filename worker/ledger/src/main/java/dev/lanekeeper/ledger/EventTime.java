@@ -1,23 +1,32 @@
 package dev.lanekeeper.ledger;
 
-import dev.lanekeeper.common.output.Rfc3339Text;
+import static java.time.format.DateTimeFormatter.ISO_OFFSET_DATE_TIME;
+
 import java.time.DateTimeException;
 import java.time.OffsetDateTime;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Parses and formats event times in RFC 3339. Fractions are truncated to microseconds, the
  * precision of the database.
  */
 public final class EventTime {
+  /** Captures the time without the digits after the microseconds, and the offset. */
+  private static final Pattern RFC_3339 =
+      Pattern.compile(
+          "(\\d{4}-\\d\\d-\\d\\d[Tt]\\d\\d:\\d\\d:\\d\\d(?:\\.\\d{1,6}+)?)(?:(?<=\\d{6})\\d+)?([Zz]|[+-]\\d\\d:\\d\\d)");
+
   private EventTime() {}
 
   /** Parses strict RFC 3339; see {@link TimeRules} for other formats. */
   static OffsetDateTime parse(String text) throws FieldException {
-    if (!Rfc3339.hasValidSyntax(text)) {
+    Matcher time = RFC_3339.matcher(text);
+    if (!time.matches()) {
       throw problem(text, "not RFC 3339; write it like 2024-02-05T09:30:00Z");
     }
     try {
-      return Rfc3339.read(text);
+      return OffsetDateTime.parse(time.group(1) + time.group(2));
     } catch (DateTimeException noSuchTime) {
       throw problem(text, "there is no such date or time");
     }
@@ -25,7 +34,7 @@ public final class EventTime {
 
   /** Returns the time in the canonical format that messages use. */
   public static String format(OffsetDateTime time) {
-    return Rfc3339Text.of(time);
+    return ISO_OFFSET_DATE_TIME.format(time);
   }
 
   static FieldException problem(String text, String problem) {

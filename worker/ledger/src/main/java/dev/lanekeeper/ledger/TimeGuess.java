@@ -166,6 +166,6 @@ public record TimeGuess(@Nullable Instant dayFirst, @Nullable Instant monthFirst
 
   /** Returns the number in a capturing group, or 0 if the group is a word or did not match. */
   private static int number(@Nullable String group) {
-    return group == null || !Digits.isDigit(group.charAt(0)) ? 0 : Integer.parseInt(group);
+    return group == null || !Character.isDigit(group.charAt(0)) ? 0 : Integer.parseInt(group);
   }
 }

@@ -190,7 +190,7 @@ public record TimeRules(
   }
 
   private static ZoneOffset offset(String text) {
-    if (!Digits.isDigit(text.charAt(text.length() - 1))) {
+    if (!Character.isDigit(text.charAt(text.length() - 1))) {
       return ZoneOffset.UTC;
     }
     return ZoneOffset.of(text);

@@ -1,10 +1,11 @@
 package dev.lanekeeper.common.send;
 
+import static java.time.format.DateTimeFormatter.ISO_OFFSET_DATE_TIME;
+
 import dev.lanekeeper.api.DedupKey;
 import dev.lanekeeper.api.Fingerprint;
 import dev.lanekeeper.api.MessageAttributes;
 import dev.lanekeeper.api.Receipt;
-import dev.lanekeeper.common.output.Rfc3339Text;
 import io.cloudevents.CloudEvent;
 import java.time.OffsetDateTime;
 import java.util.HashMap;
@@ -75,7 +76,7 @@ public final class EventMessage {
     properties.put(MessageAttributes.CONTENT_TYPE, String.valueOf(event.getDataContentType()));
     OffsetDateTime time = event.getTime();
     if (time != null) {
-      properties.put(MessageAttributes.TIME, Rfc3339Text.of(time));
+      properties.put(MessageAttributes.TIME, ISO_OFFSET_DATE_TIME.format(time));
     }
     event
         .getExtensionNames()
