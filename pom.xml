@@ -98,6 +98,8 @@
     <programs.commons-lang3.version>3.22.0</programs.commons-lang3.version>
     <programs.commons-validator.version>1.11.0</programs.commons-validator.version>
     <programs.commons-codec.version>1.23.0</programs.commons-codec.version>
+    <programs.commons-io.version>2.22.0</programs.commons-io.version>
+    <programs.commons-compress.version>1.28.0</programs.commons-compress.version>
     <programs.guava.version>33.8.0-jre</programs.guava.version>
     <programs.fastjson2.version>2.0.67</programs.fastjson2.version>
 

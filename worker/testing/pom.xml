@@ -24,7 +24,7 @@
       <dependency>
         <groupId>commons-io</groupId>
         <artifactId>commons-io</artifactId>
-        <version>2.22.0</version>
+        <version>${programs.commons-io.version}</version>
       </dependency>
       <dependency>
         <groupId>org.apache.commons</groupId>

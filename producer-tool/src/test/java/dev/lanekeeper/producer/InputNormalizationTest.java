@@ -35,30 +35,43 @@ class InputNormalizationTest {
         .containsExactly("Ä");
   }
 
-  @ParameterizedTest
-  @CsvSource({
-    "GBK, 中文订单记录",
-    "GBK, 姓名 王喆 交易 订单 记录 金额",
-    "Shift_JIS, これはひらがな",
-    "windows-1251, новый заказ",
-    "windows-1252, Müller für café",
-    "EUC-KR, 한국어주문기록입니다"
-  })
-  void otherEncodingIsNamedWithItsPosition(String encoding, String note) throws IOException {
-    String text = HEADER.strip() + ",note\ncreate,A,t1,1,1,EUR," + note + "\n";
-    Path file = Files.write(folder.resolve("l.csv"), text.getBytes(Charset.forName(encoding)));
+  @Test
+  void byteOrderMarkOverridesTheDeclaredEncoding() throws IOException {
+    Path file = write("l.csv", "\ufeff" + HEADER + "create,Ä,t1,1,1,EUR\n");
+
+    assertThat(receipts("--encoding", "windows-1252", file)).contains("\"group\":\"Ä\"");
+  }
+
+  /** A wrong encoding with one byte per character reads any file, and changes its letters. */
+  @Test
+  void otherEncodingIsRefusedWithoutAGuess() throws IOException {
+    String text = HEADER + "create,Łódź,t1,1,1,PLN\n";
+    Path file = Files.writeString(folder.resolve("l.csv"), text, Charset.forName("windows-1250"));
 
     assertThat(LedgerFiles.problems(file))
-        .singleElement()
-        .asString()
-        .matches("line 2: byte \\d+ is not UTF-8; add --encoding " + encoding + ", .*");
+        .containsExactly(
+            "the file is not in UTF-8; save it as UTF-8, or name its encoding with --encoding");
+    assertThat(receipts("--encoding", "windows-1250", file)).contains("\"group\":\"Łódź\"");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-16LE", "UTF-16BE", "UTF-32BE"})
+  void wideEncodingWithoutAMarkMustBeDeclared(String encoding) throws IOException {
+    String text = HEADER + "create,A,t1,1,1,EUR\n";
+    Path file = Files.writeString(folder.resolve("l.csv"), text, Charset.forName(encoding));
+
+    assertThat(LedgerFiles.problems(file)).singleElement().asString().endsWith("--encoding");
+    assertThat(receipts("--encoding", encoding, file)).contains("\"group\":\"A\"");
   }
 
   @Test
-  void utf16WithoutAMarkIsNamed() throws IOException {
-    Path file = Files.write(folder.resolve("l.csv"), HEADER.getBytes(Charset.forName("UTF-16LE")));
+  void badBytesAfterAMarkAreNotBlamedOnTheDeclaredEncoding() throws IOException {
+    byte[] cut = {(byte) 0xFF, (byte) 0xFE, 'o', 0, 'p'};
 
-    assertThat(LedgerFiles.problems(file)).first().asString().endsWith("--encoding UTF-16LE");
+    assertThat(LedgerFiles.problems(Files.write(folder.resolve("l.csv"), cut)))
+        .containsExactly(
+            "the file has the byte order mark of UTF-16LE, but also bytes that are not UTF-16LE;"
+                + " copy or export it again");
   }
 
   @ParameterizedTest

@@ -106,15 +106,7 @@ final class CsvRecordReader implements RecordReader {
     Position position = Position.ofLine(file, header.line());
     dialect.notes().forEach(note -> notes.addSpelling(position, note, () -> note));
     List<String> problems = parser.readHeader(position, header.values());
-    // If the first row is not a header and later lines could not be decoded, the header may be
-    // among those lines, so report the decoding error.
-    Optional<MalformedTextException> undecoded =
-        text.decodingFailure().filter(failure -> !parser.isHeader(header.values()));
-    if (undecoded.isPresent() && genericData) {
-      throw undecoded.get();
-    }
     problems.forEach(problem -> headerProblems.add(new ParsedRecord.Invalid(position, problem)));
-    undecoded.ifPresent(failure -> headerProblems.add(failure.toRecord(file)));
     ended = !headerProblems.isEmpty();
     table = new Table(dialect, header, header.size(), rows, new FooterDetector(header));
   }

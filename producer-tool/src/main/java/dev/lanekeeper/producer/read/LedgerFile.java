@@ -1,5 +1,6 @@
 package dev.lanekeeper.producer.read;
 
+import com.google.common.base.Suppliers;
 import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.ledger.Field;
@@ -9,6 +10,7 @@ import dev.lanekeeper.ledger.NumberFormat;
 import dev.lanekeeper.ledger.ParsedRecord;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.Reader;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -136,16 +138,24 @@ public final class LedgerFile {
     }
     InputFormat format = format();
     try {
-      InputStream plain = Compression.decompress(streamWrapper.apply(bytes()));
       return applyOrder(
           format.read(
               new ReadingContext(
-                  name, rules, new MemoizingSupplier<>(otherFormats), needsColumnNames, notes),
-              StrictReader.of(plain, rules.encoding())));
+                  name, rules, Suppliers.memoize(otherFormats::get), needsColumnNames, notes),
+              decode(streamWrapper.apply(bytes()))));
     } catch (NoSuchFileException missing) {
       throw new ProgramException(ErrorCategory.IO, name + ": there is no such file", missing);
     } catch (IOException unreadable) {
       throw unreadable(unreadable);
+    }
+  }
+
+  private Reader decode(InputStream in) throws IOException {
+    try {
+      return InputText.of(Compression.decompress(in), rules.encoding());
+    } catch (IOException | RuntimeException failure) {
+      in.close();
+      throw failure;
     }
   }
 

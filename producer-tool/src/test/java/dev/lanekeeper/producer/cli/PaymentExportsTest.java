@@ -29,8 +29,9 @@ class PaymentExportsTest {
   @ValueSource(strings = {"alipay.csv", "alipay-without-preamble.csv"})
   void errorsLeadToTheOptionsThatReadAlipay(String name) {
     Path file = ofCase("exports/" + name);
-    String options = ALIPAY;
-    for (String option : List.of("--encoding GBK", "--id-spaces remove", "--newest-first")) {
+    assertThat(refused(file, ALIPAY)).contains("--encoding").doesNotContain("is missing");
+    String options = ALIPAY + " --encoding GBK";
+    for (String option : List.of("--id-spaces remove", "--newest-first")) {
       assertThat(refused(file, options)).contains("add " + option).doesNotContain("is missing");
       options += " " + option;
     }

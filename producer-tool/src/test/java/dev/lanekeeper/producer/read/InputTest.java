@@ -14,6 +14,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.SequenceInputStream;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -21,8 +22,11 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.zip.GZIPOutputStream;
+import java.util.zip.ZipException;
+import org.apache.commons.io.input.BrokenInputStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -162,21 +166,31 @@ class InputTest {
   void gzipThatIsDamagedOrCutOffIsRefused() throws IOException {
     byte[] first = gzip(CSV);
     byte[] second = gzip("add,Ä-1,t2,2,1,EUR,,,\n");
-    byte[] otherHeader = second.clone();
-    otherHeader[1] = 0;
-    byte[] otherMethod = second.clone();
-    otherMethod[2] = 7;
-    byte[] otherSum = second.clone();
-    otherSum[second.length - 8] ^= 1;
+    byte[] both = joined(first, second);
+    byte[] otherSum = both.clone();
+    otherSum[both.length - 8] ^= 1;
 
-    assertDamaged(joined(first, otherHeader), "no gzip member begins at byte");
-    assertDamaged(joined(first, otherMethod), "no gzip member begins at byte");
-    assertDamaged(joined(first, new byte[] {0}), "no gzip member begins at byte");
-    assertDamaged(joined(first, otherSum), "its checksum is wrong");
-    assertDamaged(joined(first, Arrays.copyOf(second, 5)), "it ends too early");
-    for (int length = 3; length < first.length; length++) {
-      assertDamaged(Arrays.copyOf(first, length), "it ends too early");
+    assertDamaged(joined(first, new byte[] {0}), "Unexpected data");
+    assertDamaged(otherSum, "Gzip-compressed data is corrupt");
+    for (int length = 2; length < both.length; length++) {
+      if (length != first.length) {
+        // The first byte of a member cannot be told from other data.
+        String problem = length == first.length + 1 ? "Unexpected data" : "it ends too early";
+        assertDamaged(Arrays.copyOf(both, length), problem);
+      }
     }
+  }
+
+  @Test
+  void failingDiskIsNotReportedAsDamagedGzip() throws IOException {
+    InputStream failing =
+        new SequenceInputStream(
+            new ByteArrayInputStream(gzip(CSV), 0, 20),
+            new BrokenInputStream(new IOException("Input/output error")));
+
+    assertThatThrownBy(() -> Compression.decompress(failing).readAllBytes())
+        .isNotInstanceOf(ZipException.class)
+        .hasMessage("Input/output error");
   }
 
   private void assertDamaged(byte[] bytes, String problem) throws IOException {
@@ -206,7 +220,23 @@ class InputTest {
     assertThat(check(List.of(folder), rules(null, StandardCharsets.US_ASCII), "").problems())
         .first()
         .asString()
-        .contains("is not US-ASCII");
+        .contains("is not in US-ASCII");
+  }
+
+  @Test
+  void characterThatIsCutOffAfterManyRecordsIsRefusedInEveryFormat() throws IOException {
+    Map<String, String> texts =
+        Map.of(
+            "a.csv", CSV + "\n".repeat(100_000),
+            "b.jsonl", JSONL + "\n".repeat(100_000),
+            "c.json", "[" + JSONL.replace('B', 'C') + "\n".repeat(100_000));
+    for (var text : texts.entrySet()) {
+      write(text.getKey(), joined(text.getValue().getBytes(UTF_8), new byte[] {(byte) 0xC3}));
+    }
+
+    assertThat(check(List.of(folder), rules(null, UTF_8), "").problems())
+        .hasSize(3)
+        .allMatch(problem -> problem.contains(": the file is not in UTF-8;"));
   }
 
   @Test

@@ -1,6 +1,5 @@
 package dev.lanekeeper.producer.read;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,7 +8,6 @@ import dev.lanekeeper.ledger.LedgerRecord;
 import dev.lanekeeper.ledger.Money;
 import dev.lanekeeper.ledger.ParsedRecord;
 import dev.lanekeeper.producer.LedgerFiles;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
@@ -80,37 +78,6 @@ class RecordReaderTest {
   void textAfterAQuoteIsReportedWithItsLine() throws IOException {
     assertThat(problems("l.csv", LedgerFiles.HEADER + "add,\"SO\"1,t1,1,1,EUR,,,\n"))
         .containsExactly("2: text after a closing quote; write a quote within a field twice");
-  }
-
-  @Test
-  void bytesThatAreNotUtf8AreReportedWithTheirPosition() throws IOException {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    bytes.write((LedgerFiles.HEADER + "create,caf").getBytes(UTF_8));
-    bytes.write(0xE9);
-    bytes.write(",t1,1,1,EUR,,,\n".getBytes(UTF_8));
-    Path file = Files.write(folder.resolve("latin.csv"), bytes.toByteArray());
-
-    assertThat(problems(file))
-        .containsExactly(
-            "2: byte 72 is not UTF-8; add --encoding windows-1252, which it probably is, or save the"
-                + " file as UTF-8");
-  }
-
-  @Test
-  void characterCutOffAtTheEndIsNotUtf8() throws IOException {
-    Path file = Files.write(folder.resolve("cut.jsonl"), new byte[] {'{', (byte) 0xC3});
-
-    assertThat(problems(file))
-        .containsExactly(
-            "1: byte 2 is not UTF-8; add --encoding windows-1252, which it probably is, or save the"
-                + " file as UTF-8");
-  }
-
-  @Test
-  void charactersAcrossBuffersAreRead() throws IOException {
-    String note = "x".repeat(65_000) + "é🧾".repeat(10_000);
-
-    assertThat(record("l.jsonl", DELETE + ",\"note\":\"" + note + "\"}").note()).contains(note);
   }
 
   @Test
