@@ -39,7 +39,7 @@ public final class Balances {
   /** Adds a record. A second record with the same order and sequence is ignored. */
   public void add(String position, LedgerRecord record, long sequence) {
     orders
-        .computeIfAbsent(record.orderId(), id -> new TreeMap<>())
+        .computeIfAbsent(record.orderId(), _ -> new TreeMap<>())
         .putIfAbsent(sequence, new Entry(position, record));
   }
 

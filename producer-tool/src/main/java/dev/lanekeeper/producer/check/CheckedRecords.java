@@ -53,25 +53,26 @@ public final class CheckedRecords {
 
   private static boolean accept(
       CheckedFile file, ParsedRecord parsed, Sequencer sequencer, Receiver receiver) {
-    if (parsed instanceof ParsedRecord.Valid valid) {
-      FileRecord record = valid.record();
-      if (sequencer.findRepeated(record).isPresent()) {
-        return true;
+    switch (parsed) {
+      case ParsedRecord.Valid(Position position, FileRecord record) -> {
+        if (sequencer.findRepeated(record).isPresent()) {
+          return true;
+        }
+        long sequence = sequencer.sequenceOf(record);
+        if (!file.skippedOrders().contains(record.messageGroup(), sequence)) {
+          return receiver.accept(position, record, sequence);
+        }
+        receiver.skip(record.messageGroup());
       }
-      long sequence = sequencer.sequenceOf(record);
-      if (!file.skippedOrders().contains(record.messageGroup(), sequence)) {
-        return receiver.accept(valid.position(), record, sequence);
-      }
-      receiver.skip(record.messageGroup());
-    } else if (parsed instanceof ParsedRecord.Invalid invalid) {
-      receiver.skip(
-          invalid
-              .identity()
-              .map(RecordIdentity::messageGroup)
-              .filter(file.skippedOrders()::contains)
-              .orElseThrow(file::changed));
-    } else if (parsed instanceof ParsedRecord.HeaderOrFooter) {
-      receiver.skipHeaderOrFooter();
+      case ParsedRecord.Invalid invalid ->
+          receiver.skip(
+              invalid
+                  .identity()
+                  .map(RecordIdentity::messageGroup)
+                  .filter(file.skippedOrders()::contains)
+                  .orElseThrow(file::changed));
+      case ParsedRecord.HeaderOrFooter _ -> receiver.skipHeaderOrFooter();
+      case ParsedRecord.Blank _ -> {}
     }
     return true;
   }

@@ -26,9 +26,8 @@ final class ConflictingSequences implements AutoCloseable {
       file.readAll(
           file.open(),
           parsed -> {
-            if (parsed instanceof ParsedRecord.Valid valid
-                && valid.record() instanceof LedgerRecord ledger) {
-              add(index, valid.position(), ledger, orders);
+            if (parsed instanceof ParsedRecord.Valid(Position position, LedgerRecord ledger)) {
+              add(index, position, ledger, orders);
             }
             return true;
           });
@@ -55,19 +54,18 @@ final class ConflictingSequences implements AutoCloseable {
   }
 
   void find(CrossRecordCheck.Report report) {
-    rows.forEach(
-        row -> {
-          if (first == null || !row.hasKeyOf(first)) {
-            first = row;
-          } else if (row.payload() != first.payload()) {
-            report.add(
-                row,
-                "order '%s' has another record with seq %d and other content; change the number"
-                    + " of one of them",
-                report.messageGroup(row),
-                row.sequence());
-          }
-        });
+    rows.forEach(row -> {
+      if (first == null || !row.hasKeyOf(first)) {
+        first = row;
+      } else if (row.payload() != first.payload()) {
+        report.add(
+            row,
+            "order '%s' has another record with seq %d and other content; change the number"
+                + " of one of them",
+            report.messageGroup(row),
+            row.sequence());
+      }
+    });
   }
 
   @Override

@@ -93,7 +93,7 @@ final class CrossRecordCheck implements AutoCloseable {
   void addToLifecycles(LedgerRecord ledger, RecordLocation location) {
     orders.add(ledger, location);
     transactions.add(ledger, location);
-    if (files.size() > 1 && !files.get(0).rules().earlier().sendsPossibleRepeats()) {
+    if (files.size() > 1 && !files.getFirst().rules().earlier().sendsPossibleRepeats()) {
       modifies.add(ledger, location);
     }
   }

@@ -24,14 +24,15 @@ record FieldTime(String field, String text, TimeGuess guess) {
 
   /** Returns a ledger record's {@code occurred_at}, or all times in a record of other data. */
   static List<FieldTime> allOf(FileRecord record, TimeRules rules) {
-    if (record instanceof GenericRecord generic) {
-      return ofObject("", CanonicalJson.read(generic.body()), rules);
-    }
-    return LedgerRecord.of(record)
-        .occurredAt()
-        .filter(time -> time.getYear() >= MIN_YEAR)
-        .map(time -> List.of(ofLedger(time.toInstant())))
-        .orElse(List.of());
+    return switch (record) {
+      case GenericRecord generic -> ofObject("", CanonicalJson.read(generic.body()), rules);
+      case LedgerRecord ledger ->
+          ledger
+              .occurredAt()
+              .filter(time -> time.getYear() >= MIN_YEAR)
+              .map(time -> List.of(ofLedger(time.toInstant())))
+              .orElse(List.of());
+    };
   }
 
   private static FieldTime ofLedger(Instant time) {

@@ -48,7 +48,7 @@ final class FileOrderCheck {
     for (FieldTime time : FieldTime.allOf(record, timeRules)) {
       if (isCompared(time)) {
         LateRecords field =
-            fields.computeIfAbsent(time.field(), name -> new LateRecords(endOfReceipts()));
+            fields.computeIfAbsent(time.field(), _ -> new LateRecords(endOfReceipts()));
         if (sent != null) {
           field.addReceipt(group.number(), sent);
         }
@@ -77,13 +77,11 @@ final class FileOrderCheck {
     if (fields.values().stream().noneMatch(LateRecords::confirmsOrder)) {
       boolean continues = fields.values().stream().anyMatch(LateRecords::continuesEarlierFiles);
       boolean hasNewer = fields.values().stream().anyMatch(LateRecords::hasNewer);
-      firstLate(
-              field ->
-                  (!hasNewer && field.isLateInManyGroups())
-                      || (!continues && field.isFileOutOfPlace()))
+      firstLate(field ->
+              (!hasNewer && field.isLateInManyGroups()) || (!continues && field.isFileOutOfPlace()))
           .ifPresentOrElse(
               late -> problems.add(late.position() + ": " + late.describe()),
-              () -> firstLate(anyField -> true).ifPresent(this::warn));
+              () -> firstLate(_ -> true).ifPresent(this::warn));
     }
     fields.values().forEach(LateRecords::endFile);
   }

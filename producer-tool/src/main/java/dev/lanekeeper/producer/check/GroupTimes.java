@@ -56,7 +56,7 @@ final class GroupTimes {
 
   void set(int group, ToLongFunction<DateOrder> time) {
     pages
-        .computeIfAbsent(group / PAGE_SIZE, number -> new Page())
+        .computeIfAbsent(group / PAGE_SIZE, _ -> new Page())
         .set(
             group % PAGE_SIZE,
             time.applyAsLong(DateOrder.DAY_FIRST),

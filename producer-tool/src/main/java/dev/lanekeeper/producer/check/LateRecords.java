@@ -75,7 +75,7 @@ final class LateRecords {
 
   /** Takes into account what an earlier run has sent of a group. */
   void addReceipt(int group, LatestTime sent) {
-    advance(group, order -> GroupTimes.valueOf(sent.time()), sent.file());
+    advance(group, _ -> GroupTimes.valueOf(sent.time()), sent.file());
   }
 
   void add(OrderCheck group, Position position, FieldTime time) {

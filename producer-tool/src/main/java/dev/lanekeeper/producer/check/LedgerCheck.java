@@ -67,7 +67,7 @@ public final class LedgerCheck {
    * @throws dev.lanekeeper.common.ProgramException if a file cannot be read
    */
   public static CheckResult of(List<LedgerFile> files) {
-    return of(files, false, problem -> {});
+    return of(files, false, _ -> {});
   }
 
   /**
@@ -170,8 +170,8 @@ public final class LedgerCheck {
         reader,
         parsed -> {
           check(index, parsed, crossCheck);
-          if (parsed instanceof ParsedRecord.Valid valid) {
-            timeOrder.add(numberOf(valid.record().messageGroup()), valid.record());
+          if (parsed instanceof ParsedRecord.Valid(_, FileRecord record)) {
+            timeOrder.add(numberOf(record.messageGroup()), record);
           }
           return true;
         });
@@ -183,23 +183,23 @@ public final class LedgerCheck {
   }
 
   private void check(int file, ParsedRecord parsed, CrossRecordCheck crossCheck) {
-    if (parsed instanceof ParsedRecord.Valid valid) {
-      sequencer
-          .findRepeated(valid.record())
-          .ifPresentOrElse(
-              match -> skipRepeat(valid, match),
-              () -> check(file, valid.position(), valid.record(), crossCheck));
-    } else if (parsed instanceof ParsedRecord.Invalid invalid) {
-      invalid.problems().forEach(problem -> report(invalid.position() + ": " + problem));
-      invalid
-          .identity()
-          .ifPresentOrElse(
-              identity -> markInvalid(identity, file, invalid.position()),
-              () -> hasUnattributedProblem = true);
-    } else {
-      blankRows++;
-      if (rules.strict() && parsed instanceof ParsedRecord.Blank) {
-        notes.addSpelling(parsed.position(), "blank", () -> "a line without a value");
+    switch (parsed) {
+      case ParsedRecord.Valid valid ->
+          sequencer
+              .findRepeated(valid.record())
+              .ifPresentOrElse(
+                  match -> skipRepeat(valid, match),
+                  () -> check(file, valid.position(), valid.record(), crossCheck));
+      case ParsedRecord.Invalid(var position, var problems, var identity) -> {
+        problems.forEach(problem -> report(position + ": " + problem));
+        identity.ifPresentOrElse(
+            known -> markInvalid(known, file, position), () -> hasUnattributedProblem = true);
+      }
+      case ParsedRecord.Blank _, ParsedRecord.HeaderOrFooter _ -> {
+        blankRows++;
+        if (rules.strict() && parsed instanceof ParsedRecord.Blank) {
+          notes.addSpelling(parsed.position(), "blank", () -> "a line without a value");
+        }
       }
     }
   }
@@ -221,7 +221,7 @@ public final class LedgerCheck {
               body.bytes(),
               MessageLimits.MAX_BODY_BYTES));
     }
-    OrderCheck order = orders.computeIfAbsent(group, id -> startOrder(position, record));
+    OrderCheck order = orders.computeIfAbsent(group, _ -> startOrder(position, record));
     fileOrder.add(order, position, record);
     Optional<String> problem = order.checkNext(record, sequence);
     if (problem.isPresent()) {
@@ -285,7 +285,7 @@ public final class LedgerCheck {
   private int numberOf(String group) {
     OrderCheck order = orders.get(group);
     return order == null
-        ? repeatedGroups.computeIfAbsent(group, first -> unusedNumber())
+        ? repeatedGroups.computeIfAbsent(group, _ -> unusedNumber())
         : order.number();
   }
 
@@ -299,9 +299,10 @@ public final class LedgerCheck {
    */
   private void warnIfNumberingRestarts(Position position, FileRecord record) {
     boolean begins =
-        record instanceof GenericRecord generic
-            ? !generic.numbered() || !rules.earlier().groups().isEmpty()
-            : LedgerRecord.of(record).operation() == LedgerOperation.CREATE;
+        switch (record) {
+          case GenericRecord generic -> !generic.numbered() || !rules.earlier().groups().isEmpty();
+          case LedgerRecord ledger -> ledger.operation() == LedgerOperation.CREATE;
+        };
     if (!begins) {
       notes.addWarning(
           position,

@@ -89,7 +89,7 @@ final class Overlap {
   private static LongUnaryOperator digests(FileRecord record) {
     if (record instanceof GenericRecord generic) {
       long digest = digest(generic.source(), generic.body());
-      return sequence -> digest;
+      return _ -> digest;
     }
     String source = OrderSource.of(record.messageGroup());
     return sequence -> digest(source, RecordMessages.body(record, sequence));

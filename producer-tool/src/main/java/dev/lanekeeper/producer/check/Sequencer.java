@@ -47,7 +47,7 @@ public final class Sequencer {
       return Optional.empty();
     }
     return overlaps
-        .computeIfAbsent(record.messageGroup(), group -> new Overlap(sent))
+        .computeIfAbsent(record.messageGroup(), _ -> new Overlap(sent))
         .match(record)
         .filter(match -> match.isCertain() || !earlier.sendsPossibleRepeats());
   }

@@ -86,7 +86,7 @@ final class LedgerArguments {
       PrintWriter err,
       OnError onError,
       Consumer<CheckResult> listener) {
-    CheckResult result = LedgerCheck.of(inputFiles, checkOptions.areWholeOrders(), problem -> {});
+    CheckResult result = LedgerCheck.of(inputFiles, checkOptions.areWholeOrders(), _ -> {});
     listener.accept(result);
     if (result.isClean()) {
       return result;
@@ -98,7 +98,7 @@ final class LedgerArguments {
   private static CheckResult skipOrRefuse(
       CheckResult result, Optional<SkippedOrders> skippedOrders, PrintWriter err) {
     if (skippedOrders.isEmpty() && result.problemCount() == 1) {
-      throw new ProgramException(ErrorCategory.DATA, result.problems().get(0));
+      throw new ProgramException(ErrorCategory.DATA, result.problems().getFirst());
     }
     result.problems().forEach(err::println);
     long more = result.problemCount() - result.problems().size();
@@ -109,9 +109,8 @@ final class LedgerArguments {
       throw problems(result);
     }
     new TreeMap<>(skippedOrders.get().firstSkipped())
-        .forEach(
-            (order, from) ->
-                err.printf(Locale.ROOT, "order '%s' is left out from seq %d on%n", order, from));
+        .forEach((order, from) ->
+            err.printf(Locale.ROOT, "order '%s' is left out from seq %d on%n", order, from));
     return result.without(skippedOrders.get());
   }
 

@@ -173,7 +173,7 @@ final class ReplayCommand extends ProgramCommand implements ValidatingCommand {
     try (SendJournal receipts = SendJournal.ofDryRun(file, System::nanoTime)) {
       CheckedRecords.forEach(
           check.files(),
-          (position, record, sequence) -> {
+          (_, record, sequence) -> {
             receipts.addUnsent(RecordMessages.of(record, sequence));
             return true;
           });

@@ -149,9 +149,8 @@ final class SendOptions {
   void requireDistinctFiles(List<Path> inputPaths, List<Path> earlierReceipts, CheckResult check) {
     for (Path earlier : earlierReceipts) {
       receipts()
-          .ifPresent(
-              receiptsFile ->
-                  DistinctFiles.require(receiptsFile, "--receipts", earlier, "--continue-from"));
+          .ifPresent(receiptsFile ->
+              DistinctFiles.require(receiptsFile, "--receipts", earlier, "--continue-from"));
     }
     List<Path> checkpointFiles =
         checkpoint(check).map(SendJournal::checkpointFiles).orElse(List.of());
@@ -159,9 +158,8 @@ final class SendOptions {
     receipts().ifPresent(file -> requireNotInput(file, "--receipts", inputPaths, check));
     for (Path file : checkpointFiles) {
       receipts()
-          .ifPresent(
-              receiptsFile ->
-                  DistinctFiles.require(receiptsFile, "--receipts", file, "the checkpoint"));
+          .ifPresent(receiptsFile ->
+              DistinctFiles.require(receiptsFile, "--receipts", file, "the checkpoint"));
     }
   }
 
@@ -171,18 +169,15 @@ final class SendOptions {
       ledger
           .file()
           .path()
-          .ifPresent(
-              inputFile ->
-                  DistinctFiles.require(outputFile, optionName, inputFile, "a ledger file"));
+          .ifPresent(inputFile ->
+              DistinctFiles.require(outputFile, optionName, inputFile, "a ledger file"));
     }
     if (LedgerFile.hasSupportedExtension(outputFile)) {
       // In an input folder, the next run would read the output file as input.
       inputPaths.stream()
           .filter(Files::isDirectory)
-          .forEach(
-              folder ->
-                  DistinctFiles.requireOutside(
-                      outputFile, optionName, folder, "the ledger folder"));
+          .forEach(folder ->
+              DistinctFiles.requireOutside(outputFile, optionName, folder, "the ledger folder"));
     }
   }
 
@@ -207,10 +202,8 @@ final class SendOptions {
             .orElse(List.of());
     return files.stream()
         .sorted(
-            Comparator.comparingInt(
-                file ->
-                    Math.floorMod(
-                        checkpointOrder.indexOf(file.name().toString()), Integer.MAX_VALUE)))
+            Comparator.comparingInt(file ->
+                Math.floorMod(checkpointOrder.indexOf(file.name().toString()), Integer.MAX_VALUE)))
         .toList();
   }
 
@@ -236,6 +229,6 @@ final class SendOptions {
    * input, which has no path from which a later run could derive the checkpoint's path.
    */
   private Optional<Path> defaultCheckpoint(CheckResult check) {
-    return check.files().get(0).file().path().map(this::checkpointNextTo);
+    return check.files().getFirst().file().path().map(this::checkpointNextTo);
   }
 }

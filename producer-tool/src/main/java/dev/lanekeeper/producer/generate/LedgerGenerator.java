@@ -69,7 +69,7 @@ public final class LedgerGenerator {
       time = nextTime(time, random);
       receiver.accept(order.next(time, random));
       if (order.isComplete()) {
-        GeneratedOrder lastOne = open.remove(open.size() - 1);
+        GeneratedOrder lastOne = open.removeLast();
         if (index < open.size()) {
           open.set(index, lastOne);
         }

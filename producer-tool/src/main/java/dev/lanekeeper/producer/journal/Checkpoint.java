@@ -56,7 +56,7 @@ final class Checkpoint implements AutoCloseable {
       return CheckpointHeader.read(path, line == null ? "" : line).files().stream()
           .map(FileDigest::file)
           .toList();
-    } catch (IOException | ProgramException invalid) {
+    } catch (IOException | ProgramException _) {
       return List.of();
     }
   }
@@ -78,7 +78,7 @@ final class Checkpoint implements AutoCloseable {
         line = reader.readLine();
       }
       return confirmed;
-    } catch (IOException failure) {
+    } catch (IOException _) {
       throw CheckpointHeader.notACheckpoint(path);
     }
   }

@@ -76,7 +76,7 @@ record CheckpointHeader(
           json.path("topic").asString(""),
           files,
           new SendSettings(settings));
-    } catch (JacksonException malformed) {
+    } catch (JacksonException _) {
       throw notACheckpoint(checkpoint);
     }
   }
@@ -117,17 +117,16 @@ record CheckpointHeader(
     }
     settings
         .differenceFrom(stored.settings())
-        .ifPresent(
-            difference -> {
-              throw new ProgramException(
-                  ErrorCategory.CONFIGURATION,
-                  String.format(
-                      Locale.ROOT,
-                      "%s: the first run was %s; run the command as the first time, or delete the"
-                          + " checkpoint to send everything again",
-                      checkpoint,
-                      difference));
-            });
+        .ifPresent(difference -> {
+          throw new ProgramException(
+              ErrorCategory.CONFIGURATION,
+              String.format(
+                  Locale.ROOT,
+                  "%s: the first run was %s; run the command as the first time, or delete the"
+                      + " checkpoint to send everything again",
+                  checkpoint,
+                  difference));
+        });
   }
 
   private static ProgramException changed(Path checkpoint, String format, Object... values) {

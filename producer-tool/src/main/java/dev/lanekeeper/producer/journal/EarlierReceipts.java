@@ -47,7 +47,7 @@ public final class EarlierReceipts {
       List<Path> files, Destination destination, Optional<EarlierRuns.Decision> possibleRepeats) {
     EarlierReceipts receipts = new EarlierReceipts(destination);
     files.forEach(receipts::addFile);
-    receipts.groups.replaceAll((group, sent) -> distinctInOrder(sent));
+    receipts.groups.replaceAll((_, sent) -> distinctInOrder(sent));
     return new EarlierRuns(
         Collections.unmodifiableMap(receipts.groups),
         Collections.unmodifiableMap(receipts.latestTimes),
@@ -91,7 +91,7 @@ public final class EarlierReceipts {
           new LatestTime(line.time().get(), position.file()),
           BinaryOperator.maxBy(Comparator.comparing(LatestTime::time)));
     }
-    List<Sent> sent = groups.computeIfAbsent(receipt.messageGroup(), group -> new ArrayList<>(1));
+    List<Sent> sent = groups.computeIfAbsent(receipt.messageGroup(), _ -> new ArrayList<>(1));
     if (receipt.sequence() > 0) {
       Optional<String> otherEndpoints =
           Optional.of(line.destination())

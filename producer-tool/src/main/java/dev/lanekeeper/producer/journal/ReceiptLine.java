@@ -49,7 +49,7 @@ record ReceiptLine(Receipt receipt, Destination destination, Optional<Instant> t
   private static Optional<Instant> parseTime(String text) {
     try {
       return Optional.of(Instant.parse(text));
-    } catch (DateTimeException invalid) {
+    } catch (DateTimeException _) {
       return Optional.empty(); // The receipt is valid without its time.
     }
   }

@@ -26,16 +26,18 @@ public final class RecordMessages {
    * @param sequence the sequence number in the message group, from 1
    */
   public static EventMessage of(FileRecord record, long sequence) {
-    return record instanceof GenericRecord generic
-        ? ofGeneric(generic, sequence)
-        : ofLedger(LedgerRecord.of(record), sequence);
+    return switch (record) {
+      case GenericRecord generic -> ofGeneric(generic, sequence);
+      case LedgerRecord ledger -> ofLedger(ledger, sequence);
+    };
   }
 
   /** Builds only the message body, for callers that compare or measure content. */
   public static byte[] body(FileRecord record, long sequence) {
-    return record instanceof GenericRecord generic
-        ? generic.body()
-        : LedgerRecord.of(record).body(sequence);
+    return switch (record) {
+      case GenericRecord generic -> generic.body();
+      case LedgerRecord ledger -> ledger.body(sequence);
+    };
   }
 
   private static EventMessage ofLedger(LedgerRecord record, long sequence) {

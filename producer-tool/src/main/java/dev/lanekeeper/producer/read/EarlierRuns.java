@@ -56,13 +56,13 @@ public record EarlierRuns(
   /** Returns the group's highest sequence number, or 0. */
   public long lastSequence(String group) {
     List<Sent> sent = of(group);
-    return sent.isEmpty() ? 0 : sent.get(sent.size() - 1).sequence();
+    return sent.isEmpty() ? 0 : sent.getLast().sequence();
   }
 
   /** Returns the proxy that confirmed the group's last message, unless this run uses it too. */
   public Optional<String> otherEndpoints(String group) {
     List<Sent> sent = of(group);
-    return sent.isEmpty() ? Optional.empty() : sent.get(sent.size() - 1).otherEndpoints();
+    return sent.isEmpty() ? Optional.empty() : sent.getLast().otherEndpoints();
   }
 
   public boolean skipsPossibleRepeats() {

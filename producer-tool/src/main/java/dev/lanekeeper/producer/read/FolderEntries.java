@@ -77,7 +77,7 @@ final class FolderEntries {
           Stream.of(WORKBOOK, ARCHIVE, OTHER_FORMAT, TABLE)
               .anyMatch(kind -> kind.matcher(name).find());
       return (hasDataName || ROW.matcher(preview).find()) && !JOURNAL.matcher(preview).find();
-    } catch (IOException | UncheckedIOException unreadable) {
+    } catch (IOException | UncheckedIOException _) {
       return true; // An unreadable entry may contain data, so it must not be ignored silently.
     }
   }

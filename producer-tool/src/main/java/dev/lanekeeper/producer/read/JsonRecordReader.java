@@ -61,7 +61,7 @@ final class JsonRecordReader implements RecordReader {
         return atEnd(token);
       }
       return token == JsonToken.END_ARRAY ? atEnd(token) : Optional.of(record(token));
-    } catch (UnexpectedEndOfInputException truncated) {
+    } catch (UnexpectedEndOfInputException _) {
       return malformed("the JSON has no end; is the file cut off?");
     } catch (JacksonIOException failure) {
       if (failure.getCause() instanceof MalformedTextException malformed) {

@@ -189,8 +189,8 @@ public final class LedgerFile {
       }
       return first.isPresent()
               && first.get() instanceof ParsedRecord.Invalid invalid
-              && FieldNames.isNonLedgerProblem(invalid.problems().get(0))
-          ? Optional.of(invalid.problems().get(0))
+              && FieldNames.isNonLedgerProblem(invalid.problems().getFirst())
+          ? Optional.of(invalid.problems().getFirst())
           : Optional.empty();
     } catch (IOException failure) {
       throw unreadable(failure);
@@ -205,10 +205,8 @@ public final class LedgerFile {
     List<NumberFormat> validFormats =
         Arrays.stream(NumberFormat.values())
             .filter(format -> format != rules.values().numbers())
-            .filter(
-                format ->
-                    new LedgerFile(source, name, rules.with(format), foundInFolder)
-                        .hasValidAmounts())
+            .filter(format ->
+                new LedgerFile(source, name, rules.with(format), foundInFolder).hasValidAmounts())
             .toList();
     return validFormats.stream().filter(format -> !format.isRedundantIn(validFormats)).toList();
   }
@@ -218,7 +216,7 @@ public final class LedgerFile {
     Notes notes = new Notes();
     return !readAll(
         open(UnaryOperator.identity(), notes, List::of, () -> true),
-        parsed -> !notes.has(GenericRowParser.UNNAMED_COLUMNS));
+        _ -> !notes.has(GenericRowParser.UNNAMED_COLUMNS));
   }
 
   private boolean hasValidAmounts() {
@@ -247,10 +245,8 @@ public final class LedgerFile {
     return rules
         .format()
         .or(() -> InputFormat.ofName(name))
-        .orElseThrow(
-            () ->
-                new ProgramException(
-                    ErrorCategory.USAGE, name + ": " + FolderEntries.advice(name)));
+        .orElseThrow(() ->
+            new ProgramException(ErrorCategory.USAGE, name + ": " + FolderEntries.advice(name)));
   }
 
   /**

@@ -47,7 +47,7 @@ public final class BatchSender {
     // records by their dedup keys.
     GroupDispatcher<PendingMessage> dispatcher =
         new GroupDispatcher<>(
-            sender, SendPolicy.of(1).awaitingFailover(), (pending, stored) -> {}, () -> false);
+            sender, SendPolicy.of(1).awaitingFailover(), (_, _) -> {}, () -> false);
     BatchSender batchSender = new BatchSender(dispatcher, ledger, maxRecords, maxBodyBytes);
     try {
       if (CheckedRecords.forEach(check.files(), batchSender::accept)) {

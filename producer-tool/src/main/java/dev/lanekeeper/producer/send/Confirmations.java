@@ -5,7 +5,7 @@ import dev.lanekeeper.api.Receipt;
 /** Tracks which messages the broker has confirmed as stored. Not thread-safe. */
 public interface Confirmations {
   /** An implementation that records nothing. */
-  Confirmations NONE = (message, stored) -> {};
+  Confirmations NONE = (_, _) -> {};
 
   /**
    * Returns whether a record has already been confirmed.

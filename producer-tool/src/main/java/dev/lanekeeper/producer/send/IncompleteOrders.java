@@ -109,7 +109,7 @@ public final class IncompleteOrders {
   }
 
   private void add(String orderId, long sequence, boolean confirmed) {
-    OrderProgress order = orders.computeIfAbsent(orderId, id -> new OrderProgress());
+    OrderProgress order = orders.computeIfAbsent(orderId, _ -> new OrderProgress());
     order.add(sequence, confirmed);
     if (!confirmed) {
       incomplete.put(orderId, order);
@@ -117,7 +117,7 @@ public final class IncompleteOrders {
   }
 
   private void addSkipped(String orderId) {
-    OrderProgress order = orders.computeIfAbsent(orderId, id -> new OrderProgress());
+    OrderProgress order = orders.computeIfAbsent(orderId, _ -> new OrderProgress());
     order.unconfirmed++;
     incomplete.put(orderId, order);
   }
@@ -128,14 +128,13 @@ public final class IncompleteOrders {
   private void correctUnsorted() {
     Map<String, Integer> numbers = new HashMap<>();
     List<OrderProgress> unsorted = new ArrayList<>();
-    incomplete.forEach(
-        (orderId, order) -> {
-          if (!order.isSorted) {
-            order.lastConfirmed = 0;
-            numbers.put(orderId, unsorted.size());
-            unsorted.add(order);
-          }
-        });
+    incomplete.forEach((orderId, order) -> {
+      if (!order.isSorted) {
+        order.lastConfirmed = 0;
+        numbers.put(orderId, unsorted.size());
+        unsorted.add(order);
+      }
+    });
     if (unsorted.isEmpty()) {
       return;
     }
@@ -149,22 +148,21 @@ public final class IncompleteOrders {
               rows.add(number, sequence, confirmed ? 0 : 1);
             }
           },
-          skipped -> {});
+          _ -> {});
       BitSet ended = new BitSet();
-      rows.forEach(
-          row -> {
-            int number = (int) row[0];
-            OrderProgress order = unsorted.get(number);
-            boolean isRepeat = row[1] == order.lastConfirmed;
-            if (ended.get(number) || isRepeat) {
-              return;
-            }
-            if (row[2] == 0) {
-              order.lastConfirmed = row[1];
-            } else {
-              ended.set(number);
-            }
-          });
+      rows.forEach(row -> {
+        int number = (int) row[0];
+        OrderProgress order = unsorted.get(number);
+        boolean isRepeat = row[1] == order.lastConfirmed;
+        if (ended.get(number) || isRepeat) {
+          return;
+        }
+        if (row[2] == 0) {
+          order.lastConfirmed = row[1];
+        } else {
+          ended.set(number);
+        }
+      });
     }
   }
 

@@ -33,12 +33,11 @@ public final class OutageLoggingSender implements MessageSender {
   public CompletableFuture<Receipt.Stored> send(EventMessage message) {
     return sender
         .send(message)
-        .whenComplete(
-            (stored, failure) -> {
-              if (failure != null && ClientFailure.of(failure).mayBeBrokerOutage()) {
-                report(failure);
-              }
-            });
+        .whenComplete((_, failure) -> {
+          if (failure != null && ClientFailure.of(failure).mayBeBrokerOutage()) {
+            report(failure);
+          }
+        });
   }
 
   private synchronized void report(Throwable failure) {

@@ -43,7 +43,7 @@ public final class PacedSender implements MessageSender {
     if (waitNanos > 0) {
       try {
         sleeper.await(waitNanos);
-      } catch (InterruptedException interrupted) {
+      } catch (InterruptedException _) {
         // Restore the interrupt flag, so that the caller gets an InterruptedException when it
         // waits for the broker's response.
         Thread.currentThread().interrupt();

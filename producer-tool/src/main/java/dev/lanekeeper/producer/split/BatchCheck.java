@@ -27,7 +27,7 @@ final class BatchCheck {
     List<String> problems = new ArrayList<>();
     CheckedRecords.forEach(
         check.files(),
-        (position, record, sequence) -> {
+        (position, record, _) -> {
           if (record.sequence().isEmpty()) {
             problems.add(
                 String.format(

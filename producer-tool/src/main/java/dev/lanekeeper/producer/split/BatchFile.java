@@ -98,7 +98,7 @@ final class BatchFile implements AutoCloseable {
     try {
       return Files.isRegularFile(keptPath, LinkOption.NOFOLLOW_LINKS)
           && Files.mismatch(path, keptPath) == -1;
-    } catch (IOException unreadable) {
+    } catch (IOException _) {
       return false;
     }
   }
@@ -108,7 +108,7 @@ final class BatchFile implements AutoCloseable {
     if (!kept) {
       try {
         Files.deleteIfExists(path);
-      } catch (IOException failure) {
+      } catch (IOException _) {
         path.toFile().deleteOnExit();
       }
     }

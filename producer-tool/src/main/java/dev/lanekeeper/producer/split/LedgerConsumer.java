@@ -47,11 +47,7 @@ public final class LedgerConsumer implements AutoCloseable {
   private final LongSupplier nanoTime;
   private final ScheduledExecutorService timer =
       Executors.newSingleThreadScheduledExecutor(
-          task -> {
-            Thread thread = new Thread(task, "lease");
-            thread.setDaemon(true);
-            return thread;
-          });
+          Thread.ofPlatform().daemon().name("lease").factory());
   private boolean stalled;
 
   LedgerConsumer(
@@ -81,16 +77,15 @@ public final class LedgerConsumer implements AutoCloseable {
     ClientConfiguration configuration = broker.clientConfiguration();
     SimpleConsumer consumer =
         ClientStart.ofConsumer(broker, topic, group)
-            .start(
-                () ->
-                    OrderedSimpleConsumer.start(
-                        configuration,
-                        group,
-                        topic,
-                        FilterExpression.SUB_ALL,
-                        POLL_TIMEOUT,
-                        ReceiveLinger.Intervals.DEFAULT,
-                        ReceiveBudget.unlimited()));
+            .start(() ->
+                OrderedSimpleConsumer.start(
+                    configuration,
+                    group,
+                    topic,
+                    FilterExpression.SUB_ALL,
+                    POLL_TIMEOUT,
+                    ReceiveLinger.Intervals.DEFAULT,
+                    ReceiveBudget.unlimited()));
     return new LedgerConsumer(
         consumer,
         invisibleTime,
@@ -142,12 +137,7 @@ public final class LedgerConsumer implements AutoCloseable {
 
   private Lease lease(MessageView view) {
     return new Lease(
-        consumer::changeInvisibleDurationAsync,
-        view,
-        invisibleTime,
-        nanoTime,
-        timer,
-        accepted -> {});
+        consumer::changeInvisibleDurationAsync, view, invisibleTime, nanoTime, timer, _ -> {});
   }
 
   @Override

@@ -136,7 +136,8 @@ class PaymentExportsTest {
   void nestedFieldsAreNamedByPointers() throws IOException {
     String record =
         """
-        {"data":{"a/b":"A","ids":[7,8],"n":1.0,"kind":"paid"},"id":"e"}""";
+        {"data":{"a/b":"A","ids":[7,8],"n":1.0,"kind":"paid"},"id":"e"}\
+        """;
     Path file = write("a.jsonl", record);
     String options =
         "--group-field=json:/data/a~1b,json:/data/ids/0 --id-field=id,json:/data/ids/1"

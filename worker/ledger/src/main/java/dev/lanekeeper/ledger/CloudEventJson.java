@@ -72,7 +72,7 @@ final class CloudEventJson {
     ByteBuffer bytes = ByteBuffer.wrap(data);
     try {
       return StandardCharsets.UTF_8.newDecoder().decode(bytes).toString();
-    } catch (CharacterCodingException malformed) {
+    } catch (CharacterCodingException _) {
       throw new MalformedObjectException(
           String.format(
               Locale.ROOT,

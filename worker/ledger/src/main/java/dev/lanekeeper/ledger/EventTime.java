@@ -27,7 +27,7 @@ public final class EventTime {
     }
     try {
       return OffsetDateTime.parse(time.group(1) + time.group(2));
-    } catch (DateTimeException noSuchTime) {
+    } catch (DateTimeException _) {
       throw problem(text, "there is no such date or time");
     }
   }

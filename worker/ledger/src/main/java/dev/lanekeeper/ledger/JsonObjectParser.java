@@ -41,7 +41,7 @@ public final class JsonObjectParser {
                 parser.currentTokenLocation().getColumnNr()));
       }
       return object;
-    } catch (UnexpectedEndOfInputException truncated) {
+    } catch (UnexpectedEndOfInputException _) {
       throw new MalformedObjectException(
           "the object has no end; is the file cut off, or the object on several lines?");
     } catch (JacksonException malformed) {
@@ -58,7 +58,7 @@ public final class JsonObjectParser {
     List<String> problems = new ArrayList<>();
     JsonObject object = read(parser, problems);
     if (!problems.isEmpty()) {
-      throw new MalformedObjectException(problems.get(0));
+      throw new MalformedObjectException(problems.getFirst());
     }
     return object;
   }

@@ -43,7 +43,7 @@ public record KeyFields(String option) implements GroupSource {
       GenericFieldReader reader, String noun, int maxBytes, boolean allowEmptyParts) {
     List<String> names = names(reader::has);
     if (names.size() == 1) {
-      return reader.identifier(names.get(0), maxBytes);
+      return reader.identifier(names.getFirst(), maxBytes);
     }
     boolean acceptEmpty = allowEmptyParts && !names.stream().allMatch(reader::isEmpty);
     List<String> parts = new ArrayList<>();

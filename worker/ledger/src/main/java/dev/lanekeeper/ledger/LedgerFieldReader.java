@@ -111,10 +111,11 @@ final class LedgerFieldReader {
   }
 
   private static Object display(Object value) {
-    if (value instanceof LedgerOperation operation) {
-      return operation.tag();
-    }
-    return value instanceof OffsetDateTime time ? EventTime.format(time) : value;
+    return switch (value) {
+      case LedgerOperation operation -> operation.tag();
+      case OffsetDateTime time -> EventTime.format(time);
+      default -> value;
+    };
   }
 
   <T> @Nullable T collectProblem(ParseStep<T> step) {

@@ -92,7 +92,7 @@ public final class LedgerRecordParser {
     if (occurredAt != null) {
       previousTime = occurredAt;
     }
-    String note = fields.optional(Field.NOTE, Kind.TEXT, LedgerRecordParser::note, text -> null);
+    String note = fields.optional(Field.NOTE, Kind.TEXT, LedgerRecordParser::note, _ -> null);
     Boolean last =
         fields.optional(
             Field.LAST,
@@ -106,9 +106,8 @@ public final class LedgerRecordParser {
           position,
           fields.problems(),
           Optional.ofNullable(unambiguous ? orderId : null)
-              .map(
-                  id ->
-                      new RecordIdentity(id, values.containsKey(Field.SEQ), toOptional(sequence))));
+              .map(id ->
+                  new RecordIdentity(id, values.containsKey(Field.SEQ), toOptional(sequence))));
     }
     return new ParsedRecord.Valid(
         position,

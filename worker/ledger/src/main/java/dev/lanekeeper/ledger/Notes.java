@@ -92,7 +92,7 @@ public final class Notes {
   }
 
   private void add(Position position, String kind, Supplier<String> text, Category category) {
-    notesByKind.computeIfAbsent(kind, first -> new Note(position, text.get(), category)).count++;
+    notesByKind.computeIfAbsent(kind, _ -> new Note(position, text.get(), category)).count++;
   }
 
   public boolean has(String kind) {

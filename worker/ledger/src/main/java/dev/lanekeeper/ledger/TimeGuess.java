@@ -73,7 +73,7 @@ public record TimeGuess(@Nullable Instant dayFirst, @Nullable Instant monthFirst
       return parseNumber(text)
           .map(time -> new TimeGuess(time, time, text.contains("T") || text.contains(":")))
           .or(() -> parseDateAndTime(text.replace('\u202f', ' '), rules));
-    } catch (DateTimeException notATime) {
+    } catch (DateTimeException _) {
       return Optional.empty();
     }
   }

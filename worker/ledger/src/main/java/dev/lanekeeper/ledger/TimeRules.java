@@ -62,7 +62,7 @@ public record TimeRules(
               ? resolveInZone(original, date.atTime(clock), previous)
               : OffsetDateTime.of(date, clock, offset(offset));
       return isLeap(time) ? requireLeap(read) : read;
-    } catch (DateTimeException noSuchTime) {
+    } catch (DateTimeException _) {
       throw EventTime.problem(original, "there is no such date or time");
     }
   }
@@ -76,7 +76,7 @@ public record TimeRules(
     if (dates.isPresent()) {
       try {
         return dates.get().parse(date);
-      } catch (DateTimeException other) {
+      } catch (DateTimeException _) {
         throw EventTime.problem(
             original, "not in the format of --date-format " + dates.get().pattern());
       }
@@ -158,7 +158,7 @@ public record TimeRules(
       throw EventTime.problem(
           original, "this time does not exist in " + zone.get() + ", where clocks go forward");
     }
-    OffsetDateTime earlier = time.atOffset(offsets.get(0));
+    OffsetDateTime earlier = time.atOffset(offsets.getFirst());
     if (offsets.size() == 1) {
       return earlier;
     }
