@@ -14,15 +14,12 @@ import java.lang.reflect.Method;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.rocketmq.common.message.Message;
-import org.apache.rocketmq.spring.annotation.RocketMQMessageListener;
 import org.apache.rocketmq.spring.core.RocketMQListener;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.aop.Advisor;
 import org.springframework.aop.MethodBeforeAdvice;
 import org.springframework.aop.support.NameMatchMethodPointcutAdvisor;
@@ -45,16 +42,15 @@ class ExistingListenersTest {
   @AutoClose
   private final ConfigurableApplicationContext context =
       TestApplications.withoutJpa(
-              Untyped.class, Basket.class, Disabled.class, Released.class, Beans.class)
+              Untyped.class, Basket.class, Disabled.class, DisabledStepTwo.class, StepTwo.class, Beans.class)
           .initializers(initialized -> log.attach())
           .properties(
               "lanekeeper.local-delivery=true",
               "lanekeeper.mode=pull",
               "lanekeeper.harmless-advice=" + Timing.class.getName(),
               "rocketmq.name-server=rocketmq.invalid:9876",
-              "rocketmq.consumer.namespace-v2=instance",
               "rocketmq.consumer.listeners.Off_Group.Shop_Topic=false",
-              "rocketmq.consumer.listeners.released.shop=false")
+              "rocketmq.consumer.listeners.off.shop=false")
           .run();
 
   private final Lanekeeper engine = context.getBean(Lanekeeper.class);
@@ -88,9 +84,11 @@ class ExistingListenersTest {
   @LaneListener(topic = "Shop_Topic", consumerGroup = "Off_Group", transactional = false)
   static class Disabled extends Recording<String> {}
 
-  @RocketMQMessageListener(topic = "shop", consumerGroup = "released")
-  @LaneListener(topic = "shop", consumerGroup = "released")
-  static class Released implements RocketMQListener<Message> {
+  @LaneListener(topic = "shop", consumerGroup = "off")
+  static class DisabledStepTwo extends Recording<String> {}
+
+  @LaneListener(topic = "shop", consumerGroup = "two")
+  static class StepTwo implements RocketMQListener<Message> {
     @Override
     public void onMessage(Message message) {
       CALLS.add(new String(message.getBody(), UTF_8));
@@ -169,19 +167,19 @@ class ExistingListenersTest {
 
   @Test
   void stepTwoTakesRocketMqsMessage() {
-    TestConsumer.of(engine, "released").deliver(TestMessage.event("ada", "sale", "{}"));
+    TestConsumer.of(engine, "two").deliver(TestMessage.event("ada", "sale", "{}"));
 
     assertThat(CALLS).last().isEqualTo("{}");
   }
 
   @Test
   void errorsOfAParkedGroupNameTheProperty() throws InterruptedException {
-    TestConsumer.of(engine, "released").deliver(TestMessage.plain("eve", "", "{}"));
+    TestConsumer.of(engine, "two").deliver(TestMessage.plain("eve", "", "{}"));
 
     assertThat(
             List.of(
-                parked("released", "eve").error(),
-                engine.consumer("released").operations("ann", "test").redriveAll().problem()))
+                parked("two", "eve").error(),
+                engine.consumer("two").operations("ann", "test").redriveAll().problem()))
         .allSatisfy(
             error ->
                 assertThat(error.orElseThrow())
@@ -190,25 +188,18 @@ class ExistingListenersTest {
   }
 
   @Test
-  void onlyStepOneIsSwitchedOffByTheProperty() {
+  void propertySwitchesOffBothKindsOfListener() {
     assertThat(engine.consumers())
         .map(LaneConsumer::consumerGroup)
-        .containsExactlyInAnyOrder("untyped", "basket", "released");
+        .containsExactlyInAnyOrder("untyped", "basket", "two");
   }
 
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "consumes although rocketmq.consumer.listeners.released.shop is false",
-        "ignores rocketmq.consumer.namespace-v2",
-        "has both @RocketMQMessageListener and @LaneListener",
-        "[dev.lanekeeper.spring.ExistingListenersTest$Marker] surrounds"
-      })
-  void onlyStepTwoGetsAWarning(String text) {
-    assertThat(log.linesWith(text))
+  @Test
+  void onlyStepTwoGetsAWarningOfAdvice() {
+    assertThat(log.linesWith("[" + Marker.class.getName() + "] surrounds"))
         .singleElement()
         .asString()
-        .contains("WARN", Released.class.getName());
+        .contains("WARN", StepTwo.class.getName());
   }
 
   private ParkedGroupDetails parked(String consumerGroup, String group) {

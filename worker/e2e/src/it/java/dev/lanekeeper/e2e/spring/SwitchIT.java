@@ -23,6 +23,8 @@ import org.apache.rocketmq.common.message.Message;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Runs the shapes of public listeners under rocketmq-spring and under step 1 in pull mode, and
@@ -100,7 +102,6 @@ class SwitchIT {
         .containsOnlyOnce("surrounds the listener")
         .contains(
             "ConsumedMarker] surrounds the listener com.example.listeners.StepTwo",
-            "StepTwo has prepareStart",
             "is sent after its transaction has ended");
   }
 
@@ -139,10 +140,11 @@ class SwitchIT {
   }
 
   /** Apache's servers ignore this namespace, so a socket takes the place of the NameServer. */
-  @Test
-  void requestsCarryTheNamespaceV2OfRocketMqSpring() throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {"step-one", "step-two"})
+  void requestsCarryTheNamespaceV2OfRocketMqSpring(String profile) throws Exception {
     try (ServerSocket nameServer = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
-        ListenerService service = service("crash")) {
+        ListenerService service = service(profile)) {
       nameServer.setSoTimeout((int) SpringService.TIMEOUT.toMillis());
       service.start(
           "--rocketmq.name-server=127.0.0.1:" + nameServer.getLocalPort(),

@@ -183,7 +183,7 @@ public final class LanekeeperAutoConfiguration {
               .or(ownPool::dataSource)
               .orElseGet(() -> databases.primary().fixedPool()));
     }
-    rocketMq.inheritNamespace(listener, consumer);
+    rocketMq.inheritNamespace(consumer);
     properties.configure(consumer, listener.consumerGroup(), listener.topic());
     consumer.interceptor(new SpringTransaction.Flush(interceptors));
   }

@@ -1,16 +1,14 @@
 package dev.lanekeeper.spring.autoconfigure;
 
 import dev.lanekeeper.engine.Lanekeeper;
-import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.util.ClassUtils;
 
 /**
- * Finds the features of rocketmq-spring that a listener still uses. For a listener without a
- * transaction, each is honoured or stops the start. Other listeners only get a warning, because
- * released versions have ignored these features. Thread-safe.
+ * Finds the features of rocketmq-spring that a listener still uses. Each is honoured, or stops the
+ * start. Thread-safe.
  */
 record RocketMqFeatures(LanekeeperProperties properties) {
 
@@ -24,45 +22,33 @@ record RocketMqFeatures(LanekeeperProperties properties) {
     if (properties.isListenerEnabled(listener.consumerGroup(), listener.topic())) {
       return true;
     }
-    String property =
-        "rocketmq.consumer.listeners." + listener.consumerGroup() + "." + listener.topic();
-    if (listener.isTransactional()) {
-      log.warn(
-          "{} consumes although {} is false; switch the bean off with @ConditionalOnProperty",
-          listener.beanClass().getName(),
-          property);
-    } else {
-      log.info(
-          "{} does not consume, because {} is false", listener.beanClass().getName(), property);
-    }
-    return listener.isTransactional();
+    log.info(
+        "{} does not consume, because rocketmq.consumer.listeners.{}.{} is false",
+        listener.beanClass().getName(),
+        listener.consumerGroup(),
+        listener.topic());
+    return false;
   }
 
   /** Sets the namespace of rocketmq-spring, unless {@code lanekeeper.*} has one. */
-  void inheritNamespace(ListenerBean listener, Lanekeeper.ConsumerBuilder consumer) {
-    Optional<String> namespace = properties.inheritedNamespaceV2();
-    if (!listener.isTransactional()) {
-      namespace.ifPresent(name -> consumer.set("namespace-v2", name, NAMESPACE_V2));
-    } else if (namespace.isPresent()) {
-      log.warn(
-          "{} ignores {}; set lanekeeper.namespace-v2",
-          listener.beanClass().getName(),
-          NAMESPACE_V2);
-    }
+  void inheritNamespace(Lanekeeper.ConsumerBuilder consumer) {
+    properties
+        .inheritedNamespaceV2()
+        .ifPresent(name -> consumer.set("namespace-v2", name, NAMESPACE_V2));
   }
 
-  /** Reports what Lanekeeper cannot honour. */
+  /** Throws a {@link SetupException} for a feature that Lanekeeper cannot honour. */
   void check(ListenerBean listener) {
     if (MergedAnnotations.from(
             listener.beanClass(), MergedAnnotations.SearchStrategy.INHERITED_ANNOTATIONS)
         .isPresent(PACKAGE + "annotation.RocketMQMessageListener")) {
-      report(
+      throw refusal(
           listener,
           "has both @RocketMQMessageListener and @LaneListener, so two consumers call it.",
           "Remove @RocketMQMessageListener.");
     }
     if (implementsInterface(listener, "core.RocketMQPushConsumerLifecycleListener")) {
-      report(
+      throw refusal(
           listener,
           "has prepareStart, which Lanekeeper does not call.",
           "Remove RocketMQPushConsumerLifecycleListener. Replace a hook with a MessageInterceptor"
@@ -70,7 +56,7 @@ record RocketMqFeatures(LanekeeperProperties properties) {
               + " lanekeeper.concurrency.");
     }
     if (implementsInterface(listener, "core.RocketMQReplyListener")) {
-      report(
+      throw refusal(
           listener,
           "is a RocketMQReplyListener, but Lanekeeper sends no replies.",
           "Keep @RocketMQMessageListener for this class.");
@@ -84,11 +70,8 @@ record RocketMqFeatures(LanekeeperProperties properties) {
             .isAssignableFrom(listener.beanClass());
   }
 
-  private static void report(ListenerBean listener, String finding, String action) {
-    String problem = "The listener " + listener.beanClass().getName() + " " + finding;
-    if (!listener.isTransactional()) {
-      throw new SetupException(problem, action);
-    }
-    log.warn("{} {}", problem, action);
+  private static SetupException refusal(ListenerBean listener, String finding, String action) {
+    return new SetupException(
+        "The listener " + listener.beanClass().getName() + " " + finding, action);
   }
 }

@@ -93,10 +93,10 @@ class SetupTest {
   }
 
   @RocketMQMessageListener(topic = "shop", consumerGroup = "points")
-  @LaneListener(topic = "shop", consumerGroup = "points", transactional = false)
+  @LaneListener(topic = "shop", consumerGroup = "points")
   static class BothAnnotations {}
 
-  @LaneListener(topic = "shop", consumerGroup = "points", transactional = false)
+  @LaneListener(topic = "shop", consumerGroup = "points")
   static class Replying implements RocketMQReplyListener<String, String> {
     @Override
     public String onMessage(String request) {
@@ -111,10 +111,14 @@ class SetupTest {
   }
 
   @Test
-  void whatStepOneCannotHonourStopsTheStart() {
+  void featuresOfRocketMqSpringThatCannotBeHonouredStopTheStart() {
     assertThat(analysis(withoutJpa(BothAnnotations.class)))
         .contains("BothAnnotations has both", "Remove @RocketMQMessageListener");
     assertThat(analysis(withoutJpa(Replying.class))).contains("sends no replies");
+  }
+
+  @Test
+  void batchWithoutTransactionStopsTheStart() {
     assertThat(analysis(withoutJpa(BatchWithoutTransaction.class)))
         .contains("Remove transactional = false");
   }

@@ -12,7 +12,7 @@ import org.springframework.transaction.event.TransactionalEventListener;
 /** A listener that has skipped the checklist: it has a marker, and sends after the commit. */
 @Profile("after")
 @LaneListener(topic = "${topic}", consumerGroup = "after-two", dedupKey = "key")
-class StepTwo extends Shapes.TenantWithHook {
+class StepTwo extends Shapes.Tenant {
 
   private final AtomicBoolean hasFailed = new AtomicBoolean();
   private final OutboxTemplate outbox;
