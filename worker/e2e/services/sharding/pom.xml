@@ -17,6 +17,8 @@
   <properties>
     <java.version>25</java.version>
     <shardingsphere.version>5.5.3</shardingsphere.version>
+    <!-- ShardingSphere needs a newer version than Spring Boot 3.5 manages. -->
+    <commons-lang3.version>3.22.0</commons-lang3.version>
   </properties>
 
   <dependencies>
