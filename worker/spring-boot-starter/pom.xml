@@ -263,13 +263,6 @@
               <parameter>
                 <excludes>
                   <exclude>dev.lanekeeper.spring.internal</exclude>
-                  <!-- japicmp takes a new attribute with a default for an abstract method. -->
-                  <exclude>dev.lanekeeper.spring.LaneListener#dataSource()</exclude>
-                  <exclude>dev.lanekeeper.spring.LaneListener#transactionManager()</exclude>
-                  <exclude>dev.lanekeeper.spring.LaneListener#messagesPerTransaction()</exclude>
-                  <exclude>dev.lanekeeper.spring.LaneListener#sqlFilter()</exclude>
-                  <exclude>dev.lanekeeper.spring.LaneListener#transactional()</exclude>
-                  <exclude>dev.lanekeeper.spring.LaneHandler#batch()</exclude>
                 </excludes>
               </parameter>
             </configuration>
