@@ -172,14 +172,13 @@ class RoutingIT {
 
     @Test
     void caughtRefusalStillRejectsTheMessage() {
-      assertSwitchIsRejected(
-          content -> {
-            try {
-              write(content);
-            } catch (RejectedMessageException swallowed) {
-              assertThat(content).isEqualTo("b");
-            }
-          });
+      assertSwitchIsRejected(content -> {
+        try {
+          write(content);
+        } catch (RejectedMessageException swallowed) {
+          assertThat(content).isEqualTo("b");
+        }
+      });
     }
 
     @Test

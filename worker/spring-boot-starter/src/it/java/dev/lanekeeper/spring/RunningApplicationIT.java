@@ -395,9 +395,8 @@ class RunningApplicationIT {
     OutboxTemplate outbox = context.getBean(OutboxTemplate.class);
     context
         .getBean(TransactionTemplate.class)
-        .executeWithoutResult(
-            status ->
-                IntStream.range(0, count)
-                    .forEach(index -> outbox.send(topic, type + index % 20, type, "{}")));
+        .executeWithoutResult(status ->
+            IntStream.range(0, count)
+                .forEach(index -> outbox.send(topic, type + index % 20, type, "{}")));
   }
 }

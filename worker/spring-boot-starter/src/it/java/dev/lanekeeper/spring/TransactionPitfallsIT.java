@@ -61,13 +61,12 @@ class TransactionPitfallsIT {
 
   @Test
   void failedWorkRollsBackAndItsRetryCommits() {
-    application.deliver(
-        call -> {
-          write("a");
-          if (call == 1) {
-            throw new IOException("checked");
-          }
-        });
+    application.deliver(call -> {
+      write("a");
+      if (call == 1) {
+        throw new IOException("checked");
+      }
+    });
 
     assertAppliedOnceAfterCalls(2);
   }
@@ -83,12 +82,11 @@ class TransactionPitfallsIT {
   @Test
   void afterCommitActionsOfSpringAndJdbiRunOnlyForTheCommit() {
     List<String> actions = new ArrayList<>();
-    application.deliver(
-        call -> {
-          application.handle().afterCommit(() -> actions.add("jdbi " + call));
-          afterCommit(() -> actions.add("spring " + call));
-          failIf(call == 1);
-        });
+    application.deliver(call -> {
+      application.handle().afterCommit(() -> actions.add("jdbi " + call));
+      afterCommit(() -> actions.add("spring " + call));
+      failIf(call == 1);
+    });
 
     assertThat(actions).containsExactly("spring 2", "jdbi 2");
   }
@@ -96,12 +94,11 @@ class TransactionPitfallsIT {
   @Test
   void caughtSqlErrorOnPostgresFailsTheAttempt() {
     assumeTrue(application.isPostgres());
-    application.deliver(
-        call -> {
-          write("a");
-          assertThatThrownBy(() -> jdbc.execute("select 1 / 0"))
-              .isInstanceOf(DataAccessException.class);
-        });
+    application.deliver(call -> {
+      write("a");
+      assertThatThrownBy(() -> jdbc.execute("select 1 / 0"))
+          .isInstanceOf(DataAccessException.class);
+    });
 
     assertParkedWithoutRows("continued after a failed statement");
   }
@@ -109,14 +106,13 @@ class TransactionPitfallsIT {
   @Test
   void caughtDeadlockOnMariaDbCommitsNoHalf() {
     assumeTrue(!application.isPostgres());
-    application.deliver(
-        call -> {
-          write("a");
-          if (call == 1) {
-            loseDeadlock();
-            write("second half");
-          }
-        });
+    application.deliver(call -> {
+      write("a");
+      if (call == 1) {
+        loseDeadlock();
+        write("second half");
+      }
+    });
 
     assertAppliedOnceAfterCalls(2);
   }
@@ -137,13 +133,11 @@ class TransactionPitfallsIT {
 
   @Test
   void transactionThatABeforeCommitActionReplacesDoesNotCommit() {
-    application.deliver(
-        call ->
-            beforeCommit(
-                () -> {
-                  jdbc.execute("rollback");
-                  write("a");
-                }));
+    application.deliver(call ->
+        beforeCommit(() -> {
+          jdbc.execute("rollback");
+          write("a");
+        }));
 
     assertParkedWithoutRows("the transaction ended");
   }
@@ -152,11 +146,10 @@ class TransactionPitfallsIT {
   void entitiesAreFlushedWithinTheInterceptors() {
     assumeTrue(application.usesJpa());
     List<String> flushed = new ArrayList<>();
-    application.intercept(
-        (message, invocation) -> {
-          invocation.proceed();
-          flushed.addAll(jdbc.queryForList("select content from note", String.class));
-        });
+    application.intercept((message, invocation) -> {
+      invocation.proceed();
+      flushed.addAll(jdbc.queryForList("select content from note", String.class));
+    });
     application.deliver(call -> application.entities().persist(new Note("a")));
 
     assertThat(flushed).containsExactly("a");
@@ -165,13 +158,12 @@ class TransactionPitfallsIT {
 
   @Test
   void handlerReadsCommittedRowsAlthoughThePoolHasRepeatableRead() {
-    application.deliver(
-        call -> {
-          assertThat(query("select count(*) from scratch")).isEqualTo("0");
-          application.executeElsewhere("insert into scratch values (1)");
-          assertThat(query("select count(*) from scratch")).isEqualTo("1");
-          write("a");
-        });
+    application.deliver(call -> {
+      assertThat(query("select count(*) from scratch")).isEqualTo("0");
+      application.executeElsewhere("insert into scratch values (1)");
+      assertThat(query("select count(*) from scratch")).isEqualTo("1");
+      write("a");
+    });
 
     assertAppliedOnceAfterCalls(1);
   }
@@ -179,11 +171,10 @@ class TransactionPitfallsIT {
   @Test
   void sessionKeepsItsZoneAndStoredTimesAreUtc() {
     assumeTrue(!application.isPostgres());
-    application.deliver(
-        call -> {
-          write(query("select @@time_zone"));
-          send();
-        });
+    application.deliver(call -> {
+      write(query("select @@time_zone"));
+      send();
+    });
 
     assertThat(application.notes()).containsExactly("+08:00");
     assertThat(
@@ -196,11 +187,10 @@ class TransactionPitfallsIT {
   void timeoutsApplyToBeansAndEndWithTheTransaction() {
     String timeout =
         application.isPostgres() ? "show statement_timeout" : "select round(@@max_statement_time)";
-    application.deliver(
-        call -> {
-          write(query(timeout));
-          failIf(call == 1);
-        });
+    application.deliver(call -> {
+      write(query(timeout));
+      failIf(call == 1);
+    });
 
     assertThat(application.notes()).singleElement().isIn("30s", "30");
     assertThat(application.queryEachPooledConnection(timeout)).containsOnly("0");
@@ -211,28 +201,25 @@ class TransactionPitfallsIT {
     TransactionTemplate separate =
         new TransactionTemplate(application.bean(PlatformTransactionManager.class));
     separate.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
-    application.deliver(
-        call -> {
-          separate.executeWithoutResult(status -> write("audit"));
-          write("a");
-          failIf(call == 1);
-        });
+    application.deliver(call -> {
+      separate.executeWithoutResult(status -> write("audit"));
+      write("a");
+      failIf(call == 1);
+    });
 
     assertThat(application.notes()).containsExactlyInAnyOrder("audit", "audit", "a");
   }
 
   @Test
   void caughtFailureOfAnInnerTransactionIsExplained() {
-    application.deliver(
-        call -> {
-          write("a");
-          assertThatThrownBy(
-                  () ->
-                      application
-                          .bean(TransactionTemplate.class)
-                          .executeWithoutResult(status -> failIf(true)))
-              .hasMessage("planned");
-        });
+    application.deliver(call -> {
+      write("a");
+      assertThatThrownBy(() ->
+              application
+                  .bean(TransactionTemplate.class)
+                  .executeWithoutResult(status -> failIf(true)))
+          .hasMessage("planned");
+    });
 
     assertParkedWithoutRows("caught an exception from a @Transactional method");
   }
@@ -240,12 +227,11 @@ class TransactionPitfallsIT {
   @Test
   void failedAfterCommitActionIsNoFailedAttempt() {
     List<String> actions = new ArrayList<>();
-    application.deliver(
-        call -> {
-          write("a");
-          afterCommit(() -> failIf(true));
-          application.handle().afterCommit(() -> actions.add("committed"));
-        });
+    application.deliver(call -> {
+      write("a");
+      afterCommit(() -> failIf(true));
+      application.handle().afterCommit(() -> actions.add("committed"));
+    });
 
     assertThat(actions).containsExactly("committed");
     assertAppliedOnceAfterCalls(1);
@@ -254,12 +240,11 @@ class TransactionPitfallsIT {
   @Test
   void truncateThroughMyBatisParksAFailedMessageAsPartlyApplied() {
     assumeTrue(!application.isPostgres());
-    application.deliver(
-        call -> {
-          write("a");
-          application.bean(SqlMapper.class).execute("truncate table scratch");
-          failIf(true);
-        });
+    application.deliver(call -> {
+      write("a");
+      application.bean(SqlMapper.class).execute("truncate table scratch");
+      failIf(true);
+    });
 
     assertThat(application.calls()).isOne();
     assertThat(application.parkingError()).get().asString().contains("part");
@@ -267,13 +252,12 @@ class TransactionPitfallsIT {
 
   @Test
   void connectionLostAtTheCommitUsesNoAttempt() {
-    application.deliver(
-        call -> {
-          write("a");
-          if (call <= ScriptedApplication.MAX_ATTEMPTS) {
-            beforeCommit(this::loseConnection);
-          }
-        });
+    application.deliver(call -> {
+      write("a");
+      if (call <= ScriptedApplication.MAX_ATTEMPTS) {
+        beforeCommit(this::loseConnection);
+      }
+    });
 
     assertAppliedOnceAfterCalls(ScriptedApplication.MAX_ATTEMPTS + 1);
   }
@@ -287,14 +271,12 @@ class TransactionPitfallsIT {
 
   @Test
   void transactionExceptionBeforeTheCommitRollsBack() {
-    application.deliver(
-        call -> {
-          write("a");
-          beforeCommit(
-              () -> {
-                throw new TransactionSystemException("vetoed");
-              });
-        });
+    application.deliver(call -> {
+      write("a");
+      beforeCommit(() -> {
+        throw new TransactionSystemException("vetoed");
+      });
+    });
 
     assertParkedWithoutRows("vetoed");
   }
@@ -309,11 +291,10 @@ class TransactionPitfallsIT {
 
   @Test
   void outboxCommitsWithTheMessage() {
-    application.deliver(
-        call -> {
-          send();
-          failIf(call == 1);
-        });
+    application.deliver(call -> {
+      send();
+      failIf(call == 1);
+    });
 
     assertThat(application.rows("select sequence from outbox")).containsExactly("1");
   }
@@ -345,18 +326,16 @@ class TransactionPitfallsIT {
     separate.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
     Runnable sendAndRollBack =
         () ->
-            separate.executeWithoutResult(
-                status -> {
-                  send();
-                  status.setRollbackOnly();
-                });
+            separate.executeWithoutResult(status -> {
+              send();
+              status.setRollbackOnly();
+            });
     separate.executeWithoutResult(status -> afterCommit(sendAndRollBack));
-    application.deliver(
-        call -> {
-          separate.executeWithoutResult(status -> write("audit"));
-          send();
-          failIf(true);
-        });
+    application.deliver(call -> {
+      separate.executeWithoutResult(status -> write("audit"));
+      send();
+      failIf(true);
+    });
 
     assertThat(application.rows("select sequence from outbox")).isEmpty();
   }
@@ -407,18 +386,16 @@ class TransactionPitfallsIT {
     own.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
     OutboxTemplate template = application.bean(OutboxTemplate.class);
 
-    application.deliver(
-        call -> {
-          own.executeWithoutResult(
-              status -> {
-                template.send("mail", "bob", "same", "0");
-                template.send("mail", "bob", "varying", Integer.toString(call));
-              });
-          write("a");
-          if (call == 1) {
-            throw new IOException("first attempt");
-          }
-        });
+    application.deliver(call -> {
+      own.executeWithoutResult(status -> {
+        template.send("mail", "bob", "same", "0");
+        template.send("mail", "bob", "varying", Integer.toString(call));
+      });
+      write("a");
+      if (call == 1) {
+        throw new IOException("first attempt");
+      }
+    });
 
     assertAppliedOnceAfterCalls(2);
     assertThat(application.rows("select type from outbox order by sequence"))

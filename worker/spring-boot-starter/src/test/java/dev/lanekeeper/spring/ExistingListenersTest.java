@@ -42,7 +42,12 @@ class ExistingListenersTest {
   @AutoClose
   private final ConfigurableApplicationContext context =
       TestApplications.withoutJpa(
-              Untyped.class, Basket.class, Disabled.class, DisabledStepTwo.class, StepTwo.class, Beans.class)
+              Untyped.class,
+              Basket.class,
+              Disabled.class,
+              DisabledStepTwo.class,
+              StepTwo.class,
+              Beans.class)
           .initializers(initialized -> log.attach())
           .properties(
               "lanekeeper.local-delivery=true",
@@ -180,11 +185,8 @@ class ExistingListenersTest {
             List.of(
                 parked("two", "eve").error(),
                 engine.consumer("two").operations("ann", "test").redriveAll().problem()))
-        .allSatisfy(
-            error ->
-                assertThat(error.orElseThrow())
-                    .contains("lanekeeper.dedup-key")
-                    .doesNotContain("--"));
+        .allSatisfy(error ->
+            assertThat(error.orElseThrow()).contains("lanekeeper.dedup-key").doesNotContain("--"));
   }
 
   @Test

@@ -14,10 +14,9 @@ public final class TestApplications {
   private static final Supplier<PostgresProcess> POSTGRES =
       SingletonSupplier.of(PostgresProcess::launch);
   private static final Supplier<MariaDbProcess> MARIADB =
-      SingletonSupplier.of(
-          () ->
-              MariaDbProcess.launch(
-                  "--innodb-flush-log-at-trx-commit=0", "--innodb-log-file-size=16M"));
+      SingletonSupplier.of(() ->
+          MariaDbProcess.launch(
+              "--innodb-flush-log-at-trx-commit=0", "--innodb-log-file-size=16M"));
   private static final AtomicInteger NUMBER = new AtomicInteger();
 
   private TestApplications() {}

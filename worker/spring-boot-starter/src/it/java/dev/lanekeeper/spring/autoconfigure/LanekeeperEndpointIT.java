@@ -152,11 +152,8 @@ class LanekeeperEndpointIT {
     service.send("shop", "eve", "purchase");
     await()
         .atMost(TIMEOUT)
-        .until(
-            () ->
-                !service
-                    .query("select why from held_message where message_group = 'eve'")
-                    .isEmpty());
+        .until(() ->
+            !service.query("select why from held_message where message_group = 'eve'").isEmpty());
     act("resume-group", "eve", null);
 
     service.awaitSteps("points", "eve", "1");

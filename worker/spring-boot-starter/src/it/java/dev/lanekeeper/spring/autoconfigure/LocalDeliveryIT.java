@@ -57,11 +57,10 @@ class LocalDeliveryIT {
   void listenersGetTheCommittedMessagesOfTheirTagsOnceAndInOrder() {
     service
         .bean(TransactionTemplate.class)
-        .executeWithoutResult(
-            status -> {
-              service.bean(OutboxTemplate.class).send("shop", "undone", "purchase", "{}");
-              status.setRollbackOnly();
-            });
+        .executeWithoutResult(status -> {
+          service.bean(OutboxTemplate.class).send("shop", "undone", "purchase", "{}");
+          status.setRollbackOnly();
+        });
     service.send("shop", "ada", "refund", "refund", "purchase");
     service.awaitSteps("points", "ada", "1", "2", "3");
 
@@ -69,12 +68,11 @@ class LocalDeliveryIT {
     awaitSent("ada");
     service
         .bean(TransactionTemplate.class)
-        .executeWithoutResult(
-            status -> {
-              JdbcTemplate jdbc = service.bean(JdbcTemplate.class);
-              jdbc.update("update outbox set sent_at = null where message_group = 'ada'");
-              jdbc.update("delete from outbox_sent where message_group = 'ada'");
-            });
+        .executeWithoutResult(status -> {
+          JdbcTemplate jdbc = service.bean(JdbcTemplate.class);
+          jdbc.update("update outbox set sent_at = null where message_group = 'ada'");
+          jdbc.update("delete from outbox_sent where message_group = 'ada'");
+        });
     awaitSent("ada");
 
     assertThat(service.steps("points", "ada")).containsExactly("1", "2", "3");
@@ -86,11 +84,10 @@ class LocalDeliveryIT {
 
   @Test
   void sqlFilterIsRefused() {
-    assertThatThrownBy(
-            () ->
-                new ShopService(
-                    ShopService.application()
-                        .properties("lanekeeper.consumers.points.sql-filter=region = 'eu'")))
+    assertThatThrownBy(() ->
+            new ShopService(
+                ShopService.application()
+                    .properties("lanekeeper.consumers.points.sql-filter=region = 'eu'")))
         .hasMessageContaining("local delivery cannot evaluate an SQL filter");
   }
 

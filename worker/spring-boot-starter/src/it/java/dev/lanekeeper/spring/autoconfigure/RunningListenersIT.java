@@ -115,10 +115,9 @@ class RunningListenersIT {
 
     await()
         .atMost(TIMEOUT)
-        .until(
-            () ->
-                log.linesWith("every message fails").stream()
-                    .anyMatch(line -> line.contains("discount")));
+        .until(() ->
+            log.linesWith("every message fails").stream()
+                .anyMatch(line -> line.contains("discount")));
     await()
         .during(Duration.ofSeconds(1))
         .until(() -> service.bean(Lanekeeper.class).consumer("bad").health().isReady());
@@ -202,9 +201,8 @@ class RunningListenersIT {
     Callable<Boolean> keepsAlive =
         () ->
             Thread.getAllStackTraces().keySet().stream()
-                .anyMatch(
-                    thread ->
-                        thread.getName().equals("lanekeeper-keep-alive") && !thread.isDaemon());
+                .anyMatch(thread ->
+                    thread.getName().equals("lanekeeper-keep-alive") && !thread.isDaemon());
 
     service.context().stop();
     await().atMost(TIMEOUT).until(() -> !keepsAlive.call());

@@ -37,15 +37,13 @@ record AdviceCheck(List<String> harmless) {
         Stream.iterate(
                 listener.bean(), Advised.class::isInstance, AopProxyUtils::getSingletonTarget)
             .flatMap(proxy -> Stream.of(((Advised) proxy).getAdvisors()))
-            .filter(
-                advisor ->
-                    dispatcher
-                        .methods()
-                        .anyMatch(method -> applies(advisor, method, listener.beanClass())))
+            .filter(advisor ->
+                dispatcher
+                    .methods()
+                    .anyMatch(method -> applies(advisor, method, listener.beanClass())))
             .map(AdviceCheck::className)
-            .filter(
-                name ->
-                    !harmless.contains(name) && KNOWN_PACKAGES.stream().noneMatch(name::startsWith))
+            .filter(name ->
+                !harmless.contains(name) && KNOWN_PACKAGES.stream().noneMatch(name::startsWith))
             .distinct()
             .toList();
     if (!foreign.isEmpty()) {

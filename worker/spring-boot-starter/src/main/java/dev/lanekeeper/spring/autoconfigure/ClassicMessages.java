@@ -35,12 +35,11 @@ final class ClassicMessages {
     classic.setQueueOffset(original.queueOffset().orElse(-1));
     original
         .queue()
-        .ifPresent(
-            queue -> {
-              int slash = queue.lastIndexOf('/');
-              classic.setBrokerName(queue.substring(0, slash));
-              classic.setQueueId(Integer.parseInt(queue.substring(slash + 1)));
-            });
+        .ifPresent(queue -> {
+          int slash = queue.lastIndexOf('/');
+          classic.setBrokerName(queue.substring(0, slash));
+          classic.setQueueId(Integer.parseInt(queue.substring(slash + 1)));
+        });
     return classic;
   }
 }

@@ -45,7 +45,7 @@ final class HandlerActions {
       if (index == interceptors.size()) {
         action.proceed();
       } else if (messages.size() == 1) {
-        interceptors.get(index).intercept(messages.get(0), () -> surround(index + 1, action));
+        interceptors.get(index).intercept(messages.getFirst(), () -> surround(index + 1, action));
       } else {
         ((BatchInterceptor) interceptors.get(index))
             .interceptBatch(messages, () -> surround(index + 1, action));
@@ -149,9 +149,8 @@ final class HandlerActions {
 
   private static boolean overrides(TransactionSynchronization action, String callback) {
     return Stream.of(action.getClass().getMethods())
-        .anyMatch(
-            method ->
-                method.getName().equals(callback)
-                    && method.getDeclaringClass() != TransactionSynchronization.class);
+        .anyMatch(method ->
+            method.getName().equals(callback)
+                && method.getDeclaringClass() != TransactionSynchronization.class);
   }
 }

@@ -115,11 +115,10 @@ final class HandlerMethod {
   void invoke(List<Message> messages) throws Exception {
     Object[] arguments =
         readers.stream()
-            .map(
-                reader ->
-                    takesBatches
-                        ? messages.stream().map(reader).toList()
-                        : reader.apply(messages.get(0)))
+            .map(reader ->
+                takesBatches
+                    ? messages.stream().map(reader).toList()
+                    : reader.apply(messages.getFirst()))
             .toArray();
     rolledBack.warnIfRepeated(messages);
     call(arguments);

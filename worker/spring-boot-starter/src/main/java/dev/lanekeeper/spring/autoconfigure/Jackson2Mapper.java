@@ -81,11 +81,10 @@ record Jackson2Mapper(ObjectMapper mapper, String description) implements Payloa
       return Stream.ofNullable(
               context.getBeanProvider(RocketMQMessageConverter.class).getIfUnique())
           .map(RocketMQMessageConverter::getMessageConverter)
-          .flatMap(
-              converter ->
-                  converter instanceof CompositeMessageConverter composite
-                      ? composite.getConverters().stream()
-                      : Stream.of(converter))
+          .flatMap(converter ->
+              converter instanceof CompositeMessageConverter composite
+                  ? composite.getConverters().stream()
+                  : Stream.of(converter))
           .filter(MappingJackson2MessageConverter.class::isInstance)
           .map(converter -> ((MappingJackson2MessageConverter) converter).getObjectMapper())
           .findFirst()

@@ -16,7 +16,7 @@ record Jackson3Mapper(JsonMapper mapper, String description) implements PayloadM
   static Optional<PayloadMapper> standard() {
     try {
       return Optional.of(new Jackson3Mapper(JsonMapper.shared(), "a default mapper of Jackson 3"));
-    } catch (LinkageError oldAnnotations) {
+    } catch (LinkageError _) {
       return Optional.empty();
     }
   }

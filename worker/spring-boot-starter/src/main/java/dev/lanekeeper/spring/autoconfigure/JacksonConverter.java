@@ -103,7 +103,7 @@ final class JacksonConverter implements PayloadConverter {
           type.getTypeName() + " uses Jackson 3, which needs a newer jackson-annotations.",
           "Use the annotations of Jackson 2 (com.fasterxml.jackson), or upgrade Spring Boot.");
     }
-    PayloadMapper preferred = mappers.get(0);
+    PayloadMapper preferred = mappers.getFirst();
     if (annotated.size() > 1) {
       log.warn(
           "{} has annotations of both Jackson 2 and Jackson 3; it is converted with {}, which ignores those of the other version",
@@ -122,7 +122,8 @@ final class JacksonConverter implements PayloadConverter {
     mappers.removeIf(bean -> !versions.contains(bean.version()));
     boolean hasBean = !mappers.isEmpty();
     if (versions.contains(Version.JACKSON_2)) {
-      mappers.add(Jackson2Mapper.standard(hasBean && mappers.get(0).failsOnUnknownProperties()));
+      mappers.add(
+          Jackson2Mapper.standard(hasBean && mappers.getFirst().failsOnUnknownProperties()));
       rocketMqSpring.ifPresent(mappers::add);
     }
     if (versions.contains(Version.JACKSON_3) && !hasBean) {

@@ -169,11 +169,8 @@ public final class LanekeeperAutoConfiguration {
       databases
           .of(listener)
           // The engine refuses the shards, instead of using their substitute.
-          .or(
-              () ->
-                  databases.isPrimarySharded()
-                      ? Optional.of(databases.primary())
-                      : Optional.empty())
+          .or(() ->
+              databases.isPrimarySharded() ? Optional.of(databases.primary()) : Optional.empty())
           .ifPresent(
               own -> consumer.dataSource(own.pool()).transactions(SpringTransaction.provider(own)));
     } else {
@@ -215,10 +212,8 @@ public final class LanekeeperAutoConfiguration {
         context,
         properties.find("auto-startup", Boolean.class).orElse(true),
         ListenerBean.findAll(context).stream()
-            .anyMatch(
-                listener ->
-                    !listener.isTransactional()
-                        && properties.isListenerEnabled(
-                            listener.consumerGroup(), listener.topic())));
+            .anyMatch(listener ->
+                !listener.isTransactional()
+                    && properties.isListenerEnabled(listener.consumerGroup(), listener.topic())));
   }
 }

@@ -62,32 +62,30 @@ class LanekeeperEndpoint {
       @Nullable String group,
       @Nullable Boolean payload,
       @Nullable Integer limit) {
-    return respond(
-        () -> {
-          boolean showsPayload = Boolean.TRUE.equals(payload);
-          int max = limit == null ? DEFAULT_LIMIT : limit;
-          Refusal.unless(group != null || !showsPayload, 400, "payload needs the parameter group");
-          Refusal.unless(
-              max >= 1 && max <= MAX_LIMIT, 400, "limit has to be from 1 to " + MAX_LIMIT);
-          List<Map<String, Object>> parked = new ArrayList<>();
-          boolean hasMore = false;
-          for (LaneConsumer consumer : consumers(consumerGroup, topic)) {
-            Operations operations = consumer.operations(ANONYMOUS, "");
-            List<ParkedGroupDetails> found =
-                group == null
-                    ? operations.parkedGroups(max + 1)
-                    : operations.parkedGroup(group).stream().toList();
-            hasMore |= found.size() > max;
-            for (ParkedGroupDetails details : found.stream().limit(max).toList()) {
-              Map<String, Object> fields = describe(consumer, details);
-              if (showsPayload) {
-                operations.payload(details.name()).ifPresent(body -> putPayload(fields, body));
-              }
-              parked.add(fields);
-            }
+    return respond(() -> {
+      boolean showsPayload = Boolean.TRUE.equals(payload);
+      int max = limit == null ? DEFAULT_LIMIT : limit;
+      Refusal.unless(group != null || !showsPayload, 400, "payload needs the parameter group");
+      Refusal.unless(max >= 1 && max <= MAX_LIMIT, 400, "limit has to be from 1 to " + MAX_LIMIT);
+      List<Map<String, Object>> parked = new ArrayList<>();
+      boolean hasMore = false;
+      for (LaneConsumer consumer : consumers(consumerGroup, topic)) {
+        Operations operations = consumer.operations(ANONYMOUS, "");
+        List<ParkedGroupDetails> found =
+            group == null
+                ? operations.parkedGroups(max + 1)
+                : operations.parkedGroup(group).stream().toList();
+        hasMore |= found.size() > max;
+        for (ParkedGroupDetails details : found.stream().limit(max).toList()) {
+          Map<String, Object> fields = describe(consumer, details);
+          if (showsPayload) {
+            operations.payload(details.name()).ifPresent(body -> putPayload(fields, body));
           }
-          return hasMore ? Map.of("parked", parked, "more", true) : Map.of("parked", parked);
-        });
+          parked.add(fields);
+        }
+      }
+      return hasMore ? Map.of("parked", parked, "more", true) : Map.of("parked", parked);
+    });
   }
 
   /** Runs an action, which is recorded with the user's name and the reason. */
@@ -100,64 +98,59 @@ class LanekeeperEndpoint {
       @Nullable String topic,
       @Nullable String group,
       @Nullable String eventId) {
-    return respond(
-        () -> {
+    return respond(() -> {
+      Refusal.unless(
+          allowsActions, 403, "actions are off; set " + EndpointAccess.PROPERTY + "=unrestricted");
+      String user =
+          Optional.ofNullable(security.getPrincipal()).map(Principal::getName).orElse(ANONYMOUS);
+      List<Operations> topics =
+          consumers(consumerGroup, topic).stream()
+              .map(consumer -> consumer.operations(user, require(reason, "reason")))
+              .toList();
+      return switch (action) {
+        case "pause", "resume" -> {
           Refusal.unless(
-              allowsActions,
-              403,
-              "actions are off; set " + EndpointAccess.PROPERTY + "=unrestricted");
-          String user =
-              Optional.ofNullable(security.getPrincipal())
-                  .map(Principal::getName)
-                  .orElse(ANONYMOUS);
-          List<Operations> topics =
-              consumers(consumerGroup, topic).stream()
-                  .map(consumer -> consumer.operations(user, require(reason, "reason")))
-                  .toList();
-          return switch (action) {
-            case "pause", "resume" -> {
-              Refusal.unless(
-                  group == null,
-                  400,
-                  action + " acts on all groups; for one group, use " + action + "-group");
-              yield onEach(topics, action.equals("pause") ? Operations::pause : Operations::resume);
-            }
-            case "pause-group" -> {
-              only(topics).pauseGroup(require(group, "group"));
-              yield DONE;
-            }
-            case "resume-group" -> {
-              only(topics).resumeGroup(require(group, "group"));
-              yield DONE;
-            }
-            case "redrive" -> describe(only(topics).redriveWithResult(require(group, "group")));
-            case "redrive-all" -> {
-              Refusal.unless(
-                  group == null, 400, "redrive-all acts on all groups; for one group, use redrive");
-              yield total(topics, Operations::redriveAll);
-            }
-            case "replay-dead-letters" -> {
-              Refusal.unless(
-                  group == null && eventId == null, 400, action + " acts on all dead letters");
-              yield total(topics, Operations::replayDeadLetters);
-            }
-            case "accept-loss" -> {
-              Refusal.unless(group == null, 400, action + " acts on all groups");
-              only(topics).acceptLoss();
-              yield DONE;
-            }
-            case "skip" ->
-                Map.of(
-                    "done",
-                    true,
-                    "detail",
-                    only(topics).skipHead(require(group, "group"), require(eventId, "eventId")));
-            default ->
-                throw new Refusal(
-                    404,
-                    "the actions are pause, resume, pause-group, resume-group, redrive, redrive-all, skip, replay-dead-letters and accept-loss");
-          };
-        });
+              group == null,
+              400,
+              action + " acts on all groups; for one group, use " + action + "-group");
+          yield onEach(topics, action.equals("pause") ? Operations::pause : Operations::resume);
+        }
+        case "pause-group" -> {
+          only(topics).pauseGroup(require(group, "group"));
+          yield DONE;
+        }
+        case "resume-group" -> {
+          only(topics).resumeGroup(require(group, "group"));
+          yield DONE;
+        }
+        case "redrive" -> describe(only(topics).redriveWithResult(require(group, "group")));
+        case "redrive-all" -> {
+          Refusal.unless(
+              group == null, 400, "redrive-all acts on all groups; for one group, use redrive");
+          yield total(topics, Operations::redriveAll);
+        }
+        case "replay-dead-letters" -> {
+          Refusal.unless(
+              group == null && eventId == null, 400, action + " acts on all dead letters");
+          yield total(topics, Operations::replayDeadLetters);
+        }
+        case "accept-loss" -> {
+          Refusal.unless(group == null, 400, action + " acts on all groups");
+          only(topics).acceptLoss();
+          yield DONE;
+        }
+        case "skip" ->
+            Map.of(
+                "done",
+                true,
+                "detail",
+                only(topics).skipHead(require(group, "group"), require(eventId, "eventId")));
+        default ->
+            throw new Refusal(
+                404,
+                "the actions are pause, resume, pause-group, resume-group, redrive, redrive-all, skip, replay-dead-letters and accept-loss");
+      };
+    });
   }
 
   private List<LaneConsumer> consumers(String consumerGroup, @Nullable String topic) {
@@ -217,7 +210,7 @@ class LanekeeperEndpoint {
   private static Operations only(List<Operations> topics) {
     Refusal.unless(
         topics.size() == 1, 400, "the consumer group has several topics; add the parameter topic");
-    return topics.get(0);
+    return topics.getFirst();
   }
 
   private static String require(@Nullable String value, String name) {
@@ -258,7 +251,7 @@ class LanekeeperEndpoint {
     try {
       fields.put(
           "payload", StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(body)).toString());
-    } catch (CharacterCodingException binary) {
+    } catch (CharacterCodingException _) {
       fields.put("payloadBase64", Base64.getEncoder().encodeToString(body));
     }
   }
@@ -280,7 +273,7 @@ class LanekeeperEndpoint {
             case CONFIGURATION -> 500;
           },
           failure.getMessage());
-    } catch (InterruptedException interrupted) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       return error(503, "the service is stopping; check whether the group is still parked");
     }

@@ -71,9 +71,7 @@ final class LanekeeperLifecycle
   private synchronized boolean confirmStart() {
     if (running && keepsAlive && stopped.isDone()) {
       stopped = new CompletableFuture<>();
-      Thread thread = new Thread(stopped::join, "lanekeeper-keep-alive");
-      thread.setDaemon(false);
-      thread.start();
+      Thread.ofPlatform().name("lanekeeper-keep-alive").daemon(false).start(stopped::join);
     }
     return running;
   }

@@ -225,7 +225,7 @@ final class LanekeeperProperties {
     Optional<String> caFile = find("tls-ca", String.class);
     boolean tls =
         find("tls", Boolean.class)
-            .or(() -> caFile.map(file -> true))
+            .or(() -> caFile.map(_ -> true))
             .or(() -> role.flatMap(name -> rocketMq(name + ".tls-enable")).map(Boolean::valueOf))
             .orElse(false);
     ClientConfigurationBuilder client =
@@ -268,7 +268,7 @@ final class LanekeeperProperties {
   private static boolean isRemote(String endpoints) {
     try {
       return !Endpoints.parseHosts(endpoints).areLoopback();
-    } catch (IllegalArgumentException otherFormat) {
+    } catch (IllegalArgumentException _) {
       return true;
     }
   }

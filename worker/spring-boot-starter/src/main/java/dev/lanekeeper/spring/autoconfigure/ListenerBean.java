@@ -21,13 +21,12 @@ record ListenerBean(String name, Object bean, LaneListener annotation, Environme
   static List<ListenerBean> findAll(ApplicationContext context) {
     return Stream.of(context.getBeanNamesForAnnotation(LaneListener.class))
         .filter(name -> !ScopedProxyUtils.isScopedTarget(name))
-        .map(
-            name ->
-                new ListenerBean(
-                    name,
-                    context.getBean(name),
-                    requireNonNull(context.findAnnotationOnBean(name, LaneListener.class)),
-                    context.getEnvironment()))
+        .map(name ->
+            new ListenerBean(
+                name,
+                context.getBean(name),
+                requireNonNull(context.findAnnotationOnBean(name, LaneListener.class)),
+                context.getEnvironment()))
         .toList();
   }
 

@@ -48,22 +48,19 @@ final class ListenerDatabases {
     Optional<PlatformTransactionManager> manager =
         listener
             .transactionManager()
-            .map(
-                name ->
-                    bean(name, PlatformTransactionManager.class)
-                        .orElseThrow(
-                            () ->
-                                unknown(
-                                    listener.origin("transactionManager"),
-                                    name,
-                                    beanNames(PlatformTransactionManager.class))));
+            .map(name ->
+                bean(name, PlatformTransactionManager.class)
+                    .orElseThrow(() ->
+                        unknown(
+                            listener.origin("transactionManager"),
+                            name,
+                            beanNames(PlatformTransactionManager.class))));
     if (listener.dataSource().isEmpty()) {
-      return manager.map(
-          named ->
-              checked(
-                  dataSourceOf(named).orElseGet(() -> SetupChecks.dataSource(context)),
-                  named,
-                  Optional.empty()));
+      return manager.map(named ->
+          checked(
+              dataSourceOf(named).orElseGet(() -> SetupChecks.dataSource(context)),
+              named,
+              Optional.empty()));
     }
     String name = listener.dataSource().get();
     Optional<DataSource> bean = bean(name, DataSource.class).map(SetupChecks::unwrap);
@@ -94,7 +91,7 @@ final class ListenerDatabases {
   boolean isPrimarySharded() {
     try {
       return Wrappers.isSharded(SetupChecks.dataSource(context));
-    } catch (SQLException unavailable) {
+    } catch (SQLException _) {
       return false; // The engine reports this when it connects.
     }
   }
@@ -149,7 +146,7 @@ final class ListenerDatabases {
   private PlatformTransactionManager managerOf(DataSource dataSource) {
     List<PlatformTransactionManager> managers = managersOf(dataSource);
     return managers.size() == 1
-        ? managers.get(0)
+        ? managers.getFirst()
         : SetupChecks.unique(context, PlatformTransactionManager.class);
   }
 

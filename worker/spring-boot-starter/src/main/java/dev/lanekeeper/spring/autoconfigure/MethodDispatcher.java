@@ -48,32 +48,26 @@ sealed class MethodDispatcher implements MessageHandler {
         method -> AnnotatedElementUtils.findMergedAnnotation(method, LaneHandler.class);
     Map<String, HandlerMethod> methods = new TreeMap<>();
     MethodIntrospector.selectMethods(beanClass, lookup)
-        .forEach(
-            (method, annotation) -> {
-              HandlerMethod handler =
-                  new HandlerMethod(bean, method, annotation.batch(), arguments);
-              for (String type :
-                  annotation.value().length == 0
-                      ? List.of(OTHER_TYPES)
-                      : List.of(annotation.value())) {
-                HandlerMethod other =
-                    methods.put(environment.resolveRequiredPlaceholders(type), handler);
-                if (other != null) {
-                  throw new SetupException(
-                      other + " and " + handler + " both handle the type '" + type + "'.",
-                      "Give each type one @LaneHandler method.");
-                }
-              }
-            });
+        .forEach((method, annotation) -> {
+          HandlerMethod handler = new HandlerMethod(bean, method, annotation.batch(), arguments);
+          for (String type :
+              annotation.value().length == 0 ? List.of(OTHER_TYPES) : List.of(annotation.value())) {
+            HandlerMethod other =
+                methods.put(environment.resolveRequiredPlaceholders(type), handler);
+            if (other != null) {
+              throw new SetupException(
+                  other + " and " + handler + " both handle the type '" + type + "'.",
+                  "Give each type one @LaneHandler method.");
+            }
+          }
+        });
     if (methods.isEmpty() && !(bean instanceof MessageHandler)) {
       onMessageOf(beanClass)
-          .ifPresent(
-              method -> {
-                MethodParameter payload =
-                    new MethodParameter(method, 0).withContainingClass(beanClass);
-                Arguments reader = listener.inheritedArguments(context, payload).orElse(arguments);
-                methods.put(OTHER_TYPES, new HandlerMethod(bean, method, false, reader));
-              });
+          .ifPresent(method -> {
+            MethodParameter payload = new MethodParameter(method, 0).withContainingClass(beanClass);
+            Arguments reader = listener.inheritedArguments(context, payload).orElse(arguments);
+            methods.put(OTHER_TYPES, new HandlerMethod(bean, method, false, reader));
+          });
     }
     if (methods.isEmpty() && bean instanceof MessageListener && !(bean instanceof MessageHandler)) {
       throw new SetupException(

@@ -44,17 +44,16 @@ final class PayloadClasses {
     if (type == null || !visited.add(type)) {
       return;
     }
-    if (type instanceof Class<?> plain) {
-      visitClass(plain);
-    } else if (type instanceof ParameterizedType generic) {
-      visit(generic.getRawType());
-      visitAll(generic.getActualTypeArguments());
-    } else if (type instanceof GenericArrayType array) {
-      visit(array.getGenericComponentType());
-    } else if (type instanceof WildcardType wildcard) {
-      visitAll(wildcard.getUpperBounds());
-    } else if (type instanceof TypeVariable<?> variable) {
-      visitAll(variable.getBounds());
+    switch (type) {
+      case Class<?> plain -> visitClass(plain);
+      case ParameterizedType generic -> {
+        visit(generic.getRawType());
+        visitAll(generic.getActualTypeArguments());
+      }
+      case GenericArrayType array -> visit(array.getGenericComponentType());
+      case WildcardType wildcard -> visitAll(wildcard.getUpperBounds());
+      case TypeVariable<?> variable -> visitAll(variable.getBounds());
+      default -> {}
     }
   }
 

@@ -46,7 +46,7 @@ final class PayloadFormat {
     private static Stream<String> names(PayloadMapper mapper, Class<?> type) {
       try {
         return mapper.propertyNames(type);
-      } catch (RuntimeException notABean) {
+      } catch (RuntimeException _) {
         // The class may have a custom deserializer. If not, reading a body reports the problem.
         return Stream.empty();
       }
@@ -76,7 +76,7 @@ final class PayloadFormat {
   }
 
   byte[] write(Object payload) throws IOException {
-    return candidates.get(0).mapper().write(payload);
+    return candidates.getFirst().mapper().write(payload);
   }
 
   /** Reads a body, or throws the exception of the first mapper that was tried. */
@@ -102,7 +102,7 @@ final class PayloadFormat {
         candidates.stream().mapToLong(each -> each.misspelled(members)).min().orElseThrow();
     List<Candidate> best =
         candidates.stream().filter(each -> each.misspelled(members) == fewest).toList();
-    return best.stream().filter(each -> each.knowsAsManyAs(best.get(0), members)).toList();
+    return best.stream().filter(each -> each.knowsAsManyAs(best.getFirst(), members)).toList();
   }
 
   private static Set<String> memberNames(byte[] body) {
@@ -114,13 +114,13 @@ final class PayloadFormat {
         }
       }
       return names;
-    } catch (IOException malformed) {
+    } catch (IOException _) {
       return names; // The mapper reports the syntax error, or accepts the syntax.
     }
   }
 
   private void logFallback(PayloadMapper used) {
-    PayloadMapper preferred = candidates.get(0).mapper();
+    PayloadMapper preferred = candidates.getFirst().mapper();
     if (!used.equals(preferred) && usedFallbacks.add(used.description())) {
       log.info(
           "a body of {} does not suit {}; such bodies are read with {}",

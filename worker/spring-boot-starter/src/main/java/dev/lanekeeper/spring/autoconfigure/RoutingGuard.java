@@ -85,7 +85,7 @@ final class RoutingGuard {
   private Connection guard(Connection connection) {
     return Proxies.proxy(
         Connection.class,
-        (proxy, method, arguments) -> {
+        (_, method, arguments) -> {
           if (!Statement.class.isAssignableFrom(method.getReturnType())) {
             return Proxies.call(connection, method, arguments);
           }
@@ -100,7 +100,7 @@ final class RoutingGuard {
   private Object guard(Class<?> type, Object statement) {
     return Proxies.proxy(
         type,
-        (proxy, method, arguments) -> {
+        (_, method, arguments) -> {
           String name = method.getName();
           if (name.equals("addBatch") || (name.startsWith("execute") && !name.endsWith("Batch"))) {
             requireOwnDatabase();
@@ -154,12 +154,11 @@ final class RoutingGuard {
 
     static void install(RoutingGuard guard) {
       Map.copyOf(TransactionSynchronizationManager.getResourceMap())
-          .forEach(
-              (key, resource) -> {
-                if (resource instanceof EntityManagerHolder holder) {
-                  rebind(key, new ActiveHolder(guard(guard, holder.getEntityManager())));
-                }
-              });
+          .forEach((key, resource) -> {
+            if (resource instanceof EntityManagerHolder holder) {
+              rebind(key, new ActiveHolder(guard(guard, holder.getEntityManager())));
+            }
+          });
     }
 
     private static EntityManager guard(RoutingGuard guard, EntityManager entities) {
@@ -168,7 +167,7 @@ final class RoutingGuard {
           Proxy.newProxyInstance(
               entities.getClass().getClassLoader(),
               ClassUtils.getAllInterfaces(entities),
-              (proxy, method, arguments) -> {
+              (_, method, arguments) -> {
                 if (!WITHOUT_DATA_ACCESS.contains(method.getName())) {
                   guard.requireOwnDatabase();
                 }

@@ -64,28 +64,27 @@ final class SetupChecks {
       ApplicationContext context, PlatformTransactionManager manager, DataSource dataSource) {
     String name = manager.getClass().getSimpleName();
     new TransactionTemplate(manager, SpringTransaction.definition())
-        .executeWithoutResult(
-            status -> {
-              if (!TransactionSynchronizationManager.hasResource(dataSource)
-                  || !TransactionSynchronizationManager.isSynchronizationActive()) {
-                throw new SetupException(
-                    "The "
-                        + name
-                        + " does not manage "
-                        + (dataSource.equals(dataSource(context))
-                            ? "the primary DataSource"
-                            : "the DataSource that a listener names")
-                        + ", so a listener's work would not commit together with the inbox.",
-                    "Define a JdbcTransactionManager or JpaTransactionManager for that DataSource, with transaction synchronization. Mark it @Primary, or name it with @LaneListener(transactionManager).");
-              }
-              if (HAS_JPA && Jpa.isOutsideTransaction(context, dataSource)) {
-                throw new SetupException(
-                    "The application uses JPA, but the "
-                        + name
-                        + " does not manage its entities, so their changes could be lost.",
-                    "Make a JpaTransactionManager @Primary. It covers MyBatis and JdbcTemplate too.");
-              }
-            });
+        .executeWithoutResult(_ -> {
+          if (!TransactionSynchronizationManager.hasResource(dataSource)
+              || !TransactionSynchronizationManager.isSynchronizationActive()) {
+            throw new SetupException(
+                "The "
+                    + name
+                    + " does not manage "
+                    + (dataSource.equals(dataSource(context))
+                        ? "the primary DataSource"
+                        : "the DataSource that a listener names")
+                    + ", so a listener's work would not commit together with the inbox.",
+                "Define a JdbcTransactionManager or JpaTransactionManager for that DataSource, with transaction synchronization. Mark it @Primary, or name it with @LaneListener(transactionManager).");
+          }
+          if (HAS_JPA && Jpa.isOutsideTransaction(context, dataSource)) {
+            throw new SetupException(
+                "The application uses JPA, but the "
+                    + name
+                    + " does not manage its entities, so their changes could be lost.",
+                "Make a JpaTransactionManager @Primary. It covers MyBatis and JdbcTemplate too.");
+          }
+        });
   }
 
   /**
@@ -104,11 +103,10 @@ final class SetupChecks {
   private static final class Jpa {
     static boolean isOutsideTransaction(ApplicationContext context, DataSource dataSource) {
       return context.getBeanProvider(EntityManagerFactory.class).stream()
-          .filter(
-              factory ->
-                  factory instanceof EntityManagerFactoryInfo info
-                      && info.getDataSource() != null
-                      && dataSource.equals(unwrap(info.getDataSource())))
+          .filter(factory ->
+              factory instanceof EntityManagerFactoryInfo info
+                  && info.getDataSource() != null
+                  && dataSource.equals(unwrap(info.getDataSource())))
           .anyMatch(factory -> !TransactionSynchronizationManager.hasResource(factory));
     }
   }

@@ -259,7 +259,7 @@ final class SpringTransaction
    */
   private TransactionSynchronization guard(TransactionSynchronization target) {
     InvocationHandler handler =
-        (proxy, method, arguments) -> {
+        (_, method, arguments) -> {
           if (HandlerActions.isAfterCommit(method)) {
             actions.run(
                 target, method, () -> ReflectionUtils.invokeMethod(method, target, arguments));

@@ -57,7 +57,7 @@ final class WriteGuard implements AutoCloseable {
   private <T> T guard(Class<T> type, Object target) {
     return Proxies.proxy(
         type,
-        (proxy, method, arguments) -> {
+        (_, method, arguments) -> {
           if (isActive
               && method.getName().matches("prepare.*|execute.*|addBatch")
               && arguments != null

@@ -125,9 +125,8 @@ class EmptyPropertiesTest {
         .addFirst(
             new SystemEnvironmentPropertySource(
                 StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME, variables));
-    files.forEach(
-        file ->
-            environment.getPropertySources().addLast(new MapPropertySource(file.toString(), file)));
+    files.forEach(file ->
+        environment.getPropertySources().addLast(new MapPropertySource(file.toString(), file)));
     return new LanekeeperProperties(environment);
   }
 }

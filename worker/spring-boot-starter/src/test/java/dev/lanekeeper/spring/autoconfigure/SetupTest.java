@@ -152,12 +152,8 @@ class SetupTest {
         withOwnPool(StepOne.class)
             .run("--lanekeeper.local-delivery=true", "--lanekeeper.auto-startup=true")) {
       Jdbi.create(context.getBean(OwnPool.class).dataSource().orElseThrow())
-          .useTransaction(
-              handle ->
-                  context
-                      .getBean(Lanekeeper.class)
-                      .outbox()
-                      .send(handle, "shop", "A", "paid", "{}"));
+          .useTransaction(handle ->
+              context.getBean(Lanekeeper.class).outbox().send(handle, "shop", "A", "paid", "{}"));
 
       assertThat(context.getBean(StepOne.class).called).succeedsWithin(Duration.ofSeconds(30));
       assertThat(context.getBean(HikariDataSource.class).getHikariPoolMXBean())
@@ -231,11 +227,10 @@ class SetupTest {
               "at most one payload",
               new SameType(),
               "both handle")
-          .forEach(
-              (bean, error) ->
-                  assertThatThrownBy(() -> dispatcherOf(bean, context).requireTransaction())
-                      .isInstanceOf(SetupException.class)
-                      .hasMessageContaining(error));
+          .forEach((bean, error) ->
+              assertThatThrownBy(() -> dispatcherOf(bean, context).requireTransaction())
+                  .isInstanceOf(SetupException.class)
+                  .hasMessageContaining(error));
     }
   }
 

@@ -86,12 +86,11 @@ final class ShopService implements AutoCloseable {
   /** Sends one message for each type. Its body is {@code {"secret":"TYPE"}}. */
   void send(String topic, String customer, String... types) {
     bean(TransactionTemplate.class)
-        .executeWithoutResult(
-            status -> {
-              for (String type : types) {
-                bean(OutboxTemplate.class).send(topic, customer, type, Map.of("secret", type));
-              }
-            });
+        .executeWithoutResult(status -> {
+          for (String type : types) {
+            bean(OutboxTemplate.class).send(topic, customer, type, Map.of("secret", type));
+          }
+        });
   }
 
   List<String> query(String sql, Object... arguments) {
