@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.core.fault.Step;
+import dev.lanekeeper.core.store.consumer.ConsumerNames;
+import dev.lanekeeper.core.store.consumer.WorkerRow;
 import dev.lanekeeper.core.telemetry.LogEvent;
+import dev.lanekeeper.engine.internal.operate.ConsumerOperations;
 import dev.lanekeeper.testing.FaultProxy;
 import dev.lanekeeper.testing.HealthWatch;
 import dev.lanekeeper.testing.JavaProcess;
@@ -15,6 +18,7 @@ import dev.lanekeeper.testing.RunningProgram;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jdbi.v3.core.Jdbi;
 
 /**
  * The faults that hit a process in an exact state. The victim first runs alone, so that it
@@ -60,10 +64,9 @@ final class Crashes {
     // If two workers race for a message, the loser deletes its record after the winner's commit.
     await()
         .atMost(TestBed.TIMEOUT)
-        .untilAsserted(
-            () ->
-                assertThat(database.query("select event_id from attempt"))
-                    .doesNotContainAnyElementsOf(TestBed.ids(round.before())));
+        .untilAsserted(() ->
+            assertThat(database.query("select event_id from attempt"))
+                .doesNotContainAnyElementsOf(TestBed.ids(round.before())));
   }
 
   private JavaProcess startDying(Step step, Event first) throws InterruptedException {
@@ -90,19 +93,28 @@ final class Crashes {
         workers.fillUp();
         fixWhenParked(first);
         stopWorkers();
+        database.use(jdbi -> bed.awaitThat(() -> !hasLiveWorker(jdbi)));
         yield new Programs(bed.folder, bed.servers.broker, bed.topics.of(first.group()), bed.name)
             .dyingRedrive(database, once, first.group(), "--handler=model", workers.goodRelease());
       }
     };
   }
 
+  /**
+   * A worker of an earlier crash counts as live for a while, and a command then refuses options.
+   */
+  private boolean hasLiveWorker(Jdbi jdbi) {
+    return jdbi.withHandle(new ConsumerNames(bed.name)::names).stream()
+        .flatMap(name -> new ConsumerOperations(jdbi).status(name).workers().stream())
+        .anyMatch(WorkerRow::isAlive);
+  }
+
   private void fixWhenParked(Event head) {
-    bed.awaitThat(
-        () ->
-            bed.lag() == 0
-                && database
-                    .query("select name from message_group where state = 'parked'")
-                    .contains(head.group()));
+    bed.awaitThat(() ->
+        bed.lag() == 0
+            && database
+                .query("select name from message_group where state = 'parked'")
+                .contains(head.group()));
     database.execute("insert into fixed_event values ('" + head.id() + "')");
   }
 
@@ -130,11 +142,10 @@ final class Crashes {
     try (HealthWatch health = HealthWatch.of(victim)) {
       bed.awaitThat(health::isReady);
       double received = health.metric("lanekeeper_received_total");
-      bed.awaitThat(
-          () -> {
-            bed.send(whileFrozen);
-            return health.metric("lanekeeper_received_total") > received;
-          });
+      bed.awaitThat(() -> {
+        bed.send(whileFrozen);
+        return health.metric("lanekeeper_received_total") > received;
+      });
     }
 
     workers.kill(victim);
