@@ -11,7 +11,6 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamReadFeature;
 import tools.jackson.core.io.JsonStringEncoder;
 import tools.jackson.core.json.JsonFactory;
-import tools.jackson.core.json.JsonWriteFeature;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -26,13 +25,6 @@ public final class CanonicalJson {
   private static final JsonTrees STRICT =
       new JsonTrees(
           JsonFactory.builder().enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION).build());
-
-  /**
-   * Escapes everything except ASCII. A lone surrogate cannot be encoded in UTF-8, but it can be
-   * escaped.
-   */
-  private static final JsonTrees ASCII =
-      new JsonTrees(JsonFactory.builder().enable(JsonWriteFeature.ESCAPE_NON_ASCII).build());
 
   private CanonicalJson() {}
 
@@ -77,7 +69,7 @@ public final class CanonicalJson {
    * ASCII, and numbers with large exponents stay short.
    */
   public static String fingerprintForm(JsonNode node) {
-    return write(ASCII, node, CanonicalJson::scientific);
+    return write(JsonTrees.ASCII, node, CanonicalJson::scientific);
   }
 
   private static String write(JsonTrees trees, JsonNode node, NumberSpelling spelling) {

@@ -12,6 +12,7 @@ import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.exc.StreamReadException;
 import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.json.JsonWriteFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -27,6 +28,13 @@ import tools.jackson.databind.node.ObjectNode;
 public final class JsonTrees {
   /** The instance for standard JSON. */
   public static final JsonTrees STANDARD = new JsonTrees(new JsonFactory());
+
+  /**
+   * Escapes everything except ASCII. A lone surrogate cannot be encoded in UTF-8, but it can be
+   * escaped.
+   */
+  public static final JsonTrees ASCII =
+      new JsonTrees(JsonFactory.builder().enable(JsonWriteFeature.ESCAPE_NON_ASCII).build());
 
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 

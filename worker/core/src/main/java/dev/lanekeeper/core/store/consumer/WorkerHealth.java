@@ -62,6 +62,7 @@ public record WorkerHealth(
         .findFirst();
   }
 
+  /** Returns JSON in ASCII, because the database's encoding may lack an error's characters. */
   String toJson() {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     json.putArray("conditions").addAll(conditions.stream().map(Condition::toJson).toList());
@@ -71,7 +72,7 @@ public record WorkerHealth(
     site.ifPresent(known -> json.set("site", known.toJson()));
     handler.ifPresent(known -> json.set("handler", known.toJson()));
     waits.ifPresent(known -> json.set("waits", known.toJson()));
-    return JsonTrees.STANDARD.text(json);
+    return JsonTrees.ASCII.text(json);
   }
 
   static WorkerHealth fromJson(String consumerGroup, String text) {

@@ -4,7 +4,6 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Timestamp;
 import java.time.Instant;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import org.jdbi.v3.core.Handle;
@@ -137,14 +136,14 @@ public final class WorkerRows {
             .bind("state", state.label())
             .bind("running", running)
             .bind("is_periodic", isPeriodic)
-            .bind("health", column(health))
+            .bind("health", health.toJson())
             .execute()
         == 1;
   }
 
   /** Stores a worker's health. Call this in the transaction that registers it. */
   public void reportHealth(Handle handle, String consumerGroup, String id, WorkerHealth health) {
-    update(handle, REPORT_HEALTH, consumerGroup, id).bind("health", column(health)).execute();
+    update(handle, REPORT_HEALTH, consumerGroup, id).bind("health", health.toJson()).execute();
   }
 
   /** Records a clean stop. The row is kept, so that the next worker does not suspect a crash. */
@@ -184,21 +183,6 @@ public final class WorkerRows {
             .mapTo(Long.class)
             .one()
         > 0;
-  }
-
-  /** Escapes the JSON to ASCII, because the database's encoding may lack an error's characters. */
-  private static String column(WorkerHealth health) {
-    String text = health.toJson();
-    StringBuilder json = new StringBuilder();
-    for (int i = 0; i < text.length(); i++) {
-      char next = text.charAt(i);
-      if (next < 0x80) {
-        json.append(next);
-      } else {
-        json.append("\\u").append(HexFormat.of().toHexDigits(next));
-      }
-    }
-    return json.toString();
   }
 
   private static @Nullable String column(List<String> handlers) {
