@@ -57,9 +57,11 @@ final class PreviewReader extends Reader {
   public int read(char[] buffer, int start, int length) throws IOException {
     int count = in.read(buffer, start, length);
     for (int i = start; i < start + count; i++) {
-      lastCharacter = buffer[i];
-      lineLength = lastCharacter == '\n' || lastCharacter == '\r' ? 0 : lineLength + 1;
+      lineLength = buffer[i] == '\n' || buffer[i] == '\r' ? 0 : lineLength + 1;
       longestLineLength = Math.max(longestLineLength, lineLength);
+    }
+    if (count > 0) {
+      lastCharacter = buffer[start + count - 1];
     }
     return count;
   }

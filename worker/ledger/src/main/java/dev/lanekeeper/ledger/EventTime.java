@@ -4,6 +4,7 @@ import static java.time.format.DateTimeFormatter.ISO_OFFSET_DATE_TIME;
 
 import java.time.DateTimeException;
 import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -12,10 +13,11 @@ import java.util.regex.Pattern;
  * precision of the database.
  */
 public final class EventTime {
-  /** Captures the time without the digits after the microseconds, and the offset. */
+  /** Captures the six numbers, the fraction up to microseconds, and an offset other than Z. */
   private static final Pattern RFC_3339 =
       Pattern.compile(
-          "(\\d{4}-\\d\\d-\\d\\d[Tt]\\d\\d:\\d\\d:\\d\\d(?:\\.\\d{1,6}+)?)(?:(?<=\\d{6})\\d+)?([Zz]|[+-]\\d\\d:\\d\\d)");
+          "(\\d{4})-(\\d\\d)-(\\d\\d)[Tt](\\d\\d):(\\d\\d):(\\d\\d)"
+              + "(?:\\.(\\d{1,6}+)\\d*+)?(?:[Zz]|([+-]\\d\\d:\\d\\d))");
 
   private EventTime() {}
 
@@ -26,7 +28,18 @@ public final class EventTime {
       throw problem(text, "not RFC 3339; write it like 2024-02-05T09:30:00Z");
     }
     try {
-      return OffsetDateTime.parse(time.group(1) + time.group(2));
+      // OffsetDateTime.parse would read the text again, which slows the check of a large file.
+      String fraction = time.group(7);
+      String offset = time.group(8);
+      return OffsetDateTime.of(
+          Integer.parseInt(time.group(1)),
+          Integer.parseInt(time.group(2)),
+          Integer.parseInt(time.group(3)),
+          Integer.parseInt(time.group(4)),
+          Integer.parseInt(time.group(5)),
+          Integer.parseInt(time.group(6)),
+          fraction == null ? 0 : Integer.parseInt(fraction + "0".repeat(9 - fraction.length())),
+          offset == null ? ZoneOffset.UTC : ZoneOffset.of(offset));
     } catch (DateTimeException _) {
       throw problem(text, "there is no such date or time");
     }

@@ -45,6 +45,9 @@ public enum NumberFormat {
    * Returns empty if the text is not in this format.
    */
   Optional<String> toPlain(String text) {
+    if (this == DOT && Digits.isDecimal(text)) {
+      return Optional.of(text); // Most amounts need no conversion; skip the slower regex.
+    }
     if (!pattern.matcher(text).matches()) {
       return Optional.empty();
     }

@@ -5,8 +5,7 @@ import java.util.regex.Pattern;
 
 /** Parses sequence numbers, which are whole numbers from 1. Allows leading zeros. */
 final class SequenceNumber {
-  /** Matches at most 18 digits after the leading zeros, so that the number fits a long. */
-  private static final Pattern FROM_ONE = Pattern.compile("0*+\\d{1,18}");
+  private static final int MAX_DIGITS = 18;
 
   /**
    * Matches a whole number with a fraction of zeros, such as {@code 1.0}. A fraction of exactly
@@ -18,12 +17,20 @@ final class SequenceNumber {
 
   /** Returns {@code 1} for {@code 1.0}, and any other text unchanged. */
   static String removeZeroFraction(String text) {
+    if (Digits.isWhole(text)) {
+      return text;
+    }
     Matcher number = ZERO_FRACTION.matcher(text);
     return number.matches() ? number.group(1) : text;
   }
 
   static long parse(String field, String text) throws FieldException {
-    if (!FROM_ONE.matcher(text).matches()) {
+    int zeros = 0;
+    while (text.startsWith("0", zeros)) {
+      zeros++;
+    }
+    int digits = text.length() - zeros;
+    if (Digits.end(text, zeros) != text.length() || digits == 0 || digits > MAX_DIGITS) {
       throw new FieldException(
           field
               + " "
