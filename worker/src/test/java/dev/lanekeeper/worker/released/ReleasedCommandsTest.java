@@ -4,6 +4,11 @@ import dev.lanekeeper.testing.ReleasedCommandsContract;
 
 class ReleasedCommandsTest extends ReleasedCommandsContract {
   ReleasedCommandsTest() {
-    super("--admin-endpoint", "--watchdog", "rule_kept");
+    super(
+        "--admin-endpoint",
+        "--watchdog",
+        "client_rebuilt",
+        "lanekeeper_client_rebuilt_total",
+        "rule_kept");
   }
 }

@@ -53,7 +53,6 @@ public final class BrokerEvents implements ReceiveListener, OrderListener, Block
     this.registry = registry;
     this.topic = topic;
     this.activity = activity;
-    // CLIENT_REBUILT stays at zero. It is registered only because existing dashboards use it.
     this.counters =
         Counters.of(
             registry,
@@ -61,8 +60,7 @@ public final class BrokerEvents implements ReceiveListener, OrderListener, Block
             Metric.RECEIVE_FAILURES,
             Metric.LEASES_LOST,
             Metric.HANDED_BACK,
-            Metric.UNORDERED_DELIVERIES,
-            Metric.CLIENT_REBUILT);
+            Metric.UNORDERED_DELIVERIES);
     this.acknowledgements = Counters.of(registry, Metric.ACKNOWLEDGEMENTS, Acknowledgement.class);
     this.extensions = Counters.of(registry, Metric.LEASE_EXTENSIONS, "accepted", "refused");
     this.receiveFailures = new LogThrottle(nanoTime);

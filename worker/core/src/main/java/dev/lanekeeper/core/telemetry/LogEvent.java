@@ -123,8 +123,6 @@ public enum LogEvent {
   REWOUND(Level.WARN, "the worker has rewound `count` messages after lost commits"),
   REWIND_FAILED(
       Level.ERROR, "the automatic rewind failed, and is tried again unless messages are deleted"),
-  CLIENT_REBUILT(
-      Level.WARN, "not written any more: the RocketMQ client repairs its connections itself"),
   RECEIVE_FAILED(Level.WARN, "`count` receive calls failed; at most once a minute"),
   UNORDERED_DELIVERY(
       Level.WARN, "the broker delivered `count` messages unordered; at most once a minute"),

@@ -136,10 +136,6 @@ public enum Metric {
       "topic"),
   QUEUES_UNREAD(
       Type.GAUGE, "queues.unread", "queues that producers write to, and no consumer reads"),
-  CLIENT_REBUILT(
-      Type.COUNTER,
-      "client.rebuilt",
-      "always 0, for old dashboards: the RocketMQ client repairs its connections itself"),
   GROUPS(Type.GAUGE, "groups", "groups that are `waiting`, `parked` or `paused`", "state"),
   HELD(Type.GAUGE, "held", "held messages"),
   HELD_OLDEST(Type.SECONDS, "held.oldest", "time since the oldest held message was held"),
