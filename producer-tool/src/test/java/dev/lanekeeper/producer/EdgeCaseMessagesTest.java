@@ -109,12 +109,11 @@ class EdgeCaseMessagesTest {
         .extracting(EventMessage::messageGroup)
         .containsExactly("SO 12", "SO|13", "SO-16", "SO-17", "SO-18");
     assertThat(messages)
-        .allSatisfy(
-            message -> {
-              assertThat(message.key()).doesNotContainAnyWhitespaces();
-              assertThat(message.tag()).isEqualTo("create");
-              assertThat(message.properties().values()).noneMatch(String::isBlank);
-            });
+        .allSatisfy(message -> {
+          assertThat(message.key()).doesNotContainAnyWhitespaces();
+          assertThat(message.tag()).isEqualTo("create");
+          assertThat(message.properties().values()).noneMatch(String::isBlank);
+        });
     assertThat(new String(messages.get(3).body(), UTF_8)).doesNotContain("note");
     assertThat(new String(messages.get(4).body(), UTF_8)).contains("\"note\":\"   \"");
   }

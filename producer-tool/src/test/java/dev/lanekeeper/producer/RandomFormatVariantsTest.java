@@ -107,11 +107,10 @@ class RandomFormatVariantsTest {
 
   private static String text(List<List<String>> rows, String separator) {
     return rows.stream()
-        .map(
-            row ->
-                row.stream()
-                    .map(RandomFormatVariantsTest::quoted)
-                    .collect(Collectors.joining(separator)))
+        .map(row ->
+            row.stream()
+                .map(RandomFormatVariantsTest::quoted)
+                .collect(Collectors.joining(separator)))
         .collect(Collectors.joining("\n", "", "\n"));
   }
 

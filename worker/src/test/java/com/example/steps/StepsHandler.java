@@ -102,10 +102,9 @@ public final class StepsHandler implements HandlerProvider, MessageHandler {
       case "halt" -> Runtime.getRuntime().halt(137);
       case "overflow" -> throw new StackOverflowError();
       case "fail-after-commit" ->
-          handle.afterCommit(
-              () -> {
-                throw new IllegalStateException("the action failed");
-              });
+          handle.afterCommit(() -> {
+            throw new IllegalStateException("the action failed");
+          });
       default -> throw new RejectedMessageException("unknown step " + step);
     }
   }

@@ -59,16 +59,14 @@ public final class StepsJar {
   }
 
   public static void createTables(DatabaseProduct product, Jdbi application) {
-    application.useHandle(
-        handle -> {
-          TABLES.forEach(handle::execute);
-          if (product == DatabaseProduct.MARIADB) {
-            PROCEDURES.forEach(handle::execute);
-          } else if (product == DatabaseProduct.POSTGRESQL) {
-            handle.execute(
-                "create procedure rolls_back() language plpgsql as 'begin rollback; end'");
-            handle.execute("create procedure commits() language plpgsql as 'begin commit; end'");
-          }
-        });
+    application.useHandle(handle -> {
+      TABLES.forEach(handle::execute);
+      if (product == DatabaseProduct.MARIADB) {
+        PROCEDURES.forEach(handle::execute);
+      } else if (product == DatabaseProduct.POSTGRESQL) {
+        handle.execute("create procedure rolls_back() language plpgsql as 'begin rollback; end'");
+        handle.execute("create procedure commits() language plpgsql as 'begin commit; end'");
+      }
+    });
   }
 }

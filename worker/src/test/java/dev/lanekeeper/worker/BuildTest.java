@@ -38,10 +38,9 @@ class BuildTest {
   void testsLieInTheModuleOfTheirPackage() throws IOException {
     List<Path> sources =
         Checkout.files(".java").stream()
-            .filter(
-                file ->
-                    file.toString().contains("/java/dev/lanekeeper/")
-                        && !moduleOf(file).contains("e2e"))
+            .filter(file ->
+                file.toString().contains("/java/dev/lanekeeper/")
+                    && !moduleOf(file).contains("e2e"))
             .toList();
     Map<String, Set<String>> owners =
         sources.stream()
@@ -51,9 +50,8 @@ class BuildTest {
     assertThat(sources)
         .filteredOn(file -> owners.containsKey(packageOf(file)))
         .isNotEmpty()
-        .allSatisfy(
-            file ->
-                assertThat(owners.get(packageOf(file))).as("%s", file).contains(moduleOf(file)));
+        .allSatisfy(file ->
+            assertThat(owners.get(packageOf(file))).as("%s", file).contains(moduleOf(file)));
   }
 
   private static String moduleOf(Path file) {

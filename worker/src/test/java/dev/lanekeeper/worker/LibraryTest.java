@@ -74,12 +74,11 @@ class LibraryTest {
                 "spring-boot-starter",
                 "test-kit"))
         .filteredOn(file -> !file.toString().replace('\\', '/').contains("/store/"))
-        .filteredOn(
-            file ->
-                LITERAL
-                    .matcher(code(file))
-                    .results()
-                    .anyMatch(literal -> MESSAGE_TABLE.matcher(literal.group()).find()))
+        .filteredOn(file ->
+            LITERAL
+                .matcher(code(file))
+                .results()
+                .anyMatch(literal -> MESSAGE_TABLE.matcher(literal.group()).find()))
         .map(file -> file.getFileName().toString())
         .isEmpty();
   }
@@ -90,18 +89,16 @@ class LibraryTest {
     assertThat(
             classes.stream()
                 .filter(type -> type.getPackageName().equals(TELEMETRY))
-                .flatMap(
-                    type ->
-                        Stream.concat(
-                            type.getMethodCallsFromSelf().stream()
-                                .map(call -> call.getTarget().resolveMember()),
-                            type.getMethodReferencesFromSelf().stream()
-                                .map(reference -> reference.getTarget().resolveMember())))
+                .flatMap(type ->
+                    Stream.concat(
+                        type.getMethodCallsFromSelf().stream()
+                            .map(call -> call.getTarget().resolveMember()),
+                        type.getMethodReferencesFromSelf().stream()
+                            .map(reference -> reference.getTarget().resolveMember())))
                 .flatMap(Optional::stream)
-                .filter(
-                    method ->
-                        isInLibrary(method.getOwner())
-                            && !method.getOwner().getPackageName().equals(TELEMETRY))
+                .filter(method ->
+                    isInLibrary(method.getOwner())
+                        && !method.getOwner().getPackageName().equals(TELEMETRY))
                 .filter(method -> !isPure(method))
                 .map(method -> method.getOwner().getSimpleName() + "." + method.getName()))
         .isSubsetOf(GETTERS);
@@ -117,11 +114,8 @@ class LibraryTest {
         owner.isRecord() || owner.isEnum() || (owner.isInterface() && owner.reflect().isSealed());
     boolean usesDatabase =
         owner.getDirectDependenciesFromSelf().stream()
-            .anyMatch(
-                use ->
-                    use.getTargetClass()
-                        .getName()
-                        .matches("org\\.jdbi\\.v3\\.core\\.(Jdbi|Handle)"));
+            .anyMatch(use ->
+                use.getTargetClass().getName().matches("org\\.jdbi\\.v3\\.core\\.(Jdbi|Handle)"));
     return !method.getRawReturnType().isEquivalentTo(void.class)
         && !usesDatabase
         && (isValue || method.getModifiers().contains(JavaModifier.STATIC));
@@ -132,24 +126,20 @@ class LibraryTest {
   static void listenersOnlyObserve(JavaClasses classes) {
     assertThat(
             classes.stream()
-                .filter(
-                    type ->
-                        isInLibrary(type)
-                            && type.isInterface()
-                            && type.getSimpleName().endsWith("Listener")))
+                .filter(type ->
+                    isInLibrary(type)
+                        && type.isInterface()
+                        && type.getSimpleName().endsWith("Listener")))
         .isNotEmpty()
-        .allSatisfy(
-            listener -> {
-              assertThat(listener.getMethods())
-                  .allMatch(method -> method.getRawReturnType().isEquivalentTo(void.class));
-              assertThat(listener.getAllSubclasses())
-                  // A listener may declare an instance that ignores all events.
-                  .filteredOn(type -> !type.getEnclosingClass().equals(Optional.of(listener)))
-                  .allMatch(
-                      type ->
-                          type.isInterface()
-                              || type.getPackageName().matches(TELEMETRY + "|.*\\.testkit"));
-            });
+        .allSatisfy(listener -> {
+          assertThat(listener.getMethods())
+              .allMatch(method -> method.getRawReturnType().isEquivalentTo(void.class));
+          assertThat(listener.getAllSubclasses())
+              // A listener may declare an instance that ignores all events.
+              .filteredOn(type -> !type.getEnclosingClass().equals(Optional.of(listener)))
+              .allMatch(type ->
+                  type.isInterface() || type.getPackageName().matches(TELEMETRY + "|.*\\.testkit"));
+        });
   }
 
   private static List<Path> sources(String... modules) {

@@ -9,18 +9,16 @@ public final class StuckOutbox {
   private StuckOutbox() {}
 
   public static void write(Jdbi jdbi) {
-    jdbi.useTransaction(
-        handle -> {
-          handle.execute(
-              """
-              insert into outbox
-                (topic, message_group, sequence, source, event_id, type, body, written_at)
-              values
-                ('mail', 'ada', 1, '/test', '1', 'test', ?, current_timestamp - interval '10' minute)
-              """,
-              (Object) new byte[] {1});
-          handle.execute(
-              "insert into outbox_failure values ('mail', 3, ?, current_timestamp)", ERROR);
-        });
+    jdbi.useTransaction(handle -> {
+      handle.execute(
+          """
+          insert into outbox
+            (topic, message_group, sequence, source, event_id, type, body, written_at)
+          values
+            ('mail', 'ada', 1, '/test', '1', 'test', ?, current_timestamp - interval '10' minute)
+          """,
+          (Object) new byte[] {1});
+      handle.execute("insert into outbox_failure values ('mail', 3, ?, current_timestamp)", ERROR);
+    });
   }
 }

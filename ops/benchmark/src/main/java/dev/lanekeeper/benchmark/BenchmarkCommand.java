@@ -241,13 +241,12 @@ public final class BenchmarkCommand implements Callable<Integer> {
   static CommandLine commandLine() {
     return new CommandLine(new BenchmarkCommand())
         .setCaseInsensitiveEnumValuesAllowed(true)
-        .setParameterExceptionHandler(
-            (problem, arguments) -> {
-              CommandLine line = problem.getCommandLine();
-              line.getErr().println("error: " + problem.getMessage());
-              line.getErr().println("Try 'ops/benchmark/run --help'.");
-              return line.getCommandSpec().exitCodeOnInvalidInput();
-            });
+        .setParameterExceptionHandler((problem, arguments) -> {
+          CommandLine line = problem.getCommandLine();
+          line.getErr().println("error: " + problem.getMessage());
+          line.getErr().println("Try 'ops/benchmark/run --help'.");
+          return line.getCommandSpec().exitCodeOnInvalidInput();
+        });
   }
 
   @Override

@@ -75,12 +75,11 @@ record CrashSeries(
       CrashTrial trial = new CrashTrial(crash, group, traps);
       environment.report("started: %s", crash.label());
       int delay = (trials.size() + 1) * SECONDS_BETWEEN_FAULTS;
-      trials.add(
-          () -> {
-            try (group) {
-              return judge(database, crash, trial.run(delay));
-            }
-          });
+      trials.add(() -> {
+        try (group) {
+          return judge(database, crash, trial.run(delay));
+        }
+      });
     }
     Table table = new Table(database + " | longest wait | of 9 in 10 groups | backlog gone after");
     ExecutorService threads = Executors.newCachedThreadPool();

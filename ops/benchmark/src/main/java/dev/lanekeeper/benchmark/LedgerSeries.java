@@ -166,22 +166,21 @@ record LedgerSeries(
         new Table(
             format("%,d records", records)
                 + " | seconds | ÷ the tool, then the worker | µs in tool, broker, consumer, database");
-    runs.forEach(
-        (job, own) -> {
-          List<Run> inTurn = runs.getOrDefault(job.inTurn(), List.of());
-          List<Double> ratios =
-              IntStream.range(0, Math.min(own.size(), inTurn.size()))
-                  .mapToObj(i -> own.get(i).seconds / inTurn.get(i).seconds)
-                  .toList();
-          table.row(
-              job.label(),
-              spread("%.0f", own.stream().map(Run::seconds).toList()),
-              spread("%.2f", ratios),
-              micros(own, records));
-          if (job.way == Way.SIDE_BY_SIDE && !job.isBaseline && !ratios.isEmpty()) {
-            goals.atMost(MAX_SIDE_BY_SIDE, median(ratios), job.label() + " ÷ in turn");
-          }
-        });
+    runs.forEach((job, own) -> {
+      List<Run> inTurn = runs.getOrDefault(job.inTurn(), List.of());
+      List<Double> ratios =
+          IntStream.range(0, Math.min(own.size(), inTurn.size()))
+              .mapToObj(i -> own.get(i).seconds / inTurn.get(i).seconds)
+              .toList();
+      table.row(
+          job.label(),
+          spread("%.0f", own.stream().map(Run::seconds).toList()),
+          spread("%.2f", ratios),
+          micros(own, records));
+      if (job.way == Way.SIDE_BY_SIDE && !job.isBaseline && !ratios.isEmpty()) {
+        goals.atMost(MAX_SIDE_BY_SIDE, median(ratios), job.label() + " ÷ in turn");
+      }
+    });
     Conditions worst =
         runs.values().stream()
             .flatMap(Collection::stream)

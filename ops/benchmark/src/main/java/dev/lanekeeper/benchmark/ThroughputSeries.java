@@ -251,12 +251,11 @@ record ThroughputSeries(
         result.database,
         result.rounds.keySet().stream()
             .filter(row -> row.load == Load.CLEAN && !row.isBaseline)
-            .map(
-                row ->
-                    new RatioChart.Bar(
-                        row.label(),
-                        !row.contender.isListener(),
-                        median(result.ratios(row, row.reference()))))
+            .map(row ->
+                new RatioChart.Bar(
+                    row.label(),
+                    !row.contender.isListener(),
+                    median(result.ratios(row, row.reference()))))
             .toList());
   }
 }

@@ -91,11 +91,10 @@ final class WorkerSet implements AutoCloseable {
    */
   List<Double> latenciesSince(long micros) {
     return logs.stream()
-        .flatMap(
-            log ->
-                IntStream.range(0, log.size())
-                    .filter(commit -> log.committedMicros(commit) >= micros)
-                    .mapToObj(commit -> log.latencyMicros(commit) / 1e3))
+        .flatMap(log ->
+            IntStream.range(0, log.size())
+                .filter(commit -> log.committedMicros(commit) >= micros)
+                .mapToObj(commit -> log.latencyMicros(commit) / 1e3))
         .toList();
   }
 

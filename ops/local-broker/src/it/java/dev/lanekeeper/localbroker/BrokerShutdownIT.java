@@ -78,11 +78,8 @@ class BrokerShutdownIT {
     await()
         .atMost(PERSISTED)
         .ignoreExceptions()
-        .until(
-            () ->
-                Files.readString(offsets)
-                    .replaceAll("\\s", "")
-                    .contains("\"ledger@worker\":{0:1}"));
+        .until(() ->
+            Files.readString(offsets).replaceAll("\\s", "").contains("\"ledger@worker\":{0:1}"));
   }
 
   private BrokerProcess launch(String... arguments) throws Exception {

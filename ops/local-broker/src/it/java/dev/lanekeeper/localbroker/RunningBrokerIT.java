@@ -175,11 +175,10 @@ class RunningBrokerIT {
     assertThat(commands).hasSizeGreaterThan(3);
     commandsOfMessages().flatMap(Manual::adminCommands).forEach(commands::add);
     assertThat(commands)
-        .allSatisfy(
-            command ->
-                assertThat(AdminTool.run(filledIn(command)))
-                    .isNotBlank()
-                    .doesNotContainPattern("(?i)\\bfail(ed|ure)?\\b|Exception: "));
+        .allSatisfy(command ->
+            assertThat(AdminTool.run(filledIn(command)))
+                .isNotBlank()
+                .doesNotContainPattern("(?i)\\bfail(ed|ure)?\\b|Exception: "));
   }
 
   private static Stream<String> commandsOfMessages() {

@@ -43,10 +43,9 @@ final class ProxyRouteWaiter {
             .getQueueDatas();
     return queues.size() == ports.brokers().size()
         && queues.stream()
-            .allMatch(
-                broker ->
-                    broker.getReadQueueNums() == topic.queues()
-                        && broker.getWriteQueueNums() == topic.queues())
+            .allMatch(broker ->
+                broker.getReadQueueNums() == topic.queues()
+                    && broker.getWriteQueueNums() == topic.queues())
         && proxy
             .getMetadataService()
             .getTopicMessageType(context, topic.name())

@@ -132,15 +132,14 @@ public record CheckResult(
   public Optional<String> bodySizeProblem(int maxBodyBytes) {
     return largestBody
         .filter(largest -> largest.bytes() > maxBodyBytes)
-        .map(
-            largest ->
-                String.format(
-                    Locale.ROOT,
-                    "%s: the message has %d bytes, and this broker accepts at most %d. Nothing"
-                        + " was sent. Shorten the note, or increase the proxy's maxMessageSize",
-                    largest.position(),
-                    largest.bytes(),
-                    maxBodyBytes));
+        .map(largest ->
+            String.format(
+                Locale.ROOT,
+                "%s: the message has %d bytes, and this broker accepts at most %d. Nothing"
+                    + " was sent. Shorten the note, or increase the proxy's maxMessageSize",
+                largest.position(),
+                largest.bytes(),
+                maxBodyBytes));
   }
 
   /** Returns the word for a message group in summaries: "order" or "group". */

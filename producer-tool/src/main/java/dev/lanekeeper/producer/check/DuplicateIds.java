@@ -16,18 +16,17 @@ final class DuplicateIds implements AutoCloseable {
   }
 
   void find(CrossRecordCheck.Report report) {
-    rows.forEach(
-        row -> {
-          SortedRecords.Row before = first;
-          if (before == null || !row.hasKeyOf(before)) {
-            first = row;
-          } else {
-            report.add(
-                row,
-                "another record has the same id (%s); give each record its own, or name several fields in --id-field",
-                report.position(before));
-          }
-        });
+    rows.forEach(row -> {
+      SortedRecords.Row before = first;
+      if (before == null || !row.hasKeyOf(before)) {
+        first = row;
+      } else {
+        report.add(
+            row,
+            "another record has the same id (%s); give each record its own, or name several fields in --id-field",
+            report.position(before));
+      }
+    });
   }
 
   @Override

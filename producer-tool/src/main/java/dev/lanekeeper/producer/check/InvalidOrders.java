@@ -67,12 +67,11 @@ public record InvalidOrders(Map<String, FirstError> orders) {
     Arrays.setAll(next, order -> sequencer.nextOf(names.get(order)));
     try (SortedRows beforeError = new SortedRows(2)) {
       collect(files, numbers, beforeError);
-      beforeError.forEach(
-          row -> {
-            if (row[1] == next[(int) row[0]]) {
-              next[(int) row[0]]++;
-            }
-          });
+      beforeError.forEach(row -> {
+        if (row[1] == next[(int) row[0]]) {
+          next[(int) row[0]]++;
+        }
+      });
     }
     Map<String, Long> from = new HashMap<>();
     names.forEach(name -> from.put(name, next[from.size()]));

@@ -36,16 +36,15 @@ final class OrderLifecycle implements AutoCloseable {
   }
 
   void find(CrossRecordCheck.Report report) {
-    rows.forEach(
-        row -> {
-          Row earlier = previousRow;
-          if (earlier == null || earlier.order() != row.order()) {
-            checkFirst(row, report);
-          } else if (row.sequence() != earlier.sequence()) {
-            checkNext(row, earlier.sequence(), report);
-          }
-          previousRow = row;
-        });
+    rows.forEach(row -> {
+      Row earlier = previousRow;
+      if (earlier == null || earlier.order() != row.order()) {
+        checkFirst(row, report);
+      } else if (row.sequence() != earlier.sequence()) {
+        checkNext(row, earlier.sequence(), report);
+      }
+      previousRow = row;
+    });
   }
 
   private void checkFirst(Row row, CrossRecordCheck.Report report) {

@@ -23,18 +23,17 @@ final class RepeatedModifies implements AutoCloseable {
   }
 
   void find(CrossRecordCheck.Report report) {
-    rows.forEach(
-        row -> {
-          SortedRecords.Row before = first;
-          if (before == null || !row.hasKeyOf(before)) {
-            first = row;
-          } else if (row.file() != before.file()) {
-            report.add(
-                row,
-                "repeats %s; send overlapping files one by one with --continue-from, or add --possible-repeats send to send both rows",
-                report.position(before));
-          }
-        });
+    rows.forEach(row -> {
+      SortedRecords.Row before = first;
+      if (before == null || !row.hasKeyOf(before)) {
+        first = row;
+      } else if (row.file() != before.file()) {
+        report.add(
+            row,
+            "repeats %s; send overlapping files one by one with --continue-from, or add --possible-repeats send to send both rows",
+            report.position(before));
+      }
+    });
   }
 
   @Override

@@ -121,14 +121,13 @@ final class TimeTrend {
     return interpretations()
         .filter(each -> each.falls > 0 && each.falls >= each.rises)
         .findFirst()
-        .map(
-            each ->
-                String.format(
-                    Locale.ROOT,
-                    "the time runs backward in %d of %d steps: %s",
-                    each.falls,
-                    each.falls + each.rises,
-                    each.firstFall));
+        .map(each ->
+            String.format(
+                Locale.ROOT,
+                "the time runs backward in %d of %d steps: %s",
+                each.falls,
+                each.falls + each.rises,
+                each.firstFall));
   }
 
   private Stream<Interpretation> interpretations() {

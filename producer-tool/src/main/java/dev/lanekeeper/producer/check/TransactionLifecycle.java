@@ -24,24 +24,21 @@ final class TransactionLifecycle implements AutoCloseable {
   }
 
   void find(CrossRecordCheck.Report report) {
-    rows.forEach(
-        row -> {
-          Row earlier = previousRow;
-          boolean first = earlier == null || !row.hasKeyOf(earlier);
-          if (first && operation(row) == LedgerOperation.MODIFY && !report.isContinued(row)) {
-            report.add(
-                row,
-                "modifies a transaction that order '%s' does not have",
-                report.messageGroup(row));
-          } else if (earlier != null && !first && isAddedAgain(row, earlier)) {
-            report.add(
-                row,
-                "adds a transaction that order '%s' has since seq %d; modify it",
-                report.messageGroup(row),
-                earlier.sequence());
-          }
-          previousRow = row;
-        });
+    rows.forEach(row -> {
+      Row earlier = previousRow;
+      boolean first = earlier == null || !row.hasKeyOf(earlier);
+      if (first && operation(row) == LedgerOperation.MODIFY && !report.isContinued(row)) {
+        report.add(
+            row, "modifies a transaction that order '%s' does not have", report.messageGroup(row));
+      } else if (earlier != null && !first && isAddedAgain(row, earlier)) {
+        report.add(
+            row,
+            "adds a transaction that order '%s' has since seq %d; modify it",
+            report.messageGroup(row),
+            earlier.sequence());
+      }
+      previousRow = row;
+    });
   }
 
   private static boolean isAddedAgain(Row row, Row earlier) {

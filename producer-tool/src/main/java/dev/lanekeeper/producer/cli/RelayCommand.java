@@ -105,9 +105,8 @@ final class RelayCommand extends ProgramCommand {
             client.getCredentialsProvider(),
             Tls.of(client),
             client.getNamespace());
-    return TracedSender.start(
-        spans ->
-            ClassicSenders.load().sender(nameServers, client, start, options.selector(), spans));
+    return TracedSender.start(spans ->
+        ClassicSenders.load().sender(nameServers, client, start, options.selector(), spans));
   }
 
   /**

@@ -31,12 +31,11 @@ final class JsonLinesLedgerWriter implements LedgerWriter {
       record.sequence().ifPresent(seq -> json.writeNumberProperty(Field.SEQ.label(), seq));
       record
           .money()
-          .ifPresent(
-              money -> {
-                json.writeName(Field.AMOUNT.label());
-                json.writeNumber(LedgerWriter.amount(money));
-                json.writeStringProperty(Field.CURRENCY.label(), money.currency());
-              });
+          .ifPresent(money -> {
+            json.writeName(Field.AMOUNT.label());
+            json.writeNumber(LedgerWriter.amount(money));
+            json.writeStringProperty(Field.CURRENCY.label(), money.currency());
+          });
       record
           .occurredAt()
           .ifPresent(

@@ -96,19 +96,18 @@ public record SendSettings(SortedMap<String, String> values) {
     }
     rules
         .genericData()
-        .ifPresent(
-            names -> {
-              values.put(
-                  names.group() instanceof FixedGroup ? "--message-group" : "--group-field",
-                  names.group().option());
-              values.put("--id-field", names.id().option());
-              names.sequence().ifPresent(field -> values.put("--sequence-field", field));
-              names.type().ifPresent(type -> values.put("--type", type));
-              names.typeField().ifPresent(field -> values.put("--type-field", field));
-              if (!names.numbered()) {
-                values.put("--no-sequence", "true");
-              }
-            });
+        .ifPresent(names -> {
+          values.put(
+              names.group() instanceof FixedGroup ? "--message-group" : "--group-field",
+              names.group().option());
+          values.put("--id-field", names.id().option());
+          names.sequence().ifPresent(field -> values.put("--sequence-field", field));
+          names.type().ifPresent(type -> values.put("--type", type));
+          names.typeField().ifPresent(field -> values.put("--type-field", field));
+          if (!names.numbered()) {
+            values.put("--no-sequence", "true");
+          }
+        });
   }
 
   /** Returns the common format of the files, or the format of each file if they differ. */
@@ -130,9 +129,8 @@ public record SendSettings(SortedMap<String, String> values) {
     return names.stream()
         .filter(name -> !earlier.describe(name).equals(describe(name)))
         .findFirst()
-        .map(
-            name ->
-                String.format(Locale.ROOT, "%s, not %s", earlier.describe(name), describe(name)));
+        .map(name ->
+            String.format(Locale.ROOT, "%s, not %s", earlier.describe(name), describe(name)));
   }
 
   private String describe(String name) {

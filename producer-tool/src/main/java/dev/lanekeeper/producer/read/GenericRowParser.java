@@ -122,21 +122,18 @@ final class GenericRowParser implements CsvRowParser {
     Set<String> normalized = names.stream().map(Field::normalize).collect(Collectors.toSet());
     List<String> wanted = fields.names(name -> normalized.contains(Field.normalize(name)));
     return names.stream()
-        .map(
-            name -> {
-              String column =
-                  wanted.stream()
-                      .filter(option -> Field.normalize(option).equals(Field.normalize(name)))
-                      .findFirst()
-                      .orElseGet(() -> WhiteSpace.strip(name));
-              if (!column.equals(name)) {
-                notes.addSpelling(
-                    position,
-                    "column " + name,
-                    () -> "column '" + name + "' read as '" + column + "'");
-              }
-              return column;
-            })
+        .map(name -> {
+          String column =
+              wanted.stream()
+                  .filter(option -> Field.normalize(option).equals(Field.normalize(name)))
+                  .findFirst()
+                  .orElseGet(() -> WhiteSpace.strip(name));
+          if (!column.equals(name)) {
+            notes.addSpelling(
+                position, "column " + name, () -> "column '" + name + "' read as '" + column + "'");
+          }
+          return column;
+        })
         .toList();
   }
 

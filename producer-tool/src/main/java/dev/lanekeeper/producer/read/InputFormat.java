@@ -38,10 +38,8 @@ public enum InputFormat {
               .rules()
               .genericData()
               .<LineParser>map(fields -> new GenericLineParser(fields, context))
-              .orElseGet(
-                  () ->
-                      ledgerLines(
-                          new LedgerObjectParser(context.ledgerRecords(), context.notes()))));
+              .orElseGet(() ->
+                  ledgerLines(new LedgerObjectParser(context.ledgerRecords(), context.notes()))));
     }
 
     private LineParser ledgerLines(LedgerObjectParser records) {
@@ -58,9 +56,8 @@ public enum InputFormat {
       return context
           .rules()
           .genericData()
-          .map(
-              fields ->
-                  genericObjects(context.name(), reader, new GenericLineParser(fields, context)))
+          .map(fields ->
+              genericObjects(context.name(), reader, new GenericLineParser(fields, context)))
           .orElseGet(() -> ledgerObjects(context, reader));
     }
 

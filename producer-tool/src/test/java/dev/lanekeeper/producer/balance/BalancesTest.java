@@ -98,9 +98,8 @@ class BalancesTest {
     List<OrderBalance> list = balances.list();
     assertThat(list).hasSize(40).anyMatch(order -> order.status() == Status.DELETED);
     assertThat(list)
-        .allSatisfy(
-            order ->
-                assertThat(order.balance()).isEqualByComparingTo(expected.get(order.orderId())));
+        .allSatisfy(order ->
+            assertThat(order.balance()).isEqualByComparingTo(expected.get(order.orderId())));
     assertThat(list.stream().mapToLong(OrderBalance::operations).sum()).isEqualTo(2000);
   }
 

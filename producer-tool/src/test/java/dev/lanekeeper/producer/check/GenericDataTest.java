@@ -181,11 +181,10 @@ class GenericDataTest {
     Path file = write("l.csv", "warehouse,move\nA,1\nA,2\n");
 
     assertThat(messages(names, file))
-        .allSatisfy(
-            message -> {
-              assertThat(message.properties()).doesNotContainKey("sequence");
-              assertThat(message.receipt(Optional.empty()).sequence()).isZero();
-            });
+        .allSatisfy(message -> {
+          assertThat(message.properties()).doesNotContainKey("sequence");
+          assertThat(message.receipt(Optional.empty()).sequence()).isZero();
+        });
   }
 
   private static DedupKey key(String id) {

@@ -148,14 +148,14 @@ class GoldenMessagesTest {
   private static String text(EventMessage message) {
     Map<String, String> properties = new TreeMap<>(message.properties());
     return """
-        group %s
-        dedup %s
-        tag %s
-        key %s
-        %s
-        body %s
-        fingerprint %s
-        """
+    group %s
+    dedup %s
+    tag %s
+    key %s
+    %s
+    body %s
+    fingerprint %s
+    """
         .formatted(
             message.messageGroup(),
             message.dedupKey(),

@@ -68,9 +68,9 @@ class FolderTest {
 
   private static String header(Path first, Path second) {
     return """
-        {"version":2,"endpoints":"127.0.0.1:1","topic":"ledger","files":[{"file":"%s","sha256":""},{"file":"%s","sha256":""}],"settings":{}}
-        {"from":0,"to":0}
-        """
+    {"version":2,"endpoints":"127.0.0.1:1","topic":"ledger","files":[{"file":"%s","sha256":""},{"file":"%s","sha256":""}],"settings":{}}
+    {"from":0,"to":0}
+    """
         .formatted(first, second);
   }
 

@@ -81,14 +81,13 @@ class ReleasedReplayTest {
     try (var lines = Files.lines(receipts)) {
       return lines
           .map(line -> JsonMapper.shared().readTree(line))
-          .map(
-              receipt ->
-                  List.of(
-                      receipt.required("source"),
-                      receipt.required("id"),
-                      receipt.required("group"),
-                      receipt.required("sequence"),
-                      receipt.required("fingerprint")))
+          .map(receipt ->
+              List.of(
+                  receipt.required("source"),
+                  receipt.required("id"),
+                  receipt.required("group"),
+                  receipt.required("sequence"),
+                  receipt.required("fingerprint")))
           .toList();
     }
   }

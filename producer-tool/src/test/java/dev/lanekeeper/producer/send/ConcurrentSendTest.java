@@ -53,10 +53,9 @@ class ConcurrentSendTest {
     assertThat(sender.threads).containsExactly(Thread.currentThread());
     assertThat(sender.stored.values())
         .hasSize(30)
-        .allSatisfy(
-            sequences ->
-                assertThat(sequences.stream().distinct())
-                    .isEqualTo(IntStream.rangeClosed(1, 20).mapToObj(Long::valueOf).toList()));
+        .allSatisfy(sequences ->
+            assertThat(sequences.stream().distinct())
+                .isEqualTo(IntStream.rangeClosed(1, 20).mapToObj(Long::valueOf).toList()));
   }
 
   @Test
@@ -72,18 +71,16 @@ class ConcurrentSendTest {
     assertThat(sender.stored).doesNotContainKey("O-3");
     assertThat(result.sent()).isEqualTo(confirmed.size()).isLessThan(580);
     assertThat(IncompleteOrders.of(LedgerFiles.check(file()).files(), new Memory()))
-        .anySatisfy(
-            order -> {
-              assertThat(order.orderId()).isEqualTo("O-3");
-              assertThat(order.lastConfirmed()).isEmpty();
-              assertThat(order.unconfirmed()).isEqualTo(20);
-            })
-        .allSatisfy(
-            order -> {
-              List<Long> stored = sender.stored.getOrDefault(order.orderId(), List.of());
-              assertThat(order.lastConfirmed().orElse(0)).isEqualTo(stored.size());
-              assertThat(order.unconfirmed()).isEqualTo(20 - stored.size());
-            });
+        .anySatisfy(order -> {
+          assertThat(order.orderId()).isEqualTo("O-3");
+          assertThat(order.lastConfirmed()).isEmpty();
+          assertThat(order.unconfirmed()).isEqualTo(20);
+        })
+        .allSatisfy(order -> {
+          List<Long> stored = sender.stored.getOrDefault(order.orderId(), List.of());
+          assertThat(order.lastConfirmed().orElse(0)).isEqualTo(stored.size());
+          assertThat(order.unconfirmed()).isEqualTo(20 - stored.size());
+        });
   }
 
   private static String ledger(int orders, int operations) {

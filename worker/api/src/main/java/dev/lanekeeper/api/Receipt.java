@@ -37,12 +37,11 @@ public record Receipt(
     json.put("group", messageGroup);
     json.put("sequence", sequence);
     json.put("fingerprint", fingerprint);
-    stored.ifPresent(
-        place -> {
-          json.put("message_id", place.messageId());
-          json.put("queue", place.queue());
-          json.put("offset", place.offset());
-        });
+    stored.ifPresent(place -> {
+      json.put("message_id", place.messageId());
+      json.put("queue", place.queue());
+      json.put("offset", place.offset());
+    });
     return CanonicalJson.write(json);
   }
 

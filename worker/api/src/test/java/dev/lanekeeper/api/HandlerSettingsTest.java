@@ -71,14 +71,13 @@ class HandlerSettingsTest {
   void unreadableSecretFileIsExplainedWithoutItsName(@TempDir Path folder) throws IOException {
     Path key = Files.writeString(folder.resolve("sesame"), "sesame", StandardCharsets.UTF_16);
     Map.of(key, "save it as UTF-8", key.resolve("below"), "Not a directory")
-        .forEach(
-            (path, reason) -> {
-              environment.put("LANEKEEPER_APP_KEY_FILE", path.toString());
-              assertThatThrownBy(() -> settings().secret("key"))
-                  .hasMessageContainingAll("LANEKEEPER_APP_KEY_FILE", reason)
-                  .hasMessageNotContaining("sesame")
-                  .hasNoCause();
-            });
+        .forEach((path, reason) -> {
+          environment.put("LANEKEEPER_APP_KEY_FILE", path.toString());
+          assertThatThrownBy(() -> settings().secret("key"))
+              .hasMessageContainingAll("LANEKEEPER_APP_KEY_FILE", reason)
+              .hasMessageNotContaining("sesame")
+              .hasNoCause();
+        });
   }
 
   @Test

@@ -16,9 +16,9 @@ class JsonBodyTest {
   private final JsonBody order =
       parse(
           """
-    {"id": "A-1", "paid": true, "note": null, "a/b": 1, "huge": 1e999999999,
-     "items": [{"price": 12345678901234567.890, "count": 2}, {"price": "0.10", "count": "3"}]}
-    """);
+          {"id": "A-1", "paid": true, "note": null, "a/b": 1, "huge": 1e999999999,
+           "items": [{"price": 12345678901234567.890, "count": 2}, {"price": "0.10", "count": "3"}]}
+          """);
 
   @Test
   void readsValuesByPointer() {

@@ -19,9 +19,8 @@ public final class DeferredRows {
     fixture
         .database()
         .jdbi()
-        .useTransaction(
-            handle ->
-                new DeferredMessages().add(handle, ProcessingFixture.CONSUMER_GROUP, deferred));
+        .useTransaction(handle ->
+            new DeferredMessages().add(handle, ProcessingFixture.CONSUMER_GROUP, deferred));
   }
 
   /** Defers delivered messages as the fixture's worker does, and returns them for an attempt. */

@@ -70,21 +70,20 @@ public final class RealErrors {
       }
       other.setAutoCommit(false);
       execute(other, List.of(LOCKED_ROW));
-      assertSoftly(
-          softly -> {
-            for (Row row : rows) {
-              Throwable failure = catchThrowable(() -> provoke(url, row));
-              softly.assertThat(failure).as(row.name()).isInstanceOf(SQLException.class);
-              if (failure instanceof SQLException sql) {
-                softly
-                    .assertThat(meaning(sql))
-                    .as(
-                        "%s: state %s, code %d, %s",
-                        row.name(), sql.getSQLState(), sql.getErrorCode(), sql)
-                    .isEqualTo(row.expected());
-              }
-            }
-          });
+      assertSoftly(softly -> {
+        for (Row row : rows) {
+          Throwable failure = catchThrowable(() -> provoke(url, row));
+          softly.assertThat(failure).as(row.name()).isInstanceOf(SQLException.class);
+          if (failure instanceof SQLException sql) {
+            softly
+                .assertThat(meaning(sql))
+                .as(
+                    "%s: state %s, code %d, %s",
+                    row.name(), sql.getSQLState(), sql.getErrorCode(), sql)
+                .isEqualTo(row.expected());
+          }
+        }
+      });
     }
   }
 

@@ -71,12 +71,11 @@ public enum TestDatabase {
           script =
               migrated
                   .jdbi()
-                  .withHandle(
-                      handle ->
-                          handle
-                              .createQuery("script nopasswords nosettings")
-                              .mapTo(String.class)
-                              .collect(joining("\n")));
+                  .withHandle(handle ->
+                      handle
+                          .createQuery("script nopasswords nosettings")
+                          .mapTo(String.class)
+                          .collect(joining("\n")));
         }
       }
       return script;

@@ -81,15 +81,14 @@ public final class TestDatabases {
   /** Returns the first column of a query, which may concatenate with {@code ||} on any database. */
   public static List<String> query(Jdbi jdbi, String sql) {
     try {
-      return jdbi.withHandle(
-          handle -> {
-            String url = handle.getConnection().getMetaData().getURL();
-            TestDatabase database = TestDatabase.of(DatabaseProduct.ofUrl(url).orElseThrow());
-            database.setPipesAsConcat(handle, true);
-            List<String> rows = handle.createQuery(sql).mapTo(String.class).list();
-            database.setPipesAsConcat(handle, false);
-            return rows;
-          });
+      return jdbi.withHandle(handle -> {
+        String url = handle.getConnection().getMetaData().getURL();
+        TestDatabase database = TestDatabase.of(DatabaseProduct.ofUrl(url).orElseThrow());
+        database.setPipesAsConcat(handle, true);
+        List<String> rows = handle.createQuery(sql).mapTo(String.class).list();
+        database.setPipesAsConcat(handle, false);
+        return rows;
+      });
     } catch (SQLException failure) {
       throw new IllegalStateException(failure);
     }

@@ -16,12 +16,11 @@ public final class H2Visitor {
     try (Database database = Database.openShared(TestDatabases.settings(arguments[0]))) {
       database
           .jdbi()
-          .useTransaction(
-              handle -> {
-                handle.execute(WRITE);
-                System.out.println("written");
-                Thread.currentThread().join();
-              });
+          .useTransaction(handle -> {
+            handle.execute(WRITE);
+            System.out.println("written");
+            Thread.currentThread().join();
+          });
     } catch (InterruptedException interrupted) {
       throw new IllegalStateException(interrupted);
     }

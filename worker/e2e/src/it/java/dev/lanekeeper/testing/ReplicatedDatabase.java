@@ -50,16 +50,14 @@ public final class ReplicatedDatabase implements AutoCloseable {
     await()
         .atMost(TIMEOUT)
         .ignoreExceptions()
-        .until(
-            () ->
-                Jdbi.create(replicaUrl)
-                        .withHandle(
-                            handle ->
-                                handle
-                                    .createQuery("select count(*) from " + table)
-                                    .mapTo(Integer.class)
-                                    .one())
-                    >= rows);
+        .until(() ->
+            Jdbi.create(replicaUrl)
+                    .withHandle(handle ->
+                        handle
+                            .createQuery("select count(*) from " + table)
+                            .mapTo(Integer.class)
+                            .one())
+                >= rows);
   }
 
   /** Cuts the replication, so that the replica falls behind. */

@@ -86,11 +86,10 @@ public final class Sender implements AutoCloseable {
         .atMost(TIMEOUT)
         .pollDelay(Duration.ZERO)
         .ignoreExceptions()
-        .until(
-            () -> {
-              producer.send(message);
-              return true;
-            });
+        .until(() -> {
+          producer.send(message);
+          return true;
+        });
   }
 
   private MessageBuilder builder(String order, String sequence, String type, String body) {

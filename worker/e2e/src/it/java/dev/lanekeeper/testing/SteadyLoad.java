@@ -64,7 +64,8 @@ public final class SteadyLoad implements AutoCloseable {
 
   private static String body(Sent next) {
     return """
-        {"op":"%s","order_id":"%s","seq":%d,"txn_id":"t%d","amount":1.00,"currency":"EUR"}"""
+    {"op":"%s","order_id":"%s","seq":%d,"txn_id":"t%d","amount":1.00,"currency":"EUR"}\
+    """
         .formatted(
             next.sequence() == 1 ? "create" : "add",
             next.order(),

@@ -44,9 +44,8 @@ public final class MainJob {
     assertThat(database.balances()).isEqualTo(ledger.balances());
     assertThat(database.commits())
         .hasSize(20)
-        .allSatisfy(
-            (order, sequences) ->
-                assertThat(sequences).isEqualTo(LongStream.rangeClosed(1, 12).boxed().toList()));
+        .allSatisfy((order, sequences) ->
+            assertThat(sequences).isEqualTo(LongStream.rangeClosed(1, 12).boxed().toList()));
 
     programs.replay(ledger);
     JsonNode second =

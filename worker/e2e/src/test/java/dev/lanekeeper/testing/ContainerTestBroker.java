@@ -73,13 +73,11 @@ public final class ContainerTestBroker implements TestBroker {
         new GenericContainer<>(image())
             .withEnv("JAVA_OPT_EXT", "-Xms512m -Xmx512m -Xmn256m")
             .withExposedPorts(port)
-            .withCreateContainerCmdModifier(
-                command ->
-                    requireNonNull(command.getHostConfig())
-                        .withPortBindings(
-                            new PortBinding(
-                                Ports.Binding.bindIpAndPort("127.0.0.1", port),
-                                new ExposedPort(port))))
+            .withCreateContainerCmdModifier(command ->
+                requireNonNull(command.getHostConfig())
+                    .withPortBindings(
+                        new PortBinding(
+                            Ports.Binding.bindIpAndPort("127.0.0.1", port), new ExposedPort(port))))
             .withCopyToContainer(Transferable.of(BROKER), "/tmp/broker.conf")
             .withCopyToContainer(Transferable.of(proxy), "/tmp/rmq-proxy.json")
             .withCommand("bash", "-c", START)

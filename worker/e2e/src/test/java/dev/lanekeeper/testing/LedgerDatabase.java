@@ -87,15 +87,14 @@ public final class LedgerDatabase {
   public Map<String, String> balances() {
     Map<String, String> balances = new TreeMap<>();
     query("select order_id || '=' || balance from ledger_order where consumer_group is not null")
-        .forEach(
-            row -> {
-              int split = row.lastIndexOf('=');
-              balances.put(
-                  row.substring(0, split),
-                  new BigDecimal(row.substring(split + 1))
-                      .setScale(2, RoundingMode.UNNECESSARY)
-                      .toPlainString());
-            });
+        .forEach(row -> {
+          int split = row.lastIndexOf('=');
+          balances.put(
+              row.substring(0, split),
+              new BigDecimal(row.substring(split + 1))
+                  .setScale(2, RoundingMode.UNNECESSARY)
+                  .toPlainString());
+        });
     return balances;
   }
 
@@ -103,13 +102,12 @@ public final class LedgerDatabase {
   public Map<String, List<Long>> commits() {
     Map<String, List<Long>> commits = new TreeMap<>();
     query("select order_id || '=' || sequence from ledger_transaction order by entry_number")
-        .forEach(
-            row -> {
-              int split = row.lastIndexOf('=');
-              commits
-                  .computeIfAbsent(row.substring(0, split), id -> new ArrayList<>())
-                  .add(Long.valueOf(row.substring(split + 1)));
-            });
+        .forEach(row -> {
+          int split = row.lastIndexOf('=');
+          commits
+              .computeIfAbsent(row.substring(0, split), id -> new ArrayList<>())
+              .add(Long.valueOf(row.substring(split + 1)));
+        });
     return commits;
   }
 

@@ -292,11 +292,8 @@ public final class Programs {
       await()
           .atMost(TIMEOUT)
           .pollInterval(Duration.ofMillis(250))
-          .untilAsserted(
-              () ->
-                  assertThat(health.metric(metric))
-                      .as(worker::stderr)
-                      .isGreaterThanOrEqualTo(count));
+          .untilAsserted(() ->
+              assertThat(health.metric(metric)).as(worker::stderr).isGreaterThanOrEqualTo(count));
       worker.terminate();
       return drain(worker);
     }

@@ -57,30 +57,28 @@ public final class TestLedger {
   /** Returns a copy with the note on every record. */
   public TestLedger withNote(String note) {
     TestLedger noted = new TestLedger();
-    entries.forEach(
-        entry ->
-            noted.add(
-                entry.operation(),
-                entry.order(),
-                entry.transaction(),
-                entry.sequence(),
-                entry.cents(),
-                note));
+    entries.forEach(entry ->
+        noted.add(
+            entry.operation(),
+            entry.order(),
+            entry.transaction(),
+            entry.sequence(),
+            entry.cents(),
+            note));
     return noted;
   }
 
   /** Returns a copy with the suffix appended to every order id. */
   public TestLedger withSuffix(String suffix) {
     TestLedger others = new TestLedger();
-    entries.forEach(
-        entry ->
-            others.add(
-                entry.operation(),
-                entry.order() + suffix,
-                entry.transaction(),
-                entry.sequence(),
-                entry.cents(),
-                entry.note()));
+    entries.forEach(entry ->
+        others.add(
+            entry.operation(),
+            entry.order() + suffix,
+            entry.transaction(),
+            entry.sequence(),
+            entry.cents(),
+            entry.note()));
     return others;
   }
 
@@ -142,11 +140,10 @@ public final class TestLedger {
       }
     }
     Map<String, String> balances = new TreeMap<>();
-    amounts.forEach(
-        (order, transactions) -> {
-          int cents = transactions.values().stream().mapToInt(Integer::intValue).sum();
-          balances.put(order, BigDecimal.valueOf(cents, 2).setScale(2).toPlainString());
-        });
+    amounts.forEach((order, transactions) -> {
+      int cents = transactions.values().stream().mapToInt(Integer::intValue).sum();
+      balances.put(order, BigDecimal.valueOf(cents, 2).setScale(2).toPlainString());
+    });
     return balances;
   }
 

@@ -27,25 +27,23 @@ final class ExportSpellings {
     Map<Field, RawValue> values = new EnumMap<>(Field.class);
     Cleanup backticks = defaultForBackticks(original);
     Cleanup nulls = defaultForNulls(original);
-    original.forEach(
-        (field, value) -> {
-          String text = value.text();
-          if (value.kind() == RawValue.Kind.UNTYPED) {
-            text = markers.removeBacktick(position, text, backticks);
-            // If a record has a null marker in a field where it cannot be data, such markers mean
-            // "missing" in its other fields too. In the order id a marker stays text by default,
-            // because the id must be read identically in all records of an order.
-            if (text.isEmpty()
-                || markers.isMissing(
-                    position, text, field == Field.ORDER_ID ? Cleanup.KEEP : nulls)) {
-              return;
-            }
-            if (field != Field.NOTE || ExportMarkers.isNull(text)) {
-              markers.warnIfKept(position, field.label(), text);
-            }
-          }
-          values.put(field, new RawValue(respell(position, field, text), value.kind()));
-        });
+    original.forEach((field, value) -> {
+      String text = value.text();
+      if (value.kind() == RawValue.Kind.UNTYPED) {
+        text = markers.removeBacktick(position, text, backticks);
+        // If a record has a null marker in a field where it cannot be data, such markers mean
+        // "missing" in its other fields too. In the order id a marker stays text by default,
+        // because the id must be read identically in all records of an order.
+        if (text.isEmpty()
+            || markers.isMissing(position, text, field == Field.ORDER_ID ? Cleanup.KEEP : nulls)) {
+          return;
+        }
+        if (field != Field.NOTE || ExportMarkers.isNull(text)) {
+          markers.warnIfKept(position, field.label(), text);
+        }
+      }
+      values.put(field, new RawValue(respell(position, field, text), value.kind()));
+    });
     return values;
   }
 

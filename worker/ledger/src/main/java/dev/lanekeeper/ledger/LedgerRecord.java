@@ -46,11 +46,10 @@ public record LedgerRecord(
   public byte[] body(long number) {
     // Add the fields in alphabetical order, so that CanonicalJson need not sort them.
     ObjectNode body = JsonNodeFactory.instance.objectNode();
-    money.ifPresent(
-        value -> {
-          body.put(Field.AMOUNT.label(), value.amount());
-          body.put(Field.CURRENCY.label(), value.currency());
-        });
+    money.ifPresent(value -> {
+      body.put(Field.AMOUNT.label(), value.amount());
+      body.put(Field.CURRENCY.label(), value.currency());
+    });
     if (last) {
       body.put(Field.LAST.label(), true);
     }

@@ -12,14 +12,13 @@ final class ValueQuoter {
     StringBuilder quoted = new StringBuilder("\"");
     text.codePoints()
         .limit(MAX_LENGTH)
-        .forEach(
-            codePoint -> {
-              if (Character.isISOControl(codePoint) || isSurrogate(codePoint)) {
-                quoted.append(String.format(Locale.ROOT, "\\u%04x", codePoint));
-              } else {
-                quoted.appendCodePoint(codePoint);
-              }
-            });
+        .forEach(codePoint -> {
+          if (Character.isISOControl(codePoint) || isSurrogate(codePoint)) {
+            quoted.append(String.format(Locale.ROOT, "\\u%04x", codePoint));
+          } else {
+            quoted.appendCodePoint(codePoint);
+          }
+        });
     return quoted
         .append(text.codePointCount(0, text.length()) > MAX_LENGTH ? "…\"" : "\"")
         .toString();

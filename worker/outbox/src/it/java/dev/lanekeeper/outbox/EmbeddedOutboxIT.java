@@ -64,11 +64,10 @@ class EmbeddedOutboxIT {
       for (int sequence = 1; sequence <= 10; sequence++) {
         tables
             .elsewhere()
-            .useTransaction(
-                handle -> {
-                  outbox.send(handle, TOPIC, "ada", "lost", "{}");
-                  handle.rollback();
-                });
+            .useTransaction(handle -> {
+              outbox.send(handle, TOPIC, "ada", "lost", "{}");
+              handle.rollback();
+            });
         send(outbox);
 
         EventMessage message = nextSent();
@@ -116,10 +115,9 @@ class EmbeddedOutboxIT {
     tables.elsewhere().useTransaction(handle -> outbox.send(handle, message));
     tables
         .elsewhere()
-        .useTransaction(
-            handle ->
-                assertThatThrownBy(() -> outbox.send(handle, message))
-                    .isInstanceOf(SQLException.class));
+        .useTransaction(handle ->
+            assertThatThrownBy(() -> outbox.send(handle, message))
+                .isInstanceOf(SQLException.class));
 
     assertThat(send(outbox)).isEqualTo(2);
   }
@@ -129,21 +127,19 @@ class EmbeddedOutboxIT {
     Outbox outbox = withoutRelay();
     tables
         .elsewhere()
-        .useHandle(
-            handle ->
-                assertThatThrownBy(() -> outbox.send(handle, TOPIC, "ada", "t", "{}"))
-                    .hasMessageContaining("without a transaction"));
+        .useHandle(handle ->
+            assertThatThrownBy(() -> outbox.send(handle, TOPIC, "ada", "t", "{}"))
+                .hasMessageContaining("without a transaction"));
     tables
         .elsewhere()
-        .useTransaction(
-            handle -> {
-              assertThatThrownBy(() -> outbox.send(handle, "a b", "ada", "t", "{}"))
-                  .hasMessageContaining("a topic has");
-              assertThatThrownBy(() -> outbox.send(handle, TOPIC, "a".repeat(64), "t", "{}"))
-                  .hasMessageContaining("at most 63");
-              assertThatThrownBy(() -> outbox.send(handle, TOPIC, "ada", "t", ""))
-                  .hasMessageContaining("body: empty");
-            });
+        .useTransaction(handle -> {
+          assertThatThrownBy(() -> outbox.send(handle, "a b", "ada", "t", "{}"))
+              .hasMessageContaining("a topic has");
+          assertThatThrownBy(() -> outbox.send(handle, TOPIC, "a".repeat(64), "t", "{}"))
+              .hasMessageContaining("at most 63");
+          assertThatThrownBy(() -> outbox.send(handle, TOPIC, "ada", "t", ""))
+              .hasMessageContaining("body: empty");
+        });
 
     assertThat(tables.query("select topic from outbox_group")).isEmpty();
   }
@@ -164,10 +160,9 @@ class EmbeddedOutboxIT {
       relay.start();
       await()
           .atMost(Duration.ofSeconds(30))
-          .untilAsserted(
-              () ->
-                  assertThat(OutboxBacklog.read(tables.jdbi()).get(0).lastError())
-                      .contains("no such topic"));
+          .untilAsserted(() ->
+              assertThat(OutboxBacklog.read(tables.jdbi()).get(0).lastError())
+                  .contains("no such topic"));
     }
   }
 

@@ -138,11 +138,10 @@ class OutboxIT {
 
     outbox
         .elsewhere()
-        .useTransaction(
-            application -> {
-              TestOutbox.write(application, "writing", "{}");
-              fixture.relay("r", 10).run();
-            });
+        .useTransaction(application -> {
+          TestOutbox.write(application, "writing", "{}");
+          fixture.relay("r", 10).run();
+        });
 
     assertThat(outbox.query("select message_group from outbox_sent"))
         .containsExactlyInAnyOrder("returned", "writing");

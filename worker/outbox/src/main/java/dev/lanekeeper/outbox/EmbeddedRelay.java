@@ -86,15 +86,14 @@ public final class EmbeddedRelay implements AutoCloseable {
     running = true;
     topics.forEach(this::wake);
     if (topics.isEmpty()) {
-      threads.execute(
-          () ->
-              repeat(
-                  "reading the topics of the outbox",
-                  DISCOVERY_INTERVAL,
-                  hasFailed -> {
-                    discoverTopics();
-                    return true;
-                  }));
+      threads.execute(() ->
+          repeat(
+              "reading the topics of the outbox",
+              DISCOVERY_INTERVAL,
+              hasFailed -> {
+                discoverTopics();
+                return true;
+              }));
     }
   }
 
@@ -125,12 +124,11 @@ public final class EmbeddedRelay implements AutoCloseable {
 
   private Semaphore startRelay(String topic) {
     Semaphore wakeUp = new Semaphore(0);
-    threads.execute(
-        () ->
-            repeat(
-                "relaying topic " + topic,
-                RESTART_DELAY,
-                hasFailed -> relayIfNeeded(topic, wakeUp, hasFailed)));
+    threads.execute(() ->
+        repeat(
+            "relaying topic " + topic,
+            RESTART_DELAY,
+            hasFailed -> relayIfNeeded(topic, wakeUp, hasFailed)));
     return wakeUp;
   }
 

@@ -56,21 +56,20 @@ record FailedSends(OutboxDatabase database, String topic) {
 
   private void add(Handle handle, int count, String error) {
     OutboxBacklog.oldest(handle, topic)
-        .ifPresent(
-            oldest -> {
-              handle.createUpdate(INSERT_IF_ABSENT).bind("topic", topic).execute();
-              handle
-                  .createUpdate(RESET_IF_OUTDATED)
-                  .bind("topic", topic)
-                  .bind("oldest", Timestamp.from(oldest.writtenAt()))
-                  .execute();
-              handle
-                  .createUpdate(ADD)
-                  .bind("topic", topic)
-                  .bind("failed_sends", count)
-                  .bind("last_error", DatabaseEncoding.fit(handle, storable(error)))
-                  .execute();
-            });
+        .ifPresent(oldest -> {
+          handle.createUpdate(INSERT_IF_ABSENT).bind("topic", topic).execute();
+          handle
+              .createUpdate(RESET_IF_OUTDATED)
+              .bind("topic", topic)
+              .bind("oldest", Timestamp.from(oldest.writtenAt()))
+              .execute();
+          handle
+              .createUpdate(ADD)
+              .bind("topic", topic)
+              .bind("failed_sends", count)
+              .bind("last_error", DatabaseEncoding.fit(handle, storable(error)))
+              .execute();
+        });
   }
 
   private static String storable(String error) {

@@ -55,13 +55,11 @@ public record OutboxBacklog(String topic, long unsent, Duration oldestAge, Relay
    * empty.
    */
   public static List<OutboxBacklog> read(Jdbi jdbi) {
-    return jdbi.withHandle(
-        handle ->
-            allTopics(handle).stream()
-                .sorted()
-                .flatMap(
-                    topic -> oldest(handle, topic).map(row -> read(handle, topic, row)).stream())
-                .toList());
+    return jdbi.withHandle(handle ->
+        allTopics(handle).stream()
+            .sorted()
+            .flatMap(topic -> oldest(handle, topic).map(row -> read(handle, topic, row)).stream())
+            .toList());
   }
 
   private static OutboxBacklog read(Handle handle, String topic, Oldest oldest) {

@@ -26,9 +26,8 @@ public interface OutboxDatabase {
   default void probe() {
     open()
         .jdbi()
-        .useHandle(
-            handle ->
-                handle.createQuery("select count(*) from outbox_relay").mapTo(Long.class).one());
+        .useHandle(handle ->
+            handle.createQuery("select count(*) from outbox_relay").mapTo(Long.class).one());
   }
 
   /**

@@ -70,9 +70,8 @@ final class OutboxDrain {
       if (lastBusyNanos.isPresent() && now - lastBusyNanos.getAsLong() <= time.toNanos()) {
         return false;
       }
-      topics.forEach(
-          topic ->
-              log.warn("messages that cannot be sent stay in the outbox: {}", topic.describe()));
+      topics.forEach(topic ->
+          log.warn("messages that cannot be sent stay in the outbox: {}", topic.describe()));
       return true;
     } catch (JdbiException unavailable) {
       log.debug("cannot read the unsent messages of the outbox", unavailable);

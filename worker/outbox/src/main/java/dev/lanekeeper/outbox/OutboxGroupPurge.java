@@ -92,9 +92,8 @@ final class OutboxGroupPurge {
             .bind("after", position)
             .bind("batch", OutboxPurge.CHUNK_SIZE);
     List<Group> page = IndexScans.call(handle, transaction -> Rows.of(query, Group.class).list());
-    handle.useTransaction(
-        transaction ->
-            page.stream().filter(Group::isIdle).forEach(group -> purge(transaction, group)));
+    handle.useTransaction(transaction ->
+        page.stream().filter(Group::isIdle).forEach(group -> purge(transaction, group)));
     boolean hasMore = page.size() == OutboxPurge.CHUNK_SIZE;
     position = hasMore ? page.get(page.size() - 1).messageGroup() : "";
     return hasMore;

@@ -112,12 +112,11 @@ final class OutboxMaintenance {
    * groups that wait for a missing sequence number.
    */
   private void countWaiting() throws UnreachableException {
-    database.execute(
-        handle -> {
-          blocked.retain((group, sequence) -> rows.isUnsent(handle, group, sequence));
-          gaps.count(handle);
-          return true;
-        });
+    database.execute(handle -> {
+      blocked.retain((group, sequence) -> rows.isUnsent(handle, group, sequence));
+      gaps.count(handle);
+      return true;
+    });
     nextCount = nanoTime.getAsLong() + COUNT_INTERVAL.toNanos();
   }
 

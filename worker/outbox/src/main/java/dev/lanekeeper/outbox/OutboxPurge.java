@@ -58,14 +58,13 @@ record OutboxPurge(String topic, Duration retention) {
             return 0;
           }
           PreparedBatch batch = transaction.prepareBatch(DELETE);
-          expired.forEach(
-              key ->
-                  batch
-                      .bind("topic", topic)
-                      .bind("message_group", key.messageGroup())
-                      .bind("sequence", key.sequence())
-                      .bind("before", before)
-                      .add());
+          expired.forEach(key ->
+              batch
+                  .bind("topic", topic)
+                  .bind("message_group", key.messageGroup())
+                  .bind("sequence", key.sequence())
+                  .bind("before", before)
+                  .add());
           return Arrays.stream(batch.execute()).sum();
         });
   }

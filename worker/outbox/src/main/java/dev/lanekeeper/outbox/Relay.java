@@ -166,11 +166,10 @@ public final class Relay {
       return maintenance.purge();
     }
     PageSender.Result result = send(readyRows);
-    database.execute(
-        handle -> {
-          marks.mark(handle, result.confirmed());
-          return true;
-        });
+    database.execute(handle -> {
+      marks.mark(handle, result.confirmed());
+      return true;
+    });
     reportFailures(result);
     record(result); // If the claim was lost meanwhile, the next renewal detects it.
     maintenance.purge();

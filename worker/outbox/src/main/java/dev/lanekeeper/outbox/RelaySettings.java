@@ -124,13 +124,12 @@ public record RelaySettings(
             "%s has to be more than twice %s, since it is prolonged that often",
             RELAY_LEASE, RELAY_POLL));
     OUTBOX_RETENTION.requireInRange(retention);
-    groupRetention.ifPresent(
-        time ->
-            require(
-                time.toSeconds() >= 1 && time.compareTo(MAX_DURATION) < 0 && !retention.isZero(),
-                Phrase.format(
-                    "%s has to be from 1s to 3650d, with an %s above 0s",
-                    OUTBOX_GROUP_RETENTION, OUTBOX_RETENTION)));
+    groupRetention.ifPresent(time ->
+        require(
+            time.toSeconds() >= 1 && time.compareTo(MAX_DURATION) < 0 && !retention.isZero(),
+            Phrase.format(
+                "%s has to be from 1s to 3650d, with an %s above 0s",
+                OUTBOX_GROUP_RETENTION, OUTBOX_RETENTION)));
     return new RelaySettings(
         topic,
         selector,

@@ -57,13 +57,12 @@ record SentRowMarker(String topic) {
       return;
     }
     List<OutboxRow> inOrder = confirmed.stream().sorted(LOCK_ORDER).toList();
-    handle.useTransaction(
-        transaction -> {
-          PreparedBatch marks = transaction.prepareBatch(MARK);
-          inOrder.forEach(row -> bind(marks, row).add());
-          marks.execute();
-          advance(transaction, inOrder);
-        });
+    handle.useTransaction(transaction -> {
+      PreparedBatch marks = transaction.prepareBatch(MARK);
+      inOrder.forEach(row -> bind(marks, row).add());
+      marks.execute();
+      advance(transaction, inOrder);
+    });
   }
 
   private void advance(Handle transaction, List<OutboxRow> confirmed) {

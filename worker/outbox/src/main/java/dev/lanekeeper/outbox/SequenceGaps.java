@@ -48,9 +48,8 @@ final class SequenceGaps {
         handle
             .createQuery(WAITING)
             .bind("topic", topic)
-            .map(
-                (row, context) ->
-                    new GapCount(row.getLong("message_groups"), row.getLong("first_missing")))
+            .map((row, context) ->
+                new GapCount(row.getLong("message_groups"), row.getLong("first_missing")))
             .one();
     if (before.groups() == 0 && latestCount.groups() > 0) {
       log.warn(

@@ -93,11 +93,10 @@ class RelayFailuresTest {
   @Test
   void relayThatLosesItsClaimAtEachPageStillSendsAllRows() throws Exception {
     fixture.write("A", 6);
-    sender.beforeEach(
-        () ->
-            outbox.execute(
-                "update outbox_relay set holder = 'other', epoch = epoch + 1,"
-                    + " held_until = current_timestamp"));
+    sender.beforeEach(() ->
+        outbox.execute(
+            "update outbox_relay set holder = 'other', epoch = epoch + 1,"
+                + " held_until = current_timestamp"));
     Relay relay = fixture.relay("r", 2);
     Future<?> running = fixture.start(relay);
     running.get(20, TimeUnit.SECONDS);

@@ -148,11 +148,10 @@ final class RelayFixture implements AutoCloseable {
 
   /** Runs a relay in a thread of its own. */
   Future<?> start(Relay relay) {
-    return threads.submit(
-        () -> {
-          relay.run();
-          return null;
-        });
+    return threads.submit(() -> {
+      relay.run();
+      return null;
+    });
   }
 
   @Override

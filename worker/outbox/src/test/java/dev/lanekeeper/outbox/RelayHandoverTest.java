@@ -103,11 +103,10 @@ class RelayHandoverTest {
     List<String> marked = new ArrayList<>();
     fixture
         .sender()
-        .beforeEach(
-            () -> {
-              marked.addAll(fixture.outbox().query("select count(sent_at) from outbox"));
-              fixture.skip(Duration.ofSeconds(20));
-            });
+        .beforeEach(() -> {
+          marked.addAll(fixture.outbox().query("select count(sent_at) from outbox"));
+          fixture.skip(Duration.ofSeconds(20));
+        });
 
     fixture.relay("slow", 10).run();
 
@@ -121,11 +120,10 @@ class RelayHandoverTest {
   private void awaitEpoch(int epoch) {
     await()
         .atMost(Duration.ofMinutes(1))
-        .until(
-            () ->
-                !fixture
-                    .outbox()
-                    .query("select topic from outbox_relay where epoch >= " + epoch)
-                    .isEmpty());
+        .until(() ->
+            !fixture
+                .outbox()
+                .query("select topic from outbox_relay where epoch >= " + epoch)
+                .isEmpty());
   }
 }

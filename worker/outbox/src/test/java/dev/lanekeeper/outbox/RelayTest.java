@@ -54,13 +54,12 @@ class RelayTest {
       all.add(
           fixture
               .threads()
-              .submit(
-                  () -> {
-                    for (int i = 0; i < rows; i++) {
-                      outbox.write(groups.get((first + i) % groups.size()), "{\"i\":" + i + "}");
-                    }
-                    written.countDown();
-                  }));
+              .submit(() -> {
+                for (int i = 0; i < rows; i++) {
+                  outbox.write(groups.get((first + i) % groups.size()), "{\"i\":" + i + "}");
+                }
+                written.countDown();
+              }));
     }
     fixture.relay("while-writing", 7).run();
     assertThat(written.await(100, TimeUnit.SECONDS)).isTrue();
@@ -130,22 +129,21 @@ class RelayTest {
   void rowBecomesTheMessageThatItDescribes() throws Exception {
     outbox
         .jdbi()
-        .useHandle(
-            handle ->
-                handle
-                    .createUpdate(
-                        """
-                        insert into outbox
-                          (topic, message_group, sequence, source, event_id, type, subject, event_time,
-                           content_type, tag, last_in_sequence, trace_parent, body)
-                        values
-                          ('outbox-topic', 'Order 1', 1, '/app/1', 'e-1', 'app.ended.v1', 'one',
-                           :event_time, 'text/plain', 'end',
-                           true, '00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01', :body)
-                        """)
-                    .bind("event_time", Timestamp.from(Instant.parse("2026-11-30T07:00:00.5Z")))
-                    .bind("body", "h".getBytes(UTF_8))
-                    .execute());
+        .useHandle(handle ->
+            handle
+                .createUpdate(
+                    """
+                    insert into outbox
+                      (topic, message_group, sequence, source, event_id, type, subject, event_time,
+                       content_type, tag, last_in_sequence, trace_parent, body)
+                    values
+                      ('outbox-topic', 'Order 1', 1, '/app/1', 'e-1', 'app.ended.v1', 'one',
+                       :event_time, 'text/plain', 'end',
+                       true, '00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01', :body)
+                    """)
+                .bind("event_time", Timestamp.from(Instant.parse("2026-11-30T07:00:00.5Z")))
+                .bind("body", "h".getBytes(UTF_8))
+                .execute());
 
     fixture.relay("r", 10).run();
 

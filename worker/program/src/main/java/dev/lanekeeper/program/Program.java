@@ -127,9 +127,8 @@ public final class Program {
               .setDefaultValueProvider(settings)
               .setParameterExceptionHandler(usageError)
               .setExecutionStrategy(parsed -> runUnlessSettingsAreWrong(settings, parsed))
-              .setExecutionExceptionHandler(
-                  (failure, failed, parsed) ->
-                      report.print(failure, FailureReport.isVerbose(parsed)))
+              .setExecutionExceptionHandler((failure, failed, parsed) ->
+                  report.print(failure, FailureReport.isVerbose(parsed)))
               .execute(arguments);
     } catch (Throwable failure) { // Even an Error gets a message and an exit code.
       code = report.print(failure, FailureReport.isVerbose(arguments));

@@ -162,9 +162,8 @@ final class BrokerQueue {
     Pull open = send(offset, maxMessages, client.subscription(), true);
     begun = open;
     return open.response()
-        .handle(
-            (result, failure) ->
-                failure == null && result.getPullStatus() == PullStatus.NO_NEW_MSG);
+        .handle((result, failure) ->
+            failure == null && result.getPullStatus() == PullStatus.NO_NEW_MSG);
   }
 
   private record Pull(

@@ -76,11 +76,10 @@ public final class ClassicClient implements PullClient, ClassicSenders {
   /** Starts a client, and tries again while the servers are slow. */
   static <T> T connect(NameServers nameServers, ClientStart start, Supplier<T> client) {
     try {
-      return start.start(
-          () -> {
-            requireTopic(nameServers, start.topic());
-            return client.get();
-          });
+      return start.start(() -> {
+        requireTopic(nameServers, start.topic());
+        return client.get();
+      });
     } catch (ProgramException failure) {
       if (failure.getCause() instanceof TimeoutException late) { // Its explanation names a proxy.
         throw new ProgramException(

@@ -202,9 +202,8 @@ final class GroupClient implements AutoCloseable {
 
   /** Asks another member, through a broker, how and what it consumes. */
   ConsumerRunningInfo describe(String member) throws IOException, InterruptedException {
-    return askAnyBroker(
-        (api, address) ->
-            api.getConsumerRunningInfo(address, group(), member, false, timeoutMillis()));
+    return askAnyBroker((api, address) ->
+        api.getConsumerRunningInfo(address, group(), member, false, timeoutMillis()));
   }
 
   /** Takes or renews the locks on queues of one broker, and returns those that this client has. */

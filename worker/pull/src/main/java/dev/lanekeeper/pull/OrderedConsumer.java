@@ -163,14 +163,13 @@ final class OrderedConsumer implements AutoCloseable {
       log.debug("cannot read the members of the consumer group", unavailable);
     }
     Set<MessageQueue> own = allocated.orElse(Set.of());
-    locks.forEach(
-        (queue, lock) -> {
-          if (!lock.isValid() && !lock.isRevoked()) {
-            lock.end();
-          } else if (!own.contains(queue)) {
-            lock.revoke();
-          }
-        });
+    locks.forEach((queue, lock) -> {
+      if (!lock.isValid() && !lock.isRevoked()) {
+        lock.end();
+      } else if (!own.contains(queue)) {
+        lock.revoke();
+      }
+    });
     unlock(lockedQueues(QueueLock::mayUnlock));
     synchronized (lockRequests) {
       Set<MessageQueue> wanted = lockedQueues(lock -> !lock.isRevoked());
@@ -343,11 +342,10 @@ final class OrderedConsumer implements AutoCloseable {
   private void storeLastOffsets() throws InterruptedException {
     try {
       threads
-          .submit(
-              () -> {
-                offsets.store();
-                return true;
-              })
+          .submit(() -> {
+            offsets.store();
+            return true;
+          })
           .get(LAST_OFFSETS_WAIT.toMillis(), TimeUnit.MILLISECONDS);
     } catch (ExecutionException | TimeoutException failure) {
       log.debug("the last offsets are not stored", failure);

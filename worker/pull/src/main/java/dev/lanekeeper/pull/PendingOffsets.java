@@ -71,9 +71,8 @@ final class PendingOffsets {
 
   private void saveBookmarks(Map<BrokerQueue, Position> positions) {
     Map<BrokerQueue, Bookmark> changed = new HashMap<>();
-    positions.forEach(
-        (queue, position) ->
-            position.previous().ifPresent(bookmark -> changed.put(queue, bookmark)));
+    positions.forEach((queue, position) ->
+        position.previous().ifPresent(bookmark -> changed.put(queue, bookmark)));
     saved.forEach(changed::remove);
     if (!changed.isEmpty()) {
       Map<String, Bookmark> byName = new HashMap<>();

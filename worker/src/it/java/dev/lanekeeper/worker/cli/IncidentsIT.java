@@ -158,11 +158,10 @@ class IncidentsIT {
         .database()
         .jdbi()
         .useHandle(handle -> handle.execute("create table sale (amount decimal(19, 2))"));
-    fixture.handlerDoes(
-        (message, handle) -> {
-          handle.execute("insert into sale (amount) values (?)", message.json().decimal("/amount"));
-          return Optional.empty();
-        });
+    fixture.handlerDoes((message, handle) -> {
+      handle.execute("insert into sale (amount) values (?)", message.json().decimal("/amount"));
+      return Optional.empty();
+    });
     fixture.uses(RecordedStream.rules("--dedup-key key"));
     for (int amount : List.of(1, 10, 100)) {
       for (String order : List.of("A", "B", "C")) {

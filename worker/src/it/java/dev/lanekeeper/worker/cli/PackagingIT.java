@@ -159,10 +159,9 @@ class PackagingIT {
 
     assertThat(manifest("migrate", "Job").at("/spec/template/metadata/labels").properties())
         .hasSize(2)
-        .allSatisfy(
-            label ->
-                assertThat(lineStartingWith(lines, "#   kubectl logs "))
-                    .contains(label.getKey() + "=" + label.getValue().asString()));
+        .allSatisfy(label ->
+            assertThat(lineStartingWith(lines, "#   kubectl logs "))
+                .contains(label.getKey() + "=" + label.getValue().asString()));
   }
 
   @Test
@@ -206,10 +205,8 @@ class PackagingIT {
     Map<String, String> environment = new HashMap<>();
     container
         .path("env")
-        .forEach(
-            variable ->
-                environment.put(
-                    variable.path("name").asString(), variable.path("value").asString()));
+        .forEach(variable ->
+            environment.put(variable.path("name").asString(), variable.path("value").asString()));
 
     assertValidSettings(environment, Files.createFile(folder.resolve("empty.properties")));
     assertThat(container.path("image")).isEqualTo(container().path("image"));

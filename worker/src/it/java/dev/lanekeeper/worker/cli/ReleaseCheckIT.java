@@ -74,10 +74,9 @@ class ReleaseCheckIT {
     assertThat(Files.readAllLines(folder.resolve("calls")))
         .filteredOn(call -> call.contains("-Dit.test"))
         .isNotEmpty()
-        .allSatisfy(
-            call ->
-                assertThat(call)
-                    .contains("-T1", "-DforkCount=1", "-Dit.forks=1", "-DreuseForks=false"));
+        .allSatisfy(call ->
+            assertThat(call)
+                .contains("-T1", "-DforkCount=1", "-Dit.forks=1", "-DreuseForks=false"));
   }
 
   @Test

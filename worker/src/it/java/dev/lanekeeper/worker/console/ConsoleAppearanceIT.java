@@ -82,11 +82,10 @@ class ConsoleAppearanceIT {
   void redrivePagesAreAccessible() {
     CountDownLatch isSeen = new CountDownLatch(1);
     shop.fixture()
-        .handlerDoes(
-            (message, handle) -> {
-              isSeen.await();
-              throw new RejectedMessageException("the currency is still missing");
-            });
+        .handlerDoes((message, handle) -> {
+          isSeen.await();
+          throw new RejectedMessageException("the currency is still missing");
+        });
     try {
       tab.signIn(TOKEN);
       checkPage("redrive-unknown", "redrive?id=old");

@@ -95,13 +95,12 @@ class ConsoleRedriveIT {
   @Test
   void redriveIsStoppedInTheMiddleAndSeenByOthers() {
     CountDownLatch isStopped = new CountDownLatch(1);
-    fixture.handlerDoes(
-        (message, handle) -> {
-          if (message.messageGroup().equals("order-120")) {
-            isStopped.await();
-          }
-          return Optional.empty();
-        });
+    fixture.handlerDoes((message, handle) -> {
+      if (message.messageGroup().equals("order-120")) {
+        isStopped.await();
+      }
+      return Optional.empty();
+    });
     page.navigate(console.url() + "groups");
     button("Redrive all parked groups").click();
     button("Redrive 50 groups").click();
@@ -130,13 +129,12 @@ class ConsoleRedriveIT {
   }
 
   private void handlerRejects(String group) {
-    fixture.handlerDoes(
-        (message, handle) -> {
-          if (message.messageGroup().equals(group)) {
-            throw new RejectedMessageException("order " + group + " has no currency");
-          }
-          return Optional.empty();
-        });
+    fixture.handlerDoes((message, handle) -> {
+      if (message.messageGroup().equals(group)) {
+        throw new RejectedMessageException("order " + group + " has no currency");
+      }
+      return Optional.empty();
+    });
   }
 
   private List<String> parked() {

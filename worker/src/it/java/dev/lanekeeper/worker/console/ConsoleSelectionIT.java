@@ -72,14 +72,13 @@ class ConsoleSelectionIT {
   @Test
   void errorSearchScansUntilItFindsAMatch() {
     Jdbi jdbi = shop.fixture().database().jdbi();
-    jdbi.useHandle(
-        handle ->
-            handle.execute(
-                "insert into message_group (consumer_group, topic, name, state, last_sequence,"
-                    + " held_count, changed_by, changed_at) select ?, 'test', concat('old-', x),"
-                    + " 'waiting', 0, 0, 'worker', timestamp '2020-01-01 00:00:00' from "
-                    + TestDatabase.of(DatabaseProduct.H2).numbersTo(1500),
-                ProcessingFixture.CONSUMER_GROUP));
+    jdbi.useHandle(handle ->
+        handle.execute(
+            "insert into message_group (consumer_group, topic, name, state, last_sequence,"
+                + " held_count, changed_by, changed_at) select ?, 'test', concat('old-', x),"
+                + " 'waiting', 0, 0, 'worker', timestamp '2020-01-01 00:00:00' from "
+                + TestDatabase.of(DatabaseProduct.H2).numbersTo(1500),
+            ProcessingFixture.CONSUMER_GROUP));
     try (Tab tab = new Tab(shop.url())) {
       tab.page().navigate(shop.url() + "groups?error=amount+is+not");
       assertThat(tab.page().locator("tbody tr")).hasCount(1);

@@ -62,10 +62,9 @@ class TopicCommandsIT {
           topic,
           "shop",
           consumer ->
-              consumer.handler(
-                  (message, handle) -> {
-                    throw new RejectedMessageException("no currency");
-                  }));
+              consumer.handler((message, handle) -> {
+                throw new RejectedMessageException("no currency");
+              }));
     }
     try (Lanekeeper keeper = builder.build()) {
       for (LaneConsumer consumer : keeper.consumers()) {
@@ -242,16 +241,15 @@ class TopicCommandsIT {
     succeed("dead-letters", "list")
         .lines()
         .skip(1)
-        .forEach(
-            row ->
-                succeed(
-                    "dead-letters",
-                    "discard",
-                    row.split(" ", -1)[0],
-                    "--topic",
-                    topic,
-                    "--reason",
-                    "test"));
+        .forEach(row ->
+            succeed(
+                "dead-letters",
+                "discard",
+                row.split(" ", -1)[0],
+                "--topic",
+                topic,
+                "--reason",
+                "test"));
     succeed("pause", "--reason", "test");
 
     succeed(remove);

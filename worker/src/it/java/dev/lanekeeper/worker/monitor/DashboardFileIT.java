@@ -27,12 +27,11 @@ class DashboardFileIT {
   void everyPanelHasATitleADescriptionAndAQuery() {
     assertThat(panels()).hasSizeGreaterThan(15);
     assertThat(panels())
-        .allSatisfy(
-            panel -> {
-              assertThat(panel.path("title").asString()).isNotBlank();
-              assertThat(panel.path("description").asString()).isNotBlank();
-              assertThat(panel.path("targets")).isNotEmpty();
-            });
+        .allSatisfy(panel -> {
+          assertThat(panel.path("title").asString()).isNotBlank();
+          assertThat(panel.path("description").asString()).isNotBlank();
+          assertThat(panel.path("targets")).isNotEmpty();
+        });
     assertThat(panels()).extracting(panel -> panel.path("id").asInt()).doesNotHaveDuplicates();
   }
 

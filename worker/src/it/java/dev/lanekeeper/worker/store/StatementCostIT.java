@@ -178,10 +178,9 @@ class StatementCostIT {
     return large.keySet().stream()
         .filter(sql -> COUNTING.stream().noneMatch(sql::startsWith))
         .filter(sql -> large.getOrDefault(sql, 0L) > small.getOrDefault(sql, 0L) + TOLERANCE)
-        .map(
-            sql ->
-                "%s statistics, %s -> %s rows: %s"
-                    .formatted(statistics, small.get(sql), large.get(sql), sql));
+        .map(sql ->
+            "%s statistics, %s -> %s rows: %s"
+                .formatted(statistics, small.get(sql), large.get(sql), sql));
   }
 
   private static void forEachTable(Database database, String sql) throws IOException {
@@ -248,11 +247,10 @@ class StatementCostIT {
       steps.finishLossDetection();
       database
           .jdbi()
-          .useTransaction(
-              handle -> {
-                examined.begin("Outbox.send");
-                new JdbcOutbox(database, topic -> {}).send(handle, "events", "kept1", "t", "{}");
-              });
+          .useTransaction(handle -> {
+            examined.begin("Outbox.send");
+            new JdbcOutbox(database, topic -> {}).send(handle, "events", "kept1", "t", "{}");
+          });
       purge(database);
       relay(database);
       showStatus(database);

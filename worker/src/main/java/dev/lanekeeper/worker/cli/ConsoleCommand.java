@@ -104,12 +104,8 @@ final class ConsoleCommand extends ConsumerGroupCommand {
       return run(database -> serve(database, authentication, Optional.empty()));
     }
     try (LocalHandler handler = new LocalHandler(spec, local, builtIn)) {
-      return run(
-          database ->
-              serve(
-                  database,
-                  authentication,
-                  Optional.of(name -> newClient(handler, database, name))));
+      return run(database ->
+          serve(database, authentication, Optional.of(name -> newClient(handler, database, name))));
     }
   }
 

@@ -105,20 +105,16 @@ final class DoctorCommand extends ProgramCommand {
       topic.settings().checkProcessing();
       topic.settings().lanes(1);
       List<Finding> findings = examine(topic, names);
-      findings.forEach(
-          finding ->
-              topicsByFinding
-                  .computeIfAbsent(finding, first -> new ArrayList<>())
-                  .add(topic.topic()));
+      findings.forEach(finding ->
+          topicsByFinding.computeIfAbsent(finding, first -> new ArrayList<>()).add(topic.topic()));
     }
     Diagnosis diagnosis =
         new Diagnosis(
             topicsByFinding.entrySet().stream()
-                .map(
-                    found ->
-                        found.getValue().containsAll(names)
-                            ? found.getKey()
-                            : withTopics(found.getKey(), found.getValue()))
+                .map(found ->
+                    found.getValue().containsAll(names)
+                        ? found.getKey()
+                        : withTopics(found.getKey(), found.getValue()))
                 .toList());
     PrintWriter out = out();
     switch (output.format()) {
@@ -230,9 +226,8 @@ final class DoctorCommand extends ProgramCommand {
     Table table = new Table("result", "check", "found");
     diagnosis
         .findings()
-        .forEach(
-            finding ->
-                table.row(finding.severity().label(), finding.check(), finding.what().toString()));
+        .forEach(finding ->
+            table.row(finding.severity().label(), finding.check(), finding.what().toString()));
     return table;
   }
 
@@ -240,14 +235,13 @@ final class DoctorCommand extends ProgramCommand {
     Table table = new Table("result", "check", "found", "why", "mend");
     diagnosis
         .findings()
-        .forEach(
-            finding ->
-                table.row(
-                    finding.severity().label(),
-                    finding.check(),
-                    finding.what().toString(),
-                    finding.why().toString(),
-                    finding.remedy().toString()));
+        .forEach(finding ->
+            table.row(
+                finding.severity().label(),
+                finding.check(),
+                finding.what().toString(),
+                finding.why().toString(),
+                finding.remedy().toString()));
     return table;
   }
 

@@ -149,15 +149,14 @@ final class LedgerDryRun implements AutoCloseable {
             .map(path -> workerJar.resolveSibling(path).normalize())
             .filter(Files::exists)
             .findFirst();
-    return jar.orElseThrow(
-        () ->
-            new ProgramException(
-                ErrorCategory.CONFIGURATION,
-                String.format(
-                    Locale.ROOT,
-                    "no %s next to %s; name it with --producer-tool JAR",
-                    JAR,
-                    workerJar)));
+    return jar.orElseThrow(() ->
+        new ProgramException(
+            ErrorCategory.CONFIGURATION,
+            String.format(
+                Locale.ROOT,
+                "no %s next to %s; name it with --producer-tool JAR",
+                JAR,
+                workerJar)));
   }
 
   Path receipts() {

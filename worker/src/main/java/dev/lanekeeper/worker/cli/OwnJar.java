@@ -24,13 +24,10 @@ final class OwnJar {
   /** Compares the size, because the time also changes if the content stays the same. */
   boolean isOverwritten() {
     return original
-        .flatMap(
-            before ->
-                attributes()
-                    .filter(
-                        now ->
-                            Objects.equals(now.fileKey(), before.fileKey())
-                                && now.size() != before.size()))
+        .flatMap(before ->
+            attributes()
+                .filter(now ->
+                    Objects.equals(now.fileKey(), before.fileKey()) && now.size() != before.size()))
         .isPresent();
   }
 

@@ -191,9 +191,8 @@ final class RunCommand extends ProgramCommand implements ValidatingCommand {
     for (TopicSettings topic : topics) {
       try {
         new Problems()
-            .collect(
-                () ->
-                    topic.settings().check(topic.topic(), receive.group(), broker.requestTimeout()))
+            .collect(() ->
+                topic.settings().check(topic.topic(), receive.group(), broker.requestTimeout()))
             .collect(() -> handling.check(topic.handlerNames()))
             .throwIfAny();
       } catch (ProgramException invalid) {

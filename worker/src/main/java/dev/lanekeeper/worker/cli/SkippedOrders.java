@@ -63,9 +63,8 @@ record SkippedOrders(long records, List<Order> orders) {
         CountText.of(orders.size(), "order"));
     orders.stream()
         .limit(MAX_PRINTED_ORDERS)
-        .forEach(
-            order ->
-                out.printf(Locale.ROOT, "  %s: from seq %d on%n", order.orderId(), order.from()));
+        .forEach(order ->
+            out.printf(Locale.ROOT, "  %s: from seq %d on%n", order.orderId(), order.from()));
     if (orders.size() > MAX_PRINTED_ORDERS) {
       out.printf(
           Locale.ROOT, "  … and %d more: --output json%n", orders.size() - MAX_PRINTED_ORDERS);

@@ -41,12 +41,11 @@ public final class LogOptions {
     @Override
     public LogLevel convert(String text) {
       return LogLevel.parse(text)
-          .orElseThrow(
-              () ->
-                  new TypeConversionException(
-                      "'"
-                          + text
-                          + "' is no level; write trace, debug, info, warn, error or off, or LOGGER=LEVEL"));
+          .orElseThrow(() ->
+              new TypeConversionException(
+                  "'"
+                      + text
+                      + "' is no level; write trace, debug, info, warn, error or off, or LOGGER=LEVEL"));
     }
   }
 }

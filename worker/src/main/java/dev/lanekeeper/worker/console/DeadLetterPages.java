@@ -45,12 +45,9 @@ final class DeadLetterPages {
     DeadLetters.DeadLetter letter =
         letters
             .find(named.consumerGroup(), named.topic(), named.name())
-            .orElseThrow(
-                () ->
-                    new NotFoundResponse(
-                        "There is no dead letter "
-                            + named.name()
-                            + ". It may have been replayed."));
+            .orElseThrow(() ->
+                new NotFoundResponse(
+                    "There is no dead letter " + named.name() + ". It may have been replayed."));
     pages.show(
         request,
         "dead-letter",

@@ -40,10 +40,9 @@ final class GroupsPage {
     Optional<WaitingPeriods.Period> period =
         query.isSearchedByPeriod()
             ? Optional.of(
-                jdbi.withHandle(
-                    handle ->
-                        periods.next(
-                            handle, pages.consumerGroup(), query.startTime(), GROUPS_PER_PERIOD)))
+                jdbi.withHandle(handle ->
+                    periods.next(
+                        handle, pages.consumerGroup(), query.startTime(), GROUPS_PER_PERIOD)))
             : Optional.empty();
     List<BlockedGroup> found =
         blocked.find(

@@ -11,9 +11,8 @@ public record MessageView(FoundMessage message, FoundMessage.Content content) {
    */
   static List<MessageView> read(MessageSearch search, List<FoundMessage> messages) {
     return messages.stream()
-        .flatMap(
-            message ->
-                search.content(message).map(content -> new MessageView(message, content)).stream())
+        .flatMap(message ->
+            search.content(message).map(content -> new MessageView(message, content)).stream())
         .toList();
   }
 }

@@ -60,19 +60,18 @@ final class Pages {
   /** Reads the data for the shared page layout, such as whether the workers are paused. */
   PageLayout layout(Context request, String title, PageLayout.Section section) {
     Optional<RequestProgress> redrive = bulkRedrive();
-    return jdbi.withHandle(
-        handle ->
-            renderer.layout(
-                request,
-                title,
-                Dialect.of(handle).now(handle),
-                Optional.of(
-                    new PageLayout.Scope(
-                        consumerGroup,
-                        ConsumerNames.distinguishingTopic(handle, consumerGroup),
-                        section,
-                        pauses.current(handle, consumerGroup),
-                        redrive))));
+    return jdbi.withHandle(handle ->
+        renderer.layout(
+            request,
+            title,
+            Dialect.of(handle).now(handle),
+            Optional.of(
+                new PageLayout.Scope(
+                    consumerGroup,
+                    ConsumerNames.distinguishingTopic(handle, consumerGroup),
+                    section,
+                    pauses.current(handle, consumerGroup),
+                    redrive))));
   }
 
   /** Renders a template as the response. */

@@ -52,10 +52,9 @@ final class RedriveChanges {
     RedrivePlan plan =
         plans
             .find(id)
-            .orElseThrow(
-                () ->
-                    new NotPossibleException(
-                        "The console no longer knows this list of groups. Select them again."));
+            .orElseThrow(() ->
+                new NotPossibleException(
+                    "The console no longer knows this list of groups. Select them again."));
     var unused =
         background.submit(
             new Request(id, Request.Kind.REDRIVE, form.operator(), limits),

@@ -62,12 +62,11 @@ final class Router implements AutoCloseable {
     server.get(prefix + "/all", this::showAll);
     server.get(scoped, this::showOverview);
     for (String base : List.of(scoped, prefix)) {
-      signIn.ifPresent(
-          page -> {
-            server.get(base + "/" + SignInPage.ROUTE, page::show);
-            server.post(base + "/" + SignInPage.ROUTE, page::signIn);
-            server.post(base + "/sign-out", page::signOut);
-          });
+      signIn.ifPresent(page -> {
+        server.get(base + "/" + SignInPage.ROUTE, page::show);
+        server.post(base + "/" + SignInPage.ROUTE, page::signIn);
+        server.post(base + "/sign-out", page::signOut);
+      });
       server.get(base + "/find", this::showSearch);
       server.get(base + "/{route}", request -> showPage(request, request.pathParam("route")));
       server.post(base + "/{route}", request -> dispatch(request, request.pathParam("route")));

@@ -71,9 +71,8 @@ final class Routes implements AutoCloseable {
             new DeadLetterChanges(jdbi, background).byRoute(),
             new EffectChanges(pages.consumerGroup(), jdbi).byRoute(),
             new ConsumerChanges(pages.consumerGroup(), jdbi).byRoute())
-        .forEach(
-            part ->
-                part.forEach((route, change) -> formHandlers.put(route, changes.handler(change))));
+        .forEach(part ->
+            part.forEach((route, change) -> formHandlers.put(route, changes.handler(change))));
   }
 
   private void addRedrives(RedrivePlans plans, BackgroundRequests requests) {

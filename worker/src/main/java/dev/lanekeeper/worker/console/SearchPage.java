@@ -38,13 +38,9 @@ final class SearchPage {
     Optional<String> since = parameter(request, "since");
     Optional<String> until = parameter(request, "until");
     MessageSearch.Result result =
-        text.map(
-                id ->
-                    new MessageSearch.Criteria(
-                        id,
-                        since.map(GroupQuery::duration),
-                        until.map(SearchPage::time),
-                        MAX_MESSAGES))
+        text.map(id ->
+                new MessageSearch.Criteria(
+                    id, since.map(GroupQuery::duration), until.map(SearchPage::time), MAX_MESSAGES))
             .map(criteria -> search.find(consumerGroups, criteria))
             .orElseGet(
                 () -> new MessageSearch.Result(List.of(), List.of(), false, Optional.empty()));

@@ -44,11 +44,10 @@ final class UserSessions {
 
   /** Returns the operator's name; empty if the user may only read. */
   Optional<String> operator(Context request) {
-    return login.flatMap(
-        method ->
-            method.userHeader().isPresent()
-                ? method.userHeader().map(request::header).filter(name -> !name.isBlank())
-                : signedIn(request));
+    return login.flatMap(method ->
+        method.userHeader().isPresent()
+            ? method.userHeader().map(request::header).filter(name -> !name.isBlank())
+            : signedIn(request));
   }
 
   private static Optional<String> signedIn(Context request) {

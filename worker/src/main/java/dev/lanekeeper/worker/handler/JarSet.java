@@ -82,11 +82,10 @@ record JarSet(Path origin, List<Path> jars) {
   String digest() {
     return ShortDigest.of(
         entries()
-            .filter(
-                entry ->
-                    !entry.isDirectory()
-                        && !entry.getName().equals(JarFile.MANIFEST_NAME)
-                        && !entry.getName().startsWith("META-INF/maven/"))
+            .filter(entry ->
+                !entry.isDirectory()
+                    && !entry.getName().equals(JarFile.MANIFEST_NAME)
+                    && !entry.getName().startsWith("META-INF/maven/"))
             .map(entry -> entry.getName() + " " + entry.getCrc())
             .sorted()
             .toList());

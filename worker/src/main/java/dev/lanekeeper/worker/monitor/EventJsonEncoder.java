@@ -49,33 +49,28 @@ final class EventJsonEncoder extends JsonEncoder {
           .filter(pair -> pair.value instanceof Number)
           .forEach(pair -> fields.put(pair.key, pair.value));
     }
-    fields.forEach(
-        (name, value) -> {
-          String key = STANDARD_FIELDS.contains(name) ? HANDLER_PREFIX + name : name;
-          line.append(",\"").append(jsonEscapeString(key)).append("\":");
-          if (value instanceof Number) {
-            line.append(value);
-          } else {
-            line.append('"').append(jsonEscapeString(value.toString())).append('"');
-          }
-        });
+    fields.forEach((name, value) -> {
+      String key = STANDARD_FIELDS.contains(name) ? HANDLER_PREFIX + name : name;
+      line.append(",\"").append(jsonEscapeString(key)).append("\":");
+      if (value instanceof Number) {
+        line.append(value);
+      } else {
+        line.append('"').append(jsonEscapeString(value.toString())).append('"');
+      }
+    });
   }
 
   private static void addMdc(Map<String, String> mdc, Map<String, Object> fields) {
     Map<String, String> others = new LinkedHashMap<>();
-    mdc.forEach(
-        (name, value) -> {
-          if (name.startsWith(MessageLogContext.OWN_PREFIX)) {
-            fields.put(
-                name.substring(MessageLogContext.OWN_PREFIX.length()), String.valueOf(value));
-          } else {
-            others.put(name, String.valueOf(value));
-          }
-        });
-    others.forEach(
-        (name, value) ->
-            fields.put(
-                value.equals(fields.getOrDefault(name, value)) ? name : HANDLER_PREFIX + name,
-                value));
+    mdc.forEach((name, value) -> {
+      if (name.startsWith(MessageLogContext.OWN_PREFIX)) {
+        fields.put(name.substring(MessageLogContext.OWN_PREFIX.length()), String.valueOf(value));
+      } else {
+        others.put(name, String.valueOf(value));
+      }
+    });
+    others.forEach((name, value) ->
+        fields.put(
+            value.equals(fields.getOrDefault(name, value)) ? name : HANDLER_PREFIX + name, value));
   }
 }

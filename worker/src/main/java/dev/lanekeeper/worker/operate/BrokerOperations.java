@@ -37,21 +37,16 @@ public final class BrokerOperations {
    * @throws NotPossibleException if the broker is not known
    */
   public void retire(String topic, String broker, Operator operator) {
-    jdbi.useTransaction(
-        handle -> {
-          NotPossibleException.unless(
-              brokers.retire(handle, consumerGroup, topic, broker),
-              "topic "
-                  + topic
-                  + " has no known broker "
-                  + broker
-                  + "; see 'worker.jar brokers list'");
-          actions.record(
-              handle,
-              new GroupKey(consumerGroup, topic, ""),
-              Action.RETIRE_BROKER,
-              new Operator(operator.author(), broker + ": " + operator.reason()),
-              0);
-        });
+    jdbi.useTransaction(handle -> {
+      NotPossibleException.unless(
+          brokers.retire(handle, consumerGroup, topic, broker),
+          "topic " + topic + " has no known broker " + broker + "; see 'worker.jar brokers list'");
+      actions.record(
+          handle,
+          new GroupKey(consumerGroup, topic, ""),
+          Action.RETIRE_BROKER,
+          new Operator(operator.author(), broker + ": " + operator.reason()),
+          0);
+    });
   }
 }

@@ -98,9 +98,8 @@ public final class Explanation {
       events
           .get(0)
           .problem()
-          .ifPresent(
-              problem ->
-                  advice.option(BodyText.escape("Error of topic " + topic + ": " + problem)));
+          .ifPresent(problem ->
+              advice.option(BodyText.escape("Error of topic " + topic + ": " + problem)));
     }
     return unsent.isEmpty()
         ? advice

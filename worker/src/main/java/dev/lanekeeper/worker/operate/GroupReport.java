@@ -116,9 +116,8 @@ public final class GroupReport {
      */
     boolean sharesKeyWithSettled() {
       return head()
-              .filter(
-                  head ->
-                      head.sequence().stream().allMatch(number -> number > group.lastSequence()))
+              .filter(head ->
+                  head.sequence().stream().allMatch(number -> number > group.lastSequence()))
               .isPresent()
           && contradictsOwnKey();
     }
@@ -126,11 +125,10 @@ public final class GroupReport {
     /** Returns whether a held message with another dedup key has the head's sequence number. */
     boolean sharesNumberWithHeld() {
       return head().stream()
-          .anyMatch(
-              head ->
-                  held.stream()
-                      .filter(other -> other.isHeld() && !other.dedupKey().equals(head.dedupKey()))
-                      .anyMatch(head::competesWith));
+          .anyMatch(head ->
+              held.stream()
+                  .filter(other -> other.isHeld() && !other.dedupKey().equals(head.dedupKey()))
+                  .anyMatch(head::competesWith));
     }
 
     /** Returns whether the head conflicts with a settled message that has its dedup key. */
@@ -148,13 +146,12 @@ public final class GroupReport {
 
   /** Returns the details of a group; empty if the group is unknown. */
   public Optional<Detail> show(GroupKey key) {
-    return jdbi.inTransaction(
-        handle -> {
-          int deferred = new DeferredMessages().count(handle, key);
-          return ReportQueries.group(handle, key)
-              .or(() -> deferred > 0 ? Optional.of(newGroup(handle, key)) : Optional.empty())
-              .map(group -> detail(handle, group, deferred));
-        });
+    return jdbi.inTransaction(handle -> {
+      int deferred = new DeferredMessages().count(handle, key);
+      return ReportQueries.group(handle, key)
+          .or(() -> deferred > 0 ? Optional.of(newGroup(handle, key)) : Optional.empty())
+          .map(group -> detail(handle, group, deferred));
+    });
   }
 
   /**

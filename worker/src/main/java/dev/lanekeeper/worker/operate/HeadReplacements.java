@@ -98,29 +98,27 @@ public final class HeadReplacements {
       BlockedGroup group, LedgerRecord record, long sequence, long line) {
     GroupKey key = group.key();
     Payload payload = new Payload(record.body(sequence));
-    return jdbi.inTransaction(
-        handle -> {
-          LockedGroup locked = LockedGroup.lock(handle, key, commands);
-          HeldMessage head = locked.head().message();
-          PayloadChange change = PayloadChange.of(head.raw().body(), payload.body());
-          if (change.isNone()) {
-            return Optional.empty();
-          }
-          ReplaceHeadAction.requireReplaceable(locked, head);
-          return Optional.of(new Replacement(group, head.dedupKey(), line, payload, change));
-        });
+    return jdbi.inTransaction(handle -> {
+      LockedGroup locked = LockedGroup.lock(handle, key, commands);
+      HeldMessage head = locked.head().message();
+      PayloadChange change = PayloadChange.of(head.raw().body(), payload.body());
+      if (change.isNone()) {
+        return Optional.empty();
+      }
+      ReplaceHeadAction.requireReplaceable(locked, head);
+      return Optional.of(new Replacement(group, head.dedupKey(), line, payload, change));
+    });
   }
 
   /** Writes each replacement in its own transaction. The original payloads are kept as history. */
   public List<SelectedGroups.Result> replace(List<Replacement> replacements, Operator operator) {
     return replacements.stream()
-        .map(
-            replacement ->
-                selected.execute(
-                    replacement.group(),
-                    head -> new ReplaceHeadAction(head, replacement.payload()),
-                    operator,
-                    before -> "replaced"))
+        .map(replacement ->
+            selected.execute(
+                replacement.group(),
+                head -> new ReplaceHeadAction(head, replacement.payload()),
+                operator,
+                before -> "replaced"))
         .toList();
   }
 }

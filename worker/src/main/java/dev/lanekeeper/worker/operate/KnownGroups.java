@@ -107,11 +107,10 @@ public record KnownGroups(Jdbi jdbi) {
 
   private String outboxHint(GroupKey key) {
     return jdbi.withHandle(handle -> OutboxLookup.unsent(handle, key.name(), 1)).stream()
-        .map(
-            event ->
-                "; waits in the outbox: "
-                    + event.describe()
-                    + event.problem().map(problem -> " (" + problem + ")").orElse(""))
+        .map(event ->
+            "; waits in the outbox: "
+                + event.describe()
+                + event.problem().map(problem -> " (" + problem + ")").orElse(""))
         .map(BodyText::escape)
         .collect(Collectors.joining());
   }

@@ -20,22 +20,20 @@ final class OutboxLookup {
 
   /** Returns the result of {@link UnsentEvent#ofGroup}, or nothing if that is denied. */
   static List<UnsentEvent> unsent(Handle handle, String messageGroup, int limit) {
-    return handle.inTransaction(
-        transaction -> {
-          // On PostgreSQL, a denial would end the report's transaction.
-          transaction.savepoint(SAVEPOINT);
-          try {
-            return UnsentEvent.ofGroup(transaction, messageGroup, limit);
-          } catch (JdbiException failure) {
-            if (!(failure.getCause() instanceof SQLException cause
-                && Dialect.of(transaction).isPermissionDenied(cause))) {
-              throw failure;
-            }
-            transaction.rollbackToSavepoint(SAVEPOINT);
-            log.warn(
-                "unsent events are not shown; grant select on the outbox's tables to see them");
-            return List.of();
-          }
-        });
+    return handle.inTransaction(transaction -> {
+      // On PostgreSQL, a denial would end the report's transaction.
+      transaction.savepoint(SAVEPOINT);
+      try {
+        return UnsentEvent.ofGroup(transaction, messageGroup, limit);
+      } catch (JdbiException failure) {
+        if (!(failure.getCause() instanceof SQLException cause
+            && Dialect.of(transaction).isPermissionDenied(cause))) {
+          throw failure;
+        }
+        transaction.rollbackToSavepoint(SAVEPOINT);
+        log.warn("unsent events are not shown; grant select on the outbox's tables to see them");
+        return List.of();
+      }
+    });
   }
 }

@@ -26,22 +26,21 @@ public record TopicOperations(Jdbi jdbi, String group) {
    * @throws NotPossibleException if the topic is unknown, the only one, or has unfinished work
    */
   public List<String> remove(String topic, Operator operator) {
-    return jdbi.inTransaction(
-        handle -> {
-          List<TopicConsumer> known = new ConsumerNames(group).topics(handle);
-          List<String> others =
-              known.stream().map(TopicConsumer::topic).filter(name -> !name.equals(topic)).toList();
-          NotPossibleException.unless(
-              others.size() < known.size(),
-              "consumer group " + group + " has no topic " + topic + "; it has " + others);
-          NotPossibleException.unless(
-              !others.isEmpty(),
-              topic + " is the only topic of " + group + "; first start a worker with another one");
-          known.stream()
-              .filter(each -> each.topic().equals(topic))
-              .forEach(each -> remove(handle, each, operator));
-          return others;
-        });
+    return jdbi.inTransaction(handle -> {
+      List<TopicConsumer> known = new ConsumerNames(group).topics(handle);
+      List<String> others =
+          known.stream().map(TopicConsumer::topic).filter(name -> !name.equals(topic)).toList();
+      NotPossibleException.unless(
+          others.size() < known.size(),
+          "consumer group " + group + " has no topic " + topic + "; it has " + others);
+      NotPossibleException.unless(
+          !others.isEmpty(),
+          topic + " is the only topic of " + group + "; first start a worker with another one");
+      known.stream()
+          .filter(each -> each.topic().equals(topic))
+          .forEach(each -> remove(handle, each, operator));
+      return others;
+    });
   }
 
   private void remove(Handle handle, TopicConsumer consumer, Operator operator) {

@@ -103,26 +103,24 @@ public record ReceiptLookup(Jdbi jdbi, String consumerGroup, String topic) {
   public List<MessageRecord> find(List<Receipt> receipts, Function<Receipt, DedupKey> keyOf) {
     String rows =
         IntStream.range(0, receipts.size())
-            .mapToObj(
-                i ->
-                    i == 0
-                        ? FIRST_ROW
-                        : String.format(
-                            Locale.ROOT, "select :number%1$d, :source%1$d, :id%1$d, :group%1$d", i))
+            .mapToObj(i ->
+                i == 0
+                    ? FIRST_ROW
+                    : String.format(
+                        Locale.ROOT, "select :number%1$d, :source%1$d, :id%1$d, :group%1$d", i))
             .collect(Collectors.joining(" union all "));
-    return jdbi.withHandle(
-        handle -> {
-          Query query = handle.createQuery(String.format(Locale.ROOT, FIND, rows));
-          for (int i = 0; i < receipts.size(); i++) {
-            Receipt receipt = receipts.get(i);
-            DedupKey key = keyOf.apply(receipt);
-            query.bind("number" + i, i);
-            query.bind("source" + i, key.source());
-            query.bind("id" + i, key.id());
-            query.bind("group" + i, receipt.messageGroup());
-          }
-          query.bind("consumer_group", consumerGroup).bind("topic", topic);
-          return Rows.of(query, MessageRecord.class).list();
-        });
+    return jdbi.withHandle(handle -> {
+      Query query = handle.createQuery(String.format(Locale.ROOT, FIND, rows));
+      for (int i = 0; i < receipts.size(); i++) {
+        Receipt receipt = receipts.get(i);
+        DedupKey key = keyOf.apply(receipt);
+        query.bind("number" + i, i);
+        query.bind("source" + i, key.source());
+        query.bind("id" + i, key.id());
+        query.bind("group" + i, receipt.messageGroup());
+      }
+      query.bind("consumer_group", consumerGroup).bind("topic", topic);
+      return Rows.of(query, MessageRecord.class).list();
+    });
   }
 }

@@ -51,18 +51,18 @@ public record ReportQueries(Jdbi jdbi, String consumerGroup) {
   private static final String LIST =
       COLUMNS
           + """
-             where known.consumer_group = :consumer_group and known.state in (<states>)
-             order by known.changed_at
-             fetch first :max_rows rows only
-            """;
+           where known.consumer_group = :consumer_group and known.state in (<states>)
+           order by known.changed_at
+           fetch first :max_rows rows only
+          """;
 
   private static final String ONE =
       COLUMNS
           + """
-             where known.consumer_group = :consumer_group
-               and known.topic = :topic
-               and known.name = :message_group
-            """;
+           where known.consumer_group = :consumer_group
+             and known.topic = :topic
+             and known.name = :message_group
+          """;
 
   private static final String STORED =
       """
@@ -80,10 +80,10 @@ public record ReportQueries(Jdbi jdbi, String consumerGroup) {
   private static final String DEAD =
       STORED
           + """
-               and status <> 'held' and (status <> 'dead' or why <> 'replaced')
-             order by sequence nulls first, position
-             fetch first :max_rows rows only
-            """;
+             and status <> 'held' and (status <> 'dead' or why <> 'replaced')
+           order by sequence nulls first, position
+           fetch first :max_rows rows only
+          """;
 
   private static final String DEFERRED_ERRORS =
       """

@@ -177,19 +177,18 @@ final class Comparison {
   private static String describeMissing(Receipt receipt, MessageRecord record) {
     return record
         .group()
-        .map(
-            group ->
-                receipt.sequence() > 0 && group.lastSequence() >= receipt.sequence()
-                    ? String.format(
-                        Locale.ROOT,
-                        "its group has passed it, and is at %d: it was skipped, or is older than"
-                            + " --inbox-retention",
-                        group.lastSequence())
-                    : String.format(
-                        Locale.ROOT,
-                        "its group is %s at %d: it was not received yet, or is lost",
-                        group.state().label(),
-                        group.lastSequence()))
+        .map(group ->
+            receipt.sequence() > 0 && group.lastSequence() >= receipt.sequence()
+                ? String.format(
+                    Locale.ROOT,
+                    "its group has passed it, and is at %d: it was skipped, or is older than"
+                        + " --inbox-retention",
+                    group.lastSequence())
+                : String.format(
+                    Locale.ROOT,
+                    "its group is %s at %d: it was not received yet, or is lost",
+                    group.state().label(),
+                    group.lastSequence()))
         .orElse("no message of its group was received yet, or --topic or --group is wrong");
   }
 }

@@ -30,12 +30,11 @@ class DatabaseShutdownTest {
     CountDownLatch never = new CountDownLatch(1);
     ProcessingFixture worker = new ProcessingFixture(product, url);
     assertThat(worker.process(sequenced("A", 1))).isInstanceOf(Outcome.Applied.class);
-    worker.handlerDoes(
-        (message, handle) -> {
-          started.countDown();
-          never.await();
-          return Optional.empty();
-        });
+    worker.handlerDoes((message, handle) -> {
+      started.countDown();
+      never.await();
+      return Optional.empty();
+    });
     Thread handler = new Thread(() -> worker.process(sequenced("A", 2)));
     handler.start();
     assertThat(started.await(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();

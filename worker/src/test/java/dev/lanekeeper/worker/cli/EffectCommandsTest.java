@@ -146,9 +146,8 @@ class EffectCommandsTest {
     caller.brokenClass = true;
     assertThat(run("effects", "reconcile"))
         .satisfies(run -> assertThat(run.exitCode()).isEqualTo(65))
-        .satisfies(
-            run ->
-                assertThat(run.out()).contains("failed: a class is missing or does not fit: gone"));
+        .satisfies(run ->
+            assertThat(run.out()).contains("failed: a class is missing or does not fit: gone"));
   }
 
   @Test
@@ -156,11 +155,10 @@ class EffectCommandsTest {
     fixture
         .database()
         .jdbi()
-        .useHandle(
-            handle ->
-                handle.execute(
-                    "update effect set state = 'in_progress',"
-                        + " claimed_until = timestamp '2100-01-01 00:00:00'"));
+        .useHandle(handle ->
+            handle.execute(
+                "update effect set state = 'in_progress',"
+                    + " claimed_until = timestamp '2100-01-01 00:00:00'"));
     assertThat(run("effects", "resolve", key, "--did-not-happen", "--reason", "x").err())
         .contains("has claimed it until 2100");
     assertThat(run("effects", "reconcile").out().lines()).hasSize(1);
@@ -172,11 +170,10 @@ class EffectCommandsTest {
     fixture
         .database()
         .jdbi()
-        .useHandle(
-            handle ->
-                handle.execute(
-                    "update effect set state = 'in_progress',"
-                        + " claimed_until = timestamp '2020-01-01 00:00:00'"));
+        .useHandle(handle ->
+            handle.execute(
+                "update effect set state = 'in_progress',"
+                    + " claimed_until = timestamp '2020-01-01 00:00:00'"));
     assertThat(run("effects", "resolve", key, "--did-not-happen", "--reason", "x").exitCode())
         .isZero();
     assertThat(fixture.query("select state from effect where message_group = 'A'"))

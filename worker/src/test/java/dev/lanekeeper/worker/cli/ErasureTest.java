@@ -70,13 +70,12 @@ class ErasureTest {
             TestParts.SERIAL,
             System::nanoTime);
     await()
-        .until(
-            () -> {
-              purge.next();
-              return fixture
-                  .query("select event_id from held_message union select event_id from inbox")
-                  .isEmpty();
-            });
+        .until(() -> {
+          purge.next();
+          return fixture
+              .query("select event_id from held_message union select event_id from inbox")
+              .isEmpty();
+        });
 
     assertThat(tablesWithTheName()).isEmpty();
   }
@@ -124,12 +123,8 @@ class ErasureTest {
     return fixture
         .database()
         .jdbi()
-        .withHandle(
-            handle ->
-                handle
-                    .createQuery("select * from " + table)
-                    .map((row, context) -> text(row))
-                    .list())
+        .withHandle(handle ->
+            handle.createQuery("select * from " + table).map((row, context) -> text(row)).list())
         .toString();
   }
 

@@ -28,10 +28,9 @@ class OriginalErrorTest {
     park("A", "order 1 has no currency");
     park("B", "order 2 has no currency");
     park("C", "no such account");
-    fixture.handlerDoes(
-        (message, handle) -> {
-          throw new EnvironmentException(OUTAGE);
-        });
+    fixture.handlerDoes((message, handle) -> {
+      throw new EnvironmentException(OUTAGE);
+    });
     List.of("A", "C").forEach(fixture::redrive);
   }
 
@@ -87,10 +86,9 @@ class OriginalErrorTest {
   }
 
   private void park(String group, String error) {
-    fixture.handlerDoes(
-        (message, handle) -> {
-          throw new RejectedMessageException(error);
-        });
+    fixture.handlerDoes((message, handle) -> {
+      throw new RejectedMessageException(error);
+    });
     fixture.process(unsequenced(group, group));
   }
 

@@ -55,10 +55,9 @@ class PausedSkipTest {
         fixture,
         hasSequences ? sequenced("A", 1) : unsequenced("A", "1"),
         hasSequences ? sequenced("A", 2) : unsequenced("A", "2"));
-    fixture.handlerDoes(
-        (message, handle) -> {
-          throw new EnvironmentException("the account is locked");
-        });
+    fixture.handlerDoes((message, handle) -> {
+      throw new EnvironmentException("the account is locked");
+    });
     RetriedMessage first = RetriedMessage.deferred(fixture.processing(), "A").fails(5);
     pause();
     assertRefused("holds no message");
@@ -174,14 +173,12 @@ class PausedSkipTest {
 
   @Test
   void partlyAppliedMessageIsNotSkipped() {
-    fixture.handlerDoes(
-        (message, handle) -> {
-          try (Statement commit =
-              handle.getConnection().unwrap(Connection.class).createStatement()) {
-            commit.execute("commit");
-          }
-          throw new IllegalStateException("after the commit");
-        });
+    fixture.handlerDoes((message, handle) -> {
+      try (Statement commit = handle.getConnection().unwrap(Connection.class).createStatement()) {
+        commit.execute("commit");
+      }
+      throw new IllegalStateException("after the commit");
+    });
     fixture.processWithRetries(sequenced("A", 1));
     pauseParked("partly applied");
 

@@ -24,11 +24,10 @@ class RestrictedOperatorTest {
     fixture
         .database()
         .jdbi()
-        .useHandle(
-            admin -> {
-              admin.execute("grant select on all tables in schema public to pg_monitor");
-              admin.execute("revoke select on outbox from pg_monitor");
-            });
+        .useHandle(admin -> {
+          admin.execute("grant select on all tables in schema public to pg_monitor");
+          admin.execute("revoke select on outbox from pg_monitor");
+        });
 
     assertThat(run("find ada").out()).contains("applied");
     assertThat(run("groups explain ada").exitCode()).isZero();

@@ -103,10 +103,9 @@ class SelectedCausesTest {
   private void park(String... errors) {
     for (int i = 0; i < errors.length; i++) {
       String error = errors[i];
-      fixture.handlerDoes(
-          (message, handle) -> {
-            throw new RejectedMessageException(error);
-          });
+      fixture.handlerDoes((message, handle) -> {
+        throw new RejectedMessageException(error);
+      });
       fixture.process(unsequenced("group-" + i, "1"));
     }
   }

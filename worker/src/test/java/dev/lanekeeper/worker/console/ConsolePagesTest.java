@@ -97,11 +97,10 @@ class ConsolePagesTest {
     String longAgo = "timestamp '2026-01-02 03:04:05'";
     try (StuckShop broken = new StuckShop(product)) {
       Jdbi jdbi = broken.fixture().database().jdbi();
-      jdbi.useTransaction(
-          handle -> {
-            new ReceivingPeriods().confirm(handle, ProcessingFixture.CONSUMER_GROUP);
-            handle.execute("update receiving_period set ended_at = " + longAgo);
-          });
+      jdbi.useTransaction(handle -> {
+        new ReceivingPeriods().confirm(handle, ProcessingFixture.CONSUMER_GROUP);
+        handle.execute("update receiving_period set ended_at = " + longAgo);
+      });
       assertThat(send(broken.url()).body()).contains("13 groups are parked</h1>");
 
       jdbi.useHandle(handle -> handle.execute("update worker set heartbeat_at = " + longAgo));

@@ -64,10 +64,9 @@ class ConsoleRepairsTest {
   @Test
   void correctionIsComparedCorrectedAgainAndReverted() throws Exception {
     String original = "{\"amount\":  -1}";
-    fixture.handlerDoes(
-        (message, handle) -> {
-          throw new RejectedMessageException("negative");
-        });
+    fixture.handlerDoes((message, handle) -> {
+      throw new RejectedMessageException("negative");
+    });
     fixture.process(sequenced("A", 1, original));
     FormClient client = open(false);
 

@@ -73,10 +73,9 @@ class ConsoleRequestsTest {
   void errorTextSelectsTheSameGroupsAsInCommands() throws Exception {
     Map<String, String> errors =
         Map.of("g1", "timeout", "g2", "timeout after 5 s", "g3", "timeout after 7 s in billing");
-    fixture.handlerDoes(
-        (message, handle) -> {
-          throw new RejectedMessageException(errors.getOrDefault(message.messageGroup(), ""));
-        });
+    fixture.handlerDoes((message, handle) -> {
+      throw new RejectedMessageException(errors.getOrDefault(message.messageGroup(), ""));
+    });
     errors.keySet().forEach(group -> fixture.process(sequenced(group, 1)));
 
     assertSelects("timeout", "g1");

@@ -49,13 +49,12 @@ class RedriveFormsTest {
                 "error", "order * has no currency"));
     assertThat(client.get(page)).contains("<h1>Redrive 12 groups</h1>");
     shop.fixture()
-        .handlerDoes(
-            (message, handle) -> {
-              if (message.messageGroup().equals("order-107")) {
-                throw new RejectedMessageException("order-107 has no currency");
-              }
-              return Optional.empty();
-            });
+        .handlerDoes((message, handle) -> {
+          if (message.messageGroup().equals("order-107")) {
+            throw new RejectedMessageException("order-107 has no currency");
+          }
+          return Optional.empty();
+        });
 
     start(page, Map.of("canaries", "2", "reason", "the currency is known now"));
 
@@ -72,13 +71,12 @@ class RedriveFormsTest {
   void remainingGroupsAreRedrivenAfterAStop() throws Exception {
     CountDownLatch isStopped = new CountDownLatch(1);
     shop.fixture()
-        .handlerDoes(
-            (message, handle) -> {
-              if (message.messageGroup().equals("order-104")) {
-                isStopped.await();
-              }
-              return Optional.empty();
-            });
+        .handlerDoes((message, handle) -> {
+          if (message.messageGroup().equals("order-104")) {
+            isStopped.await();
+          }
+          return Optional.empty();
+        });
     String page = select(Map.of("of", "all"));
     start(page, Map.of());
     awaitPage(page, "id=\"done\">3<");

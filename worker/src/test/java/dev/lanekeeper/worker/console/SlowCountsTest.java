@@ -45,11 +45,10 @@ class SlowCountsTest {
         blocker.rollback();
         await()
             .atMost(Duration.ofMinutes(1))
-            .untilAsserted(
-                () ->
-                    assertThat(client.get(""))
-                        .contains("held messages")
-                        .doesNotContain("still counting"));
+            .untilAsserted(() ->
+                assertThat(client.get(""))
+                    .contains("held messages")
+                    .doesNotContain("still counting"));
       }
     }
   }

@@ -79,37 +79,34 @@ final class StuckShop implements AutoCloseable {
     fixture
         .database()
         .jdbi()
-        .useHandle(
-            handle -> {
-              WorkerRows rows = new WorkerRows();
-              rows.insert(
-                  handle,
-                  "w1",
-                  new WorkerRow.Identity(
-                      consumerGroup, "test", "orders-1", 4711, "1.0", "simple", List.of()),
-                  WorkerState.RECEIVING);
-              rows.reportHealth(
-                  handle,
-                  consumerGroup,
-                  "w1",
-                  new WorkerHealth(
-                      List.of(),
-                      OptionalLong.empty(),
-                      Optional.empty(),
-                      Optional.empty(),
-                      Optional.empty(),
-                      Optional.of(new HandlerBuild(List.of("ledger"), "3fa9c1d2", "")),
-                      Optional.of(waits)));
-              handle.execute(
-                  "update worker set heartbeat_at = current_timestamp + interval '1' hour");
-            });
+        .useHandle(handle -> {
+          WorkerRows rows = new WorkerRows();
+          rows.insert(
+              handle,
+              "w1",
+              new WorkerRow.Identity(
+                  consumerGroup, "test", "orders-1", 4711, "1.0", "simple", List.of()),
+              WorkerState.RECEIVING);
+          rows.reportHealth(
+              handle,
+              consumerGroup,
+              "w1",
+              new WorkerHealth(
+                  List.of(),
+                  OptionalLong.empty(),
+                  Optional.empty(),
+                  Optional.empty(),
+                  Optional.empty(),
+                  Optional.of(new HandlerBuild(List.of("ledger"), "3fa9c1d2", "")),
+                  Optional.of(waits)));
+          handle.execute("update worker set heartbeat_at = current_timestamp + interval '1' hour");
+        });
   }
 
   private void reject(String group, String error) {
-    fixture.handlerDoes(
-        (message, handle) -> {
-          throw new RejectedMessageException(error);
-        });
+    fixture.handlerDoes((message, handle) -> {
+      throw new RejectedMessageException(error);
+    });
     fixture.process(sequenced(group, 1, "{\"amount\": 12.50, \"note\": \"" + escaped() + "\"}"));
     fixture.handlerSucceeds();
   }

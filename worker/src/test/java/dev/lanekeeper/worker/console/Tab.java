@@ -54,19 +54,17 @@ final class Tab implements AutoCloseable {
   /** Opens another page in the same browser context. */
   Page newPage() {
     Page opened = context.newPage();
-    opened.onRequest(
-        request -> {
-          if (!request.url().startsWith(url) && !request.url().startsWith("data:")) {
-            externalRequests.add(request.url());
-          }
-        });
+    opened.onRequest(request -> {
+      if (!request.url().startsWith(url) && !request.url().startsWith("data:")) {
+        externalRequests.add(request.url());
+      }
+    });
     opened.onPageError(problems::add);
-    opened.onConsoleMessage(
-        message -> {
-          if (message.type().equals("error") && !message.text().contains("status of 4")) {
-            problems.add(message.text());
-          }
-        });
+    opened.onConsoleMessage(message -> {
+      if (message.type().equals("error") && !message.text().contains("status of 4")) {
+        problems.add(message.text());
+      }
+    });
     return opened;
   }
 

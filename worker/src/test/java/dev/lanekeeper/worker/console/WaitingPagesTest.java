@@ -26,10 +26,9 @@ class WaitingPagesTest {
 
   @Test
   void errorOfARetriedMessageIsShownAsText() throws Exception {
-    fixture.handlerDoes(
-        (message, handle) -> {
-          throw new EnvironmentException("answered 429: <b>slow down</b>");
-        });
+    fixture.handlerDoes((message, handle) -> {
+      throw new EnvironmentException("answered 429: <b>slow down</b>");
+    });
     RetriedMessage.deferred(fixture.processing(), "busy").fails(5);
 
     for (String page : List.of("group?topic=test&name=busy", "message?source=/test/busy&id=1")) {
@@ -43,10 +42,9 @@ class WaitingPagesTest {
       DeferredRows.add(fixture, unsequenced("hot" + i, "1"), unsequenced("hot" + i, "2"));
     }
     DeferredRows.add(fixture, unsequenced("refused", "1"));
-    fixture.handlerDoes(
-        (message, handle) -> {
-          throw new EnvironmentException("answered 409: <b>closed</b>");
-        });
+    fixture.handlerDoes((message, handle) -> {
+      throw new EnvironmentException("answered 409: <b>closed</b>");
+    });
     RetriedMessage.deferred(fixture.processing(), "refused").fails(5);
 
     assertThat(client.get(""))
@@ -59,10 +57,9 @@ class WaitingPagesTest {
     fixture
         .database()
         .jdbi()
-        .useHandle(
-            handle ->
-                handle.execute(
-                    "update deferred_message set received_at = current_timestamp - interval '6' minute"));
+        .useHandle(handle ->
+            handle.execute(
+                "update deferred_message set received_at = current_timestamp - interval '6' minute"));
 
     assertThat(client.get(""))
         .contains("Messages are late", "group busy has waited")

@@ -41,13 +41,12 @@ class ClosingTest {
   @Test
   void createdHandlersAreClosedIfStartupFails() {
     List<HandlerProvider> builtIn = List.of(new Provider("first"), new Provider("second"));
-    assertThatThrownBy(
-            () ->
-                new Handlers(
-                    builtIn,
-                    List.of(),
-                    List.of("first", "no-such"),
-                    HandlerResources.detached(SettingLookup.of(Map.of()))))
+    assertThatThrownBy(() ->
+            new Handlers(
+                builtIn,
+                List.of(),
+                List.of("first", "no-such"),
+                HandlerResources.detached(SettingLookup.of(Map.of()))))
         .isInstanceOf(ProgramException.class);
     assertThat(closed).isEmpty(); // Names are checked before any handler is created.
 
@@ -55,13 +54,12 @@ class ClosingTest {
         new HandlerJar(folder)
             .handler("clash", List.of("type-of-first"), "return java.util.Optional.empty();")
             .build("clash.jar");
-    assertThatThrownBy(
-            () ->
-                new Handlers(
-                    builtIn,
-                    List.of(jar),
-                    List.of("first", "clash"),
-                    HandlerResources.detached(SettingLookup.of(Map.of()))))
+    assertThatThrownBy(() ->
+            new Handlers(
+                builtIn,
+                List.of(jar),
+                List.of("first", "clash"),
+                HandlerResources.detached(SettingLookup.of(Map.of()))))
         .isInstanceOf(ProgramException.class);
     assertThat(closed).containsExactly("first");
   }

@@ -80,11 +80,10 @@ class HandlerLogFieldsTest {
 
   @Test
   void failureLineHasTheFieldsOfItsMessage() {
-    use(
-        (message, handle) -> {
-          book(message, handle);
-          throw new RejectedMessageException("no such article");
-        });
+    use((message, handle) -> {
+      book(message, handle);
+      throw new RejectedMessageException("no such article");
+    });
     worker.observe(
         new ProcessListener() {
           @Override
@@ -107,11 +106,10 @@ class HandlerLogFieldsTest {
     if (!message.messageGroup().equals("guest")) {
       MDC.put("customer", message.messageGroup());
     }
-    handle.afterCommit(
-        () -> {
-          log(message, "committed");
-          MDC.put("customer", "left by an action");
-        });
+    handle.afterCommit(() -> {
+      log(message, "committed");
+      MDC.put("customer", "left by an action");
+    });
     return Optional.empty();
   }
 

@@ -327,14 +327,13 @@ class HttpEndpointsTest {
 
   @Test
   void occupiedPortErrorNamesTheOption() {
-    assertThatThrownBy(
-            () ->
-                HttpEndpoints.open(
-                    "127.0.0.1",
-                    endpoints.port(),
-                    registry::scrape,
-                    List.of(health),
-                    HttpEndpointsTest::headOfLine))
+    assertThatThrownBy(() ->
+            HttpEndpoints.open(
+                "127.0.0.1",
+                endpoints.port(),
+                registry::scrape,
+                List.of(health),
+                HttpEndpointsTest::headOfLine))
         .isInstanceOfSatisfying(
             ProgramException.class,
             failure -> assertThat(failure.category()).isEqualTo(ErrorCategory.UNAVAILABLE))

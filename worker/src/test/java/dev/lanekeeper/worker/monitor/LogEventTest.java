@@ -348,11 +348,10 @@ class LogEventTest {
 
     assertThat(written.list)
         .hasSize(5)
-        .allSatisfy(
-            line -> {
-              assertThat(json(line).path("event_id").asString()).isEqualTo("p-1");
-              assertThat(line.getFormattedMessage()).contains("event_id=p-1");
-            });
+        .allSatisfy(line -> {
+          assertThat(json(line).path("event_id").asString()).isEqualTo("p-1");
+          assertThat(line.getFormattedMessage()).contains("event_id=p-1");
+        });
   }
 
   @Test

@@ -122,10 +122,8 @@ class ChangeEventsTest {
       fixture
           .database()
           .jdbi()
-          .useTransaction(
-              handle ->
-                  new RecordedRules()
-                      .write(handle, ProcessingFixture.CONSUMER_GROUP, rules(DEBEZIUM)));
+          .useTransaction(handle ->
+              new RecordedRules().write(handle, ProcessingFixture.CONSUMER_GROUP, rules(DEBEZIUM)));
       deliver(fixture, List.of(change));
 
       assertThat(
@@ -169,12 +167,11 @@ class ChangeEventsTest {
 
   private static Map<Integer, Integer> copyRows(ProcessingFixture fixture) {
     Map<Integer, Integer> table = new TreeMap<>();
-    fixture.handlerDoes(
-        (message, handle) -> {
-          JsonNode row = JsonMapper.shared().readTree(message.body()).path("after");
-          table.put(row.path("id").asInt(), row.path("qty").asInt());
-          return Optional.empty();
-        });
+    fixture.handlerDoes((message, handle) -> {
+      JsonNode row = JsonMapper.shared().readTree(message.body()).path("after");
+      table.put(row.path("id").asInt(), row.path("qty").asInt());
+      return Optional.empty();
+    });
     return table;
   }
 

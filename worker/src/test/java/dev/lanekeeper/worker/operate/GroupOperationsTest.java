@@ -210,13 +210,12 @@ class GroupOperationsTest {
 
   @Test
   void replacedHeadIsAppliedUnderTheSameKeyAndTheOriginalIsKept() {
-    fixture.handlerDoes(
-        (message, handle) -> {
-          if (!new String(message.body(), UTF_8).contains("corrected")) {
-            throw new RejectedMessageException("not corrected");
-          }
-          return Optional.empty();
-        });
+    fixture.handlerDoes((message, handle) -> {
+      if (!new String(message.body(), UTF_8).contains("corrected")) {
+        throw new RejectedMessageException("not corrected");
+      }
+      return Optional.empty();
+    });
     fixture.process(sequenced("A", 1));
     assertThat(explain("A")).contains("groups replace-head ");
 
@@ -333,13 +332,12 @@ class GroupOperationsTest {
   }
 
   private void badContentIsRejected() {
-    fixture.handlerDoes(
-        (message, handle) -> {
-          if (new String(message.body(), UTF_8).contains("bad")) {
-            throw new RejectedMessageException("bad");
-          }
-          return Optional.empty();
-        });
+    fixture.handlerDoes((message, handle) -> {
+      if (new String(message.body(), UTF_8).contains("bad")) {
+        throw new RejectedMessageException("bad");
+      }
+      return Optional.empty();
+    });
   }
 
   private AcceptHeadAction.Result accept(String group, boolean severalMessages) {
@@ -417,11 +415,10 @@ class GroupOperationsTest {
             .find(ProcessingFixture.CONSUMER_GROUP, "test", "A/1")
             .orElseThrow();
     List<String> committedAttempts = new ArrayList<>();
-    fixture.handlerDoes(
-        (message, handle) -> {
-          committedAttempts.addAll(fixture.query("select attempts from held_message"));
-          return Optional.empty();
-        });
+    fixture.handlerDoes((message, handle) -> {
+      committedAttempts.addAll(fixture.query("select attempts from held_message"));
+      return Optional.empty();
+    });
 
     fixture
         .processing()
@@ -440,12 +437,11 @@ class GroupOperationsTest {
     DeadLetters.DeadLetter letter =
         letters.find(ProcessingFixture.CONSUMER_GROUP, "test", "A/1").orElseThrow();
     fixture.handlerFails();
-    assertThatThrownBy(
-            () ->
-                fixture
-                    .processing()
-                    .redrives()
-                    .replay(letter.key(), letter.row(), HandlerSlot.NONE, handle -> {}))
+    assertThatThrownBy(() ->
+            fixture
+                .processing()
+                .redrives()
+                .replay(letter.key(), letter.row(), HandlerSlot.NONE, handle -> {}))
         .hasMessageContaining("the handler is broken");
     assertThat(letters.list(ProcessingFixture.CONSUMER_GROUP)).hasSize(1);
 
@@ -479,9 +475,8 @@ class GroupOperationsTest {
     return fixture
         .database()
         .jdbi()
-        .inTransaction(
-            handle ->
-                new GroupHeads().head(handle, key(group), Reason.ATTEMPTS.label()).orElseThrow());
+        .inTransaction(handle ->
+            new GroupHeads().head(handle, key(group), Reason.ATTEMPTS.label()).orElseThrow());
   }
 
   private GroupState state(String group) {

@@ -185,10 +185,9 @@ class HeadReplacementsTest {
 
   /** Parks a record with a negative amount, in the form that the producer-tool sends. */
   private void park(String group, long sequence) {
-    fixture.handlerDoes(
-        (message, handle) -> {
-          throw new RejectedMessageException("the amount is negative");
-        });
+    fixture.handlerDoes((message, handle) -> {
+      throw new RejectedMessageException("the amount is negative");
+    });
     fixture.process(
         sequenced(group, sequence, record(group, sequence, "-1.00").replace("\"-1.00\"", "-1")));
     fixture.handlerSucceeds();

@@ -53,11 +53,10 @@ class HistoryReportTest {
   @Test
   void timeOfReceiptIsNotDelayedByASlowAttempt() {
     AtomicReference<Duration> sinceDelivery = new AtomicReference<>(Duration.ZERO);
-    fixture.handlerDoes(
-        (message, handle) -> {
-          sinceDelivery.set(Duration.ofHours(1));
-          throw new RejectedMessageException("refused after an hour");
-        });
+    fixture.handlerDoes((message, handle) -> {
+      sinceDelivery.set(Duration.ofHours(1));
+      throw new RejectedMessageException("refused after an hour");
+    });
 
     fixture.process(sequenced("A", 1), TestDelivery.withAge(sinceDelivery::get));
 
@@ -118,16 +117,15 @@ class HistoryReportTest {
     fixture
         .database()
         .jdbi()
-        .useHandle(
-            handle -> {
-              for (int i = 0; i < 600; i++) {
-                handle.execute(
-                    "insert into group_history (consumer_group, topic, message_group, event, why,"
-                        + " attempts, error, times, first_at, last_at) values (?, 'test', 'A',"
-                        + " 'failed', '', 1, '', 1, current_timestamp, current_timestamp)",
-                    CONSUMER_GROUP);
-              }
-            });
+        .useHandle(handle -> {
+          for (int i = 0; i < 600; i++) {
+            handle.execute(
+                "insert into group_history (consumer_group, topic, message_group, event, why,"
+                    + " attempts, error, times, first_at, last_at) values (?, 'test', 'A',"
+                    + " 'failed', '', 1, '', 1, current_timestamp, current_timestamp)",
+                CONSUMER_GROUP);
+          }
+        });
     fixture.process(sequenced("A", 2));
 
     assertThat(rows()).isEqualTo(500);
@@ -162,13 +160,12 @@ class HistoryReportTest {
     fixture
         .database()
         .jdbi()
-        .useHandle(
-            handle ->
-                handle.execute(
-                    "insert into attempt (consumer_group, source, event_id, started, started_by,"
-                        + " last_started_at) values (?, '/test/A', '1', 1, 'dead', timestamp"
-                        + " '2020-01-01 00:00:00')",
-                    CONSUMER_GROUP));
+        .useHandle(handle ->
+            handle.execute(
+                "insert into attempt (consumer_group, source, event_id, started, started_by,"
+                    + " last_started_at) values (?, '/test/A', '1', 1, 'dead', timestamp"
+                    + " '2020-01-01 00:00:00')",
+                CONSUMER_GROUP));
     fixture.processWithRetries(redelivered(message, 2));
 
     assertThat(history("A"))
@@ -217,11 +214,10 @@ class HistoryReportTest {
     fixture
         .database()
         .jdbi()
-        .useHandle(
-            handle ->
-                handle.execute(
-                    "update group_history set last_at = last_at - interval '2' day"
-                        + " where message_group = 'D'"));
+        .useHandle(handle ->
+            handle.execute(
+                "update group_history set last_at = last_at - interval '2' day"
+                    + " where message_group = 'D'"));
 
     List<Timeline.Repeats> repeats =
         report.repeats(CONSUMER_GROUP, Duration.ofDays(1), MAX_ENTRIES);
@@ -250,11 +246,10 @@ class HistoryReportTest {
     fixture
         .database()
         .jdbi()
-        .useHandle(
-            handle ->
-                handle.execute(
-                    "update group_history set first_at = first_at - interval '8' day,"
-                        + " last_at = last_at - interval '8' day"));
+        .useHandle(handle ->
+            handle.execute(
+                "update group_history set first_at = first_at - interval '8' day,"
+                    + " last_at = last_at - interval '8' day"));
     assertThat(purge.next().moreMayFollow()).isTrue();
     assertThat(fixture.query("select message_group from group_history")).containsExactly("B");
   }

@@ -85,7 +85,8 @@ class MessageSearchTest {
                            attempts, received_at, settled_at, message_id, delivery_attempt)
         select 'tests', 's', concat('e', x), 'test', 'B', 'f', 'applied',
                1, current_timestamp, current_timestamp, 'm', 1
-          from\s"""
+          from\s\
+        """
             + TestDatabase.of(product).numbersTo(MessageSearch.DEFAULT_SCANNED_ROWS));
 
     assertThat(find("M-old").messages()).isEmpty();

@@ -157,11 +157,9 @@ class TestConsumerIT {
   void interceptorCannotHideAFailure() {
     failure = Optional.of(new IOException("broken"));
     TestConsumer consumer =
-        consumer(
-            builder ->
-                builder.interceptor(
-                    (message, invocation) ->
-                        assertThatThrownBy(invocation::proceed).hasMessage("broken")));
+        consumer(builder ->
+            builder.interceptor((message, invocation) ->
+                assertThatThrownBy(invocation::proceed).hasMessage("broken")));
     assertThat(consumer.deliver(step(1))).isEqualTo(PARKED);
     assertThat(consumer.sent("out")).isEmpty();
   }
@@ -170,14 +168,12 @@ class TestConsumerIT {
   @ValueSource(ints = {0, 2})
   void interceptorMustProceedOnce(int times) {
     TestConsumer consumer =
-        consumer(
-            builder ->
-                builder.interceptor(
-                    (message, invocation) -> {
-                      for (int i = 0; i < times; i++) {
-                        invocation.proceed();
-                      }
-                    }));
+        consumer(builder ->
+            builder.interceptor((message, invocation) -> {
+              for (int i = 0; i < times; i++) {
+                invocation.proceed();
+              }
+            }));
     assertThat(consumer.deliver(step(1))).isEqualTo(PARKED);
     assertThat(consumer.failures().get(0)).hasMessageContaining("proceed()");
   }

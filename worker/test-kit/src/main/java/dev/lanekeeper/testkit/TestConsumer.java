@@ -237,19 +237,17 @@ public final class TestConsumer {
     return consumer
         .database()
         .reading()
-        .withHandle(
-            handle ->
-                handle
-                    .createQuery(SENT)
-                    .bind("topic", topic)
-                    .map(
-                        (row, context) ->
-                            new SentMessage(
-                                row.getString("message_group"),
-                                row.getLong("sequence"),
-                                row.getString("type"),
-                                row.getBytes("body")))
-                    .list());
+        .withHandle(handle ->
+            handle
+                .createQuery(SENT)
+                .bind("topic", topic)
+                .map((row, context) ->
+                    new SentMessage(
+                        row.getString("message_group"),
+                        row.getLong("sequence"),
+                        row.getString("type"),
+                        row.getBytes("body")))
+                .list());
   }
 
   private Envelope takeEnvelope(TestMessage message) {

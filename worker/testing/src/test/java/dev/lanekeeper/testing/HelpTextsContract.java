@@ -40,47 +40,44 @@ public abstract class HelpTextsContract {
   @ValueSource(ints = {80, 120})
   protected void linesAreFullUntilTheSentenceEnds(int width) {
     commands(wholeProgram())
-        .forEach(
-            command -> {
-              String name = command.getCommandSpec().qualifiedName();
-              List<String> lines = HelpText.of(command, width).lines().toList();
-              for (int i = 0; i < lines.size(); i++) {
-                String line = lines.get(i);
-                assertThat(line).as(name).hasSizeLessThanOrEqualTo(width);
-                if (!line.matches(noSentence) && !line.matches(".*[.:]")) {
-                  String next = lines.get(i + 1).strip();
-                  assertThat(next).as(name + ": what follows \"" + line + "\"").isNotEmpty();
-                  assertThat(line + " " + next.split(" ")[0])
-                      .as(name + ": this would have fitted into one line")
-                      .hasSizeGreaterThan(width);
-                }
-              }
-            });
+        .forEach(command -> {
+          String name = command.getCommandSpec().qualifiedName();
+          List<String> lines = HelpText.of(command, width).lines().toList();
+          for (int i = 0; i < lines.size(); i++) {
+            String line = lines.get(i);
+            assertThat(line).as(name).hasSizeLessThanOrEqualTo(width);
+            if (!line.matches(noSentence) && !line.matches(".*[.:]")) {
+              String next = lines.get(i + 1).strip();
+              assertThat(next).as(name + ": what follows \"" + line + "\"").isNotEmpty();
+              assertThat(line + " " + next.split(" ")[0])
+                  .as(name + ": this would have fitted into one line")
+                  .hasSizeGreaterThan(width);
+            }
+          }
+        });
   }
 
   @Test
   protected void briefHelpFitsAScreenAndTheCompleteOneBeginsLikeIt() {
     assertThat(commands(wholeProgram()))
-        .allSatisfy(
-            command -> {
-              String brief = HelpText.brief(command, 80);
-              String complete = HelpText.of(command, 80);
-              assertThat(brief.lines())
-                  .hasSizeLessThanOrEqualTo(50)
-                  .last()
-                  .asString()
-                  .contains("--help");
-              assertThat(brief).containsSubsequence("Example:", "java -jar");
-              assertThat(complete)
-                  .startsWith(brief.substring(0, brief.indexOf("\n\n", brief.indexOf("Example:"))));
-              assertThat(command.getCommandSpec().options())
-                  .filteredOn(option -> !option.hidden())
-                  .allSatisfy(
-                      option ->
-                          assertThat(complete)
-                              .containsPattern(
-                                  "(?m)^.{6}--(\\[no-])?" + option.longestName().substring(2)));
-            });
+        .allSatisfy(command -> {
+          String brief = HelpText.brief(command, 80);
+          String complete = HelpText.of(command, 80);
+          assertThat(brief.lines())
+              .hasSizeLessThanOrEqualTo(50)
+              .last()
+              .asString()
+              .contains("--help");
+          assertThat(brief).containsSubsequence("Example:", "java -jar");
+          assertThat(complete)
+              .startsWith(brief.substring(0, brief.indexOf("\n\n", brief.indexOf("Example:"))));
+          assertThat(command.getCommandSpec().options())
+              .filteredOn(option -> !option.hidden())
+              .allSatisfy(option ->
+                  assertThat(complete)
+                      .containsPattern(
+                          "(?m)^.{6}--(\\[no-])?" + option.longestName().substring(2)));
+        });
   }
 
   /** Or a command line that begins with one would not find it. */
@@ -93,24 +90,22 @@ public abstract class HelpTextsContract {
   @Test
   protected void summariesAreOneSentence() {
     assertThat(commands(wholeProgram()))
-        .allSatisfy(
-            command ->
-                assertThat(command.getCommandSpec().usageMessage().description()[0])
-                    .as(command.getCommandSpec().qualifiedName())
-                    .matches("[A-Z][^.]*(\\.jar[^.]*)?\\."));
+        .allSatisfy(command ->
+            assertThat(command.getCommandSpec().usageMessage().description()[0])
+                .as(command.getCommandSpec().qualifiedName())
+                .matches("[A-Z][^.]*(\\.jar[^.]*)?\\."));
   }
 
   @Test
   protected void eachEndsWithTwoExamplesThatAreUnderstood() {
     commands(wholeProgram())
-        .forEach(
-            command -> {
-              String text = HelpText.of(command, 80).replaceAll("\\\\\n +", "");
-              String examples = text.substring(text.indexOf("\nExamples:\n") + 1);
-              List<String> found =
-                  EXAMPLE.matcher(examples).results().map(match -> match.group(1)).toList();
-              assertThat(found).as(text).hasSize(2).allSatisfy(this::isUnderstood);
-            });
+        .forEach(command -> {
+          String text = HelpText.of(command, 80).replaceAll("\\\\\n +", "");
+          String examples = text.substring(text.indexOf("\nExamples:\n") + 1);
+          List<String> found =
+              EXAMPLE.matcher(examples).results().map(match -> match.group(1)).toList();
+          assertThat(found).as(text).hasSize(2).allSatisfy(this::isUnderstood);
+        });
   }
 
   /** With --help a command line is parsed, and not run. */

@@ -80,11 +80,10 @@ public final class RecordingSender implements MessageSender {
   /** The sequences that were sent of each group. */
   public Map<String, List<Long>> sequences() {
     Map<String, List<Long>> sequences = new HashMap<>();
-    sent.forEach(
-        message ->
-            sequences
-                .computeIfAbsent(message.messageGroup(), name -> new ArrayList<>())
-                .add(message.sequence()));
+    sent.forEach(message ->
+        sequences
+            .computeIfAbsent(message.messageGroup(), name -> new ArrayList<>())
+            .add(message.sequence()));
     return sequences;
   }
 

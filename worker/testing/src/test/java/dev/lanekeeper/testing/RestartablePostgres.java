@@ -176,11 +176,10 @@ public final class RestartablePostgres implements RestartableServer {
     await()
         .atMost(TIMEOUT)
         .ignoreExceptions()
-        .until(
-            () -> {
-              connect().close();
-              return true;
-            });
+        .until(() -> {
+          connect().close();
+          return true;
+        });
   }
 
   private Connection connect() throws SQLException {

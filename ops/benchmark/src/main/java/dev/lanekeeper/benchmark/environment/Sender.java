@@ -57,16 +57,15 @@ public final class Sender implements AutoCloseable {
               : before.thenCompose(receipt -> producer.sendAsync(message(topic, event)));
       lastOfGroup.put(event.messageGroup(), sent);
       var unused =
-          sent.whenComplete(
-              (receipt, failure) -> {
-                if (failure == null) {
-                  // A failed send stays in lastOfGroup, so that waiting for the remaining sends
-                  // throws
-                  // its exception.
-                  lastOfGroup.remove(event.messageGroup(), sent);
-                }
-                permits.release();
-              });
+          sent.whenComplete((receipt, failure) -> {
+            if (failure == null) {
+              // A failed send stays in lastOfGroup, so that waiting for the remaining sends
+              // throws
+              // its exception.
+              lastOfGroup.remove(event.messageGroup(), sent);
+            }
+            permits.release();
+          });
     }
     lastOfGroup.values().forEach(CompletableFuture::join);
   }

@@ -27,10 +27,9 @@ public final class HandlerTable implements AutoCloseable {
     database.execute(InsertHandlers.CREATE_TABLE);
     database.execute("create table known (id varchar(99) primary key)");
     database.execute("create table stock (item integer primary key, sold integer)");
-    database.useTransaction(
-        handle ->
-            IntStream.range(0, Work.STOCK_ROWS)
-                .forEach(item -> handle.execute("insert into stock values (?, 0)", item)));
+    database.useTransaction(handle ->
+        IntStream.range(0, Work.STOCK_ROWS)
+            .forEach(item -> handle.execute("insert into stock values (?, 0)", item)));
   }
 
   /** Returns the highest id. It is cheap to read, but is no count, because rollbacks use up ids. */
@@ -61,11 +60,9 @@ public final class HandlerTable implements AutoCloseable {
         .select(
             "select message_group, number, pg_xact_commit_timestamp(xmin) from done where id > ?",
             id)
-        .map(
-            (row, context) ->
-                Map.entry(
-                    new Topic.Entry(row.getString(1), row.getInt(2)),
-                    row.getTimestamp(3).toInstant()))
+        .map((row, context) ->
+            Map.entry(
+                new Topic.Entry(row.getString(1), row.getInt(2)), row.getTimestamp(3).toInstant()))
         .list();
   }
 

@@ -138,11 +138,9 @@ public final class Soak implements AutoCloseable {
     List<Long> repeatedAfter =
         database
             .select(REPEATS)
-            .map(
-                (row, context) ->
-                    Duration.between(
-                            row.getTimestamp(1).toInstant(), row.getTimestamp(2).toInstant())
-                        .toSeconds())
+            .map((row, context) ->
+                Duration.between(row.getTimestamp(1).toInstant(), row.getTimestamp(2).toInstant())
+                    .toSeconds())
             .list();
     List<String> violations = new ArrayList<>();
     if (missing != 0) {

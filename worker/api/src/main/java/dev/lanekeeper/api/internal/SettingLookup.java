@@ -81,10 +81,8 @@ public final class SettingLookup implements HandlerSettings {
   public String text(String name) {
     String value =
         find(name)
-            .orElseThrow(
-                () ->
-                    invalid(
-                        name, "is missing; add it to the settings file, or set " + variable(name)));
+            .orElseThrow(() ->
+                invalid(name, "is missing; add it to the settings file, or set " + variable(name)));
     valuesRead.put(name, value);
     return value;
   }

@@ -78,11 +78,10 @@ class CanonicalJsonTest {
       Map<String, JsonNode> sorted = new TreeMap<>();
       node.properties().forEach(member -> sorted.put(member.getKey(), member.getValue()));
       generator.writeStartObject();
-      sorted.forEach(
-          (name, value) -> {
-            generator.writeName(name);
-            jackson(generator, value, numbers);
-          });
+      sorted.forEach((name, value) -> {
+        generator.writeName(name);
+        jackson(generator, value, numbers);
+      });
       generator.writeEndObject();
     } else if (node.isArray()) {
       generator.writeStartArray();

@@ -20,11 +20,10 @@ public final class BoundedClose {
    */
   public static boolean close(AutoCloseable client, Duration limit) {
     FutureTask<Boolean> task =
-        new FutureTask<>(
-            () -> {
-              client.close();
-              return true;
-            });
+        new FutureTask<>(() -> {
+          client.close();
+          return true;
+        });
     Thread thread = new Thread(task, "bounded-close");
     thread.setDaemon(true);
     thread.start();

@@ -119,11 +119,10 @@ public final class ClientOverrides {
         .filter(inherited -> !inherited.isSynthetic())
         .findFirst()
         .filter(inherited -> (inherited.getModifiers() & (Modifier.PRIVATE | Modifier.STATIC)) == 0)
-        .filter(
-            inherited ->
-                methodsLike(own, own.getDeclaringClass())
-                    .map(Method::getReturnType)
-                    .anyMatch(inherited.getReturnType()::equals))
+        .filter(inherited ->
+            methodsLike(own, own.getDeclaringClass())
+                .map(Method::getReturnType)
+                .anyMatch(inherited.getReturnType()::equals))
         .isPresent();
   }
 

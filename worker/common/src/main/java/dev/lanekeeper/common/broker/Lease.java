@@ -112,12 +112,11 @@ public final class Lease {
     long requestedAt = nanoTime.getAsLong();
     extending =
         call.changeInvisibleTime(view, length)
-            .handle(
-                (done, failure) -> {
-                  recordExtension(requestedAt, failure == null);
-                  listener.extended(failure == null);
-                  return null;
-                });
+            .handle((done, failure) -> {
+              recordExtension(requestedAt, failure == null);
+              listener.extended(failure == null);
+              return null;
+            });
   }
 
   /** Records the result of an extension. Results may arrive late and out of order. */

@@ -85,13 +85,12 @@ final class ProxySelector extends LoadBalancer {
     Subchannel connection =
         channel.createSubchannel(CreateSubchannelArgs.newBuilder().setAddresses(address).build());
     candidates.put(address, connection);
-    connection.start(
-        change -> {
-          if (connection.equals(candidates.get(address))
-              && (selected == null || selected.equals(address))) {
-            changed(address, connection, change);
-          }
-        });
+    connection.start(change -> {
+      if (connection.equals(candidates.get(address))
+          && (selected == null || selected.equals(address))) {
+        changed(address, connection, change);
+      }
+    });
     connection.requestConnection();
     cancelNextAttempt();
     nextAttempt =

@@ -120,13 +120,12 @@ public final class ReceiveBudget {
         int messages = (int) Math.max(1, Math.min(request.messages(), bytes / expectedSize));
         Reservation reservation = new Reservation(messages, messages * expectedSize);
         reservedBytes += reservation.bytes;
-        grants.add(
-            () -> {
-              reservation.expireLater();
-              if (!request.result().complete(Optional.of(reservation))) {
-                reservation.end();
-              }
-            });
+        grants.add(() -> {
+          reservation.expireLater();
+          if (!request.result().complete(Optional.of(reservation))) {
+            reservation.end();
+          }
+        });
       }
     }
     grants.forEach(Runnable::run);

@@ -46,9 +46,8 @@ public final class ConnectionKeeper implements AutoCloseable {
   /** Returns this thread's keeper, if it can lend a connection of the source. */
   static Optional<ConnectionKeeper> freeFor(BorrowedConnections source) {
     return Optional.ofNullable(CURRENT.get())
-        .filter(
-            keeper ->
-                keeper.source == null || (keeper.source.equals(source) && keeper.idle != null));
+        .filter(keeper ->
+            keeper.source == null || (keeper.source.equals(source) && keeper.idle != null));
   }
 
   /** Returns whether a connection is ready for a further transaction, and need not return yet. */

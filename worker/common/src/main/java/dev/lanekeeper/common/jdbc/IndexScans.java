@@ -28,13 +28,12 @@ public final class IndexScans {
 
   /** Runs statements in a transaction. The settings end with it. */
   public static <T> T call(Handle handle, Function<Handle, T> statements) {
-    return handle.inTransaction(
-        transaction -> {
-          if (isPostgres(transaction)) {
-            transaction.createQuery(SETTINGS).mapTo(String.class).one();
-          }
-          return statements.apply(transaction);
-        });
+    return handle.inTransaction(transaction -> {
+      if (isPostgres(transaction)) {
+        transaction.createQuery(SETTINGS).mapTo(String.class).one();
+      }
+      return statements.apply(transaction);
+    });
   }
 
   private static boolean isPostgres(Handle handle) {

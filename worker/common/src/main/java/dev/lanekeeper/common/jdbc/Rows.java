@@ -44,14 +44,13 @@ public final class Rows {
   public static <T> List<T> list(
       Handle handle, String consumerGroup, Class<T> type, String sql, Map<String, ?> parameters) {
     Query query = handle.createQuery(sql).bind("consumer_group", consumerGroup);
-    parameters.forEach(
-        (name, value) -> {
-          if (value instanceof Collection<?> values) {
-            query.bindList(name, values);
-          } else {
-            query.bindByType(name, value, value.getClass());
-          }
-        });
+    parameters.forEach((name, value) -> {
+      if (value instanceof Collection<?> values) {
+        query.bindList(name, values);
+      } else {
+        query.bindByType(name, value, value.getClass());
+      }
+    });
     return of(query, type).list();
   }
 
@@ -60,16 +59,14 @@ public final class Rows {
    */
   private static Optional<ColumnMapper<?>> columnMapper(Type type, ConfigRegistry config) {
     if (type == Instant.class) {
-      return Optional.of(
-          (row, column, context) ->
-              Optional.ofNullable(row.getTimestamp(column)).map(Timestamp::toInstant).orElse(null));
+      return Optional.of((row, column, context) ->
+          Optional.ofNullable(row.getTimestamp(column)).map(Timestamp::toInstant).orElse(null));
     }
     return type instanceof Class<?> constants && constants.isEnum()
-        ? Optional.of(
-            (row, column, context) ->
-                Optional.ofNullable(row.getString(column))
-                    .map(label -> constant(constants, label))
-                    .orElse(null))
+        ? Optional.of((row, column, context) ->
+            Optional.ofNullable(row.getString(column))
+                .map(label -> constant(constants, label))
+                .orElse(null))
         : Optional.empty();
   }
 

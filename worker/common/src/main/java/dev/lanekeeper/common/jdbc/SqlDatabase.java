@@ -107,12 +107,11 @@ public class SqlDatabase {
       String productName = metaData.getDatabaseProductName();
       DatabaseProduct product =
           DatabaseProduct.ofUrl(metaData.getURL())
-              .orElseThrow(
-                  () ->
-                      new IllegalArgumentException(
-                          "the data source connects to "
-                              + productName
-                              + "; use a driver of H2, PostgreSQL, MariaDB or MySQL"));
+              .orElseThrow(() ->
+                  new IllegalArgumentException(
+                      "the data source connects to "
+                          + productName
+                          + "; use a driver of H2, PostgreSQL, MariaDB or MySQL"));
       StatementTranslator translator =
           product == DatabaseProduct.H2
               ? new StatementTranslator(
@@ -162,9 +161,8 @@ public class SqlDatabase {
 
   /** Asks an embedded database for its file; empty if it is in memory. */
   public final Optional<String> embeddedFile() {
-    return reading.withHandle(
-        handle ->
-            handle.select("select database_path() || '.mv.db'").mapTo(String.class).findOne());
+    return reading.withHandle(handle ->
+        handle.select("select database_path() || '.mv.db'").mapTo(String.class).findOne());
   }
 
   /** Returns the Jdbi instance for transactions. Its connections are {@link GuardedConnection}s. */

@@ -136,12 +136,11 @@ public final class SqlFailures {
   public static boolean isUnavailable(Throwable failure) {
     return isConnectionFailure(failure)
         || Causes.of(failure).stream()
-            .anyMatch(
-                cause ->
-                    cause instanceof SQLException sql
-                        && (isMissingConnection(sql)
-                            || SHUTDOWN_STATES.contains(String.valueOf(sql.getSQLState()))
-                            || SHUTDOWN_CODES.contains(sql.getErrorCode())));
+            .anyMatch(cause ->
+                cause instanceof SQLException sql
+                    && (isMissingConnection(sql)
+                        || SHUTDOWN_STATES.contains(String.valueOf(sql.getSQLState()))
+                        || SHUTDOWN_CODES.contains(sql.getErrorCode())));
   }
 
   /** Returns whether a connection failed, or PostgreSQL terminated its session. */
@@ -149,20 +148,17 @@ public final class SqlFailures {
     return Causes.of(failure).stream()
         .filter(SQLException.class::isInstance)
         .map(sql -> String.valueOf(((SQLException) sql).getSQLState()))
-        .anyMatch(
-            state ->
-                state.startsWith("08")
-                    || state.equals("57P01")
-                    || state.equals(DRIVER_HAS_RECONNECTED));
+        .anyMatch(state ->
+            state.startsWith("08")
+                || state.equals("57P01")
+                || state.equals(DRIVER_HAS_RECONNECTED));
   }
 
   /** Returns whether the driver has replaced a lost session, so that its connection works again. */
   public static boolean hasDriverReconnected(Throwable failure) {
     return Causes.of(failure).stream()
-        .anyMatch(
-            cause ->
-                cause instanceof SQLException sql
-                    && DRIVER_HAS_RECONNECTED.equals(sql.getSQLState()));
+        .anyMatch(cause ->
+            cause instanceof SQLException sql && DRIVER_HAS_RECONNECTED.equals(sql.getSQLState()));
   }
 
   /**
@@ -171,11 +167,10 @@ public final class SqlFailures {
    */
   public static boolean isStaleType(Throwable failure) {
     return Causes.of(failure).stream()
-        .anyMatch(
-            cause ->
-                cause instanceof SQLException sql
-                    && "XX000".equals(sql.getSQLState())
-                    && String.valueOf(sql.getMessage()).contains("cache lookup failed for type"));
+        .anyMatch(cause ->
+            cause instanceof SQLException sql
+                && "XX000".equals(sql.getSQLState())
+                && String.valueOf(sql.getMessage()).contains("cache lookup failed for type"));
   }
 
   /**
@@ -184,10 +179,9 @@ public final class SqlFailures {
    */
   public static boolean isExhaustedPool(Throwable failure) {
     return Causes.of(failure).stream()
-        .anyMatch(
-            cause ->
-                cause instanceof SQLTransientConnectionException sql
-                    && sql.getSQLState() == null
-                    && sql.getCause() == null);
+        .anyMatch(cause ->
+            cause instanceof SQLTransientConnectionException sql
+                && sql.getSQLState() == null
+                && sql.getCause() == null);
   }
 }

@@ -35,10 +35,9 @@ public interface ClassicSenders {
     ClassicClientVersion.requireSupported(ClassicSenders.class.getClassLoader());
     return ServiceLoader.load(ClassicSenders.class, ClassicSenders.class.getClassLoader())
         .findFirst()
-        .orElseThrow(
-            () ->
-                new ProgramException(
-                    ErrorCategory.CONFIGURATION,
-                    "sending without a proxy needs the dependency dev.lanekeeper:lanekeeper-pull"));
+        .orElseThrow(() ->
+            new ProgramException(
+                ErrorCategory.CONFIGURATION,
+                "sending without a proxy needs the dependency dev.lanekeeper:lanekeeper-pull"));
   }
 }

@@ -116,9 +116,8 @@ public final class GroupDispatcher<T extends Dispatchable> {
       var unused =
           sender
               .send(pending.message())
-              .whenComplete(
-                  (stored, failure) ->
-                      events.add(SendEvent.response(pending, attempt, stored, failure)));
+              .whenComplete((stored, failure) ->
+                  events.add(SendEvent.response(pending, attempt, stored, failure)));
     } catch (RuntimeException failure) { // The client rejects some messages synchronously.
       events.add(SendEvent.response(pending, attempt, null, failure));
     }

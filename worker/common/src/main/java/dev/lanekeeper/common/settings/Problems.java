@@ -22,12 +22,11 @@ public final class Problems {
 
   /** Records a usage error if the condition is false. */
   public Problems require(boolean condition, CharSequence message) {
-    return collect(
-        () -> {
-          if (!condition) {
-            throw new ProgramException(ErrorCategory.USAGE, message);
-          }
-        });
+    return collect(() -> {
+      if (!condition) {
+        throw new ProgramException(ErrorCategory.USAGE, message);
+      }
+    });
   }
 
   /** Records a usage error for each of the settings whose given value is invalid. */

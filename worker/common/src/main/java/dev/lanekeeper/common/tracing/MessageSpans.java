@@ -112,13 +112,12 @@ public final class MessageSpans {
             .setAttribute(BODY_SIZE, (long) message.bodyBytes());
     message.consumerGroup().ifPresent(group -> builder.setAttribute(CONSUMER_GROUP, group));
     message.messageId().ifPresent(id -> builder.setAttribute(MESSAGE_ID, id));
-    ATTRIBUTE_BY_PROPERTY.forEach(
-        (property, attribute) -> {
-          String value = message.properties().get(property);
-          if (value != null) {
-            builder.setAttribute(attribute, value);
-          }
-        });
+    ATTRIBUTE_BY_PROPERTY.forEach((property, attribute) -> {
+      String value = message.properties().get(property);
+      if (value != null) {
+        builder.setAttribute(attribute, value);
+      }
+    });
     return builder;
   }
 

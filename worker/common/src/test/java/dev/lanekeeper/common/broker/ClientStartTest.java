@@ -58,13 +58,12 @@ class ClientStartTest {
     try (ServerSocket slow = listen()) {
       String client =
           start(slow.getLocalPort(), false, Duration.ofSeconds(20))
-              .start(
-                  () -> {
-                    if (starts.incrementAndGet() < 3) {
-                      throw new IllegalStateException("FAILED", new TimeoutException());
-                    }
-                    return "client";
-                  });
+              .start(() -> {
+                if (starts.incrementAndGet() < 3) {
+                  throw new IllegalStateException("FAILED", new TimeoutException());
+                }
+                return "client";
+              });
       assertThat(client).isEqualTo("client");
     }
   }
@@ -73,14 +72,12 @@ class ClientStartTest {
   void linkageErrorIsNeitherRetriedNorAnOutage() throws IOException {
     AtomicInteger starts = new AtomicInteger();
     try (ServerSocket proxy = listen()) {
-      assertThatThrownBy(
-              () ->
-                  start(proxy.getLocalPort(), false, Duration.ofSeconds(20))
-                      .start(
-                          () -> {
-                            starts.incrementAndGet();
-                            throw new NoSuchMethodError("setNamespaceV2");
-                          }))
+      assertThatThrownBy(() ->
+              start(proxy.getLocalPort(), false, Duration.ofSeconds(20))
+                  .start(() -> {
+                    starts.incrementAndGet();
+                    throw new NoSuchMethodError("setNamespaceV2");
+                  }))
           .hasMessageContaining("setNamespaceV2")
           .extracting("category")
           .isEqualTo(ErrorCategory.CONFIGURATION);
@@ -103,13 +100,12 @@ class ClientStartTest {
               Duration.ofSeconds(20));
 
       String client =
-          start.start(
-              () -> {
-                if (starts.incrementAndGet() < 3) {
-                  throw new NotFoundException(40403, "r", "no group");
-                }
-                return "client";
-              });
+          start.start(() -> {
+            if (starts.incrementAndGet() < 3) {
+              throw new NotFoundException(40403, "r", "no group");
+            }
+            return "client";
+          });
       assertThat(client).isEqualTo("client");
     }
   }
@@ -120,13 +116,11 @@ class ClientStartTest {
     try (ServerSocket clear = listen()) {
       ClientStart start = start(clear.getLocalPort(), false, Duration.ofSeconds(20));
 
-      assertThatThrownBy(
-              () ->
-                  start.start(
-                      () -> {
-                        starts.incrementAndGet();
-                        throw new NotFoundException(40402, "r", "No topic route info");
-                      }))
+      assertThatThrownBy(() ->
+              start.start(() -> {
+                starts.incrementAndGet();
+                throw new NotFoundException(40402, "r", "No topic route info");
+              }))
           .isInstanceOf(ProgramException.class);
       assertThat(starts).hasValue(1);
     }
@@ -180,11 +174,10 @@ class ClientStartTest {
         catchThrowableOfType(
             ProgramException.class,
             () ->
-                start.start(
-                    () -> {
-                      goOn.await();
-                      return client;
-                    }));
+                start.start(() -> {
+                  goOn.await();
+                  return client;
+                }));
     assertThat(failure.category()).isEqualTo(ErrorCategory.UNAVAILABLE);
     assertThat(closed.getCount()).isEqualTo(1);
     goOn.countDown();
@@ -229,13 +222,12 @@ class ClientStartTest {
         ProgramException.class,
         () ->
             start(port, tls, deadline)
-                .start(
-                    () ->
-                        ClientServiceProvider.loadService()
-                            .newProducerBuilder()
-                            .setClientConfiguration(configuration)
-                            .setTopics("ledger")
-                            .build()));
+                .start(() ->
+                    ClientServiceProvider.loadService()
+                        .newProducerBuilder()
+                        .setClientConfiguration(configuration)
+                        .setTopics("ledger")
+                        .build()));
   }
 
   private static ClientStart start(int port, boolean tls) {
@@ -254,23 +246,22 @@ class ClientStartTest {
   /** Answers each connection with these bytes, until the socket is closed. */
   private static void answer(ServerSocket server, byte[] bytes) {
     Thread thread =
-        new Thread(
-            () -> {
-              while (!server.isClosed()) {
-                try (Socket socket = server.accept();
-                    InputStream in = socket.getInputStream()) {
-                  in.readNBytes(24);
-                  socket.getOutputStream().write(bytes);
-                  socket.shutdownOutput();
-                  // A close with bytes unread is a reset, which can overtake the answer.
-                  in.transferTo(OutputStream.nullOutputStream());
-                } catch (IOException closed) {
-                  if (!server.isClosed()) {
-                    throw new UncheckedIOException(closed);
-                  }
-                }
+        new Thread(() -> {
+          while (!server.isClosed()) {
+            try (Socket socket = server.accept();
+                InputStream in = socket.getInputStream()) {
+              in.readNBytes(24);
+              socket.getOutputStream().write(bytes);
+              socket.shutdownOutput();
+              // A close with bytes unread is a reset, which can overtake the answer.
+              in.transferTo(OutputStream.nullOutputStream());
+            } catch (IOException closed) {
+              if (!server.isClosed()) {
+                throw new UncheckedIOException(closed);
               }
-            });
+            }
+          }
+        });
     thread.setDaemon(true);
     thread.start();
   }

@@ -40,10 +40,9 @@ class LeaseTest {
   void extensionIsDueBeforeHalfOfTheLeaseHasElapsed() {
     assertThat(timer.getQueue())
         .singleElement()
-        .satisfies(
-            task ->
-                assertThat(((Delayed) task).getDelay(TimeUnit.NANOSECONDS))
-                    .isLessThan(LENGTH.toNanos() / 2));
+        .satisfies(task ->
+            assertThat(((Delayed) task).getDelay(TimeUnit.NANOSECONDS))
+                .isLessThan(LENGTH.toNanos() / 2));
   }
 
   @Test

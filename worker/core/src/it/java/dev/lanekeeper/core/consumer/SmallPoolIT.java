@@ -97,11 +97,10 @@ class SmallPoolIT {
   @Test
   void allMessagesSettleDuringMaintenanceWithoutAConnectionTimeout() throws Exception {
     CountDownLatch never = new CountDownLatch(1);
-    fixture.handlerDoes(
-        (message, handle) -> {
-          assertThat(never.await(HANDLER.toMillis(), TimeUnit.MILLISECONDS)).isFalse();
-          return Optional.empty();
-        });
+    fixture.handlerDoes((message, handle) -> {
+      assertThat(never.await(HANDLER.toMillis(), TimeUnit.MILLISECONDS)).isFalse();
+      return Optional.empty();
+    });
     List<CompletableFuture<Outcome>> outcomes =
         lanes
             .submit(

@@ -36,29 +36,27 @@ class ContentionIT {
       fixture
           .database()
           .jdbi()
-          .useHandle(
-              handle -> {
-                handle.execute("create table stock (id integer primary key, sold integer)");
-                IntStream.range(0, ARTICLES + HANDLERS)
-                    .forEach(id -> handle.execute("insert into stock values (?, 0)", id));
-              });
+          .useHandle(handle -> {
+            handle.execute("create table stock (id integer primary key, sold integer)");
+            IntStream.range(0, ARTICLES + HANDLERS)
+                .forEach(id -> handle.execute("insert into stock values (?, 0)", id));
+          });
       int[] articles = new Random(TestOptions.seed(1)).ints(ORDERS, 0, ARTICLES).toArray();
       AtomicInteger calls = new AtomicInteger();
       CyclicBarrier allHoldALock = new CyclicBarrier(HANDLERS);
-      fixture.handlerDoes(
-          (message, handle) -> {
-            // By chance, a single deadlock can end the sharing. These calls make two at once.
-            int call = calls.getAndIncrement();
-            if (call < HANDLERS) {
-              handle.execute(LOCK, ARTICLES + call);
-              allHoldALock.await(1, TimeUnit.MINUTES);
-              handle.execute(LOCK, ARTICLES + (call ^ 1));
-            }
-            handle.execute(
-                "update stock set sold = sold + 1 where id = ?",
-                articles[Integer.parseInt(message.messageGroup())]);
-            return Optional.empty();
-          });
+      fixture.handlerDoes((message, handle) -> {
+        // By chance, a single deadlock can end the sharing. These calls make two at once.
+        int call = calls.getAndIncrement();
+        if (call < HANDLERS) {
+          handle.execute(LOCK, ARTICLES + call);
+          allHoldALock.await(1, TimeUnit.MINUTES);
+          handle.execute(LOCK, ARTICLES + (call ^ 1));
+        }
+        handle.execute(
+            "update stock set sold = sold + 1 where id = ?",
+            articles[Integer.parseInt(message.messageGroup())]);
+        return Optional.empty();
+      });
       fixture.setMessagesPerTransaction(16);
 
       try (LaneWorker worker = new LaneWorker(fixture, HANDLERS)) {

@@ -66,11 +66,10 @@ class KeptConnectionsIT {
                       : "set lock_timeout = 77"));
       List<String> before = inEachSession(fixture, pool, handle -> state(product, handle));
       Set<Integer> active = ConcurrentHashMap.newKeySet();
-      fixture.handlerDoes(
-          (message, handle) -> {
-            active.add(pool.activeConnections().getAsInt());
-            return Optional.empty();
-          });
+      fixture.handlerDoes((message, handle) -> {
+        active.add(pool.activeConnections().getAsInt());
+        return Optional.empty();
+      });
       drain(fixture, 0); // Creates the groups.
       int trips = proxy.roundTrips();
 
@@ -106,15 +105,14 @@ class KeptConnectionsIT {
         new ProcessingFixture(product, TestDatabases.newUrl(product))) {
       ApplicationPool pool = fixture.borrowFrom(ApplicationPool.Kind.HIKARI);
       AtomicInteger calls = new AtomicInteger();
-      fixture.handlerDoes(
-          (message, handle) -> {
-            switch (calls.incrementAndGet()) {
-              case 50 -> handle.execute("delete from no_such_table");
-              case 100 -> Wrappers.physical(handle.getConnection()).close();
-              default -> {}
-            }
-            return Optional.empty();
-          });
+      fixture.handlerDoes((message, handle) -> {
+        switch (calls.incrementAndGet()) {
+          case 50 -> handle.execute("delete from no_such_table");
+          case 100 -> Wrappers.physical(handle.getConnection()).close();
+          default -> {}
+        }
+        return Optional.empty();
+      });
 
       drain(fixture, 0);
 
@@ -139,12 +137,11 @@ class KeptConnectionsIT {
   private static <T> List<T> inEachSession(
       ProcessingFixture fixture, ApplicationPool pool, Function<Handle, T> action) {
     Jdbi jdbi =
-        Jdbi.create(
-            () -> {
-              Connection connection = pool.dataSource().getConnection();
-              connection.setAutoCommit(true);
-              return connection;
-            });
+        Jdbi.create(() -> {
+          Connection connection = pool.dataSource().getConnection();
+          connection.setAutoCommit(true);
+          return connection;
+        });
     List<Handle> handles =
         Stream.generate(jdbi::open).limit(fixture.database().poolSize()).toList();
     try {

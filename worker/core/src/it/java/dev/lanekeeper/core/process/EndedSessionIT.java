@@ -65,23 +65,21 @@ class EndedSessionIT {
 
   @Test
   void beforeAStatementThatAFrameworkQuotes() {
-    assertReportedPlainly(
-        handle -> {
-          try {
-            handle.execute(INSERT, VALUE);
-          } catch (JdbiException failure) {
-            throw new IllegalStateException("SQL [" + INSERT + "]", failure.getCause());
-          }
-        });
+    assertReportedPlainly(handle -> {
+      try {
+        handle.execute(INSERT, VALUE);
+      } catch (JdbiException failure) {
+        throw new IllegalStateException("SQL [" + INSERT + "]", failure.getCause());
+      }
+    });
   }
 
   private void assertReportedPlainly(Consumer<Handle> rest) {
-    fixture.handlerDoes(
-        (message, handle) -> {
-          endSessionOf(handle);
-          rest.accept(handle);
-          return Optional.empty();
-        });
+    fixture.handlerDoes((message, handle) -> {
+      endSessionOf(handle);
+      rest.accept(handle);
+      return Optional.empty();
+    });
 
     fixture.process(Messages.sequenced("A", 1));
 
@@ -99,11 +97,10 @@ class EndedSessionIT {
             .mapTo(Integer.class)
             .one();
     Jdbi.create(fixture.url())
-        .useHandle(
-            handle ->
-                handle.execute(
-                    isPostgres
-                        ? "select pg_terminate_backend(" + session + ", 10000)"
-                        : "kill " + session));
+        .useHandle(handle ->
+            handle.execute(
+                isPostgres
+                    ? "select pg_terminate_backend(" + session + ", 10000)"
+                    : "kill " + session));
   }
 }

@@ -32,39 +32,34 @@ class LostConnectionIT {
 
   @Test
   void handlerAboveTheIdleTimeoutUsesItsAttempts() {
-    assertParkedWithoutOutage(
-        (message, handle) -> {
-          long session = handle.select("select connection_id()").mapTo(Long.class).one();
-          // Druid's firewall would refuse the comment.
-          PlainStatements.execute(
-              Wrappers.physical(handle.getConnection()),
-              "set wait_timeout = 1 /*M! , idle_transaction_timeout = 1 */");
-          await()
-              .until(
-                  () ->
-                      fixture
-                          .query(
-                              "select 1 from information_schema.processlist where id = " + session)
-                          .isEmpty());
-          return Optional.empty();
-        });
+    assertParkedWithoutOutage((message, handle) -> {
+      long session = handle.select("select connection_id()").mapTo(Long.class).one();
+      // Druid's firewall would refuse the comment.
+      PlainStatements.execute(
+          Wrappers.physical(handle.getConnection()),
+          "set wait_timeout = 1 /*M! , idle_transaction_timeout = 1 */");
+      await()
+          .until(() ->
+              fixture
+                  .query("select 1 from information_schema.processlist where id = " + session)
+                  .isEmpty());
+      return Optional.empty();
+    });
   }
 
   /** MySQL does not limit updates, so the driver's socket timeout ends them. */
   @Test
   void updateAboveTheSocketTimeoutUsesItsAttempts() {
-    assertParkedWithoutOutage(
-        (message, handle) -> {
-          handle.getConnection().setNetworkTimeout(Runnable::run, 20);
-          handle.execute("update message_group set held_count = sleep(0.3) where name = 'A'");
-          return Optional.empty();
-        });
+    assertParkedWithoutOutage((message, handle) -> {
+      handle.getConnection().setNetworkTimeout(Runnable::run, 20);
+      handle.execute("update message_group set held_count = sleep(0.3) where name = 'A'");
+      return Optional.empty();
+    });
   }
 
   private void assertParkedWithoutOutage(MessageHandler slow) {
-    fixture.handlerDoes(
-        (message, handle) ->
-            message.messageGroup().equals("A") ? slow.handle(message, handle) : Optional.empty());
+    fixture.handlerDoes((message, handle) ->
+        message.messageGroup().equals("A") ? slow.handle(message, handle) : Optional.empty());
     RawMessage raw = unsequenced("A", "slow");
     TestDelivery state = TestDelivery.first();
     for (int i = 1; fixture.process(raw, state) instanceof Outcome.TryAgain; i++) {

@@ -74,13 +74,12 @@ class ReconnectingDriverIT {
   void messageThatAlwaysLosesItsSessionOnAnApplicationsPoolIsParked() {
     try (ProcessingFixture fixture = fixture("sequential")) {
       fixture.borrowFrom(ApplicationPool.Kind.HIKARI);
-      fixture.handlerDoes(
-          (message, handle) -> {
-            if (message.messageGroup().equals("A")) {
-              cutOnly(handle);
-            }
-            return Optional.of(session(handle));
-          });
+      fixture.handlerDoes((message, handle) -> {
+        if (message.messageGroup().equals("A")) {
+          cutOnly(handle);
+        }
+        return Optional.of(session(handle));
+      });
       TestDelivery delivery = TestDelivery.first();
 
       for (int i = 1;
@@ -109,10 +108,9 @@ class ReconnectingDriverIT {
       }
       await()
           .ignoreExceptions()
-          .untilAsserted(
-              () ->
-                  assertThat(database.jdbi().withHandle(ReconnectingDriverIT::session))
-                      .isEqualTo("+08:00 7"));
+          .untilAsserted(() ->
+              assertThat(database.jdbi().withHandle(ReconnectingDriverIT::session))
+                  .isEqualTo("+08:00 7"));
     }
   }
 
@@ -129,14 +127,13 @@ class ReconnectingDriverIT {
   }
 
   private void processWithFailover(ProcessingFixture fixture) {
-    fixture.handlerDoes(
-        (message, handle) -> {
-          sessions.add(session(handle));
-          if (sessions.size() == 1) {
-            cutOnly(handle);
-          }
-          return Optional.of(session(handle));
-        });
+    fixture.handlerDoes((message, handle) -> {
+      sessions.add(session(handle));
+      if (sessions.size() == 1) {
+        cutOnly(handle);
+      }
+      return Optional.of(session(handle));
+    });
 
     assertThat(fixture.processWithRetries(unsequenced("A", "1")))
         .isInstanceOf(Outcome.Applied.class);

@@ -70,15 +70,13 @@ class ApplicationPoolIT {
             assertThat(handle.select(sessionQuery(product)).mapTo(String.class).one())
                 .startsWith("3");
           });
-      assertThatThrownBy(
-              () ->
-                  database
-                      .jdbi()
-                      .useTransaction(
-                          handle -> {
-                            insert(handle, "failed");
-                            insert(handle, "failed");
-                          }))
+      assertThatThrownBy(() ->
+              database
+                  .jdbi()
+                  .useTransaction(handle -> {
+                    insert(handle, "failed");
+                    insert(handle, "failed");
+                  }))
           .isInstanceOf(JdbiException.class);
 
       assertThat(TestDatabases.query(database.reading(), "select name from consumer_handler"))
@@ -100,12 +98,11 @@ class ApplicationPoolIT {
 
       try (Handle handle = SqlDatabase.borrowing(pool.dataSource(), SETTINGS).jdbi().open()) {
         for (int round = 0; round < 2; round++) {
-          handle.useTransaction(
-              transaction -> {
-                int rows = transaction.select("select n from note").mapToMap().list().size();
-                other.execute("insert into note values (1)");
-                assertThat(transaction.select("select n from note").mapToMap()).hasSize(rows + 1);
-              });
+          handle.useTransaction(transaction -> {
+            int rows = transaction.select("select n from note").mapToMap().list().size();
+            other.execute("insert into note values (1)");
+            assertThat(transaction.select("select n from note").mapToMap()).hasSize(rows + 1);
+          });
           assertThat(handle.select(session).mapTo(String.class).one()).startsWith("3 3 ");
         }
       }

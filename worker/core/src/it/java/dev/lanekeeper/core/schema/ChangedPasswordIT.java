@@ -66,10 +66,9 @@ class ChangedPasswordIT {
           ReservedConnection reserved = database.reserve(System::nanoTime)) {
         await()
             .atMost(Duration.ofMinutes(1))
-            .until(
-                () ->
-                    database.dataSource().getHikariPoolMXBean().getIdleConnections()
-                        >= IDLE_CONNECTIONS);
+            .until(() ->
+                database.dataSource().getHikariPoolMXBean().getIdleConnections()
+                    >= IDLE_CONNECTIONS);
         administrator.execute("alter user shop password 'second-secret'");
 
         assertThat(TestDatabases.query(reserved.jdbi(), "select 'beat'")).containsExactly("beat");

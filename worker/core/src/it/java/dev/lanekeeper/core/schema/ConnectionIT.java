@@ -134,17 +134,12 @@ class ConnectionIT {
         owner.jdbi().useHandle(handle -> handle.execute(end));
         await()
             .atMost(Duration.ofSeconds(30))
-            .untilAsserted(
-                () ->
-                    assertThatThrownBy(
-                            () -> guest.reading().useHandle(handle -> handle.execute("select 1")))
-                        .satisfies(
-                            failure ->
-                                assertThat(SqlFailures.reason(failure).orElseThrow())
-                                    .isEqualTo(
-                                        "FATAL: role \""
-                                            + role
-                                            + "\" is not permitted to log in")));
+            .untilAsserted(() ->
+                assertThatThrownBy(
+                        () -> guest.reading().useHandle(handle -> handle.execute("select 1")))
+                    .satisfies(failure ->
+                        assertThat(SqlFailures.reason(failure).orElseThrow())
+                            .isEqualTo("FATAL: role \"" + role + "\" is not permitted to log in")));
       }
     }
   }

@@ -44,21 +44,19 @@ class H2CompactionIT {
   void bloatedFileShrinksAndHasAllCommitsAfterEachWrite() throws Exception {
     Path file = folder.resolve("orders.mv.db");
     Jdbi.create("jdbc:h2:file:" + folder.resolve("orders") + ";WRITE_DELAY=0;MAX_COMPACT_TIME=0")
-        .useHandle(
-            handle -> {
-              handle.execute("create table note (id int primary key, body varchar)");
-              handle.execute("create table total as select 0 as notes");
-              IntStream.range(0, 500).forEach(i -> addNote(handle));
-            });
+        .useHandle(handle -> {
+          handle.execute("create table note (id int primary key, body varchar)");
+          handle.execute("create table total as select 0 as notes");
+          IntStream.range(0, 500).forEach(i -> addNote(handle));
+        });
     long bloated = Files.size(file);
     SoftAssertions copies = new SoftAssertions();
     FilePathRec.register();
 
     try (Database database =
         Database.open(TestDatabases.settings("jdbc:h2:rec:" + folder.resolve("orders")))) {
-      FilePathRec.setRecorder(
-          (operation, name, data, position) ->
-              copies.assertThatCode(() -> assertComplete(file)).doesNotThrowAnyException());
+      FilePathRec.setRecorder((operation, name, data, position) ->
+          copies.assertThatCode(() -> assertComplete(file)).doesNotThrowAnyException());
       IntStream.range(0, 140).forEach(i -> database.jdbi().useHandle(this::addNote));
 
       assertThat(Files.size(file)).isLessThan(bloated / 3);
@@ -69,14 +67,13 @@ class H2CompactionIT {
   }
 
   private void addNote(Handle handle) {
-    handle.useTransaction(
-        transaction -> {
-          transaction.execute(
-              "insert into note values (?, ?)",
-              Integer.reverse(committed),
-              "x".repeat(committed % 300));
-          transaction.execute("update total set notes = notes + 1");
-        });
+    handle.useTransaction(transaction -> {
+      transaction.execute(
+          "insert into note values (?, ?)",
+          Integer.reverse(committed),
+          "x".repeat(committed % 300));
+      transaction.execute("update total set notes = notes + 1");
+    });
     committed++;
   }
 

@@ -95,10 +95,9 @@ class SchemaPartsIT {
         String table = tables.getString("TABLE_NAME").toLowerCase(Locale.ROOT);
         if (!table.equals(Schema.HISTORY)) {
           SchemaParts.read(connection, schema, table).stream()
-              .map(
-                  part ->
-                      (part.kind() + " " + part.table() + " " + String.join(" ", part.columns()))
-                          .strip())
+              .map(part ->
+                  (part.kind() + " " + part.table() + " " + String.join(" ", part.columns()))
+                      .strip())
               .sorted()
               .forEach(lines::add);
         }

@@ -53,18 +53,15 @@ class SessionMarkIT {
         application.setAutoCommit(false);
         PlainStatements.execute(application, "select 1");
 
-        assertThatThrownBy(
-                () ->
-                    jdbi.useTransaction(
-                        frozen -> {
-                          frozen.execute("select 1");
-                          await().pollDelay(Duration.ofSeconds(3)).until(() -> true);
-                          SessionMark.of(mark.newId()).endStalledSessions(otherWorker);
-                          await()
-                              .pollInSameThread()
-                              .until(
-                                  () -> frozen.select("select 1").mapTo(Integer.class).one() == 0);
-                        }))
+        assertThatThrownBy(() ->
+                jdbi.useTransaction(frozen -> {
+                  frozen.execute("select 1");
+                  await().pollDelay(Duration.ofSeconds(3)).until(() -> true);
+                  SessionMark.of(mark.newId()).endStalledSessions(otherWorker);
+                  await()
+                      .pollInSameThread()
+                      .until(() -> frozen.select("select 1").mapTo(Integer.class).one() == 0);
+                }))
             .isInstanceOf(JdbiException.class);
 
         assertThat(PlainStatements.query(application, "select 1")).isEqualTo("1");
@@ -88,12 +85,11 @@ class SessionMarkIT {
 
       try (Connection otherWorker = proxy.getConnection()) {
         await()
-            .until(
-                () -> {
-                  database.sessionSettings().mark().endStalledSessions(otherWorker);
-                  return !answeredByProxy.isEmpty()
-                      || PlainStatements.query(otherWorker, isConnected).equals("0");
-                });
+            .until(() -> {
+              database.sessionSettings().mark().endStalledSessions(otherWorker);
+              return !answeredByProxy.isEmpty()
+                  || PlainStatements.query(otherWorker, isConnected).equals("0");
+            });
       }
     }
     assertThat(answeredByProxy).isEmpty();

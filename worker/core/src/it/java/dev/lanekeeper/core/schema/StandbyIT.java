@@ -19,14 +19,13 @@ class StandbyIT {
       int backend =
           database
               .jdbi()
-              .withHandle(
-                  handle -> {
-                    int pid = handle.select("select pg_backend_pid()").mapTo(Integer.class).one();
-                    handle.execute("set session characteristics as transaction read only");
-                    assertThatThrownBy(() -> handle.execute("create table t (n int)"))
-                        .hasMessageContaining("read-only transaction");
-                    return pid;
-                  });
+              .withHandle(handle -> {
+                int pid = handle.select("select pg_backend_pid()").mapTo(Integer.class).one();
+                handle.execute("set session characteristics as transaction read only");
+                assertThatThrownBy(() -> handle.execute("create table t (n int)"))
+                    .hasMessageContaining("read-only transaction");
+                return pid;
+              });
       await().atMost(Duration.ofSeconds(10)).until(() -> !backends(database).contains(backend));
     }
   }
@@ -34,8 +33,7 @@ class StandbyIT {
   private static List<Integer> backends(Database database) {
     return database
         .jdbi()
-        .withHandle(
-            handle ->
-                handle.select("select pid from pg_stat_activity").mapTo(Integer.class).list());
+        .withHandle(handle ->
+            handle.select("select pid from pg_stat_activity").mapTo(Integer.class).list());
   }
 }

@@ -87,12 +87,11 @@ class TimeoutsIT {
         await()
             .atMost(Duration.ofSeconds(10))
             .ignoreExceptions()
-            .until(
-                () ->
-                    database
-                            .jdbi()
-                            .withHandle(handle -> handle.select(locked).mapTo(Integer.class).one())
-                        == 1);
+            .until(() ->
+                database
+                        .jdbi()
+                        .withHandle(handle -> handle.select(locked).mapTo(Integer.class).one())
+                    == 1);
         assertThatThrownBy(() -> queryOne(idle, "select 1"))
             .isInstanceOfSatisfying(
                 SQLException.class,

@@ -59,9 +59,8 @@ class SharedDatabaseIT {
           new WorkerRow.Identity(member.consumerGroup(), "t", "host", 1, "1", "simple", List.of());
       database
           .jdbi()
-          .useHandle(
-              handle ->
-                  new WorkerRows().insert(handle, member.id(), identity, WorkerState.RECEIVING));
+          .useHandle(handle ->
+              new WorkerRows().insert(handle, member.id(), identity, WorkerState.RECEIVING));
       member.setReceiving(true);
     }
   }
@@ -128,20 +127,17 @@ class SharedDatabaseIT {
     start(SqlDatabase.borrowing(pool, database.sessionSettings()));
     await()
         .atMost(TIMEOUT)
-        .until(
-            () ->
-                members.stream().allMatch(member -> member.isCovered() && !member.has(Kind.PAUSE)));
+        .until(() ->
+            members.stream().allMatch(member -> member.isCovered() && !member.has(Kind.PAUSE)));
     List<Handle> taken = Stream.generate(() -> Jdbi.open(pool)).limit(connections).toList();
     execute("update worker set heartbeats = 0");
 
     await()
         .atMost(TIMEOUT)
-        .until(
-            () ->
-                TestDatabases.query(
-                            database.reading(), "select id from worker where heartbeats >= 2")
-                        .size()
-                    == members.size());
+        .until(() ->
+            TestDatabases.query(database.reading(), "select id from worker where heartbeats >= 2")
+                    .size()
+                == members.size());
     scheduler.close();
     taken.forEach(Handle::close);
   }

@@ -242,10 +242,9 @@ public final class Brokers {
    */
   public static boolean lacksRight(IOException failure) {
     return Causes.of(failure).stream()
-        .anyMatch(
-            cause ->
-                cause instanceof AccessDeniedException
-                    && MISSING_RIGHT.matcher(String.valueOf(cause.getMessage())).find());
+        .anyMatch(cause ->
+            cause instanceof AccessDeniedException
+                && MISSING_RIGHT.matcher(String.valueOf(cause.getMessage())).find());
   }
 
   private JsonNode route() throws IOException {

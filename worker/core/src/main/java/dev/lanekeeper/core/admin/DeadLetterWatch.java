@@ -94,9 +94,8 @@ public final class DeadLetterWatch implements Runnable {
   public Map<String, Long> endOffsets() {
     try {
       return brokers
-          .request(
-              (broker, queues, connection) ->
-                  List.of(Map.entry(broker, Math.max(0, offsets.end(connection, QUEUE)))))
+          .request((broker, queues, connection) ->
+              List.of(Map.entry(broker, Math.max(0, offsets.end(connection, QUEUE)))))
           .stream()
           .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     } catch (IOException | RuntimeException unavailable) {
@@ -109,13 +108,12 @@ public final class DeadLetterWatch implements Runnable {
   public Optional<Instant> sentAt(Map<String, Long> letters) {
     try {
       return brokers
-          .request(
-              (broker, queues, connection) -> {
-                Long offset = letters.get(broker);
-                return offset == null
-                    ? List.<Instant>of()
-                    : offsets.bornAt(connection, QUEUE, offset).stream().toList();
-              })
+          .request((broker, queues, connection) -> {
+            Long offset = letters.get(broker);
+            return offset == null
+                ? List.<Instant>of()
+                : offsets.bornAt(connection, QUEUE, offset).stream().toList();
+          })
           .stream()
           .min(Instant::compareTo);
     } catch (IOException | RuntimeException unavailable) {

@@ -60,23 +60,22 @@ public final class OffsetReset {
    * @throws IOException if a broker is unreachable or refuses the request
    */
   public List<Position> positions(Instant time) throws IOException {
-    return brokers.request(
-        (broker, queues, connection) -> {
-          List<Position> positions = new ArrayList<>();
-          for (int queue = 0; queue < queues; queue++) {
-            OptionalLong next = offsets.stored(connection, queue);
-            if (next.isPresent()) {
-              positions.add(
-                  new Position(
-                      broker,
-                      queue,
-                      offsets.begin(connection, queue),
-                      next.getAsLong(),
-                      offsets.at(connection, queue, time)));
-            }
-          }
-          return positions;
-        });
+    return brokers.request((broker, queues, connection) -> {
+      List<Position> positions = new ArrayList<>();
+      for (int queue = 0; queue < queues; queue++) {
+        OptionalLong next = offsets.stored(connection, queue);
+        if (next.isPresent()) {
+          positions.add(
+              new Position(
+                  broker,
+                  queue,
+                  offsets.begin(connection, queue),
+                  next.getAsLong(),
+                  offsets.at(connection, queue, time)));
+        }
+      }
+      return positions;
+    });
   }
 
   /**
@@ -99,18 +98,17 @@ public final class OffsetReset {
    */
   public void reset(Map<String, Long> next, boolean pulls) throws IOException {
     Set<String> remaining = new TreeSet<>(next.keySet());
-    brokers.request(
-        (broker, queues, connection) -> {
-          Optional<BrokerConfig> config = BrokerConfig.readIfAllowed(connection);
-          for (int queue = 0; queue < queues; queue++) {
-            Long offset = next.get(broker + "/" + queue);
-            if (offset != null) {
-              reset(connection, config, queue, offset, pulls);
-              remaining.remove(broker + "/" + queue);
-            }
-          }
-          return List.of();
-        });
+    brokers.request((broker, queues, connection) -> {
+      Optional<BrokerConfig> config = BrokerConfig.readIfAllowed(connection);
+      for (int queue = 0; queue < queues; queue++) {
+        Long offset = next.get(broker + "/" + queue);
+        if (offset != null) {
+          reset(connection, config, queue, offset, pulls);
+          remaining.remove(broker + "/" + queue);
+        }
+      }
+      return List.of();
+    });
     if (!remaining.isEmpty()) {
       throw new IOException("no broker serves the queues " + String.join(", ", remaining));
     }

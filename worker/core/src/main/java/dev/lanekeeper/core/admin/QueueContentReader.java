@@ -29,17 +29,16 @@ final class QueueContentReader implements QueueContent.Reader {
   public List<QueueContent> read(Map<String, List<Long>> requested) throws IOException {
     times.beginReading();
     Set<String> writable = brokers.writable();
-    return brokers.request(
-        (broker, queues, connection) -> {
-          List<QueueContent> contents = new ArrayList<>();
-          for (int queue = 0; queue < queues; queue++) {
-            List<Long> ofQueue = requested.get(broker + "/" + queue);
-            if (ofQueue != null) {
-              contents.add(read(broker, queue, writable.contains(broker), ofQueue, connection));
-            }
-          }
-          return contents;
-        });
+    return brokers.request((broker, queues, connection) -> {
+      List<QueueContent> contents = new ArrayList<>();
+      for (int queue = 0; queue < queues; queue++) {
+        List<Long> ofQueue = requested.get(broker + "/" + queue);
+        if (ofQueue != null) {
+          contents.add(read(broker, queue, writable.contains(broker), ofQueue, connection));
+        }
+      }
+      return contents;
+    });
   }
 
   private QueueContent read(

@@ -26,9 +26,8 @@ public final class TopicReader {
    * @throws IOException if a broker is unreachable or refuses the request
    */
   public List<BrokerRetention> retentionTimes() throws IOException {
-    return brokers.request(
-        (broker, queues, connection) ->
-            List.of(new BrokerRetention(broker, BrokerConfig.read(connection).retention())));
+    return brokers.request((broker, queues, connection) ->
+        List.of(new BrokerRetention(broker, BrokerConfig.read(connection).retention())));
   }
 
   /** The retention time of one broker. Immutable. */

@@ -57,9 +57,8 @@ public record TopicRoute(
     queues.stream()
         .map(MessageQueue::getBroker)
         .distinct()
-        .forEach(
-            broker ->
-                instanceCounts.computeIfPresent(broker.getName(), (name, count) -> count + 1));
+        .forEach(broker ->
+            instanceCounts.computeIfPresent(broker.getName(), (name, count) -> count + 1));
     Set<String> types = new TreeSet<>();
     queues.forEach(
         queue -> queue.getAcceptMessageTypesList().forEach(type -> types.add(type.name())));
@@ -67,10 +66,8 @@ public record TopicRoute(
         readable.isEmpty() ? queriedProxy : readable.get(0).getBroker().getEndpoints();
     long unread =
         queues.stream()
-            .filter(
-                queue ->
-                    queue.getPermission() == Permission.WRITE
-                        && queue.getBroker().getId() == MASTER_ID)
+            .filter(queue ->
+                queue.getPermission() == Permission.WRITE && queue.getBroker().getId() == MASTER_ID)
             .count();
     Map<String, Integer> queueCounts = new HashMap<>();
     readable.forEach(queue -> queueCounts.merge(queue.getBroker().getName(), 1, Integer::sum));

@@ -62,10 +62,9 @@ final class BrokerChecks {
         consumer.transport().backlog(consumer).map(reader -> watch(reader, losses, brokerEvents));
     this.truncations =
         consumer.nameServers().map(servers -> truncations(servers, deliveries, events));
-    losses.deadLetters.ifPresent(
-        letters ->
-            brokerEvents.registerDeadLetterGauge(
-                letters, () -> !brokers.missing().isEmpty(), consumer.consumerGroup()));
+    losses.deadLetters.ifPresent(letters ->
+        brokerEvents.registerDeadLetterGauge(
+            letters, () -> !brokers.missing().isEmpty(), consumer.consumerGroup()));
   }
 
   /** Pull mode records no deliveries for this watch, because it compares its own bookmarks. */

@@ -46,15 +46,14 @@ final class Cleanup {
     consumer
         .settings()
         .retention()
-        .map(
-            retention ->
-                new Purge(
-                    database.jdbi(),
-                    member.consumerGroup(),
-                    member.id(),
-                    retention,
-                    chunks,
-                    time::nanoTime))
+        .map(retention ->
+            new Purge(
+                database.jdbi(),
+                member.consumerGroup(),
+                member.id(),
+                retention,
+                chunks,
+                time::nanoTime))
         .ifPresent(purge -> tasks.addAll(purging(purge, events, routine::isDue)));
     return tasks;
   }
@@ -70,11 +69,10 @@ final class Cleanup {
                 STATISTICS_INTERVAL,
                 () -> events.setPurgeLag(purge.measureLag())),
             new Task("old rows", false, purge::interval, () -> events.purged(purge.next())))
-        .map(
-            task -> {
-              BooleanSupplier isDue = conditions.get();
-              return task.onlyIf(() -> isDue.getAsBoolean() || purge.hasWork());
-            })
+        .map(task -> {
+          BooleanSupplier isDue = conditions.get();
+          return task.onlyIf(() -> isDue.getAsBoolean() || purge.hasWork());
+        })
         .toList();
   }
 }

@@ -186,12 +186,11 @@ final class Housekeeping {
       Future<?> step =
           scheduler
               .threads()
-              .submit(
-                  () -> {
-                    synchronized (task) {
-                      task.lastStep.orElseThrow().run();
-                    }
-                  });
+              .submit(() -> {
+                synchronized (task) {
+                  task.lastStep.orElseThrow().run();
+                }
+              });
       lastSteps.add(step);
       await(step, Collections.min(List.of(timeout, task.lastStepTimeout)));
     }

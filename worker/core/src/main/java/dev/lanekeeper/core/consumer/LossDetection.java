@@ -93,10 +93,8 @@ final class LossDetection {
         consumer
             .nameServers()
             .filter(servers -> settings.mode().countsDeliveries())
-            .map(
-                servers ->
-                    new DeadLetterWatch(
-                        servers, consumer.topic(), group, brokerEvents::deadLetters));
+            .map(servers ->
+                new DeadLetterWatch(servers, consumer.topic(), group, brokerEvents::deadLetters));
     this.deadLetterGaps =
         deadLetters.map(
             letters -> new DeadLetterGaps(jdbi, guard, letters::endOffsets, letters::sentAt));
@@ -150,10 +148,9 @@ final class LossDetection {
    *     again
    */
   void acknowledged(List<QueueState> queues, Instant start) {
-    queues.forEach(
-        queue ->
-            guard.acknowledgedBelow(
-                new QueueOffset(queue.name(), queue.consumerOffset()), queue.nextSentAt(start)));
+    queues.forEach(queue ->
+        guard.acknowledgedBelow(
+            new QueueOffset(queue.name(), queue.consumerOffset()), queue.nextSentAt(start)));
   }
 
   private static Map<String, Long> firstOffsets(NameServers servers, ConsumerDefinition consumer) {

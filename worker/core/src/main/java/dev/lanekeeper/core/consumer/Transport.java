@@ -35,14 +35,13 @@ public interface Transport {
         consumer.settings().mode().ownsQueues() && consumer.kind() == HandlerKind.LISTENER;
     return consumer
         .nameServers()
-        .map(
-            servers ->
-                new BacklogReader(
-                    servers,
-                    consumer.topic(),
-                    consumer.consumerGroup(),
-                    consumer.receiveSettings().filter(),
-                    readsClassicRetries));
+        .map(servers ->
+            new BacklogReader(
+                servers,
+                consumer.topic(),
+                consumer.consumerGroup(),
+                consumer.receiveSettings().filter(),
+                readsClassicRetries));
   }
 
   /** Creates a receiver that is not started. */

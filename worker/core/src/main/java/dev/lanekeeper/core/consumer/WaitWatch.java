@@ -144,11 +144,10 @@ final class WaitWatch {
         waits.stream()
             .filter(wait -> wait.message().place() == Place.UNORDERED)
             .findFirst()
-            .map(
-                wait ->
-                    before
-                        .filter(seen -> seen.bornAt().equals(wait.bornAt()))
-                        .orElseGet(() -> new Sighting(wait.bornAt(), time.nanoTime())));
+            .map(wait ->
+                before
+                    .filter(seen -> seen.bornAt().equals(wait.bornAt()))
+                    .orElseGet(() -> new Sighting(wait.bornAt(), time.nanoTime())));
   }
 
   /** Extends the age in the database by what this worker remembers of the message. */

@@ -453,11 +453,10 @@ public final class WorkerRuntime {
         CompletableFuture.runAsync(
                 () -> handover.finishDeferred(deadline), threads.onDemand("handover"))
             .orTimeout(deadline.remaining().toNanos(), TimeUnit.NANOSECONDS)
-            .handle(
-                (finished, failure) -> {
-                  halt();
-                  return true;
-                });
+            .handle((finished, failure) -> {
+              halt();
+              return true;
+            });
   }
 
   private void halt() {

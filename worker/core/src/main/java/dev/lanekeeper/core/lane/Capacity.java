@@ -87,21 +87,19 @@ public final class Capacity {
   }
 
   private void dequeue() {
-    change(
-        () -> {
-          queued--;
-          running++;
-        });
+    change(() -> {
+      queued--;
+      running++;
+    });
   }
 
   /** Ends a running task, which has released its connection. */
   void end() {
-    change(
-        () -> {
-          running--;
-          recentEnds = recentEnds() + 1;
-          lastEnd = updatedAt;
-        });
+    change(() -> {
+      running--;
+      recentEnds = recentEnds() + 1;
+      lastEnd = updatedAt;
+    });
   }
 
   /** Returns whether tasks are queued, and no other consumer waits for a connection. */
@@ -134,21 +132,19 @@ public final class Capacity {
   /** Waits until the consumer may use another connection. Those that wait are served in order. */
   void acquireConnection() {
     Semaphore granted = new Semaphore(0);
-    change(
-        () -> {
-          pool.waiters.addLast(new Waiter(this, granted));
-          grantConnections();
-        });
+    change(() -> {
+      pool.waiters.addLast(new Waiter(this, granted));
+      grantConnections();
+    });
     granted.acquireUninterruptibly();
   }
 
   void releaseConnection() {
-    change(
-        () -> {
-          connections--;
-          pool.used--;
-          grantConnections();
-        });
+    change(() -> {
+      connections--;
+      pool.used--;
+      grantConnections();
+    });
   }
 
   private void grantConnections() {

@@ -374,14 +374,13 @@ final class Lanes {
       return;
     }
     byGroup(requested)
-        .forEach(
-            (key, messages) -> {
-              Lane lane = laneOrNew(key);
-              lane.deferred(messages);
-              if (lane.isEmpty()) {
-                lane.loadIfNecessary();
-              }
-            });
+        .forEach((key, messages) -> {
+          Lane lane = laneOrNew(key);
+          lane.deferred(messages);
+          if (lane.isEmpty()) {
+            lane.loadIfNecessary();
+          }
+        });
   }
 
   /** Records how long it took to store messages as deferred. */
@@ -423,10 +422,8 @@ final class Lanes {
     long now = nanoTime.getAsLong();
     return lanes.values().stream()
         .filter(Lane::hasDeferred)
-        .filter(
-            lane ->
-                lane.state() != Lane.State.READY
-                    || lane.timeInState(now).compareTo(MAX_READY_TIME) < 0)
+        .filter(lane ->
+            lane.state() != Lane.State.READY || lane.timeInState(now).compareTo(MAX_READY_TIME) < 0)
         .map(Lane::key)
         .toList();
   }

@@ -216,10 +216,8 @@ final class ListenerTurns {
   private synchronized void answer(List<Envelope> wanted, List<ListenerCalls.Call> claimed) {
     wanted.forEach(
         message -> answers.put(message.key(), new Answer(message.lease(), Optional.empty())));
-    claimed.forEach(
-        call ->
-            answers.put(
-                call.envelope().key(), new Answer(call.envelope().lease(), Optional.of(call))));
+    claimed.forEach(call ->
+        answers.put(call.envelope().key(), new Answer(call.envelope().lease(), Optional.of(call))));
     expected = claimed.size();
     notifyAll();
   }

@@ -46,13 +46,11 @@ public final class SideTasks {
   }
 
   private void run(SideTask task, WorkerPool.Slot slot) {
-    slot.onAbandon(
-        ending ->
-            pool.execute(
-                other -> {
-                  task.timedOut(ending.get());
-                  ended();
-                }));
+    slot.onAbandon(ending ->
+        pool.execute(other -> {
+          task.timedOut(ending.get());
+          ended();
+        }));
     if (throttle.awaitStart(slot)) {
       task.run(slot);
     } else {

@@ -73,15 +73,14 @@ final class TurnRunner {
         processing
             .listenerCalls()
             .filter(calls -> !throttle.isEnabled())
-            .map(
-                calls ->
-                    new ListenerTurns(
-                        calls,
-                        lanes,
-                        pool,
-                        capacity,
-                        (turn, outcome) -> end(turn, HandlerClock.Usage.NONE, outcome),
-                        nanoTime));
+            .map(calls ->
+                new ListenerTurns(
+                    calls,
+                    lanes,
+                    pool,
+                    capacity,
+                    (turn, outcome) -> end(turn, HandlerClock.Usage.NONE, outcome),
+                    nanoTime));
   }
 
   void runNext(WorkerPool.Slot slot) {

@@ -59,21 +59,20 @@ public final class BodyText {
   public static String escape(String text) {
     StringBuilder escaped = new StringBuilder(text.length());
     text.codePoints()
-        .forEach(
-            character -> {
-              switch (character) {
-                case '\n' -> escaped.append("\\n");
-                case '\r' -> escaped.append("\\r");
-                case '\t' -> escaped.append("\\t");
-                default -> {
-                  if (isInvisible(character)) {
-                    escaped.append(String.format(Locale.ROOT, "\\u%04x", character));
-                  } else {
-                    escaped.appendCodePoint(character);
-                  }
-                }
+        .forEach(character -> {
+          switch (character) {
+            case '\n' -> escaped.append("\\n");
+            case '\r' -> escaped.append("\\r");
+            case '\t' -> escaped.append("\\t");
+            default -> {
+              if (isInvisible(character)) {
+                escaped.append(String.format(Locale.ROOT, "\\u%04x", character));
+              } else {
+                escaped.appendCodePoint(character);
               }
-            });
+            }
+          }
+        });
     return escaped.toString();
   }
 

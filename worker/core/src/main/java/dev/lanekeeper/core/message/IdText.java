@@ -25,11 +25,10 @@ public final class IdText {
   public static String readable(String text) {
     return ENCODED_NON_ASCII
         .matcher(text)
-        .replaceAll(
-            match ->
-                BodyText.decode(PERCENT.parseHex(match.group()))
-                    .filter(decoded -> BodyText.escape(decoded).equals(decoded))
-                    .orElse(match.group()));
+        .replaceAll(match ->
+            BodyText.decode(PERCENT.parseHex(match.group()))
+                .filter(decoded -> BodyText.escape(decoded).equals(decoded))
+                .orElse(match.group()));
   }
 
   /**
@@ -45,15 +44,14 @@ public final class IdText {
     return IntStream.of(text.indexOf('#'), text.lastIndexOf('#'))
         .filter(separator -> separator > 0)
         .boxed()
-        .flatMap(
-            separator -> {
-              String source = text.substring(0, separator);
-              String id = text.substring(separator + 1);
-              return Stream.of(
-                  new DedupKey(source, id),
-                  new DedupKey(encoded(source), id),
-                  new DedupKey(encoded(source), encoded(id)));
-            })
+        .flatMap(separator -> {
+          String source = text.substring(0, separator);
+          String id = text.substring(separator + 1);
+          return Stream.of(
+              new DedupKey(source, id),
+              new DedupKey(encoded(source), id),
+              new DedupKey(encoded(source), encoded(id)));
+        })
         .distinct()
         .toList();
   }

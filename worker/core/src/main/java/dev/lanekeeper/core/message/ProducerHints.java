@@ -98,12 +98,8 @@ public final class ProducerHints {
     }
     // Settings that include the failing one would not help.
     return hint.filter(found -> !value.equals(found.options().get(option.key())))
-        .map(
-            found ->
-                ". It looks like "
-                    + found.producer()
-                    + ", which can be read with "
-                    + found.settings())
+        .map(found ->
+            ". It looks like " + found.producer() + ", which can be read with " + found.settings())
         .orElse("");
   }
 
@@ -171,11 +167,10 @@ public final class ProducerHints {
     return Stream.concat(
         json.propertyNames().stream().map(ProducerHints::pointer),
         json.propertyNames().stream()
-            .flatMap(
-                outer ->
-                    json.path(outer).propertyNames().stream()
-                        .limit(MAX_NAMES)
-                        .map(inner -> pointer(outer) + pointer(inner))));
+            .flatMap(outer ->
+                json.path(outer).propertyNames().stream()
+                    .limit(MAX_NAMES)
+                    .map(inner -> pointer(outer) + pointer(inner))));
   }
 
   private static String pointer(String member) {

@@ -82,11 +82,10 @@ record AttemptRecorder(ProcessingScope scope, RetryPolicy retryPolicy, SuspectSl
             countsCrash ? before + 1 : before,
             envelope.failures().lastError(),
             scope.workerId());
-    handle.afterCommit(
-        () -> {
-          attempt.setNumber(before + 1, true);
-          scope.faults().passed(Step.ATTEMPT_RECORDED);
-        });
+    handle.afterCommit(() -> {
+      attempt.setNumber(before + 1, true);
+      scope.faults().passed(Step.ATTEMPT_RECORDED);
+    });
     return StepResult.PROCEED;
   }
 

@@ -151,14 +151,12 @@ record BatchStore(BatchInbox batchInbox, GroupRules rules, GroupStore store, Inb
         all.stream().map(it -> it.incoming().raw()).toList());
     record Kind(String note, Optional<String> difference) {}
     Map<Kind, List<IncomingMessage>> alike = new LinkedHashMap<>();
-    duplicates.forEach(
-        (attempt, it) -> {
-          Kind kind = new Kind(it.decision().note(), it.decision().difference());
-          alike.computeIfAbsent(kind, unused -> new ArrayList<>()).add(attempt.incoming());
-        });
-    alike.forEach(
-        (kind, messages) ->
-            store.recordDuplicates(handle, messages, kind.note(), kind.difference()));
+    duplicates.forEach((attempt, it) -> {
+      Kind kind = new Kind(it.decision().note(), it.decision().difference());
+      alike.computeIfAbsent(kind, unused -> new ArrayList<>()).add(attempt.incoming());
+    });
+    alike.forEach((kind, messages) ->
+        store.recordDuplicates(handle, messages, kind.note(), kind.difference()));
   }
 
   /** Returns the messages that are new and next, given the locked rows of their groups. */

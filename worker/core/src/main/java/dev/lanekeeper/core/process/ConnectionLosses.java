@@ -37,11 +37,10 @@ record ConnectionLosses(Jdbi jdbi, Dialect dialect) {
     long maxPacket;
     try {
       maxPacket =
-          jdbi.withHandle(
-              handle -> {
-                handle.execute("select 1");
-                return dialect.maxPacketBytes(handle).orElse(Long.MAX_VALUE);
-              });
+          jdbi.withHandle(handle -> {
+            handle.execute("select 1");
+            return dialect.maxPacketBytes(handle).orElse(Long.MAX_VALUE);
+          });
     } catch (JdbiException unavailable) {
       return failure;
     }

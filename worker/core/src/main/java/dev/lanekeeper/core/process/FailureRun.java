@@ -121,10 +121,9 @@ public final class FailureRun {
   }
 
   private boolean isAnyOpen(Map<GroupKey, Failure> groups) {
-    return jdbi.withHandle(
-        handle ->
-            groups.entrySet().stream()
-                .anyMatch(it -> openFailures.isOpen(handle, it.getKey(), it.getValue().message())));
+    return jdbi.withHandle(handle ->
+        groups.entrySet().stream()
+            .anyMatch(it -> openFailures.isOpen(handle, it.getKey(), it.getValue().message())));
   }
 
   /** Notes that the transaction has parked a group for a failure that a bad release can cause. */

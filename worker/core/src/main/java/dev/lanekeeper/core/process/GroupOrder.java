@@ -163,10 +163,9 @@ record GroupOrder(
           && HELD.next(handle, key, group.lastSequence())
               .filter(now -> now.isSameAs(stored.row()))
               // Of two concurrent redrives, only one makes an attempt.
-              .filter(
-                  now ->
-                      source instanceof Source.Held
-                          || now.message().attempts() == attempt.recordedNumber(stored.row()))
+              .filter(now ->
+                  source instanceof Source.Held
+                      || now.message().attempts() == attempt.recordedNumber(stored.row()))
               .isPresent();
     }
     MessageLease lease = attempt.envelope().lease();

@@ -131,12 +131,10 @@ record GroupRules(
   Optional<Decision> ifPlainDuplicate(
       @Nullable MessageGroup row, IncomingMessage message, KnownMessage settled) {
     return Optional.ofNullable(row)
-        .map(
-            group ->
-                arrive(start(group, message), message, new Known(Optional.of(settled), List.of())))
-        .filter(
-            decision ->
-                decision.outcome() instanceof Outcome.Duplicate && decision.next().equals(row));
+        .map(group ->
+            arrive(start(group, message), message, new Known(Optional.of(settled), List.of())))
+        .filter(decision ->
+            decision.outcome() instanceof Outcome.Duplicate && decision.next().equals(row));
   }
 
   /** Decides about the first held message of a group that does not wait for a predecessor. */
@@ -155,9 +153,8 @@ record GroupRules(
     // An operator who redrives an overtaken message has decided to apply it out of order.
     boolean mayBeLate = source instanceof Source.Redrive && held.reason() == Reason.REORDERED;
     return passed(group, message)
-        .orElseGet(
-            () ->
-                next(group, message, mayBeLate ? OnReordered.APPLY : onReordered, hasParked(held)));
+        .orElseGet(() ->
+            next(group, message, mayBeLate ? OnReordered.APPLY : onReordered, hasParked(held)));
   }
 
   /** Returns whether the message has parked its group because it was overtaken. */

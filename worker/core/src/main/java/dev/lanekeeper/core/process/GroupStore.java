@@ -92,11 +92,10 @@ public final class GroupStore {
     }
     decision
         .overtaking()
-        .ifPresent(
-            explanation -> {
-              HISTORY.record(handle, incoming, GroupEvent.REORDERED, "", 0, explanation);
-              report(handle, it -> it.reordered(incoming.message(), explanation));
-            });
+        .ifPresent(explanation -> {
+          HISTORY.record(handle, incoming, GroupEvent.REORDERED, "", 0, explanation);
+          report(handle, it -> it.reordered(incoming.message(), explanation));
+        });
     if (outcome instanceof Outcome.Held held) {
       hold(handle, incoming, before, held.reason());
     } else if (outcome instanceof Outcome.Parked parked) {
@@ -190,10 +189,8 @@ public final class GroupStore {
       Handle handle, Map<String, MessageGroup> locked, Map<GroupKey, MessageGroup> advanced) {
     List<MessageGroups.Row> created = new ArrayList<>();
     List<MessageGroups.Row> changed = new ArrayList<>();
-    advanced.forEach(
-        (key, row) ->
-            (locked.containsKey(key.name()) ? changed : created)
-                .add(new MessageGroups.Row(key, row)));
+    advanced.forEach((key, row) ->
+        (locked.containsKey(key.name()) ? changed : created).add(new MessageGroups.Row(key, row)));
     if (!GROUPS.createAll(handle, scope.dialect(), created)) {
       return false;
     }

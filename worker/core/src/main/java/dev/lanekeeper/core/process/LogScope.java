@@ -36,12 +36,11 @@ public final class LogScope {
   static void runShared(Handle handle, HandleConsumer<Exception> handler) throws Exception {
     AtomicReference<@Nullable Map<String, String>> fields = new AtomicReference<>();
     handle.afterCommit(() -> restore(fields.get()));
-    call(
-        () -> {
-          handler.useHandle(handle);
-          fields.set(MDC.getCopyOfContextMap());
-          return true;
-        });
+    call(() -> {
+      handler.useHandle(handle);
+      fields.set(MDC.getCopyOfContextMap());
+      return true;
+    });
     Map<String, String> outside = MDC.getCopyOfContextMap();
     handle.afterCommit(() -> restore(outside));
   }

@@ -37,26 +37,25 @@ record PartialCommits(Jdbi jdbi, GroupRules rules, GroupStore store, PendingWrit
     AtomicReference<@Nullable Boolean> wasCommitted = new AtomicReference<>();
     attempts.stream()
         .collect(groupingBy(Attempt::key))
-        .forEach(
-            (key, ofGroup) ->
-                pendingWrites.add(
-                    key,
-                    () -> {
-                      // All inbox rows were written before the first handler ran, so one answers
-                      // for all groups.
-                      if (wasCommitted.get() == null) {
-                        wasCommitted.compareAndSet(
-                            null,
-                            jdbi.withHandle(
-                                handle -> INBOX.hasRowOf(handle, ofGroup.get(0).incoming())));
-                      }
-                      if (Boolean.TRUE.equals(wasCommitted.get())) {
-                        MessageTransaction.run(
-                            jdbi,
-                            handle -> park(handle, key, ofGroup, error(attempts.size(), failure)));
-                        ofGroup.forEach(Attempt::markPartlyApplied);
-                      }
-                    }));
+        .forEach((key, ofGroup) ->
+            pendingWrites.add(
+                key,
+                () -> {
+                  // All inbox rows were written before the first handler ran, so one answers
+                  // for all groups.
+                  if (wasCommitted.get() == null) {
+                    wasCommitted.compareAndSet(
+                        null,
+                        jdbi.withHandle(
+                            handle -> INBOX.hasRowOf(handle, ofGroup.get(0).incoming())));
+                  }
+                  if (Boolean.TRUE.equals(wasCommitted.get())) {
+                    MessageTransaction.run(
+                        jdbi,
+                        handle -> park(handle, key, ofGroup, error(attempts.size(), failure)));
+                    ofGroup.forEach(Attempt::markPartlyApplied);
+                  }
+                }));
   }
 
   private void park(Handle handle, GroupKey key, List<Attempt> attempts, String error) {

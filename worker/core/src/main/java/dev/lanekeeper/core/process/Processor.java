@@ -149,10 +149,9 @@ public record Processor(
   Outcome end(List<Attempt> batch, Outcome outcome) {
     attempts.ended(batch.get(0));
     if (batch.size() > 1) {
-      scope.report(
-          listener ->
-              listener.shared(
-                  outcome instanceof Outcome.Applied || outcome instanceof Outcome.WithDuplicates));
+      scope.report(listener ->
+          listener.shared(
+              outcome instanceof Outcome.Applied || outcome instanceof Outcome.WithDuplicates));
     }
     reportSettled(batch, outcome);
     return outcome;

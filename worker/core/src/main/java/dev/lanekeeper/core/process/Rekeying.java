@@ -69,16 +69,14 @@ record Rekeying(Jdbi jdbi, Decoder decoder, GroupRules rules, GroupStore store, 
       return false;
     }
     for (long position : jdbi.withHandle(handle -> HELD_KEYS.positions(handle, key))) {
-      jdbi.useTransaction(
-          handle -> {
-            MessageGroup group = GROUPS.lock(handle, key);
-            HELD_KEYS
-                .find(handle, key, position)
-                .ifPresent(
-                    row ->
-                        withNewKeys(row.message(), lacksGroupKeys)
-                            .ifPresent(decoded -> store(handle, key, group, row, decoded)));
-          });
+      jdbi.useTransaction(handle -> {
+        MessageGroup group = GROUPS.lock(handle, key);
+        HELD_KEYS
+            .find(handle, key, position)
+            .ifPresent(row ->
+                withNewKeys(row.message(), lacksGroupKeys)
+                    .ifPresent(decoded -> store(handle, key, group, row, decoded)));
+      });
     }
     if (changesGroup(head.message())) {
       log.info("moved held messages of {} to their own groups, where workers process them", key);
@@ -93,14 +91,13 @@ record Rekeying(Jdbi jdbi, Decoder decoder, GroupRules rules, GroupStore store, 
   void orderForRedrive(GroupKey key) {
     if (rules.sequences().ignoresNumbers()
         && jdbi.withHandle(handle -> HELD_KEYS.isOrderedBySequence(handle, key))) {
-      jdbi.useTransaction(
-          handle -> {
-            MessageGroup group = GROUPS.lock(handle, key);
-            if (group.state() == GroupState.PARKED
-                && HELD_KEYS.numbersRepeat(handle, key, group.lastSequence())) {
-              HELD_KEYS.orderByArrival(handle, key);
-            }
-          });
+      jdbi.useTransaction(handle -> {
+        MessageGroup group = GROUPS.lock(handle, key);
+        if (group.state() == GroupState.PARKED
+            && HELD_KEYS.numbersRepeat(handle, key, group.lastSequence())) {
+          HELD_KEYS.orderByArrival(handle, key);
+        }
+      });
     }
   }
 

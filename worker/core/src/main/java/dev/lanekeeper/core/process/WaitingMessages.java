@@ -52,13 +52,12 @@ public record WaitingMessages(
     }
     return deferrals
         .load(key, deferred.settled())
-        .map(
-            rows ->
-                new Page(
-                    rows.stream()
-                        .map(row -> crashes.deferred(key, row, deferred.isTakenOver()))
-                        .toList(),
-                    rows.isEmpty() ? Duration.ZERO : rows.get(0).message().retryIn()));
+        .map(rows ->
+            new Page(
+                rows.stream()
+                    .map(row -> crashes.deferred(key, row, deferred.isTakenOver()))
+                    .toList(),
+                rows.isEmpty() ? Duration.ZERO : rows.get(0).message().retryIn()));
   }
 
   /** Returns the next held message of a group that is not parked, paused or ended. */
@@ -69,12 +68,11 @@ public record WaitingMessages(
   Optional<HeldRow> nextHeld(GroupKey key, Predicate<MessageGroup> state) {
     Supplier<Optional<HeldRow>> next =
         () ->
-            jdbi.withHandle(
-                handle ->
-                    GROUPS
-                        .read(handle, key)
-                        .filter(state)
-                        .flatMap(group -> HELD.next(handle, key, group.lastSequence())));
+            jdbi.withHandle(handle ->
+                GROUPS
+                    .read(handle, key)
+                    .filter(state)
+                    .flatMap(group -> HELD.next(handle, key, group.lastSequence())));
     return next.get().flatMap(row -> rekeying.rekey(key, row) ? next.get() : Optional.of(row));
   }
 

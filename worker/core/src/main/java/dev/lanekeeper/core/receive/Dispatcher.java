@@ -58,12 +58,11 @@ final class Dispatcher {
   private static final Duration MAX_SHIPMENT_WAIT = Duration.ofMillis(250);
 
   private final ExecutorService threads =
-      Executors.newCachedThreadPool(
-          task -> {
-            Thread thread = new Thread(task, "dispatcher");
-            thread.setDaemon(true);
-            return thread;
-          });
+      Executors.newCachedThreadPool(task -> {
+        Thread thread = new Thread(task, "dispatcher");
+        thread.setDaemon(true);
+        return thread;
+      });
   private final AtomicInteger running = new AtomicInteger();
   private final Set<QueueShipment> openShipments = ConcurrentHashMap.newKeySet();
   private final AtomicInteger shipmentsNearLimit = new AtomicInteger();
@@ -174,12 +173,11 @@ final class Dispatcher {
   // The future from start() is ignored, because a task that fails stops the worker.
   @SuppressWarnings("FutureReturnValueIgnored")
   void handBackLate(List<MessageView> received) {
-    start(
-        () -> {
-          for (QueueShipment shipment : byQueue(received, traces.now())) {
-            finishAsync(shipment, () -> returns.handBack(shipment, ReturnReason.UNPROCESSED));
-          }
-        });
+    start(() -> {
+      for (QueueShipment shipment : byQueue(received, traces.now())) {
+        finishAsync(shipment, () -> returns.handBack(shipment, ReturnReason.UNPROCESSED));
+      }
+    });
   }
 
   /**
@@ -237,23 +235,22 @@ final class Dispatcher {
   private CompletableFuture<Void> finishAsync(QueueShipment shipment, Task firstStep) {
     int nearLimit = returns.isNearLimit(shipment) ? 1 : 0;
     shipmentsNearLimit.addAndGet(nearLimit);
-    return start(
-        () -> {
-          try {
-            firstStep.run();
-            while (!shipment.isEmpty()) {
-              acknowledgeOrHandBack(shipment, lanes.submit(envelopes(shipment)));
-            }
-          } catch (InterruptedException stopped) {
-            if (!shipment.isEmpty()) {
-              interruptedShipment = true;
-              returns.handBack(shipment, ReturnReason.UNPROCESSED);
-            }
-          } finally {
-            shipmentsNearLimit.addAndGet(-nearLimit);
-            openShipments.remove(shipment);
-          }
-        });
+    return start(() -> {
+      try {
+        firstStep.run();
+        while (!shipment.isEmpty()) {
+          acknowledgeOrHandBack(shipment, lanes.submit(envelopes(shipment)));
+        }
+      } catch (InterruptedException stopped) {
+        if (!shipment.isEmpty()) {
+          interruptedShipment = true;
+          returns.handBack(shipment, ReturnReason.UNPROCESSED);
+        }
+      } finally {
+        shipmentsNearLimit.addAndGet(-nearLimit);
+        openShipments.remove(shipment);
+      }
+    });
   }
 
   private void acknowledgeOrHandBack(QueueShipment shipment, Submission submission)

@@ -76,10 +76,9 @@ public interface PullClient {
     ClassicClientVersion.requireSupported(PullClient.class.getClassLoader());
     return ServiceLoader.load(PullClient.class, PullClient.class.getClassLoader())
         .findFirst()
-        .orElseThrow(
-            () ->
-                new ProgramException(
-                    ErrorCategory.CONFIGURATION,
-                    "pull mode needs the dependency dev.lanekeeper:lanekeeper-pull"));
+        .orElseThrow(() ->
+            new ProgramException(
+                ErrorCategory.CONFIGURATION,
+                "pull mode needs the dependency dev.lanekeeper:lanekeeper-pull"));
   }
 }

@@ -225,12 +225,11 @@ final class Returns {
         .completeOnTimeout(false, limit / 2, TimeUnit.MILLISECONDS)
         .thenCompose(released -> calls.handBack(message.view(), delay))
         .orTimeout(limit, TimeUnit.MILLISECONDS)
-        .whenComplete(
-            (done, failure) -> {
-              events.idleTimer().handBackEnded(failure == null);
-              DeliveryTrace.endSettleSpan(
-                  span, failure == null ? HANDED_BACK : Acknowledgement.REFUSED.label());
-            });
+        .whenComplete((done, failure) -> {
+          events.idleTimer().handBackEnded(failure == null);
+          DeliveryTrace.endSettleSpan(
+              span, failure == null ? HANDED_BACK : Acknowledgement.REFUSED.label());
+        });
   }
 
   private synchronized void hideFor(Duration delay) {

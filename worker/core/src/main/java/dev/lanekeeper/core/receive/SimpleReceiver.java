@@ -116,16 +116,15 @@ public final class SimpleReceiver implements Receiver {
       ClientConfiguration configuration, ClientStart start, ReceiveSettings settings) {
     return budget -> {
       OrderedSimpleConsumer client =
-          start.start(
-              () ->
-                  OrderedSimpleConsumer.start(
-                      configuration,
-                      settings.consumerGroup(),
-                      settings.topic(),
-                      settings.filter(),
-                      LONG_POLL,
-                      settings.linger(),
-                      budget));
+          start.start(() ->
+              OrderedSimpleConsumer.start(
+                  configuration,
+                  settings.consumerGroup(),
+                  settings.topic(),
+                  settings.filter(),
+                  LONG_POLL,
+                  settings.linger(),
+                  budget));
       return new Connection(
           client, client.brokerCount(), client::queueCount, client::maxDeliveries);
     };

@@ -82,12 +82,10 @@ public final class TruncationWatch implements Runnable {
     }
     Set<Mark> all = new HashSet<>();
     Map<String, List<Long>> offsets = new HashMap<>();
-    marks.forEach(
-        (queue, ofQueue) -> {
-          all.addAll(ofQueue);
-          offsets.put(
-              queue, ofQueue.stream().map(it -> it.position().offset()).distinct().toList());
-        });
+    marks.forEach((queue, ofQueue) -> {
+      all.addAll(ofQueue);
+      offsets.put(queue, ofQueue.stream().map(it -> it.position().offset()).distinct().toList());
+    });
     lastSeen.keySet().retainAll(all);
     missing.retainAll(all);
     long start = nanoTime.getAsLong();

@@ -55,9 +55,8 @@ final class CheckpointWriter {
     Map<String, Checkpoint> next = new TreeMap<>();
     audit
         .checkpoints()
-        .forEach(
-            (queue, checkpoint) ->
-                next.put(queue, advance(audit, queue, checkpoint, followed.get(queue))));
+        .forEach((queue, checkpoint) ->
+            next.put(queue, advance(audit, queue, checkpoint, followed.get(queue))));
     audit
         .expected()
         .startingPoints()

@@ -95,11 +95,10 @@ public final class DeadLetterGaps implements Runnable {
     if (!checkpoints.lock(handle) || !knownEnds(handle).equals(known)) {
       return false;
     }
-    ends.forEach(
-        (broker, end) -> {
-          positions.restart(handle, broker); // The topic may have been created again.
-          positions.advance(handle, new QueueKey(broker, 0), end);
-        });
+    ends.forEach((broker, end) -> {
+      positions.restart(handle, broker); // The topic may have been created again.
+      positions.advance(handle, new QueueKey(broker, 0), end);
+    });
     if (newSince.isPresent()
         && (settings.isFiltered() || checkpoints.state(handle).orElseThrow().hasGaps())) {
       LossWatch.recordAndPause(

@@ -162,11 +162,10 @@ final class ExpectedCommits {
       hadOtherConsumers = hasOtherConsumers;
     }
     checkpoints.putAll(committed);
-    settled.removeIf(
-        offset -> {
-          Checkpoints.Checkpoint checkpoint = checkpoints.get(offset.queue());
-          return checkpoint != null && offset.offset() < checkpoint.nextOffset();
-        });
+    settled.removeIf(offset -> {
+      Checkpoints.Checkpoint checkpoint = checkpoints.get(offset.queue());
+      return checkpoint != null && offset.offset() < checkpoint.nextOffset();
+    });
   }
 
   /** Stops expecting the offsets of a queue, because the broker uses some of them again. */
@@ -180,13 +179,11 @@ final class ExpectedCommits {
   synchronized Snapshot snapshot() {
     // Stop expecting commits that are older than half the inbox retention. Their inbox rows will
     // be purged, and a purged row must not be mistaken for a lost commit.
-    inboxRetention.ifPresent(
-        retention ->
-            commits.removeIf(
-                commit ->
-                    Duration.ofNanos(nanoTime.getAsLong() - commit.nanoTime())
-                            .compareTo(retention.dividedBy(2))
-                        > 0));
+    inboxRetention.ifPresent(retention ->
+        commits.removeIf(commit ->
+            Duration.ofNanos(nanoTime.getAsLong() - commit.nanoTime())
+                    .compareTo(retention.dividedBy(2))
+                > 0));
     return new Snapshot(
         Map.copyOf(positions),
         Map.copyOf(startingPoints),

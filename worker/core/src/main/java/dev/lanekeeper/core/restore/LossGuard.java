@@ -232,15 +232,14 @@ public final class LossGuard implements CommitGuard {
 
   private void afterCommit(Handle handle, Runnable expectation) {
     long before = newConnections.get();
-    handle.afterCommit(
-        () -> {
-          expectation.run();
-          if (newConnections.get() != before) {
-            // Another connection ran its first audit during this transaction, before this commit
-            // was added to the ExpectedCommits. Request another audit to check the commit.
-            requestedAudits.incrementAndGet();
-          }
-        });
+    handle.afterCommit(() -> {
+      expectation.run();
+      if (newConnections.get() != before) {
+        // Another connection ran its first audit during this transaction, before this commit
+        // was added to the ExpectedCommits. Request another audit to check the commit.
+        requestedAudits.incrementAndGet();
+      }
+    });
   }
 
   /** Makes the next transaction run an audit first. A pooler can hide a new connection. */

@@ -73,12 +73,11 @@ public final class Scheduler implements AutoCloseable {
     int waiting = due.size();
     jobs.forEach(Job::enqueueIfDue);
     for (int i = 0; i < Math.min(waiting + 1, MAX_STARTS_PER_TICK) && !due.isEmpty(); i++) {
-      threads.execute(
-          () -> {
-            for (Runnable next = due.pollFirst(); next != null; next = due.pollFirst()) {
-              next.run();
-            }
-          });
+      threads.execute(() -> {
+        for (Runnable next = due.pollFirst(); next != null; next = due.pollFirst()) {
+          next.run();
+        }
+      });
     }
   }
 

@@ -31,28 +31,26 @@ final class MigrationPrecheck {
   String requireSchema(Handle handle) {
     return dialect
         .schema(handle, configuredSchema())
-        .orElseThrow(
-            () ->
-                new ProgramException(
-                    ErrorCategory.CONFIGURATION,
-                    Phrase.format(
-                        "the user's search path has no schema that exists and that the user may use; "
-                            + "name the schema for Lanekeeper's tables: %s lanekeeper",
-                        ConnectionSettings.SCHEMA)));
+        .orElseThrow(() ->
+            new ProgramException(
+                ErrorCategory.CONFIGURATION,
+                Phrase.format(
+                    "the user's search path has no schema that exists and that the user may use; "
+                        + "name the schema for Lanekeeper's tables: %s lanekeeper",
+                    ConnectionSettings.SCHEMA)));
   }
 
   /** Throws if the user may not create tables. */
   void requireRights(Handle handle) {
     dialect
         .missingGrant(handle, configuredSchema())
-        .ifPresent(
-            statement -> {
-              throw new ProgramException(
-                  ErrorCategory.CONFIGURATION,
-                  "the database user may not create Lanekeeper's tables; as an administrator of the"
-                      + " database, run: "
-                      + statement);
-            });
+        .ifPresent(statement -> {
+          throw new ProgramException(
+              ErrorCategory.CONFIGURATION,
+              "the database user may not create Lanekeeper's tables; as an administrator of the"
+                  + " database, run: "
+                  + statement);
+        });
   }
 
   /** Throws if the application uses a name that Lanekeeper needs. */

@@ -197,13 +197,12 @@ public final class Schema {
   }
 
   SchemaHistory history() {
-    return read(
-        handle -> {
-          Optional<String> schema = name(handle);
-          return schema.isEmpty()
-              ? SchemaHistory.NONE
-              : SchemaHistory.read(handle.getConnection(), database.product(), schema.get());
-        });
+    return read(handle -> {
+      Optional<String> schema = name(handle);
+      return schema.isEmpty()
+          ? SchemaHistory.NONE
+          : SchemaHistory.read(handle.getConnection(), database.product(), schema.get());
+    });
   }
 
   /**
@@ -211,10 +210,9 @@ public final class Schema {
    * lacks.
    */
   public List<SchemaPart> missing() {
-    return read(
-        handle ->
-            SchemaParts.ofMigrations(database.product())
-                .missingIn(handle.getConnection(), name(handle).orElse("")));
+    return read(handle ->
+        SchemaParts.ofMigrations(database.product())
+            .missingIn(handle.getConnection(), name(handle).orElse("")));
   }
 
   private Optional<String> name(Handle handle) {

@@ -42,15 +42,14 @@ final class SchemaFailure {
         return database
             .reading()
             .withHandle(handle -> dialect.migrationGrant(handle, schema()))
-            .map(
-                grant ->
-                    new ProgramException(
-                        ErrorCategory.CONFIGURATION,
-                        "the database user may not create or change Lanekeeper's tables ("
-                            + firstLine(sql.getMessage())
-                            + "); as an administrator of the database, run: "
-                            + grant,
-                        sql))
+            .map(grant ->
+                new ProgramException(
+                    ErrorCategory.CONFIGURATION,
+                    "the database user may not create or change Lanekeeper's tables ("
+                        + firstLine(sql.getMessage())
+                        + "); as an administrator of the database, run: "
+                        + grant,
+                    sql))
             .orElse(failure);
       }
     }

@@ -82,9 +82,8 @@ record SchemaHistory(boolean exists, List<Applied> applied, boolean hasFailures,
   /** Returns those of the given migrations that are not applied. */
   List<Migration> pending(List<Migration> known) {
     return known.stream()
-        .filter(
-            migration ->
-                applied.stream().noneMatch(row -> row.version().equals(migration.version())))
+        .filter(migration ->
+            applied.stream().noneMatch(row -> row.version().equals(migration.version())))
         .toList();
   }
 

@@ -122,10 +122,8 @@ record SchemaParts(Set<SchemaPart> parts, Set<String> names, Set<String> migrati
         }
       }
     }
-    columnsOf.forEach(
-        (index, columns) ->
-            parts.add(
-                new SchemaPart(unique.contains(index) ? Kind.KEY : Kind.INDEX, table, columns)));
+    columnsOf.forEach((index, columns) ->
+        parts.add(new SchemaPart(unique.contains(index) ? Kind.KEY : Kind.INDEX, table, columns)));
     return parts;
   }
 

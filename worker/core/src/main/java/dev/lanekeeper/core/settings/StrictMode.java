@@ -45,15 +45,14 @@ public final class StrictMode {
         !settings.isStrict() || settings.mode().usesProxy(),
         Phrase.format("%s needs %s simple or push", ONE_AT_A_TIME, CoreSettings.MODE));
     impliedBy(settings)
-        .forEach(
-            (setting, implied) -> {
-              String given = settings.values().getOrDefault(setting, "");
-              problems.require(
-                  given.isEmpty() || given.equalsIgnoreCase(implied),
-                  Phrase.format(
-                      "%s %s contradicts %s, which sets it to %s; remove one of the two",
-                      setting, given, ONE_AT_A_TIME, implied));
-            });
+        .forEach((setting, implied) -> {
+          String given = settings.values().getOrDefault(setting, "");
+          problems.require(
+              given.isEmpty() || given.equalsIgnoreCase(implied),
+              Phrase.format(
+                  "%s %s contradicts %s, which sets it to %s; remove one of the two",
+                  setting, given, ONE_AT_A_TIME, implied));
+        });
     problems.throwIfAny();
   }
 }

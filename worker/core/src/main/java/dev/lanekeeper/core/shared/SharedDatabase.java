@@ -105,9 +105,8 @@ public final class SharedDatabase {
   private void findWork(List<Member> active) {
     try {
       var found =
-          polling.withHandle(
-              handle ->
-                  PendingWork.find(handle, Member.consumerGroups(active), Member.ids(active)));
+          polling.withHandle(handle ->
+              PendingWork.find(handle, Member.consumerGroups(active), Member.ids(active)));
       active.forEach(member -> member.setWork(Optional.ofNullable(found.get(member.id()))));
     } catch (RuntimeException failure) {
       log.debug("cannot read which tasks have work", failure);

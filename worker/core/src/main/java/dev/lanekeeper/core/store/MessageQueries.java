@@ -71,21 +71,21 @@ public record MessageQueries(Jdbi jdbi, String consumerGroup) {
   private static final String EFFECTS_IN_STATES =
       EFFECT_COLUMNS
           + """
-                   null as result
-              from effect
-             where consumer_group = :consumer_group and state in (<states>)
-             order by changed_at
-             fetch first :max_rows rows only
-            """;
+                 null as result
+            from effect
+           where consumer_group = :consumer_group and state in (<states>)
+           order by changed_at
+           fetch first :max_rows rows only
+          """;
 
   private static final String EFFECTS_BY_KEY =
       EFFECT_COLUMNS
           + """
-                   result
-              from effect
-             where consumer_group = :consumer_group and idempotency_key like :beginning
-             fetch first 2 rows only
-            """;
+                 result
+            from effect
+           where consumer_group = :consumer_group and idempotency_key like :beginning
+           fetch first 2 rows only
+          """;
 
   private static final String REPEATABLE =
       """
@@ -123,9 +123,8 @@ public record MessageQueries(Jdbi jdbi, String consumerGroup) {
   public static Optional<DeadRow> deadLetter(Handle handle, GroupKey key, long position) {
     return Columns.bindGroup(handle.createQuery(DEAD_LETTER), key)
         .bind("position", position)
-        .map(
-            (row, context) ->
-                new DeadRow(HeldRow.read(row), Columns.optionalLong(row, "discarded_by")))
+        .map((row, context) ->
+            new DeadRow(HeldRow.read(row), Columns.optionalLong(row, "discarded_by")))
         .findOne();
   }
 
@@ -135,20 +134,19 @@ public record MessageQueries(Jdbi jdbi, String consumerGroup) {
         IntStream.range(0, keys.size())
             .mapToObj(place -> DEAD_LETTER_OF_PAGE.replace("PLACE", Integer.toString(place)))
             .collect(Collectors.joining("union all\n"));
-    return jdbi.withHandle(
-        handle -> {
-          Query query = handle.createQuery(sql).bind("consumer_group", consumerGroup);
-          for (int place = 0; place < keys.size(); place++) {
-            RowKey key = keys.get(place);
-            query
-                .bind("topic_" + place, key.group().topic())
-                .bind("message_group_" + place, key.group().name())
-                .bind("position_" + place, key.position());
-          }
-          return query
-              .map((row, context) -> Map.entry(row.getInt("place"), HeldRow.read(row)))
-              .collectToMap(Map.Entry::getKey, Map.Entry::getValue);
-        });
+    return jdbi.withHandle(handle -> {
+      Query query = handle.createQuery(sql).bind("consumer_group", consumerGroup);
+      for (int place = 0; place < keys.size(); place++) {
+        RowKey key = keys.get(place);
+        query
+            .bind("topic_" + place, key.group().topic())
+            .bind("message_group_" + place, key.group().name())
+            .bind("position_" + place, key.position());
+      }
+      return query
+          .map((row, context) -> Map.entry(row.getInt("place"), HeldRow.read(row)))
+          .collectToMap(Map.Entry::getKey, Map.Entry::getValue);
+    });
   }
 
   /** Returns effects in these states, least recently changed first, without their results. */

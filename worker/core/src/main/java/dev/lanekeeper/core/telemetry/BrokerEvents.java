@@ -82,9 +82,8 @@ public final class BrokerEvents implements ReceiveListener, OrderListener, Block
             known -> Gauges.atLeast(oldest(known), known.hasAllQueues() && known.hasAllTimes()),
             Metric.QUEUES_BLOCKED,
             known -> Gauges.atLeast(known.blocked(), known.hasAllQueues()));
-    gauges.forEach(
-        (metric, value) ->
-            metric.gauge(registry, () -> value.applyAsDouble(figures.get()), consumerGroup, topic));
+    gauges.forEach((metric, value) ->
+        metric.gauge(registry, () -> value.applyAsDouble(figures.get()), consumerGroup, topic));
   }
 
   /** Returns the age in seconds of the oldest message whose time is known. */
@@ -144,15 +143,14 @@ public final class BrokerEvents implements ReceiveListener, OrderListener, Block
     counters.count(Metric.RECEIVE_FAILURES);
     receiveFailures
         .record(1)
-        .ifPresent(
-            count ->
-                LogEvent.RECEIVE_FAILED
-                    .line()
-                    .addKeyValue("count", count)
-                    .log(
-                        "{} failed; retrying: {}",
-                        CountText.of(count, "receive call"),
-                        describe(failure)));
+        .ifPresent(count ->
+            LogEvent.RECEIVE_FAILED
+                .line()
+                .addKeyValue("count", count)
+                .log(
+                    "{} failed; retrying: {}",
+                    CountText.of(count, "receive call"),
+                    describe(failure)));
   }
 
   private static String describe(Throwable failure) {
@@ -170,19 +168,18 @@ public final class BrokerEvents implements ReceiveListener, OrderListener, Block
     Entry first = shipment.get(0);
     unorderedDeliveries
         .record(shipment.size())
-        .ifPresent(
-            count ->
-                LogEvent.UNORDERED_DELIVERY
-                    .line()
-                    .addKeyValue("queue", first.queue().toString())
-                    .addKeyValue("count", count)
-                    .log(
-                        "the broker delivered {} unordered, such as offset {} of queue {}; the worker stores"
-                            + " such messages and applies them by offset. Make the consumer group ordered on"
-                            + " every broker: see ops/README.md#deliveries-are-not-ordered",
-                        CountText.of(count, "message"),
-                        first.offset(),
-                        first.queue()));
+        .ifPresent(count ->
+            LogEvent.UNORDERED_DELIVERY
+                .line()
+                .addKeyValue("queue", first.queue().toString())
+                .addKeyValue("count", count)
+                .log(
+                    "the broker delivered {} unordered, such as offset {} of queue {}; the worker stores"
+                        + " such messages and applies them by offset. Make the consumer group ordered on"
+                        + " every broker: see ops/README.md#deliveries-are-not-ordered",
+                    CountText.of(count, "message"),
+                    first.offset(),
+                    first.queue()));
   }
 
   @Override

@@ -19,15 +19,14 @@ final class StackTraceLog {
   void log(DecodedMessage message, String error) {
     ErrorText.stackTrace(error)
         .filter(this::isNew)
-        .ifPresent(
-            trace ->
-                MessageFields.add(LogEvent.STACK_TRACE.line(), message)
-                    .log(
-                        "stack trace: message_id={} event_id={}\n{}{}",
-                        message.raw().messageId(),
-                        message.message().dedupKey().id(),
-                        causes(error),
-                        trace));
+        .ifPresent(trace ->
+            MessageFields.add(LogEvent.STACK_TRACE.line(), message)
+                .log(
+                    "stack trace: message_id={} event_id={}\n{}{}",
+                    message.raw().messageId(),
+                    message.message().dedupKey().id(),
+                    causes(error),
+                    trace));
   }
 
   /**

@@ -49,11 +49,10 @@ class HousekeepingStopTest {
   HousekeepingStopTest() {
     last.add(
         Task.urgent("writes", LONG)
-            .atStop(
-                () -> {
-                  stopping.set(true);
-                  fixture.processing().pendingWrites().flush();
-                }));
+            .atStop(() -> {
+              stopping.set(true);
+              fixture.processing().pendingWrites().flush();
+            }));
   }
 
   @AfterEach
@@ -109,25 +108,23 @@ class HousekeepingStopTest {
     fixture
         .database()
         .jdbi()
-        .useTransaction(
-            holder -> {
-              holder.execute("update attempt set started = started");
-              long begun = System.nanoTime();
-              last.stop(Duration.ofMillis(50));
-              assertThat(Duration.ofNanos(System.nanoTime() - begun))
-                  .isLessThan(Duration.ofSeconds(3)); // The lock time-out is 5 s.
-            });
+        .useTransaction(holder -> {
+          holder.execute("update attempt set started = started");
+          long begun = System.nanoTime();
+          last.stop(Duration.ofMillis(50));
+          assertThat(Duration.ofNanos(System.nanoTime() - begun))
+              .isLessThan(Duration.ofSeconds(3)); // The lock time-out is 5 s.
+        });
     assertThat(fixture.processing().pendingWrites().size()).isEqualTo(1);
   }
 
   /** A message is handed back whose attempt could not be taken off the record. */
   private void oweAnAttempt() {
     TestDelivery run = TestDelivery.repeated();
-    fixture.handlerDoes(
-        (message, handle) -> {
-          fixture.database().reading().useHandle(other -> other.execute(TAKE_AWAY));
-          throw new SQLTransientConnectionException("no connection");
-        });
+    fixture.handlerDoes((message, handle) -> {
+      fixture.database().reading().useHandle(other -> other.execute(TAKE_AWAY));
+      throw new SQLTransientConnectionException("no connection");
+    });
     assertThat(fixture.process(sequenced("A", 1), run)).isInstanceOf(Outcome.TryAgain.class);
     assertThat(fixture.processing().pendingWrites().size()).isEqualTo(1);
   }

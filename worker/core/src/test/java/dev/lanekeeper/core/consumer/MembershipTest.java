@@ -181,10 +181,9 @@ class MembershipTest {
   @Test
   void pauseEndsAlthoughTheSecondPollFails() {
     registerPausedAndResume();
-    afterSecondPoll(
-        () -> {
-          throw new IllegalStateException("the database does not answer");
-        });
+    afterSecondPoll(() -> {
+      throw new IllegalStateException("the database does not answer");
+    });
 
     run(POLL);
 
@@ -206,21 +205,18 @@ class MembershipTest {
   private void pause() {
     database
         .jdbi()
-        .useTransaction(
-            handle ->
-                new ConsumerPauses()
-                    .begin(handle, CONSUMER_GROUP, "ada", "disk", Optional.empty()));
+        .useTransaction(handle ->
+            new ConsumerPauses().begin(handle, CONSUMER_GROUP, "ada", "disk", Optional.empty()));
   }
 
   private void afterSecondPoll(Runnable action) {
     AtomicInteger polls = new AtomicInteger();
-    afterPoll(
-        () -> {
-          if (polls.incrementAndGet() == 2) {
-            action.run();
-            secondPollHasEnded = true;
-          }
-        });
+    afterPoll(() -> {
+      if (polls.incrementAndGet() == 2) {
+        action.run();
+        secondPollHasEnded = true;
+      }
+    });
   }
 
   /** Runs an action whenever the database has answered a poll. */

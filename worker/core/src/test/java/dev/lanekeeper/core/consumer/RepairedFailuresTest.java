@@ -167,10 +167,9 @@ class RepairedFailuresTest {
   }
 
   private static void parkAll(ProcessingFixture worker) {
-    worker.handlerDoes(
-        (message, handle) -> {
-          throw new RejectedMessageException("wrong token");
-        });
+    worker.handlerDoes((message, handle) -> {
+      throw new RejectedMessageException("wrong token");
+    });
     GROUPS.forEach(group -> worker.process(sequenced(group, 1)));
     beginFailing(worker.processing().failureRun());
   }

@@ -142,11 +142,10 @@ class BatchHandlerTest {
     CompletableFuture<Void> submitted = new CompletableFuture<>();
     CompletableFuture<Integer> callsBefore = new CompletableFuture<>();
     fixture.setMessagesPerTransaction(4);
-    fixture.useBatchHandler(
-        (messages, handle) -> {
-          submitted.join();
-          calls.incrementAndGet();
-        });
+    fixture.useBatchHandler((messages, handle) -> {
+      submitted.join();
+      calls.incrementAndGet();
+    });
 
     try (LaneWorker busy = new LaneWorker(fixture, 1)) {
       busy.submit(messages(1, 40).toArray(RawMessage[]::new));

@@ -13,11 +13,10 @@ class DeferralCostTest {
     DeferralCost cost = new DeferralCost();
     assertThat(
             Stream.of(200, 300, 9000, 9000, 1)
-                .map(
-                    millis -> {
-                      cost.add(Duration.ofMillis(millis), 0);
-                      return cost.of(20, 0).toMillis();
-                    }))
+                .map(millis -> {
+                  cost.add(Duration.ofMillis(millis), 0);
+                  return cost.of(20, 0).toMillis();
+                }))
         .containsExactly(10L, 800L, 1200L, 2000L, 10L);
   }
 

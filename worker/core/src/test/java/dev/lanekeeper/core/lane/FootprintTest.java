@@ -76,10 +76,8 @@ class FootprintTest {
         .isLessThanOrEqualTo(threadsBefore + 2); // Allows for JVM and pool threads.
     await()
         .atMost(TIMEOUT)
-        .untilAsserted(
-            () ->
-                assertThat(memory() - memoryBefore)
-                    .isLessThan(GROUPS * MAX_RETAINED_BYTES_PER_GROUP));
+        .untilAsserted(() ->
+            assertThat(memory() - memoryBefore).isLessThan(GROUPS * MAX_RETAINED_BYTES_PER_GROUP));
   }
 
   @Test
@@ -104,10 +102,9 @@ class FootprintTest {
       outcomes.add(TestParts.submit(lanes, lanes.envelope(sequenced(name + i, 1), () -> true)));
     }
     assertThat(outcomes)
-        .allSatisfy(
-            outcome ->
-                assertThat(outcome.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS))
-                    .isInstanceOf(Outcome.Applied.class));
+        .allSatisfy(outcome ->
+            assertThat(outcome.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS))
+                .isInstanceOf(Outcome.Applied.class));
     await().atMost(TIMEOUT).until(() -> lanes.lanes() == 0);
   }
 

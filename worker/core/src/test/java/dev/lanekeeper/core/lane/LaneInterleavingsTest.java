@@ -139,11 +139,10 @@ class LaneInterleavingsTest {
       }
       if (oneIn(40)) {
         mayLeaveRows = true;
-        steps.add(
-            () -> {
-              lanes.pause();
-              steps.add(lanes::resume);
-            });
+        steps.add(() -> {
+          lanes.pause();
+          steps.add(lanes::resume);
+        });
       }
     }
 
@@ -183,14 +182,13 @@ class LaneInterleavingsTest {
           task.envelope().lease().setCopy(copy);
         }
       }
-      steps.add(
-          () -> {
-            if (!replies) {
-              requested.forEach(task -> task.envelope().lease().setCopy(null));
-            }
-            lanes.storeEnded(requested, replies);
-            steps.add(() -> awaitShipment(shipment));
-          });
+      steps.add(() -> {
+        if (!replies) {
+          requested.forEach(task -> task.envelope().lease().setCopy(null));
+        }
+        lanes.storeEnded(requested, replies);
+        steps.add(() -> awaitShipment(shipment));
+      });
     }
 
     private void takeTurn() {
@@ -198,18 +196,16 @@ class LaneInterleavingsTest {
       if (turn instanceof Lanes.Turn.Messages messages) {
         List<GroupKey> keys = messages.tasks().stream().map(MessageTask::key).distinct().toList();
         assertThat(keys).allMatch(running::add);
-        steps.add(
-            () -> {
-              Outcome outcome = attempt(messages.tasks());
-              steps.add(
-                  () -> {
-                    keys.forEach(running::remove);
-                    lanes.end(messages, outcome);
-                    if (outcome instanceof Outcome.TryAgain) {
-                      steps.add(() -> lanes.wake(keys.get(0)));
-                    }
-                  });
-            });
+        steps.add(() -> {
+          Outcome outcome = attempt(messages.tasks());
+          steps.add(() -> {
+            keys.forEach(running::remove);
+            lanes.end(messages, outcome);
+            if (outcome instanceof Outcome.TryAgain) {
+              steps.add(() -> lanes.wake(keys.get(0)));
+            }
+          });
+        });
       } else if (turn instanceof Lanes.Turn.Loads loads) {
         loads.keys().forEach(key -> steps.add(() -> load(key)));
       }

@@ -62,27 +62,25 @@ class LaneSchedulerTest {
 
   @Test
   void retryingLaneReportsItsAttemptRetryTimeAndQueueLength() {
-    fixture.handlerDoes(
-        (message, handle) -> {
-          throw new TryAgainException("later", Duration.ofMinutes(1));
-        });
+    fixture.handlerDoes((message, handle) -> {
+      throw new TryAgainException("later", Duration.ofMinutes(1));
+    });
     lanes.submit(
         List.of(
             lanes.envelope(sequenced("A", 1), () -> true),
             lanes.envelope(sequenced("A", 2), () -> true)));
     await()
         .atMost(Duration.ofSeconds(30))
-        .untilAsserted(
-            () -> {
-              List<LaneView> slowest = lanes.slowest(5);
-              assertThat(slowest).hasSize(1);
-              LaneView view = slowest.get(0);
-              assertThat(view.key().name()).isEqualTo("A");
-              assertThat(view.nextTry()).isPresent();
-              assertThat(view.attempt()).isGreaterThan(1);
-              assertThat(view.behind()).isEqualTo(1);
-              assertThat(view.waited()).isPositive();
-            });
+        .untilAsserted(() -> {
+          List<LaneView> slowest = lanes.slowest(5);
+          assertThat(slowest).hasSize(1);
+          LaneView view = slowest.get(0);
+          assertThat(view.key().name()).isEqualTo("A");
+          assertThat(view.nextTry()).isPresent();
+          assertThat(view.attempt()).isGreaterThan(1);
+          assertThat(view.behind()).isEqualTo(1);
+          assertThat(view.waited()).isPositive();
+        });
     lanes.stop();
   }
 
@@ -91,16 +89,15 @@ class LaneSchedulerTest {
     AtomicInteger active = new AtomicInteger();
     AtomicInteger maxActive = new AtomicInteger();
     CountDownLatch threeStarted = new CountDownLatch(3);
-    fixture.handlerDoes(
-        (message, handle) -> {
-          maxActive.accumulateAndGet(active.incrementAndGet(), Math::max);
-          if (message.sequence().orElse(0) == 1) {
-            threeStarted.countDown();
-            assertThat(threeStarted.await(30, TimeUnit.SECONDS)).isTrue();
-          }
-          active.decrementAndGet();
-          return Optional.empty();
-        });
+    fixture.handlerDoes((message, handle) -> {
+      maxActive.accumulateAndGet(active.incrementAndGet(), Math::max);
+      if (message.sequence().orElse(0) == 1) {
+        threeStarted.countDown();
+        assertThat(threeStarted.await(30, TimeUnit.SECONDS)).isTrue();
+      }
+      active.decrementAndGet();
+      return Optional.empty();
+    });
     List<CompletableFuture<Outcome>> outcomes = new ArrayList<>();
     for (int sequence = 1; sequence <= 5; sequence++) {
       for (String group : List.of("A", "B", "C")) {
@@ -109,9 +106,8 @@ class LaneSchedulerTest {
       }
     }
     assertThat(outcomes)
-        .allSatisfy(
-            outcome ->
-                assertThat(outcome.get(30, TimeUnit.SECONDS)).isInstanceOf(Outcome.Applied.class));
+        .allSatisfy(outcome ->
+            assertThat(outcome.get(30, TimeUnit.SECONDS)).isInstanceOf(Outcome.Applied.class));
     assertThat(maxActive.get()).isEqualTo(3);
     assertThat(fixture.effects("B")).containsExactly("1", "2", "3", "4", "5");
     await().atMost(Duration.ofSeconds(10)).until(() -> lanes.lanes() == 0);
@@ -120,10 +116,9 @@ class LaneSchedulerTest {
   @Test
   void errorOfTheJvmStopsTheWorker() {
     OutOfMemoryError failure = new OutOfMemoryError("in a handler");
-    fixture.handlerDoes(
-        (message, handle) -> {
-          throw failure;
-        });
+    fixture.handlerDoes((message, handle) -> {
+      throw failure;
+    });
 
     CompletableFuture<Outcome> outcome =
         TestParts.submit(lanes, lanes.envelope(sequenced("A", 1), () -> true));
@@ -139,14 +134,13 @@ class LaneSchedulerTest {
     AtomicInteger active = new AtomicInteger();
     AtomicInteger maxActive = new AtomicInteger();
     CountDownLatch allStarted = new CountDownLatch(THREADS);
-    fixture.handlerDoes(
-        (message, handle) -> {
-          maxActive.accumulateAndGet(active.incrementAndGet(), Math::max);
-          allStarted.countDown();
-          assertThat(allStarted.await(30, TimeUnit.SECONDS)).isTrue();
-          active.decrementAndGet();
-          return Optional.empty();
-        });
+    fixture.handlerDoes((message, handle) -> {
+      maxActive.accumulateAndGet(active.incrementAndGet(), Math::max);
+      allStarted.countDown();
+      assertThat(allStarted.await(30, TimeUnit.SECONDS)).isTrue();
+      active.decrementAndGet();
+      return Optional.empty();
+    });
     ExecutorService callers = Executors.newFixedThreadPool(3 * THREADS);
     try {
       List<Future<Outcome>> waited = new ArrayList<>();
@@ -158,10 +152,8 @@ class LaneSchedulerTest {
             TestParts.submit(lanes, lanes.envelope(sequenced("S-" + group, 1), () -> true)));
       }
       assertThat(Stream.concat(waited.stream(), submitted.stream()))
-          .allSatisfy(
-              outcome ->
-                  assertThat(outcome.get(30, TimeUnit.SECONDS))
-                      .isInstanceOf(Outcome.Applied.class));
+          .allSatisfy(outcome ->
+              assertThat(outcome.get(30, TimeUnit.SECONDS)).isInstanceOf(Outcome.Applied.class));
     } finally {
       callers.shutdownNow();
     }
@@ -170,13 +162,12 @@ class LaneSchedulerTest {
 
   @Test
   void failingGroupDoesNotBlockOthers() throws Exception {
-    fixture.handlerDoes(
-        (message, handle) -> {
-          if (message.messageGroup().equals("P")) {
-            throw new IllegalStateException("always");
-          }
-          return Optional.empty();
-        });
+    fixture.handlerDoes((message, handle) -> {
+      if (message.messageGroup().equals("P")) {
+        throw new IllegalStateException("always");
+      }
+      return Optional.empty();
+    });
     CompletableFuture<Outcome> head =
         TestParts.submit(lanes, lanes.envelope(sequenced("P", 1), () -> true));
     CompletableFuture<Outcome> behind =
@@ -237,12 +228,11 @@ class LaneSchedulerTest {
   void pauseThatEndsAtOnceAppliesNothingOutOfOrder() throws Exception {
     CountDownLatch started = new CountDownLatch(1);
     CountDownLatch release = new CountDownLatch(1);
-    fixture.handlerDoes(
-        (message, handle) -> {
-          started.countDown();
-          release.await();
-          return Optional.empty();
-        });
+    fixture.handlerDoes((message, handle) -> {
+      started.countDown();
+      release.await();
+      return Optional.empty();
+    });
     List<CompletableFuture<Outcome>> outcomes =
         lanes
             .submit(
@@ -278,12 +268,11 @@ class LaneSchedulerTest {
   void stopFinishesRunningMessagesAndReleasesWaitingOnes() throws Exception {
     CountDownLatch started = new CountDownLatch(1);
     CountDownLatch release = new CountDownLatch(1);
-    fixture.handlerDoes(
-        (message, handle) -> {
-          started.countDown();
-          release.await();
-          return Optional.empty();
-        });
+    fixture.handlerDoes((message, handle) -> {
+      started.countDown();
+      release.await();
+      return Optional.empty();
+    });
     CompletableFuture<Outcome> running =
         TestParts.submit(lanes, lanes.envelope(sequenced("A", 1), () -> true));
     CompletableFuture<Outcome> waiting =

@@ -68,15 +68,14 @@ class LostLeaseTest {
         fixture
             .database()
             .jdbi()
-            .inTransaction(
-                holder -> {
-                  holder.execute("update message_group set held_count = 0 where name = 'A'");
-                  CompletableFuture<Outcome> waiting =
-                      TestParts.submit(lanes, lanes.envelope(sequenced("A", 2), this::hasLease));
-                  assertThat(leaseChecked.await(30, TimeUnit.SECONDS)).isTrue();
-                  leaseHeld.set(false);
-                  return waiting;
-                });
+            .inTransaction(holder -> {
+              holder.execute("update message_group set held_count = 0 where name = 'A'");
+              CompletableFuture<Outcome> waiting =
+                  TestParts.submit(lanes, lanes.envelope(sequenced("A", 2), this::hasLease));
+              assertThat(leaseChecked.await(30, TimeUnit.SECONDS)).isTrue();
+              leaseHeld.set(false);
+              return waiting;
+            });
 
     assertThat(outcome.get(30, TimeUnit.SECONDS)).isInstanceOf(Outcome.Unprocessed.class);
     assertThat(fixture.runs()).isEqualTo(1);

@@ -64,10 +64,9 @@ class SharedLanesTest {
         submit(
             lanes,
             Stream.of(1, 2, 3)
-                .flatMap(
-                    sequence ->
-                        Stream.of("A", "B", "C", "D", "E", "F")
-                            .map(group -> sequenced(group, sequence)))
+                .flatMap(sequence ->
+                    Stream.of("A", "B", "C", "D", "E", "F")
+                        .map(group -> sequenced(group, sequence)))
                 .toList());
     assertThat(outcomes).allSatisfy(outcome -> assertThat(isApplied(outcome)).isTrue());
     for (String group : List.of("A", "B", "C", "D", "E", "F")) {
@@ -76,21 +75,19 @@ class SharedLanesTest {
     assertThat(fixture.shared()).hasSizeGreaterThanOrEqualTo(3).containsOnly(true);
     assertThat(fixture.query("select count(*) from inbox group by settled_at"))
         .as("no more than four in one transaction")
-        .allSatisfy(
-            count ->
-                assertThat(Integer.parseInt(count)).isLessThanOrEqualTo(MESSAGES_PER_TRANSACTION))
+        .allSatisfy(count ->
+            assertThat(Integer.parseInt(count)).isLessThanOrEqualTo(MESSAGES_PER_TRANSACTION))
         .contains(Integer.toString(MESSAGES_PER_TRANSACTION));
   }
 
   @Test
   void messagesOfOneGroupShareTransactionsUntilOneFails() throws Exception {
-    fixture.handlerDoes(
-        (message, handle) -> {
-          if (message.sequence().getAsLong() == 7) {
-            throw new IllegalStateException("always");
-          }
-          return Optional.empty();
-        });
+    fixture.handlerDoes((message, handle) -> {
+      if (message.sequence().getAsLong() == 7) {
+        throw new IllegalStateException("always");
+      }
+      return Optional.empty();
+    });
     List<CompletableFuture<Outcome>> outcomes =
         submit(lanes(false), IntStream.rangeClosed(1, 8).mapToObj(n -> sequenced("A", n)).toList());
     assertThat(outcomes.get(6).get(30, TimeUnit.SECONDS)).isInstanceOf(Outcome.Parked.class);
@@ -102,13 +99,12 @@ class SharedLanesTest {
 
   @Test
   void failingGroupIsRetriedSeparatelyWithAllItsAttempts() throws Exception {
-    fixture.handlerDoes(
-        (message, handle) -> {
-          if (message.messageGroup().equals("P")) {
-            throw new IllegalStateException("always");
-          }
-          return Optional.empty();
-        });
+    fixture.handlerDoes((message, handle) -> {
+      if (message.messageGroup().equals("P")) {
+        throw new IllegalStateException("always");
+      }
+      return Optional.empty();
+    });
     List<CompletableFuture<Outcome>> outcomes =
         submit(
             lanes(false),
@@ -177,11 +173,10 @@ class SharedLanesTest {
   @CsvSource({"4, 200, 2", "4, 300, 1", "64, 30, 2", "64, 40, 1"})
   void sharingStopsAfterHandlersThatAreSlowForTheSizeOfTheirBatch(
       int size, long millisPerMessage, int sharedTransactions) {
-    fixture.handlerDoes(
-        (message, handle) -> {
-          nanoTime.addAndGet(TimeUnit.MILLISECONDS.toNanos(millisPerMessage));
-          return Optional.empty();
-        });
+    fixture.handlerDoes((message, handle) -> {
+      nanoTime.addAndGet(TimeUnit.MILLISECONDS.toNanos(millisPerMessage));
+      return Optional.empty();
+    });
     fixture.setMessagesPerTransaction(size);
     List<RawMessage> messages =
         IntStream.rangeClosed(1, size + 2).mapToObj(n -> sequenced("A", n)).toList();
@@ -195,11 +190,10 @@ class SharedLanesTest {
   /** On a busy database, single messages would be slower still. */
   @Test
   void slowCommitDoesNotStopSharing() {
-    fixture.handlerDoes(
-        (message, handle) -> {
-          handle.afterCommit(() -> nanoTime.addAndGet(TimeUnit.SECONDS.toNanos(1)));
-          return Optional.empty();
-        });
+    fixture.handlerDoes((message, handle) -> {
+      handle.afterCommit(() -> nanoTime.addAndGet(TimeUnit.SECONDS.toNanos(1)));
+      return Optional.empty();
+    });
 
     assertThat(
             submit(
@@ -241,11 +235,10 @@ class SharedLanesTest {
       throws Exception {
     fixture.setMessagesPerTransaction(256);
     LaneScheduler lanes = scheduler(false);
-    handlerTakes(
-        sequence -> {
-          lanes.stop();
-          return millis;
-        });
+    handlerTakes(sequence -> {
+      lanes.stop();
+      return millis;
+    });
 
     submit(lanes, backlog(256));
 
@@ -268,12 +261,11 @@ class SharedLanesTest {
   }
 
   private void handlerTakes(LongUnaryOperator millisOfSequence) {
-    fixture.handlerDoes(
-        (message, handle) -> {
-          long millis = millisOfSequence.applyAsLong(message.sequence().getAsLong());
-          nanoTime.addAndGet(TimeUnit.MILLISECONDS.toNanos(millis));
-          return Optional.empty();
-        });
+    fixture.handlerDoes((message, handle) -> {
+      long millis = millisOfSequence.applyAsLong(message.sequence().getAsLong());
+      nanoTime.addAndGet(TimeUnit.MILLISECONDS.toNanos(millis));
+      return Optional.empty();
+    });
   }
 
   private static List<RawMessage> backlog(int messages) {

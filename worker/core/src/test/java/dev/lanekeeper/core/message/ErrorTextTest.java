@@ -40,10 +40,9 @@ class ErrorTextTest {
     Exception failure = new IllegalStateException("x".repeat(9000));
     failure.setStackTrace(
         IntStream.rangeClosed(0, 300)
-            .mapToObj(
-                line ->
-                    new StackTraceElement(
-                        line < 300 ? "org.orm.Session" : "com.shop.Handler", "run", "A.java", line))
+            .mapToObj(line ->
+                new StackTraceElement(
+                    line < 300 ? "org.orm.Session" : "com.shop.Handler", "run", "A.java", line))
             .toArray(StackTraceElement[]::new));
 
     assertThat(ErrorText.of(failure))

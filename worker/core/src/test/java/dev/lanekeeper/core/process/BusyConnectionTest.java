@@ -77,11 +77,10 @@ class BusyConnectionTest {
   @Test
   void waitingRollbackEndsAtTheTimeoutWithTheHandlersOwnError() throws Exception {
     assumeThat(fixture.url()).doesNotStartWith(MYSQL_DRIVER);
-    fixture.handlerDoes(
-        (message, handle) -> {
-          keepBusy(handle);
-          throw new IllegalStateException("no currency");
-        });
+    fixture.handlerDoes((message, handle) -> {
+      keepBusy(handle);
+      throw new IllegalStateException("no currency");
+    });
 
     assertThat(failureAtTimeoutIn("rollBack")).hasMessage("no currency");
     assertThat(fixture.failures()).containsExactly(FailureClassifier.Kind.FAILED);
@@ -91,11 +90,10 @@ class BusyConnectionTest {
   @Test
   void waitingStatementEndsAtTheTimeoutLikeALostConnection() throws Exception {
     assumeThat(fixture.url()).doesNotStartWith(MYSQL_DRIVER);
-    fixture.handlerDoes(
-        (message, handle) -> {
-          keepBusy(handle);
-          return Optional.of("a result");
-        });
+    fixture.handlerDoes((message, handle) -> {
+      keepBusy(handle);
+      return Optional.of("a result");
+    });
 
     assertThat(failureAtTimeoutIn("storeResult")).isInstanceOf(LostConnectionException.class);
     assertThat(fixture.failures()).containsExactly(FailureClassifier.Kind.ENVIRONMENT);
@@ -107,17 +105,16 @@ class BusyConnectionTest {
   void resultThatMySqlsDriverStreamsFailsOnlyItsAttempt(boolean returns) throws SQLException {
     assumeThat(fixture.url()).startsWith(MYSQL_DRIVER);
     List<Connection> physical = new CopyOnWriteArrayList<>();
-    fixture.handlerDoes(
-        (message, handle) -> {
-          physical.add(Wrappers.physical(handle.getConnection()));
-          Statement statement = handle.getConnection().createStatement();
-          statement.setFetchSize(Integer.MIN_VALUE);
-          assertThat(statement.executeQuery(SLOW_ROWS).next()).isTrue();
-          if (returns) {
-            return Optional.empty();
-          }
-          throw new IllegalStateException("no currency");
-        });
+    fixture.handlerDoes((message, handle) -> {
+      physical.add(Wrappers.physical(handle.getConnection()));
+      Statement statement = handle.getConnection().createStatement();
+      statement.setFetchSize(Integer.MIN_VALUE);
+      assertThat(statement.executeQuery(SLOW_ROWS).next()).isTrue();
+      if (returns) {
+        return Optional.empty();
+      }
+      throw new IllegalStateException("no currency");
+    });
 
     assertThat(fixture.process(unsequenced("A", "1"))).isInstanceOf(Outcome.TryAgain.class);
 
@@ -132,11 +129,10 @@ class BusyConnectionTest {
 
   @Test
   void streamedResultThatEndsIsNoObstacle() {
-    fixture.handlerDoes(
-        (message, handle) -> {
-          stream(handle, "select 1 union all select 2 union all select 3");
-          return Optional.empty();
-        });
+    fixture.handlerDoes((message, handle) -> {
+      stream(handle, "select 1 union all select 2 union all select 3");
+      return Optional.empty();
+    });
 
     assertThat(fixture.process(unsequenced("A", "1"))).isInstanceOf(Outcome.Applied.class);
   }
@@ -168,10 +164,8 @@ class BusyConnectionTest {
   private Throwable failureAtTimeoutIn(String method) throws Exception {
     thread.start();
     await()
-        .until(
-            () ->
-                Stream.of(thread.getStackTrace())
-                    .anyMatch(at -> at.getMethodName().equals(method)));
+        .until(() ->
+            Stream.of(thread.getStackTrace()).anyMatch(at -> at.getMethodName().equals(method)));
 
     fixture.processing().watchdog().check(TIMED_OUT);
 

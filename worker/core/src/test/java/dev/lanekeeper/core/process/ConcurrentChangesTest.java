@@ -75,12 +75,11 @@ class ConcurrentChangesTest {
         fixture
             .database()
             .jdbi()
-            .withHandle(
-                handle ->
-                    handle
-                        .select("select * from held_message")
-                        .map((row, context) -> HeldRow.read(row))
-                        .one());
+            .withHandle(handle ->
+                handle
+                    .select("select * from held_message")
+                    .map((row, context) -> HeldRow.read(row))
+                    .one());
 
     fixture.execute("update held_message set status = 'discarded'");
     assertThat(replay(letter)).isFalse();

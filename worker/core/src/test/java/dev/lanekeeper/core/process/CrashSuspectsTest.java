@@ -42,14 +42,13 @@ class CrashSuspectsTest {
     List<Outcome> besideA = new ArrayList<>();
     startedBySomebodyWhoDied("A", "B");
     TestDelivery runOfB = TestDelivery.repeated();
-    fixture.handlerDoes(
-        (message, handle) -> {
-          if (message.messageGroup().equals("A")) {
-            besideA.add(processInAnotherThread(sequenced("B", 1), runOfB));
-            besideA.add(processInAnotherThread(sequenced("C", 1), TestDelivery.repeated()));
-          }
-          return Optional.empty();
-        });
+    fixture.handlerDoes((message, handle) -> {
+      if (message.messageGroup().equals("A")) {
+        besideA.add(processInAnotherThread(sequenced("B", 1), runOfB));
+        besideA.add(processInAnotherThread(sequenced("C", 1), TestDelivery.repeated()));
+      }
+      return Optional.empty();
+    });
 
     assertThat(fixture.process(sequenced("A", 1), TestDelivery.repeated()))
         .isInstanceOf(Outcome.Applied.class);
@@ -93,10 +92,9 @@ class CrashSuspectsTest {
     fixture.processing().gapTimeout().parkOverdue();
     fixture.process(sequenced("A", 1));
     fixture.processing().gapTimeout().resumeClosedGaps();
-    fixture.handlerDoes(
-        (message, handle) -> {
-          throw new Death();
-        });
+    fixture.handlerDoes((message, handle) -> {
+      throw new Death();
+    });
 
     for (int crash = 0; crash <= ProcessingFixture.MAX_ATTEMPTS; crash++) {
       assertThatThrownBy(() -> fixture.drain("A")).isInstanceOf(Death.class);
@@ -112,10 +110,9 @@ class CrashSuspectsTest {
 
   private void startedBySomebodyWhoDied(String... groups) {
     for (String group : groups) {
-      fixture.handlerDoes(
-          (message, handle) -> {
-            throw new Death();
-          });
+      fixture.handlerDoes((message, handle) -> {
+        throw new Death();
+      });
       assertThatThrownBy(() -> fixture.process(sequenced(group, 1), TestDelivery.repeated()))
           .isInstanceOf(Death.class);
     }

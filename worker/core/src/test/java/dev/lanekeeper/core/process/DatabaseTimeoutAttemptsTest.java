@@ -72,13 +72,12 @@ class DatabaseTimeoutAttemptsTest {
 
   @Test
   void messageThatExceedsTheLimitOfTemporaryFilesIsParkedWithoutAnOutage() {
-    fixture.handlerDoes(
-        (message, handle) -> {
-          handle.execute("set local temp_file_limit = 0");
-          handle.execute("set local work_mem = '64kB'");
-          handle.execute("select count(*) from generate_series(1, 100000)");
-          return Optional.empty();
-        });
+    fixture.handlerDoes((message, handle) -> {
+      handle.execute("set local temp_file_limit = 0");
+      handle.execute("set local work_mem = '64kB'");
+      handle.execute("select count(*) from generate_series(1, 100000)");
+      return Optional.empty();
+    });
 
     assertThat(fixture.processWithRetries(sequenced("A", 1))).isInstanceOf(Outcome.Parked.class);
     assertThat(fixture.failures()).startsWith(Kind.ENVIRONMENT).endsWith(Kind.FAILED);
@@ -95,10 +94,9 @@ class DatabaseTimeoutAttemptsTest {
       processWithTimeout(state, LONG_STATEMENT);
       processWithTimeout(state, LONG_STATEMENT);
       fixture.process(sequenced("B", 2 + i));
-      fixture.handlerDoes(
-          (message, handle) -> {
-            throw new SQLTransientConnectionException("no connection");
-          });
+      fixture.handlerDoes((message, handle) -> {
+        throw new SQLTransientConnectionException("no connection");
+      });
       fixture.process(sequenced("A", 1), state);
       fixture.handlerSucceeds();
     }
@@ -109,23 +107,19 @@ class DatabaseTimeoutAttemptsTest {
   }
 
   private Outcome processWithTimeout(TestDelivery state, String timeoutSql) {
-    fixture.handlerDoes(
-        (message, handle) -> {
-          handle.execute(timeoutSql);
-          if (timeoutSql.equals(LONG_STATEMENT)) {
-            handle.execute("select pg_sleep(9)");
-          }
-          int backend = handle.select("select pg_backend_pid()").mapTo(Integer.class).one();
-          if (timeoutSql.equals(LONG_PAUSE)) {
-            await()
-                .until(
-                    () ->
-                        fixture
-                            .query("select 1 from pg_stat_activity where pid = " + backend)
-                            .isEmpty());
-          }
-          return Optional.empty();
-        });
+    fixture.handlerDoes((message, handle) -> {
+      handle.execute(timeoutSql);
+      if (timeoutSql.equals(LONG_STATEMENT)) {
+        handle.execute("select pg_sleep(9)");
+      }
+      int backend = handle.select("select pg_backend_pid()").mapTo(Integer.class).one();
+      if (timeoutSql.equals(LONG_PAUSE)) {
+        await()
+            .until(() ->
+                fixture.query("select 1 from pg_stat_activity where pid = " + backend).isEmpty());
+      }
+      return Optional.empty();
+    });
     Outcome outcome = fixture.process(sequenced("A", 1), state);
     fixture.handlerSucceeds();
     return outcome;

@@ -46,24 +46,22 @@ class FailedStatementTest {
 
   @Test
   void handlerThatSwallowsAFailureCommitsNothing() {
-    fixture.handlerDoes(
-        (message, handle) -> {
-          handle.execute(WRITE);
-          assertThatThrownBy(() -> handle.execute(WRONG)).isNotNull();
-          return Optional.empty();
-        });
+    fixture.handlerDoes((message, handle) -> {
+      handle.execute(WRITE);
+      assertThatThrownBy(() -> handle.execute(WRONG)).isNotNull();
+      return Optional.empty();
+    });
     assertNotApplied();
   }
 
   /** MyBatis closes the connection with its session. */
   @Test
   void statementAfterTheHandlerHasClosedItsConnectionGetsTheExplanation() {
-    fixture.handlerDoes(
-        (message, handle) -> {
-          handle.getConnection().close();
-          handle.execute(WRITE);
-          return Optional.empty();
-        });
+    fixture.handlerDoes((message, handle) -> {
+      handle.getConnection().close();
+      handle.execute(WRITE);
+      return Optional.empty();
+    });
 
     fixture.processWithRetries(sequenced("A", 1));
 
@@ -77,27 +75,25 @@ class FailedStatementTest {
   /** Third-party libraries use the JDBC connection directly. */
   @Test
   void handlerThatSwallowsAPlainJdbcFailureCommitsNothing() {
-    fixture.handlerDoes(
-        (message, handle) -> {
-          Connection connection = handle.getConnection();
-          try (Statement statement = connection.createStatement()) {
-            statement.execute(WRITE);
-            assertThatThrownBy(() -> statement.execute(WRONG)).isInstanceOf(SQLException.class);
-          }
-          return Optional.empty();
-        });
+    fixture.handlerDoes((message, handle) -> {
+      Connection connection = handle.getConnection();
+      try (Statement statement = connection.createStatement()) {
+        statement.execute(WRITE);
+        assertThatThrownBy(() -> statement.execute(WRONG)).isInstanceOf(SQLException.class);
+      }
+      return Optional.empty();
+    });
     assertNotApplied();
   }
 
   @Test
   void caughtDuplicateKeyIsLegalUnlessTheDatabaseAbortsTheTransaction() {
-    fixture.handlerDoes(
-        (message, handle) -> {
-          assertThatThrownBy(
-                  () -> handle.execute("insert into message_group select * from message_group"))
-              .isNotNull();
-          return Optional.empty();
-        });
+    fixture.handlerDoes((message, handle) -> {
+      assertThatThrownBy(
+              () -> handle.execute("insert into message_group select * from message_group"))
+          .isNotNull();
+      return Optional.empty();
+    });
 
     if (fixture.database().product() == DatabaseProduct.POSTGRESQL) {
       assertNotApplied();
@@ -122,20 +118,19 @@ class FailedStatementTest {
       other.begin();
       IntStream.range(0, 20).forEach(i -> other.execute(WRITE)); // The smaller transaction loses.
       other.execute(lock + "'B'");
-      fixture.handlerDoes(
-          (message, handle) -> {
-            CompletableFuture<Integer> blocked =
-                CompletableFuture.supplyAsync(() -> other.execute(lock + "'A'"));
-            try (Statement statement =
-                handle.getConnection().unwrap(Connection.class).createStatement()) {
-              assertThatThrownBy(() -> statement.execute(lock + "'B'"))
-                  .hasMessageContaining("Deadlock");
-            }
-            blocked.join();
-            other.rollback();
-            handle.savepoint("later").rollbackToSavepoint("later").execute(WRITE);
-            return Optional.empty();
-          });
+      fixture.handlerDoes((message, handle) -> {
+        CompletableFuture<Integer> blocked =
+            CompletableFuture.supplyAsync(() -> other.execute(lock + "'A'"));
+        try (Statement statement =
+            handle.getConnection().unwrap(Connection.class).createStatement()) {
+          assertThatThrownBy(() -> statement.execute(lock + "'B'"))
+              .hasMessageContaining("Deadlock");
+        }
+        blocked.join();
+        other.rollback();
+        handle.savepoint("later").rollbackToSavepoint("later").execute(WRITE);
+        return Optional.empty();
+      });
 
       assertThat(fixture.process(sequenced("A", 1))).isInstanceOf(Outcome.TryAgain.class);
     }
@@ -148,11 +143,10 @@ class FailedStatementTest {
   void addedColumnCostsNoAttempt() {
     assumeThat(fixture.database().product()).isEqualTo(DatabaseProduct.POSTGRESQL);
     assumeThat(Boolean.getBoolean("session.shared")).as("the server keeps no plans").isFalse();
-    fixture.handlerDoes(
-        (message, handle) -> {
-          handle.select("select * from effect_log").mapToMap().list();
-          return Optional.empty();
-        });
+    fixture.handlerDoes((message, handle) -> {
+      handle.select("select * from effect_log").mapToMap().list();
+      return Optional.empty();
+    });
     // The driver prepares a statement at the server after its fifth use.
     IntStream.rangeClosed(1, 9).forEach(sequence -> fixture.process(sequenced("A", sequence)));
     Jdbi.create(fixture.url())
@@ -173,14 +167,13 @@ class FailedStatementTest {
 
   @Test
   void rollbackToASavepointRecoversTheTransaction() {
-    fixture.handlerDoes(
-        (message, handle) -> {
-          handle.execute(WRITE);
-          handle.savepoint("before");
-          assertThatThrownBy(() -> handle.execute(WRONG)).isNotNull();
-          handle.rollbackToSavepoint("before");
-          return Optional.empty();
-        });
+    fixture.handlerDoes((message, handle) -> {
+      handle.execute(WRITE);
+      handle.savepoint("before");
+      assertThatThrownBy(() -> handle.execute(WRONG)).isNotNull();
+      handle.rollbackToSavepoint("before");
+      return Optional.empty();
+    });
     assertThat(fixture.process(sequenced("A", 1))).isInstanceOf(Outcome.Applied.class);
     assertThat(fixture.query("select message_group from effect_log where event_id is null"))
         .containsExactly("A");
@@ -191,12 +184,11 @@ class FailedStatementTest {
   void swallowedLockTimeoutCostsNoAttempt() {
     assumeThat(fixture.database().product()).isEqualTo(DatabaseProduct.MARIADB);
     fixture.process(sequenced("B", 1));
-    fixture.handlerDoes(
-        (message, handle) -> {
-          handle.execute("set innodb_lock_wait_timeout = 1");
-          assertThatThrownBy(() -> handle.execute("delete from effect_log")).isNotNull();
-          return Optional.empty();
-        });
+    fixture.handlerDoes((message, handle) -> {
+      handle.execute("set innodb_lock_wait_timeout = 1");
+      assertThatThrownBy(() -> handle.execute("delete from effect_log")).isNotNull();
+      return Optional.empty();
+    });
     try (Handle other = fixture.database().jdbi().open()) {
       other.begin();
       other.execute("update effect_log set message_group = 'C'");
@@ -211,21 +203,19 @@ class FailedStatementTest {
   @Test
   void ddlIsRefusedWhereItCommitsImplicitly() {
     assumeThat(fixture.database().product()).isEqualTo(DatabaseProduct.MARIADB);
-    fixture.handlerDoes(
-        (message, handle) -> {
-          handle.execute("create temporary table if not exists allowed (n int)");
-          handle.execute("/* by a library */ create table t (n int)");
-          return Optional.empty();
-        });
+    fixture.handlerDoes((message, handle) -> {
+      handle.execute("create temporary table if not exists allowed (n int)");
+      handle.execute("/* by a library */ create table t (n int)");
+      return Optional.empty();
+    });
     assertNotApplied();
     assertThat(fixture.query("select last_error from held_message").get(0))
         .contains("would commit the transaction", "create table t");
 
-    fixture.handlerDoes(
-        (message, handle) -> {
-          handle.createBatch().add("create table t (n int)").execute();
-          return Optional.empty();
-        });
+    fixture.handlerDoes((message, handle) -> {
+      handle.createBatch().add("create table t (n int)").execute();
+      return Optional.empty();
+    });
     assertThat(fixture.processWithRetries(sequenced("B", 1))).isInstanceOf(Outcome.Parked.class);
   }
 }

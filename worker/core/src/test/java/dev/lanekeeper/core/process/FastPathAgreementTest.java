@@ -93,10 +93,9 @@ class FastPathAgreementTest {
     switch (random.nextInt(25)) {
       case 0 -> fixture.processing().deferrals().store(List.of(TestDelivery.toDefer(message)), 10);
       case 1 -> {
-        fixture.handlerDoes(
-            (rejected, handle) -> {
-              throw new RejectedMessageException("as drawn");
-            });
+        fixture.handlerDoes((rejected, handle) -> {
+          throw new RejectedMessageException("as drawn");
+        });
         fixture.process(message);
         fixture.handlerSucceeds();
       }

@@ -170,12 +170,10 @@ class GroupConditionsTest {
     assumeFalse(fixture.database().isEmbedded(), "H2 runs one transaction at a time");
     fixture.processing().deferrals().refresh();
     List<Outcome> outcomes = new ArrayList<>();
-    fixture.handlerDoes(
-        (running, handle) -> {
-          outcomes.add(
-              CompletableFuture.supplyAsync(() -> fixture.process(sequenced("A", 3))).join());
-          return Optional.empty();
-        });
+    fixture.handlerDoes((running, handle) -> {
+      outcomes.add(CompletableFuture.supplyAsync(() -> fixture.process(sequenced("A", 3))).join());
+      return Optional.empty();
+    });
 
     for (int sequence = 1; sequence <= 2; sequence++) { // The first also creates the group's row.
       Deferrals.Request request = TestDelivery.toDefer(sequenced("A", sequence));
@@ -201,12 +199,11 @@ class GroupConditionsTest {
   private List<String> unlockedDuring(Consumer<Handle> lock) {
     String sql = "select name from message_group order by name for update skip locked";
     Jdbi jdbi = fixture.database().jdbi();
-    return jdbi.inTransaction(
-        handle -> {
-          lock.accept(handle);
-          try (Handle other = jdbi.open()) {
-            return other.select(sql).mapTo(String.class).list();
-          }
-        });
+    return jdbi.inTransaction(handle -> {
+      lock.accept(handle);
+      try (Handle other = jdbi.open()) {
+        return other.select(sql).mapTo(String.class).list();
+      }
+    });
   }
 }

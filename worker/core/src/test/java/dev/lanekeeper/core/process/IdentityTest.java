@@ -132,13 +132,12 @@ class IdentityTest {
     fixture
         .database()
         .jdbi()
-        .useHandle(
-            handle ->
-                handle.execute(
-                    "insert into message_group (consumer_group, topic, name, state, last_sequence,"
-                        + " held_count, changed_by, changed_at)"
-                        + " select consumer_group, 'new', 'A', 'paused', 0, 0, 'test', changed_at"
-                        + " from message_group where topic = 'test'"));
+        .useHandle(handle ->
+            handle.execute(
+                "insert into message_group (consumer_group, topic, name, state, last_sequence,"
+                    + " held_count, changed_by, changed_at)"
+                    + " select consumer_group, 'new', 'A', 'paused', 0, 0, 'test', changed_at"
+                    + " from message_group where topic = 'test'"));
 
     assertThat(fixture.process(inTopic("new", sequenced("A", 1)))).isEqualTo(DUPLICATE);
 
@@ -174,13 +173,12 @@ class IdentityTest {
   @Test
   void messageWithoutAGroupIsProcessedByItselfAndBlocksNoOther() {
     fixture.uses(ConsumerRules.DEFAULT.with(Rule.GROUP_KEY, "message"));
-    fixture.handlerDoes(
-        (message, handle) -> {
-          if (message.dedupKey().id().equals("bad")) {
-            throw new RejectedMessageException("no such article");
-          }
-          return Optional.empty();
-        });
+    fixture.handlerDoes((message, handle) -> {
+      if (message.dedupKey().id().equals("bad")) {
+        throw new RejectedMessageException("no such article");
+      }
+      return Optional.empty();
+    });
 
     RawMessage bad = fixture.grouped(inGroup("", unsequenced("A", "bad")));
     RawMessage good = fixture.grouped(inGroup("", with(sequenced("A", 5), "CE_id", "good")));

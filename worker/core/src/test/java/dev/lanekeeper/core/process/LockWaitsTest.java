@@ -22,14 +22,13 @@ class LockWaitsTest {
         Handle rival = Jdbi.open(fixture.url())) {
       rival.execute("create table stock as select 1 as amount");
       rival.begin().execute("update stock set amount = 2");
-      fixture.handlerDoes(
-          (message, handle) -> {
-            if (fixture.runs() == 4) {
-              rival.rollback();
-            }
-            handle.execute("select amount from stock for update nowait");
-            return Optional.empty();
-          });
+      fixture.handlerDoes((message, handle) -> {
+        if (fixture.runs() == 4) {
+          rival.rollback();
+        }
+        handle.execute("select amount from stock for update nowait");
+        return Optional.empty();
+      });
 
       fixture.processWithRetries(sequenced("A", 1));
 

@@ -93,13 +93,12 @@ class ParkingTest {
     park("A");
     fixture.process(sequenced("A", 2));
     fixture.process(sequenced("A", 3));
-    fixture.handlerDoes(
-        (message, handle) -> {
-          if (message.dedupKey().id().equals("2")) {
-            throw new RejectedMessageException("still wrong");
-          }
-          return Optional.empty();
-        });
+    fixture.handlerDoes((message, handle) -> {
+      if (message.dedupKey().id().equals("2")) {
+        throw new RejectedMessageException("still wrong");
+      }
+      return Optional.empty();
+    });
 
     assertThat(redrive("A"))
         .containsExactly(new Outcome.Applied(true), new Outcome.Parked(Fate.HELD, Reason.REJECTED));
@@ -141,11 +140,10 @@ class ParkingTest {
 
   @Test
   void databaseErrorOfTheHandlerParksToo() {
-    fixture.handlerDoes(
-        (message, handle) -> {
-          handle.execute("select * from no_such_table");
-          return Optional.empty();
-        });
+    fixture.handlerDoes((message, handle) -> {
+      handle.execute("select * from no_such_table");
+      return Optional.empty();
+    });
     assertThat(fixture.processWithRetries(sequenced("A", 1)))
         .isEqualTo(new Outcome.Parked(Fate.HELD, Reason.ATTEMPTS));
     assertThat(groupRow("A")).isEqualTo("parked 0 1 attempts");
@@ -225,13 +223,12 @@ class ParkingTest {
   @Test
   @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
   void failureWhoseCausesFormACycleParksTheGroup() {
-    fixture.handlerDoes(
-        (message, handle) -> {
-          Exception inner = new Exception("inner");
-          Exception outer = new Exception("outer", inner);
-          inner.initCause(outer);
-          throw outer;
-        });
+    fixture.handlerDoes((message, handle) -> {
+      Exception inner = new Exception("inner");
+      Exception outer = new Exception("outer", inner);
+      inner.initCause(outer);
+      throw outer;
+    });
 
     fixture.processWithRetries(sequenced("A", 1));
 
@@ -242,12 +239,11 @@ class ParkingTest {
   @ParameterizedTest
   @EnumSource(names = {"REJECTED", "ATTEMPTS"})
   void messageIsNotAcknowledgedIfTheDatabaseFailsToParkIt(Reason reason) {
-    fixture.handlerDoes(
-        (message, handle) -> {
-          throw reason == Reason.REJECTED
-              ? new RejectedMessageException("wrong")
-              : new IllegalStateException("broken");
-        });
+    fixture.handlerDoes((message, handle) -> {
+      throw reason == Reason.REJECTED
+          ? new RejectedMessageException("wrong")
+          : new IllegalStateException("broken");
+    });
     RawMessage message = sequenced("A", 1);
     TestDelivery delivery = TestDelivery.first();
     renameTable("group_history", "missing_history");

@@ -125,13 +125,12 @@ class ProcessorTest {
 
   @Test
   void handlerThatFailsTwiceSucceedsInItsThirdAttempt() {
-    fixture.handlerDoes(
-        (message, handle) -> {
-          if (message.attempt() < 3) {
-            throw new IllegalStateException("attempt " + message.attempt());
-          }
-          return Optional.empty();
-        });
+    fixture.handlerDoes((message, handle) -> {
+      if (message.attempt() < 3) {
+        throw new IllegalStateException("attempt " + message.attempt());
+      }
+      return Optional.empty();
+    });
 
     assertThat(fixture.processWithRetries(sequenced("A", 1))).isInstanceOf(Outcome.Applied.class);
 
@@ -168,13 +167,12 @@ class ProcessorTest {
     for (int crash = 0; crash <= ProcessingFixture.MAX_ATTEMPTS; crash++) {
       int counted = crash; // The first crash may have been caused by a neighbour.
 
-      fixture.handlerDoes(
-          (message, handle) -> {
-            // What another connection sees now is what would be left if the process died here.
-            assertThat(fixture.query("select started from attempt"))
-                .containsExactly(String.valueOf(counted));
-            throw new SimulatedCrash();
-          });
+      fixture.handlerDoes((message, handle) -> {
+        // What another connection sees now is what would be left if the process died here.
+        assertThat(fixture.query("select started from attempt"))
+            .containsExactly(String.valueOf(counted));
+        throw new SimulatedCrash();
+      });
       assertThatThrownBy(() -> fixture.process(poison, TestDelivery.repeated()))
           .isInstanceOf(SimulatedCrash.class);
       fixture.simulateCrash();
@@ -190,10 +188,9 @@ class ProcessorTest {
   void neighbourOfACrashKeepsItsAttemptsAndWaitsForTheSuspectOfAnotherConsumer() {
     RawMessage fatal = redelivered(sequenced("A", 1), 2);
     RawMessage neighbour = redelivered(sequenced("B", 1), 2);
-    fixture.handlerDoes(
-        (message, handle) -> {
-          throw new SimulatedCrash();
-        });
+    fixture.handlerDoes((message, handle) -> {
+      throw new SimulatedCrash();
+    });
     for (RawMessage running : List.of(fatal, neighbour)) {
       assertThatThrownBy(() -> fixture.process(running, TestDelivery.repeated()))
           .isInstanceOf(SimulatedCrash.class);
@@ -303,10 +300,9 @@ class ProcessorTest {
   void environmentFailureIsNotCountedByTheNextProcess() {
     RawMessage message = redelivered(sequenced("A", 1), 2);
     for (int i = 0; i < 2 * ProcessingFixture.MAX_ATTEMPTS; i++) {
-      fixture.handlerDoes(
-          (handled, handle) -> {
-            throw new SQLTransientConnectionException("pool is empty");
-          });
+      fixture.handlerDoes((handled, handle) -> {
+        throw new SQLTransientConnectionException("pool is empty");
+      });
       assertThat(fixture.process(message, TestDelivery.repeated()))
           .isInstanceOf(Outcome.TryAgain.class);
     }
@@ -319,10 +315,9 @@ class ProcessorTest {
   @Test
   void environmentFailureCostsNoAttempt() {
     TestDelivery state = TestDelivery.repeated();
-    fixture.handlerDoes(
-        (message, handle) -> {
-          throw new SQLTransientConnectionException("pool is empty");
-        });
+    fixture.handlerDoes((message, handle) -> {
+      throw new SQLTransientConnectionException("pool is empty");
+    });
     for (int i = 0; i < 10; i++) {
       assertThat(fixture.process(sequenced("A", 1), state)).isInstanceOf(Outcome.TryAgain.class);
     }
@@ -336,11 +331,10 @@ class ProcessorTest {
   /** The rollback also removes the inbox row, so acknowledging the message would lose it. */
   @Test
   void rollbackByTheHandlerIsAFailure() {
-    fixture.handlerDoes(
-        (message, handle) -> {
-          handle.rollback();
-          return Optional.empty();
-        });
+    fixture.handlerDoes((message, handle) -> {
+      handle.rollback();
+      return Optional.empty();
+    });
     assertThat(fixture.processWithRetries(sequenced("A", 1)))
         .isInstanceOf(Outcome.DeadLettered.class);
     assertThat(fixture.query("select last_error from held_message").toString())
@@ -350,11 +344,10 @@ class ProcessorTest {
   @Test
   void tryAgainExceptionSetsTheDelayAndCostsAnAttempt() {
     TestDelivery state = TestDelivery.first();
-    fixture.handlerDoes(
-        (message, handle) -> {
-          Duration delay = message.attempt() == 1 ? Duration.ofSeconds(3) : Duration.ofHours(1);
-          throw new TryAgainException("not yet", delay);
-        });
+    fixture.handlerDoes((message, handle) -> {
+      Duration delay = message.attempt() == 1 ? Duration.ofSeconds(3) : Duration.ofHours(1);
+      throw new TryAgainException("not yet", delay);
+    });
 
     assertThat(delayOf(fixture.process(sequenced("A", 1), state))).isEqualTo(Duration.ofSeconds(3));
     assertThat(delayOf(fixture.process(sequenced("A", 1), state)))
@@ -367,10 +360,9 @@ class ProcessorTest {
   @Test
   void environmentExceptionSetsTheDelayAndCostsNoAttempt() {
     TestDelivery state = TestDelivery.repeated();
-    fixture.handlerDoes(
-        (message, handle) -> {
-          throw new EnvironmentException("too many requests", Duration.ofSeconds(3), null);
-        });
+    fixture.handlerDoes((message, handle) -> {
+      throw new EnvironmentException("too many requests", Duration.ofSeconds(3), null);
+    });
     for (int i = 0; i < 2 * ProcessingFixture.MAX_ATTEMPTS; i++) {
       assertThat(delayOf(fixture.process(sequenced("A", 1), state)))
           .isEqualTo(Duration.ofSeconds(3));
@@ -388,10 +380,9 @@ class ProcessorTest {
 
   @Test
   void rejectedMessageIsNotTriedAgain() {
-    fixture.handlerDoes(
-        (message, handle) -> {
-          throw new RejectedMessageException("no such order");
-        });
+    fixture.handlerDoes((message, handle) -> {
+      throw new RejectedMessageException("no such order");
+    });
 
     assertThat(fixture.processWithRetries(sequenced("A", 1)))
         .isEqualTo(new Outcome.DeadLettered(Fate.REJECTED, Reason.REJECTED, false));
@@ -412,9 +403,8 @@ class ProcessorTest {
         fixture
             .database()
             .jdbi()
-            .withHandle(
-                handle ->
-                    handle.createQuery("select body from held_message").mapTo(byte[].class).one());
+            .withHandle(handle ->
+                handle.createQuery("select body from held_message").mapTo(byte[].class).one());
     assertThat(kept).isEqualTo(broken.body());
   }
 

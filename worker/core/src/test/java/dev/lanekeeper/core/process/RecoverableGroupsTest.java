@@ -48,10 +48,9 @@ class RecoverableGroupsTest {
   }
 
   private void handlerRejects() {
-    fixture.handlerDoes(
-        (message, handle) -> {
-          throw new RejectedMessageException("no");
-        });
+    fixture.handlerDoes((message, handle) -> {
+      throw new RejectedMessageException("no");
+    });
   }
 
   private List<String> recoverableGroups() {
@@ -60,13 +59,10 @@ class RecoverableGroupsTest {
         fixture
             .database()
             .jdbi()
-            .withHandle(
-                handle ->
-                    new RedriveSchedule()
-                        .recoverable(
-                            handle,
-                            ProcessingFixture.CONSUMER_GROUP,
-                            RedriveSchedule.MAX_RECOVERIES));
+            .withHandle(handle ->
+                new RedriveSchedule()
+                    .recoverable(
+                        handle, ProcessingFixture.CONSUMER_GROUP, RedriveSchedule.MAX_RECOVERIES));
     return groups.stream().map(group -> group.key().name()).toList();
   }
 }

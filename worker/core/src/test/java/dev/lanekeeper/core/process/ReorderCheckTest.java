@@ -90,10 +90,8 @@ class ReorderCheckTest {
       List<DeferredMessage> messages =
           Stream.of("b2", "a1")
               .map(ReorderCheckTest::message)
-              .map(
-                  raw ->
-                      new DeferredMessage(
-                          raw, raw.messageIdDedupKey(), Duration.ZERO, Duration.ZERO))
+              .map(raw ->
+                  new DeferredMessage(raw, raw.messageIdDedupKey(), Duration.ZERO, Duration.ZERO))
               .toList();
       Jdbi jdbi = fixture.database().jdbi();
       jdbi.useTransaction(

@@ -83,14 +83,12 @@ class SharedTransactionTest {
     fixture
         .database()
         .jdbi()
-        .useTransaction(
-            other -> {
-              new MessageGroups().lock(other, ProcessingFixture.key("99"));
-              assertThat(
-                      CompletableFuture.supplyAsync(() -> fixture.applyTogether(ofGroups(99, 2))))
-                  .succeedsWithin(Duration.ofSeconds(30))
-                  .isEqualTo(true);
-            });
+        .useTransaction(other -> {
+          new MessageGroups().lock(other, ProcessingFixture.key("99"));
+          assertThat(CompletableFuture.supplyAsync(() -> fixture.applyTogether(ofGroups(99, 2))))
+              .succeedsWithin(Duration.ofSeconds(30))
+              .isEqualTo(true);
+        });
   }
 
   private static List<RawMessage> ofGroups(int groups, int sequence) {
@@ -214,14 +212,12 @@ class SharedTransactionTest {
 
   @Test
   void failedAfterCommitActionLeavesTheMessagesApplied() {
-    fixture.handlerDoes(
-        (message, handle) -> {
-          handle.afterCommit(
-              () -> {
-                throw new IllegalStateException("the action failed");
-              });
-          return Optional.empty();
-        });
+    fixture.handlerDoes((message, handle) -> {
+      handle.afterCommit(() -> {
+        throw new IllegalStateException("the action failed");
+      });
+      return Optional.empty();
+    });
     assertThat(apply(sequenced("A", 1), sequenced("B", 1))).isTrue();
 
     fixture.handlerSucceeds();
@@ -290,13 +286,12 @@ class SharedTransactionTest {
 
   @Test
   void rollbackByOneHandlerLosesNoOtherMessage() {
-    fixture.handlerDoes(
-        (message, handle) -> {
-          if (message.messageGroup().equals("B")) {
-            handle.rollback();
-          }
-          return Optional.empty();
-        });
+    fixture.handlerDoes((message, handle) -> {
+      if (message.messageGroup().equals("B")) {
+        handle.rollback();
+      }
+      return Optional.empty();
+    });
     assertThat(apply(sequenced("A", 1), sequenced("B", 1), sequenced("C", 1))).isFalse();
 
     assertThat(fixture.query("select event_id from inbox")).isEmpty();
@@ -329,10 +324,9 @@ class SharedTransactionTest {
 
   @Test
   void batchThatHasTimedOutIsNotHalved() {
-    fixture.useBatchHandler(
-        (messages, handle) -> {
-          throw new HandlerTimeoutException("too slow", new StackTraceElement[0]);
-        });
+    fixture.useBatchHandler((messages, handle) -> {
+      throw new HandlerTimeoutException("too slow", new StackTraceElement[0]);
+    });
 
     assertThat(excluded(sequenced("A", 1), sequenced("B", 1), sequenced("C", 1)))
         .containsExactly("A", "B", "C");

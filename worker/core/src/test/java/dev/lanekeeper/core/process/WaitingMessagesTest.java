@@ -129,13 +129,11 @@ class WaitingMessagesTest {
         fixture
             .database()
             .jdbi()
-            .withHandle(
-                handle ->
-                    new DeferredMessages().first(handle, ProcessingFixture.key("A"), 2, 1000));
-    fixture.handlerDoes(
-        (message, handle) -> {
-          throw new RejectedMessageException("no");
-        });
+            .withHandle(handle ->
+                new DeferredMessages().first(handle, ProcessingFixture.key("A"), 2, 1000));
+    fixture.handlerDoes((message, handle) -> {
+      throw new RejectedMessageException("no");
+    });
 
     assertThat(fixture.process(poison, TestDelivery.of(rows.get(0).copy())))
         .isInstanceOf(Outcome.Parked.class);
@@ -156,10 +154,9 @@ class WaitingMessagesTest {
       skipping.process(Messages.last("A", 3));
       skipping.process(sequenced("A", 4));
       skipping.process(sequenced("A", 1));
-      skipping.handlerDoes(
-          (message, handle) -> {
-            throw new RejectedMessageException("no");
-          });
+      skipping.handlerDoes((message, handle) -> {
+        throw new RejectedMessageException("no");
+      });
       skipping.drain("A");
       skipping.process(sequenced("A", 5));
 

@@ -48,16 +48,15 @@ class CoreLedgerTest {
     try {
       await()
           .atMost(TIMEOUT)
-          .untilAsserted(
-              () -> {
-                assertThat(query("select entry from booking order by number"))
-                    .containsExactly("A1", "A2", "A3", "A4");
-                assertThat(query("select name from message_group where state = 'parked'"))
-                    .containsExactly("broken");
-                assertThat(broker.calls())
-                    .filteredOn(call -> call.startsWith("acknowledge"))
-                    .hasSize(7);
-              });
+          .untilAsserted(() -> {
+            assertThat(query("select entry from booking order by number"))
+                .containsExactly("A1", "A2", "A3", "A4");
+            assertThat(query("select name from message_group where state = 'parked'"))
+                .containsExactly("broken");
+            assertThat(broker.calls())
+                .filteredOn(call -> call.startsWith("acknowledge"))
+                .hasSize(7);
+          });
     } finally {
       worker.stop();
       shared.stop(Deadline.after(TIMEOUT, System::nanoTime));

@@ -216,11 +216,10 @@ class PushReceiverTest {
 
   /** Returns the size of the call. */
   private int receiveFullShipment(int responseSeconds, int handlerSeconds) {
-    fixture.handlerDoes(
-        (message, handle) -> {
-          timer.advanceWithoutRunningTasks(Duration.ofSeconds(handlerSeconds));
-          return Optional.empty();
-        });
+    fixture.handlerDoes((message, handle) -> {
+      timer.advanceWithoutRunningTasks(Duration.ofSeconds(handlerSeconds));
+      return Optional.empty();
+    });
     PushClient.Call call = nextCall();
     int size = call.size();
     timer.advanceWithoutRunningTasks(Duration.ofSeconds(responseSeconds));
@@ -230,12 +229,11 @@ class PushReceiverTest {
 
   private void receiveAndBlock() throws InterruptedException {
     CountDownLatch started = new CountDownLatch(1);
-    fixture.handlerDoes(
-        (message, handle) -> {
-          started.countDown();
-          releaseHandler.await();
-          return Optional.empty();
-        });
+    fixture.handlerDoes((message, handle) -> {
+      started.countDown();
+      releaseHandler.await();
+      return Optional.empty();
+    });
     var unused = nextCall().received(messages(1));
     assertThat(started.await(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();
   }

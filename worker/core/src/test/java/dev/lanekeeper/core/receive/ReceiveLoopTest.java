@@ -155,12 +155,11 @@ class ReceiveLoopTest {
 
   @Test
   void loopDoesNotReceiveWhileAllHandlersAreBusy() throws Exception {
-    fixture.handlerDoes(
-        (message, handle) -> {
-          handlerStarted.countDown();
-          releaseHandler.await();
-          return Optional.empty();
-        });
+    fixture.handlerDoes((message, handle) -> {
+      handlerStarted.countDown();
+      releaseHandler.await();
+      return Optional.empty();
+    });
     consumer.delivers(views(sequenced("A", 1), sequenced("B", 1)));
     consumer.delivers(views(sequenced("C", 1)));
 
@@ -343,14 +342,13 @@ class ReceiveLoopTest {
   }
 
   private void handlerOfGroupAWaits() {
-    fixture.handlerDoes(
-        (message, handle) -> {
-          if (message.messageGroup().equals("A")) {
-            handlerStarted.countDown();
-            releaseHandler.await();
-          }
-          return Optional.empty();
-        });
+    fixture.handlerDoes((message, handle) -> {
+      if (message.messageGroup().equals("A")) {
+        handlerStarted.countDown();
+        releaseHandler.await();
+      }
+      return Optional.empty();
+    });
   }
 
   private void start() throws InterruptedException {

@@ -234,12 +234,11 @@ class RecoveryTest {
   void trialEndsWhileTheOnlyHandlerTakesVeryLong() throws Exception {
     CountDownLatch handlerStarted = new CountDownLatch(1);
     CountDownLatch releaseHandler = new CountDownLatch(1);
-    fixture.handlerDoes(
-        (message, handle) -> {
-          handlerStarted.countDown();
-          releaseHandler.await();
-          return Optional.empty();
-        });
+    fixture.handlerDoes((message, handle) -> {
+      handlerStarted.countDown();
+      releaseHandler.await();
+      return Optional.empty();
+    });
     openBreaker();
     runFor(Duration.ofSeconds(15), () -> receiver.open);
     CompletableFuture<Outcome> outcome =
@@ -308,10 +307,9 @@ class RecoveryTest {
     for (; receiver.open && seconds < 60; seconds++) {
       runFor(Duration.ofSeconds(1));
       Stream.of("A", "B")
-          .forEach(
-              group ->
-                  settling.serviceFailed(
-                      ProcessingFixture.key(group), new IllegalStateException("down")));
+          .forEach(group ->
+              settling.serviceFailed(
+                  ProcessingFixture.key(group), new IllegalStateException("down")));
       step();
     }
     assertThat(receiver.open).isFalse();

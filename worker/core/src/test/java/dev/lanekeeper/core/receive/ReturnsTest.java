@@ -237,11 +237,10 @@ class ReturnsTest {
   private Future<?> keep(QueueShipment shipment) {
     fillGroup();
     Future<?> keeping =
-        threads.submit(
-            () -> {
-              returns.handBack(shipment, ReturnReason.UNPROCESSED);
-              return true;
-            });
+        threads.submit(() -> {
+          returns.handBack(shipment, ReturnReason.UNPROCESSED);
+          return true;
+        });
     await().atMost(TIMEOUT).until(() -> gate.has(Hindrance.KEEPING));
     return keeping;
   }

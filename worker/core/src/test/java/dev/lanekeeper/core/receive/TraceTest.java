@@ -142,11 +142,10 @@ class TraceTest {
   @Test
   void eachMessageOfASharedTransactionKeepsItsSpan() {
     List<String> handlerTraces = new ArrayList<>();
-    fixture.handlerDoes(
-        (message, handle) -> {
-          handlerTraces.add(Span.current().getSpanContext().getTraceId());
-          return Optional.empty();
-        });
+    fixture.handlerDoes((message, handle) -> {
+      handlerTraces.add(Span.current().getSpanContext().getTraceId());
+      return Optional.empty();
+    });
 
     List<SpanData> spans = receiveTogether();
 
@@ -179,9 +178,8 @@ class TraceTest {
         lanes.submit(
             Stream.of("B", "A")
                 .map(group -> sent(sequenced(group, 1)))
-                .map(
-                    raw ->
-                        lanes.envelope(raw, () -> true).traced(traces.received(raw, traces.now())))
+                .map(raw ->
+                    lanes.envelope(raw, () -> true).traced(traces.received(raw, traces.now())))
                 .toList());
     await().atMost(TIMEOUT).until(submission::hasEnded);
     assertThat(fixture.shared()).containsExactly(true);
@@ -222,11 +220,10 @@ class TraceTest {
   private void receive(RawMessage message, MessageTraces messageTraces)
       throws InterruptedException {
     fixture.traced(messageTraces);
-    fixture.handlerDoes(
-        (handled, handle) -> {
-          handlerSpanId.set(Span.current().getSpanContext().getSpanId());
-          return Optional.empty();
-        });
+    fixture.handlerDoes((handled, handle) -> {
+      handlerSpanId.set(Span.current().getSpanContext().getSpanId());
+      return Optional.empty();
+    });
     consumer.delivers(List.of(TestViews.view(message)));
     SimpleReceiver receiver = receiver(messageTraces);
     receiver.start(consumer.connection(() -> 1), 1, Duration.ZERO);

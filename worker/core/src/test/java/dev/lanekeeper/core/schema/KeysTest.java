@@ -16,22 +16,21 @@ class KeysTest {
       List<String> others =
           database
               .reading()
-              .withHandle(
-                  handle ->
-                      handle
-                          .createQuery(
-                              """
-                              select index.indexrelid::regclass || ' ' || sorting.collname
-                                from pg_index index
-                               cross join unnest(index.indcollation) as key (sorting)
-                                join pg_collation sorting on sorting.oid = key.sorting
-                                join pg_class class on class.oid = index.indrelid
-                               where class.relnamespace = current_schema()::regnamespace
-                                 and sorting.collname <> 'C'
-                                 and class.relname <> 'lanekeeper_schema_history'
-                              """)
-                          .mapTo(String.class)
-                          .list());
+              .withHandle(handle ->
+                  handle
+                      .createQuery(
+                          """
+                          select index.indexrelid::regclass || ' ' || sorting.collname
+                            from pg_index index
+                           cross join unnest(index.indcollation) as key (sorting)
+                            join pg_collation sorting on sorting.oid = key.sorting
+                            join pg_class class on class.oid = index.indrelid
+                           where class.relnamespace = current_schema()::regnamespace
+                             and sorting.collname <> 'C'
+                             and class.relname <> 'lanekeeper_schema_history'
+                          """)
+                      .mapTo(String.class)
+                      .list());
       assertThat(others).isEmpty();
     }
   }

@@ -59,10 +59,9 @@ class FailureReportTest {
     written.start();
     logger.addAppender(written);
     try (var fixture = new ProcessingFixture(DatabaseProduct.H2, policy, FirstSequence.ONE)) {
-      fixture.handlerDoes(
-          (message, handle) -> {
-            throw new RejectedMessageException("https://shop.example/ answered 401: bad token");
-          });
+      fixture.handlerDoes((message, handle) -> {
+        throw new RejectedMessageException("https://shop.example/ answered 401: bad token");
+      });
       IntStream.range(0, rejectedGroups).forEach(i -> fixture.process(sequenced("R" + i, 1)));
       fixture.handlerFails();
       IntStream.range(0, failedGroups).forEach(i -> fixture.process(sequenced("F" + i, 1)));

@@ -38,14 +38,13 @@ class LostRequestsIT {
         Sender sender = new Sender(broker.endpoints(), "lost-requests")) {
       fixture
           .processing()
-          .handlerDoes(
-              (message, handle) -> {
-                CountDownLatch release = message.messageGroup().equals("A") ? releaseA : releaseB;
-                while (!release.await(1, TimeUnit.SECONDS)) {
-                  handle.execute("select 1"); // PostgreSQL ends a transaction that idles.
-                }
-                return Optional.empty();
-              });
+          .handlerDoes((message, handle) -> {
+            CountDownLatch release = message.messageGroup().equals("A") ? releaseA : releaseB;
+            while (!release.await(1, TimeUnit.SECONDS)) {
+              handle.execute("select 1"); // PostgreSQL ends a transaction that idles.
+            }
+            return Optional.empty();
+          });
       Receiver receiver = fixture.simple();
       receiver.start();
       sender.send("A", 1, "test.v1", "{}");
@@ -56,10 +55,9 @@ class LostRequestsIT {
       releaseB.countDown();
       await()
           .atMost(TIMEOUT)
-          .until(
-              () ->
-                  fixture.count("lanekeeper.acknowledgements", "refused") == 1
-                      && fixture.count("lanekeeper.lease.extensions", "refused") >= 1);
+          .until(() ->
+              fixture.count("lanekeeper.acknowledgements", "refused") == 1
+                  && fixture.count("lanekeeper.lease.extensions", "refused") >= 1);
       fixture.proxy().set(Fault.NONE); // For new connections.
       // The client reconnects by itself. Both messages are redelivered, A while its handler runs.
       await().atMost(TIMEOUT).until(() -> fixture.count("lanekeeper.received") == 4);
@@ -109,11 +107,10 @@ class LostRequestsIT {
         Sender sender = new Sender(broker.endpoints(), "lost-acknowledgement")) {
       fixture
           .processing()
-          .handlerDoes(
-              (message, handle) -> {
-                fixture.proxy().set(Fault.CUTTING);
-                return Optional.empty();
-              });
+          .handlerDoes((message, handle) -> {
+            fixture.proxy().set(Fault.CUTTING);
+            return Optional.empty();
+          });
       Receiver receiver = fixture.push();
       receiver.start();
       sender.send("A", 1, "test.v1", "{}");
@@ -138,12 +135,11 @@ class LostRequestsIT {
         Sender sender = new Sender(broker.endpoints(), "lost-hand-back")) {
       fixture
           .processing()
-          .handlerDoes(
-              (message, handle) -> {
-                fixture.proxy().set(Fault.CUTTING);
-                fixture.lanes().pause();
-                throw new IllegalStateException("the paused lane returns this message");
-              });
+          .handlerDoes((message, handle) -> {
+            fixture.proxy().set(Fault.CUTTING);
+            fixture.lanes().pause();
+            throw new IllegalStateException("the paused lane returns this message");
+          });
       Receiver receiver = fixture.push();
       receiver.start();
       sender.send("A", 1, "test.v1", "{}");

@@ -23,11 +23,10 @@ class PushReceiverIT {
         Sender sender = new Sender(broker.endpoints(), "push-waits")) {
       fixture
           .processing()
-          .handlerDoes(
-              (message, handle) -> {
-                release.await();
-                return Optional.empty();
-              });
+          .handlerDoes((message, handle) -> {
+            release.await();
+            return Optional.empty();
+          });
       // Enough groups to occupy all handlers, however they are spread over the queues.
       int groups = 2 * ReceiverFixture.QUEUES;
       for (int group = 0; group < groups; group++) {

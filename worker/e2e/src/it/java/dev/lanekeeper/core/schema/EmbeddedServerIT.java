@@ -94,16 +94,14 @@ class EmbeddedServerIT {
     CompletableFuture<Void> mayEnd = new CompletableFuture<>();
     try (Database client = Database.openShared(settings)) {
       CompletableFuture<Void> clientTransaction =
-          CompletableFuture.runAsync(
-              () ->
-                  client
-                      .jdbi()
-                      .useTransaction(
-                          handle -> {
-                            handle.execute(H2Visitor.WRITE);
-                            written.countDown();
-                            mayEnd.join();
-                          }));
+          CompletableFuture.runAsync(() ->
+              client
+                  .jdbi()
+                  .useTransaction(handle -> {
+                    handle.execute(H2Visitor.WRITE);
+                    written.countDown();
+                    mayEnd.join();
+                  }));
       written.await();
       // Uses another group, so that no row lock causes the wait.
       CompletableFuture<Outcome> other =
@@ -122,18 +120,16 @@ class EmbeddedServerIT {
     try (Database client = Database.openShared(settings)) {
       owner
           .jdbi()
-          .useHandle(
-              handle -> {
-                assertThatThrownBy(() -> client.jdbi().useHandle(second -> {}))
-                    .isInstanceOf(JdbiException.class)
-                    .hasRootCauseMessage(
-                        "the embedded database runs one transaction at a time, and the earlier"
-                            + " ones did not end in time")
-                    .satisfies(
-                        busy -> assertThat(new FailureClassifier().isOutage(busy)).isFalse());
-                assertThat(states(client)).containsExactly("open");
-                assertThat(states(owner)).containsExactly("open");
-              });
+          .useHandle(handle -> {
+            assertThatThrownBy(() -> client.jdbi().useHandle(second -> {}))
+                .isInstanceOf(JdbiException.class)
+                .hasRootCauseMessage(
+                    "the embedded database runs one transaction at a time, and the earlier"
+                        + " ones did not end in time")
+                .satisfies(busy -> assertThat(new FailureClassifier().isOutage(busy)).isFalse());
+            assertThat(states(client)).containsExactly("open");
+            assertThat(states(owner)).containsExactly("open");
+          });
       client.jdbi().useHandle(handle -> handle.execute("select 1"));
     }
   }
@@ -166,18 +162,17 @@ class EmbeddedServerIT {
       CompletableFuture<Void> waiting =
           client
               .jdbi()
-              .inTransaction(
-                  handle -> {
-                    handle.execute(H2Visitor.WRITE);
-                    CompletableFuture<Void> behind =
-                        CompletableFuture.runAsync(
-                            () -> owner.jdbi().useHandle(other -> other.execute("select 1")));
-                    await()
-                        .during(Duration.ofSeconds(2))
-                        .atMost(TIMEOUT)
-                        .until(() -> handle.execute(H2Visitor.WRITE) == 1);
-                    return behind;
-                  });
+              .inTransaction(handle -> {
+                handle.execute(H2Visitor.WRITE);
+                CompletableFuture<Void> behind =
+                    CompletableFuture.runAsync(
+                        () -> owner.jdbi().useHandle(other -> other.execute("select 1")));
+                await()
+                    .during(Duration.ofSeconds(2))
+                    .atMost(TIMEOUT)
+                    .until(() -> handle.execute(H2Visitor.WRITE) == 1);
+                return behind;
+              });
       assertThatThrownBy(waiting::get)
           .hasRootCauseInstanceOf(SQLTransientConnectionException.class);
       assertThat(states(owner)).containsExactly("paused");
@@ -198,11 +193,10 @@ class EmbeddedServerIT {
   private static List<String> states(Database database) {
     return database
         .reading()
-        .withHandle(
-            handle ->
-                handle
-                    .createQuery("select state from message_group order by name")
-                    .mapTo(String.class)
-                    .list());
+        .withHandle(handle ->
+            handle
+                .createQuery("select state from message_group order by name")
+                .mapTo(String.class)
+                .list());
   }
 }

@@ -77,12 +77,8 @@ class ClusterIT {
           // The doctor may ask the other proxy, whose cached route expires at another time.
           await()
               .atMost(TIMEOUT)
-              .untilAsserted(
-                  () ->
-                      orders
-                          .push
-                          .doctor()
-                          .assertFinding("warning", "brokers", "broker-b is missing"));
+              .untilAsserted(() ->
+                  orders.push.doctor().assertFinding("warning", "brokers", "broker-b is missing"));
           assertThat(replay.await(TIMEOUT).exitCode()).as(replay.stderr()).isZero();
           assertThat(replay.stderr()).contains("the broker at " + Node.B.address());
           load.awaitRounds(3);

@@ -134,18 +134,14 @@ final class ClusterWorker implements AutoCloseable {
   /** Returns the median time from sending to the handler, without the first messages. */
   Duration medianDelay(Load load, int warmUp) {
     List<Duration> delays = new ArrayList<>();
-    database.use(
-        jdbi ->
-            jdbi.useHandle(
-                handle ->
-                    handle
-                        .select(
-                            "select id, applied_at from arrival order by number offset ?", warmUp)
-                        .map(
-                            (row, context) ->
-                                Duration.between(
-                                    load.sentAt(row.getString(1)), row.getTimestamp(2).toInstant()))
-                        .forEach(delays::add)));
+    database.use(jdbi ->
+        jdbi.useHandle(handle ->
+            handle
+                .select("select id, applied_at from arrival order by number offset ?", warmUp)
+                .map((row, context) ->
+                    Duration.between(
+                        load.sentAt(row.getString(1)), row.getTimestamp(2).toInstant()))
+                .forEach(delays::add)));
     Collections.sort(delays);
     return delays.get(delays.size() / 2);
   }

@@ -57,13 +57,12 @@ final class Deployment implements AutoCloseable {
 
   void createGroups() {
     workers()
-        .forEach(
-            worker ->
-                cluster.admin(
-                    "updateSubGroup -c DefaultCluster -o true -r 10000 -g "
-                        + topic
-                        + "-"
-                        + worker.mode));
+        .forEach(worker ->
+            cluster.admin(
+                "updateSubGroup -c DefaultCluster -o true -r 10000 -g "
+                    + topic
+                    + "-"
+                    + worker.mode));
   }
 
   void createTopic(StockCluster.Node... brokers) {
@@ -137,11 +136,9 @@ final class Deployment implements AutoCloseable {
       await()
           .atMost(StockCluster.TIMEOUT)
           .pollInterval(Duration.ofSeconds(1))
-          .until(
-              () ->
-                  groups.stream()
-                      .allMatch(
-                          group -> Set.copyOf(worker.applied(group)).size() >= load.sent(group)));
+          .until(() ->
+              groups.stream()
+                  .allMatch(group -> Set.copyOf(worker.applied(group)).size() >= load.sent(group)));
     } catch (ConditionTimeoutException incomplete) {
       violations.add("messages are missing:\n" + worker.process().stderr());
     }

@@ -96,12 +96,11 @@ final class Load implements AutoCloseable {
   /** Waits until every group has sent this many further messages. */
   void awaitRounds(int rounds) {
     Map.copyOf(confirmed)
-        .forEach(
-            (group, before) ->
-                await("messages of " + group)
-                    .atMost(StockCluster.TIMEOUT)
-                    .pollDelay(Duration.ZERO)
-                    .until(() -> sent(group) >= before + rounds));
+        .forEach((group, before) ->
+            await("messages of " + group)
+                .atMost(StockCluster.TIMEOUT)
+                .pollDelay(Duration.ZERO)
+                .until(() -> sent(group) >= before + rounds));
   }
 
   /** Stops after the current messages are confirmed. */

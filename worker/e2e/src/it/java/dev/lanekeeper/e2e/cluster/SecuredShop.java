@@ -125,10 +125,9 @@ final class SecuredShop implements AutoCloseable {
     operate("resume");
 
     String duplicates = "lanekeeper_messages_total{fate=\"duplicate\"";
-    awaitThat(
-        () ->
-            assertThat(metric(duplicates).stream().reduce(0.0, Double::sum))
-                .isGreaterThanOrEqualTo(rounds * ORDERS));
+    awaitThat(() ->
+        assertThat(metric(duplicates).stream().reduce(0.0, Double::sum))
+            .isGreaterThanOrEqualTo(rounds * ORDERS));
     awaitAllApplied();
   }
 
@@ -156,23 +155,21 @@ final class SecuredShop implements AutoCloseable {
   void cutOffTheNameServer() throws Exception {
     operate("pause", REASON);
     sendRounds(1);
-    awaitThat(
-        () -> {
-          assertThat(metric("lanekeeper_backlog{")).containsOnly((double) ORDERS);
-          assertThat(metric("lanekeeper_unfinished_oldest_seconds")).allMatch(age -> age > 0);
-          assertThat(status().path("backlog").asInt()).isEqualTo(ORDERS);
-        });
+    awaitThat(() -> {
+      assertThat(metric("lanekeeper_backlog{")).containsOnly((double) ORDERS);
+      assertThat(metric("lanekeeper_unfinished_oldest_seconds")).allMatch(age -> age > 0);
+      assertThat(status().path("backlog").asInt()).isEqualTo(ORDERS);
+    });
 
     wayToNameServer.set(FaultProxy.Fault.REFUSING);
 
-    awaitThat(
-        () -> {
-          for (String gauge :
-              List.of("backlog{", "backlog_oldest_seconds", "unfinished_oldest_seconds")) {
-            assertThat(metric("lanekeeper_" + gauge)).as(gauge).allMatch(value -> value.isNaN());
-          }
-          assertThat(status().path("backlog").isNumber()).isFalse();
-        });
+    awaitThat(() -> {
+      for (String gauge :
+          List.of("backlog{", "backlog_oldest_seconds", "unfinished_oldest_seconds")) {
+        assertThat(metric("lanekeeper_" + gauge)).as(gauge).allMatch(value -> value.isNaN());
+      }
+      assertThat(status().path("backlog").isNumber()).isFalse();
+    });
     operate("resume");
     awaitAllApplied();
     awaitThat(() -> assertThat(status().path("state").asString()).isEqualTo("unknown"));
@@ -182,11 +179,10 @@ final class SecuredShop implements AutoCloseable {
 
     wayToNameServer.set(FaultProxy.Fault.NONE);
 
-    awaitThat(
-        () -> {
-          assertThat(metric("lanekeeper_backlog{")).containsOnly(0.0);
-          assertThat(status().path("state").asString()).isEqualTo("ok");
-        });
+    awaitThat(() -> {
+      assertThat(metric("lanekeeper_backlog{")).containsOnly(0.0);
+      assertThat(status().path("state").asString()).isEqualTo("ok");
+    });
   }
 
   private void startWorker(Map<String, String> user, String... options) throws IOException {
@@ -223,10 +219,8 @@ final class SecuredShop implements AutoCloseable {
         }
       }
       rounds += count;
-      awaitThat(
-          () ->
-              assertThat(administrator.query("select 1 from outbox where sent_at is null"))
-                  .isEmpty());
+      awaitThat(() ->
+          assertThat(administrator.query("select 1 from outbox where sent_at is null")).isEmpty());
     }
   }
 
@@ -237,12 +231,11 @@ final class SecuredShop implements AutoCloseable {
             .collect(Collectors.joining(" "));
     String numbersOfEachOrder =
         "select string_agg(number::text, ' ' order by position) from event group by order_id";
-    awaitThat(
-        () ->
-            assertThat(administrator.query(numbersOfEachOrder))
-                .as(this::logs)
-                .hasSize(ORDERS)
-                .containsOnly(numbers));
+    awaitThat(() ->
+        assertThat(administrator.query(numbersOfEachOrder))
+            .as(this::logs)
+            .hasSize(ORDERS)
+            .containsOnly(numbers));
   }
 
   /** Returns the value in each worker. */

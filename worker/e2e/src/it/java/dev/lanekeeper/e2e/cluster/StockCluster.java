@@ -145,9 +145,8 @@ final class StockCluster implements AutoCloseable {
     await()
         .atMost(TIMEOUT)
         .failFast(node + " ended; see " + home, () -> !process.isAlive())
-        .untilAsserted(
-            () ->
-                assertThat(process.stdout()).containsAnyOf("boot success", "startup successfully"));
+        .untilAsserted(() ->
+            assertThat(process.stdout()).containsAnyOf("boot success", "startup successfully"));
   }
 
   JavaProcess process(Node node) {
@@ -221,44 +220,44 @@ final class StockCluster implements AutoCloseable {
   private String brokerSettings(Node node, Path home) {
     String settings =
         """
-    brokerClusterName=DefaultCluster
-    brokerName=%s
-    listenPort=%s
-    storePathRootDir=%s/store
-    brokerIP1=127.0.0.1
-    brokerIP2=127.0.0.1
-    autoCreateTopicEnable=false
-    autoCreateSubscriptionGroup=false
-    # Small files, little work while idle, and tolerance for a busy machine.
-    mappedFileSizeCommitLog=16777216
-    mappedFileSizeConsumeQueue=200000
-    mappedFileSizeTimerLog=1048576
-    maxHashSlotNum=10000
-    maxIndexNum=100000
-    enableCompaction=false
-    timerFlushIntervalMs=60000
-    transactionMetricFlushInterval=1000
-    waitTimeMillsInSendQueue=5000
-    """
+        brokerClusterName=DefaultCluster
+        brokerName=%s
+        listenPort=%s
+        storePathRootDir=%s/store
+        brokerIP1=127.0.0.1
+        brokerIP2=127.0.0.1
+        autoCreateTopicEnable=false
+        autoCreateSubscriptionGroup=false
+        # Small files, little work while idle, and tolerance for a busy machine.
+        mappedFileSizeCommitLog=16777216
+        mappedFileSizeConsumeQueue=200000
+        mappedFileSizeTimerLog=1048576
+        maxHashSlotNum=10000
+        maxIndexNum=100000
+        enableCompaction=false
+        timerFlushIntervalMs=60000
+        transactionMetricFlushInterval=1000
+        waitTimeMillsInSendQueue=5000
+        """
             .formatted(node.brokerName, node.port, home);
     if (features.contains(Feature.CONTROLLER)) {
       settings +=
           """
-    enableControllerMode=true
-    controllerAddr=127.0.0.1:9878
-    allAckInSyncStateSet=true
-    """;
+          enableControllerMode=true
+          controllerAddr=127.0.0.1:9878
+          allAckInSyncStateSet=true
+          """;
     }
     if (features.contains(Feature.ACL)) {
       settings +=
           """
-    authenticationEnabled=true
-    authorizationEnabled=true
-    authenticationMetadataProvider=%1$sauth.authentication.provider.LocalAuthenticationMetadataProvider
-    authorizationMetadataProvider=%1$sauth.authorization.provider.LocalAuthorizationMetadataProvider
-    initAuthenticationUser={"username":"keeper","password":"%2$s"}
-    innerClientAuthenticationCredentials=%3$s
-    """
+          authenticationEnabled=true
+          authorizationEnabled=true
+          authenticationMetadataProvider=%1$sauth.authentication.provider.LocalAuthenticationMetadataProvider
+          authorizationMetadataProvider=%1$sauth.authorization.provider.LocalAuthorizationMetadataProvider
+          initAuthenticationUser={"username":"keeper","password":"%2$s"}
+          innerClientAuthenticationCredentials=%3$s
+          """
               .formatted(PACKAGE, adminSecret, adminCredentials());
     }
     return settings;

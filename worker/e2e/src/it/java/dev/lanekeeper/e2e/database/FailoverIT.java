@@ -56,13 +56,10 @@ class FailoverIT {
     int first = (int) TestOptions.seed(0);
     return IntStream.range(first, first + (TestOptions.isLong() ? 3 : 1))
         .boxed()
-        .flatMap(
-            seed ->
-                Stream.of(DatabaseProduct.POSTGRESQL, DatabaseProduct.MARIADB)
-                    .map(
-                        product ->
-                            Arguments.of(
-                                product, seed, seed % 2 == 0 ? "simple" : "push", seed % 3 == 2)));
+        .flatMap(seed ->
+            Stream.of(DatabaseProduct.POSTGRESQL, DatabaseProduct.MARIADB)
+                .map(product ->
+                    Arguments.of(product, seed, seed % 2 == 0 ? "simple" : "push", seed % 3 == 2)));
   }
 
   @ParameterizedTest
@@ -122,11 +119,10 @@ class FailoverIT {
         await()
             .atMost(TIMEOUT)
             .ignoreExceptions()
-            .untilAsserted(
-                () ->
-                    assertThat(applied(database).size())
-                        .as(() -> first.stderr() + second.stderr())
-                        .isGreaterThanOrEqualTo(sentCount));
+            .untilAsserted(() ->
+                assertThat(applied(database).size())
+                    .as(() -> first.stderr() + second.stderr())
+                    .isGreaterThanOrEqualTo(sentCount));
         await().atMost(TIMEOUT).until(() -> broker.lag(name, name) == 0);
         assertThat(
                 applied(database).stream()
@@ -134,10 +130,9 @@ class FailoverIT {
             .isEqualTo(sent);
         await()
             .atMost(TIMEOUT)
-            .untilAsserted(
-                () ->
-                    assertThat(first.stderr() + second.stderr())
-                        .contains("the database has lost commits", "rewound the consumer group"));
+            .untilAsserted(() ->
+                assertThat(first.stderr() + second.stderr())
+                    .contains("the database has lost commits", "rewound the consumer group"));
         assertThat(database.query("select reason from consumer_pause")).isEmpty();
       }
     }

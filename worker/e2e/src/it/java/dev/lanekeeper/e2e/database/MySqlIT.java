@@ -71,24 +71,21 @@ class MySqlIT {
   }
 
   private static void failedStatementRollsBack(ProcessingFixture fixture) {
-    fixture.handlerDoes(
-        (message, handle) -> {
-          handle.execute("insert into effect_log (message_group) values ('lost')");
-          assertThatThrownBy(() -> handle.execute("insert into no_such_table values (1)"))
-              .isNotNull();
-          return Optional.empty();
-        });
+    fixture.handlerDoes((message, handle) -> {
+      handle.execute("insert into effect_log (message_group) values ('lost')");
+      assertThatThrownBy(() -> handle.execute("insert into no_such_table values (1)")).isNotNull();
+      return Optional.empty();
+    });
     assertThat(fixture.processWithRetries(sequenced("B", 1))).isInstanceOf(Outcome.Parked.class);
     assertThat(fixture.effects("lost")).isEmpty();
   }
 
   private static void procedureThatCommitsParksItsGroup(ProcessingFixture fixture) {
     StepsJar.createTables(DatabaseProduct.MARIADB, fixture.database().jdbi());
-    fixture.handlerDoes(
-        (message, handle) -> {
-          handle.execute("call commits()");
-          return Optional.empty();
-        });
+    fixture.handlerDoes((message, handle) -> {
+      handle.execute("call commits()");
+      return Optional.empty();
+    });
     assertThat(fixture.process(sequenced("C", 1)))
         .isEqualTo(new Outcome.Parked(Fate.HELD, Reason.PARTLY_APPLIED));
   }
@@ -98,12 +95,11 @@ class MySqlIT {
         .database()
         .jdbi()
         .useHandle(handle -> handle.execute("create table stock (n int check (n >= 0))"));
-    fixture.handlerDoes(
-        (message, handle) -> {
-          assertThatThrownBy(() -> handle.execute("insert into stock values (-1)"))
-              .hasMessageContaining("violated");
-          return Optional.empty();
-        });
+    fixture.handlerDoes((message, handle) -> {
+      assertThatThrownBy(() -> handle.execute("insert into stock values (-1)"))
+          .hasMessageContaining("violated");
+      return Optional.empty();
+    });
     fixture.process(sequenced("D", 1));
     assertThat(fixture.effects("D")).containsExactly("1");
   }
@@ -113,13 +109,12 @@ class MySqlIT {
     fixture
         .database()
         .jdbi()
-        .useHandle(
-            handle -> {
-              handle.execute("create temporary table moment (at datetime(6))");
-              handle.execute("insert into moment values (?), (?)", time, time.toZonedDateTime());
-              assertThat(handle.createQuery("select at from moment").mapTo(Instant.class).list())
-                  .containsOnly(time.toInstant());
-            });
+        .useHandle(handle -> {
+          handle.execute("create temporary table moment (at datetime(6))");
+          handle.execute("insert into moment values (?), (?)", time, time.toZonedDateTime());
+          assertThat(handle.createQuery("select at from moment").mapTo(Instant.class).list())
+              .containsOnly(time.toInstant());
+        });
   }
 
   /** The binary log is on and safe by default. */
@@ -128,12 +123,11 @@ class MySqlIT {
     fixture
         .database()
         .reading()
-        .useHandle(
-            handle -> {
-              assertThat(dialect.sessionProblems(handle)).isEmpty();
-              assertThat(dialect.durabilityProblems(handle)).isEmpty();
-              assertThat(dialect.connectionProblems(handle, 10)).isEmpty();
-              assertThat(dialect.inboxBytes(handle)).isPresent();
-            });
+        .useHandle(handle -> {
+          assertThat(dialect.sessionProblems(handle)).isEmpty();
+          assertThat(dialect.durabilityProblems(handle)).isEmpty();
+          assertThat(dialect.connectionProblems(handle, 10)).isEmpty();
+          assertThat(dialect.inboxBytes(handle)).isPresent();
+        });
   }
 }

@@ -42,7 +42,8 @@ class PoolerIT {
       sql insert into worker (name) values ('%1$d')
       sql insert into outbox (topic, message_group, sequence, source, event_id, type, body) \
       values ('pooler-out', 'g', %1$d, '/shop', '%1$d', 'done', '{}')
-      finish""";
+      finish\
+      """;
 
   @TempDir Path folder = Path.of("");
 
@@ -80,11 +81,10 @@ class PoolerIT {
               "relay", "--topic=pooler-out", "--schema=own", "--db", pooled.url())) {
         await()
             .atMost(TIMEOUT)
-            .untilAsserted(
-                () ->
-                    assertThat(direct.query("select count(sent_at) from own.outbox"))
-                        .as(relay.stderr())
-                        .containsExactly(Integer.toString(MESSAGES)));
+            .untilAsserted(() ->
+                assertThat(direct.query("select count(sent_at) from own.outbox"))
+                    .as(relay.stderr())
+                    .containsExactly(Integer.toString(MESSAGES)));
       }
       for (String command :
           List.of(

@@ -86,11 +86,10 @@ final class History {
             round.fault(),
             Duration.ofNanos(System.nanoTime() - start).toSeconds());
       }
-      bed.awaitThat(
-          () -> {
-            operator.repair();
-            return bed.model.isComplete(bed.applied()) && database.query(UNFINISHED).isEmpty();
-          });
+      bed.awaitThat(() -> {
+        operator.repair();
+        return bed.model.isComplete(bed.applied()) && database.query(UNFINISHED).isEmpty();
+      });
       workers.stopAll();
     } catch (Exception | AssertionError failure) {
       failure.addSuppressed(new AssertionError(workers.lastLines()));
@@ -165,11 +164,10 @@ final class History {
       brokerSnapshot = Optional.of(broker.snapshot());
     } else if (fault == Fault.RESTORE_DATABASE) {
       bed.awaitThat(() -> Instant.now().isAfter(lastUnordered.plus(SEPARATION)));
-      bed.awaitThat(
-          () ->
-              database.query("select topic from queue_checkpoint where exact").size()
-                      == bed.topics.queues()
-                  || !lastUnordered.equals(Instant.EPOCH));
+      bed.awaitThat(() ->
+          database.query("select topic from queue_checkpoint where exact").size()
+                  == bed.topics.queues()
+              || !lastUnordered.equals(Instant.EPOCH));
     }
   }
 
@@ -263,11 +261,10 @@ final class History {
     bed.send(round.during());
     await()
         .atMost(LATCH_TIMEOUT)
-        .untilAsserted(
-            () ->
-                assertThat(bed.applied())
-                    .as("healthy groups outside the blocked transaction")
-                    .containsAll(round.during().stream().map(Event::id).toList()));
+        .untilAsserted(() ->
+            assertThat(bed.applied())
+                .as("healthy groups outside the blocked transaction")
+                .containsAll(round.during().stream().map(Event::id).toList()));
     bed.openLatch();
   }
 
@@ -302,11 +299,10 @@ final class History {
     deployBadRelease(WORKERS);
     sendUntilFailing(round.before());
     bed.send(round.during());
-    bed.awaitThat(
-        () ->
-            database
-                .query("select event_id from held_message")
-                .containsAll(TestBed.ids(round.during())));
+    bed.awaitThat(() ->
+        database
+            .query("select event_id from held_message")
+            .containsAll(TestBed.ids(round.during())));
     deploy(WORKERS, workers.goodRelease());
     bed.awaitApplied(round.during());
   }
@@ -340,11 +336,10 @@ final class History {
     database.execute(
         "update worker set gone_at = heartbeat_at + interval '6' second where " + worker);
     send.run();
-    bed.awaitThat(
-        () ->
-            database
-                .query("select id from worker where gone_at >= heartbeat_at and " + worker)
-                .isEmpty());
+    bed.awaitThat(() ->
+        database
+            .query("select id from worker where gone_at >= heartbeat_at and " + worker)
+            .isEmpty());
   }
 
   /** Returns the ids of the running workers in the first topic. */
@@ -420,9 +415,8 @@ final class History {
     database.execute("delete from blocked_group");
     await()
         .atMost(TestBed.TIMEOUT)
-        .until(
-            () ->
-                bed.lag() == 0 && database.query("select topic from unordered_message").isEmpty());
+        .until(() ->
+            bed.lag() == 0 && database.query("select topic from unordered_message").isEmpty());
     setOrdered(true);
     lastUnordered = Instant.now();
   }
@@ -439,13 +433,12 @@ final class History {
     servers.databaseServer().restore(backup);
     await()
         .atMost(TestBed.TIMEOUT)
-        .until(
-            () -> {
-              bed.model.assertOnceAndInOrder(bed.applied());
-              return bed.lag() == 0
-                  && bed.missing().isEmpty()
-                  && database.query("select author from consumer_pause").isEmpty();
-            });
+        .until(() -> {
+          bed.model.assertOnceAndInOrder(bed.applied());
+          return bed.lag() == 0
+              && bed.missing().isEmpty()
+              && database.query("select author from consumer_pause").isEmpty();
+        });
     bed.acceptLossAlarms();
   }
 }

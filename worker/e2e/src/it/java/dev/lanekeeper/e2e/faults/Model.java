@@ -31,9 +31,8 @@ final class Model {
   /** Asserts that the handler's rows, in the order of their commits, have no repeat and no gap. */
   void assertOnceAndInOrder(List<String> applied) {
     byGroup(applied.stream())
-        .forEach(
-            (group, ids) ->
-                assertThat(expected.get(group)).as(group).startsWith(ids.toArray(String[]::new)));
+        .forEach((group, ids) ->
+            assertThat(expected.get(group)).as(group).startsWith(ids.toArray(String[]::new)));
   }
 
   boolean isComplete(List<String> applied) {

@@ -161,13 +161,8 @@ record Scenario(long seed, Setup setup, List<Round> rounds, int maxDeferred) {
       if (fault == Fault.BROKEN_RUN) {
         List<Event> broken =
             IntStream.range(0, MANY_GROUPS)
-                .mapToObj(
-                    group ->
-                        next(
-                            "neighbour-broken-" + group,
-                            false,
-                            "fail-until-fixed",
-                            Event.Repair.SKIP))
+                .mapToObj(group ->
+                    next("neighbour-broken-" + group, false, "fail-until-fixed", Event.Repair.SKIP))
                 .toList();
         return new Round(broken, fault, 0, oneEach("neighbour-behind-", 8));
       }

@@ -110,12 +110,11 @@ final class TestBed implements AutoCloseable {
         .pollInSameThread()
         .pollDelay(Duration.ZERO)
         .pollInterval(Duration.ofMillis(250))
-        .until(
-            () -> {
-              workers.keepRunning();
-              checkGuarantees();
-              return condition.call();
-            });
+        .until(() -> {
+          workers.keepRunning();
+          checkGuarantees();
+          return condition.call();
+        });
   }
 
   /** Waits without an operator. */

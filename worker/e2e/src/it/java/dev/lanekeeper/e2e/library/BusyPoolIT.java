@@ -86,10 +86,8 @@ class BusyPoolIT {
 
       await()
           .atMost(TIMEOUT)
-          .until(
-              () ->
-                  query("select attempts from inbox where message_group = 'B'")
-                      .equals(List.of("1")));
+          .until(() ->
+              query("select attempts from inbox where message_group = 'B'").equals(List.of("1")));
     }
   }
 
@@ -110,13 +108,11 @@ class BusyPoolIT {
         keeper.start();
         await()
             .atMost(TIMEOUT)
-            .until(
-                () -> {
-                  IntStream.range(0, 32)
-                      .forEach(
-                          i -> sender.sendPlain("group-" + i, UUID.randomUUID().toString(), "{}"));
-                  return !calls.isEmpty();
-                });
+            .until(() -> {
+              IntStream.range(0, 32)
+                  .forEach(i -> sender.sendPlain("group-" + i, UUID.randomUUID().toString(), "{}"));
+              return !calls.isEmpty();
+            });
         query(
             "insert into consumer_pause (consumer_group, author, reason, paused_at) values ('"
                 + name
@@ -140,11 +136,10 @@ class BusyPoolIT {
           @Override
           public void handle(Message message) {
             Jdbi.create(pool.dataSource())
-                .useHandle(
-                    handle -> {
-                      calls.add(message.messageGroup());
-                      latch.join();
-                    });
+                .useHandle(handle -> {
+                  calls.add(message.messageGroup());
+                  latch.join();
+                });
           }
 
           @Override

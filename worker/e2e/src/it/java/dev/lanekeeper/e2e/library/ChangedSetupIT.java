@@ -94,14 +94,12 @@ class ChangedSetupIT {
   @ParameterizedTest
   @ValueSource(strings = {"simple", "pull"})
   void deferredMessagesOfTheOldGroupKeyAreAppliedFirst(String mode) throws Exception {
-    database.use(
-        jdbi -> {
-          WorkerRules.record(
-              jdbi, name, RecordedStream.rules("--dedup-key json:/id"), Spelling.COMMAND_LINE);
-          jdbi.useTransaction(
-              handle ->
-                  new DeferredMessages().add(handle, name, List.of(deferred(1), deferred(2))));
-        });
+    database.use(jdbi -> {
+      WorkerRules.record(
+          jdbi, name, RecordedStream.rules("--dedup-key json:/id"), Spelling.COMMAND_LINE);
+      jdbi.useTransaction(
+          handle -> new DeferredMessages().add(handle, name, List.of(deferred(1), deferred(2))));
+    });
     try (ClassicProducer producer = new ClassicProducer(broker.nameServer(), name);
         Lanekeeper keeper = application(mode, name).build()) {
       producer.sendOrderly("ann", event("ann", 3));
@@ -130,10 +128,9 @@ class ChangedSetupIT {
       await()
           .atMost(TIMEOUT)
           .until(() -> !database.query("select topic from queue_checkpoint").isEmpty());
-      database.use(
-          jdbi ->
-              new TopicRegistration(new ConsumerNames(name), "typo", List.of(name, "typo"))
-                  .register(jdbi));
+      database.use(jdbi ->
+          new TopicRegistration(new ConsumerNames(name), "typo", List.of(name, "typo"))
+              .register(jdbi));
       assertThat(operate("topics remove " + name).stderr()).contains("a worker still has");
     }
     String rewind = "rewind --to-restore --dry-run --name-server " + broker.nameServer();
@@ -152,16 +149,15 @@ class ChangedSetupIT {
     for (String mode : List.of("pull", "simple")) {
       await()
           .atMost(TIMEOUT)
-          .untilAsserted(
-              () ->
-                  DoctorReport.of(
-                          "--mode=" + mode,
-                          "--topic=" + name,
-                          "--group=" + name,
-                          "--db=" + database.url(),
-                          "--endpoints=" + broker.endpoints(),
-                          "--name-server=" + broker.nameServer() + ";")
-                      .assertFinding("warning", "topic", "3 write queues"));
+          .untilAsserted(() ->
+              DoctorReport.of(
+                      "--mode=" + mode,
+                      "--topic=" + name,
+                      "--group=" + name,
+                      "--db=" + database.url(),
+                      "--endpoints=" + broker.endpoints(),
+                      "--name-server=" + broker.nameServer() + ";")
+                  .assertFinding("warning", "topic", "3 write queues"));
     }
   }
 

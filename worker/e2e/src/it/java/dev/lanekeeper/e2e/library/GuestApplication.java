@@ -55,12 +55,11 @@ final class GuestApplication {
       assertThat(pool.activeConnections().getAsInt()).isZero();
       assertThat(globalState()).isEqualTo(before);
       await()
-          .untilAsserted(
-              () ->
-                  assertThat(Thread.getAllStackTraces().keySet())
-                      .filteredOn(thread -> !threads.contains(thread))
-                      .map(Thread::getName)
-                      .allMatch(name -> name.matches(FOREIGN_THREADS)));
+          .untilAsserted(() ->
+              assertThat(Thread.getAllStackTraces().keySet())
+                  .filteredOn(thread -> !threads.contains(thread))
+                  .map(Thread::getName)
+                  .allMatch(name -> name.matches(FOREIGN_THREADS)));
     }
   }
 

@@ -67,11 +67,10 @@ class ManyConsumersIT {
           Lanekeeper keeper = engine(pool, broker, groups)) {
         keeper.migrate();
         ThreadGroup ofListener =
-            threadsOf(
-                () -> {
-                  listener.start();
-                  return true;
-                });
+            threadsOf(() -> {
+              listener.start();
+              return true;
+            });
         ThreadGroup ofEngine = threadsOf(Executors.callable(keeper::start));
 
         idle(START);
@@ -139,26 +138,23 @@ class ManyConsumersIT {
     Jdbi jdbi = Jdbi.create(url);
     if (server.product() == DatabaseProduct.MARIADB) {
       return () ->
-          jdbi.withHandle(
-              handle ->
-                  handle
-                      .select("show global status like 'Questions'")
-                      .map((row, context) -> row.getLong(2))
-                      .one());
+          jdbi.withHandle(handle ->
+              handle
+                  .select("show global status like 'Questions'")
+                  .map((row, context) -> row.getLong(2))
+                  .one());
     }
-    jdbi.useHandle(
-        handle -> {
-          handle.execute("create extension pg_stat_statements");
-          handle.execute("alter system set shared_preload_libraries = 'pg_stat_statements'");
-        });
+    jdbi.useHandle(handle -> {
+      handle.execute("create extension pg_stat_statements");
+      handle.execute("alter system set shared_preload_libraries = 'pg_stat_statements'");
+    });
     server.stopImmediately();
     server.startAgain();
     return () ->
-        jdbi.withHandle(
-            handle ->
-                handle
-                    .select("select coalesce(sum(calls), 0) from pg_stat_statements")
-                    .mapTo(Long.class)
-                    .one());
+        jdbi.withHandle(handle ->
+            handle
+                .select("select coalesce(sum(calls), 0) from pg_stat_statements")
+                .mapTo(Long.class)
+                .one());
   }
 }

@@ -64,9 +64,8 @@ class ClockIT {
             environment, database, "--invisible-time", "10s", "--backoff-initial", "6s")) {
       await()
           .atMost(Duration.ofMinutes(3)) // With faketime, a JVM starts slowly.
-          .until(
-              () ->
-                  !database.query("select 1 from attempt where last_error is not null").isEmpty());
+          .until(() ->
+              !database.query("select 1 from attempt where last_error is not null").isEmpty());
       setClockOffset(clock, jump);
       await().atMost(Duration.ofSeconds(15)).until(() -> database.commits().containsKey("retry"));
       await().atMost(Duration.ofSeconds(30)).until(() -> database.commits().containsKey("lease"));

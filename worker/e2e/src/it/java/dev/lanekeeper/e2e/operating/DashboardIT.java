@@ -55,11 +55,10 @@ class DashboardIT {
       List<String> empty = new ArrayList<>(expressions());
       await()
           .atMost(TIMEOUT)
-          .untilAsserted(
-              () -> {
-                empty.removeIf(expression -> prometheus.query(expression).size() > 0);
-                assertThat(empty).isEmpty();
-              });
+          .untilAsserted(() -> {
+            empty.removeIf(expression -> prometheus.query(expression).size() > 0);
+            assertThat(empty).isEmpty();
+          });
     }
   }
 

@@ -68,16 +68,14 @@ class GroupCommandsIT {
       await()
           .atMost(TIMEOUT)
           .pollInterval(POLL_INTERVAL)
-          .until(
-              () -> {
-                boolean isSent = !sending.isAlive();
-                // A worker makes the third attempt, which succeeds.
-                ProgramResult result =
-                    programs.operate(database, "groups", "redrive", "P", "--reason", "mended");
-                return isSent
-                    && (result.stdout().contains("open")
-                        || result.stderr().contains("is not parked"));
-              });
+          .until(() -> {
+            boolean isSent = !sending.isAlive();
+            // A worker makes the third attempt, which succeeds.
+            ProgramResult result =
+                programs.operate(database, "groups", "redrive", "P", "--reason", "mended");
+            return isSent
+                && (result.stdout().contains("open") || result.stderr().contains("is not parked"));
+          });
       await()
           .atMost(TIMEOUT)
           .until(() -> programs.groups(database, "show", "P").contains("last sequence  40"));

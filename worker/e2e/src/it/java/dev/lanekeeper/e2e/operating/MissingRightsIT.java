@@ -97,10 +97,9 @@ class MissingRightsIT {
       ClusterReader cluster = new ClusterReader(TestNameServers.at(old.nameServer()), name, name);
       await()
           .atMost(TIMEOUT)
-          .until(
-              () ->
-                  cluster.consumers() instanceof ProbeResult.Success<Set<String>> connected
-                      && !connected.value().isEmpty());
+          .until(() ->
+              cluster.consumers() instanceof ProbeResult.Success<Set<String>> connected
+                  && !connected.value().isEmpty());
       assertResetFails(restricted); // The broker reports success, and changes nothing.
 
       assertThat(restricted.resetResponses())

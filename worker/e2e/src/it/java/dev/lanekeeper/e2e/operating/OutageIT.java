@@ -124,10 +124,9 @@ class OutageIT {
     assertThat(database.balances()).isEqualTo(ledger.balances());
     assertThat(database.commits())
         .hasSize(200)
-        .allSatisfy(
-            (order, sequences) ->
-                assertThat(sequences)
-                    .isEqualTo(LongStream.rangeClosed(1, OPERATIONS).boxed().toList()));
+        .allSatisfy((order, sequences) ->
+            assertThat(sequences)
+                .isEqualTo(LongStream.rangeClosed(1, OPERATIONS).boxed().toList()));
     assertThat(database.query("select event_id from held_message")).isEmpty();
     assertThat(database.query("select event_id from attempt")).isEmpty();
     assertThat(database.query("select distinct attempts from inbox")).containsExactly("1");

@@ -85,10 +85,9 @@ class PauseIT {
       assertThat(database.balances()).isEqualTo(ledger.balances());
       assertThat(database.commits())
           .hasSize(2 * ORDERS)
-          .allSatisfy(
-              (order, sequences) ->
-                  assertThat(sequences)
-                      .isEqualTo(LongStream.rangeClosed(1, OPERATIONS).boxed().toList()));
+          .allSatisfy((order, sequences) ->
+              assertThat(sequences)
+                  .isEqualTo(LongStream.rangeClosed(1, OPERATIONS).boxed().toList()));
       assertThat(database.query("select distinct attempts from inbox")).containsExactly("1");
       assertThat(database.query("select state from worker order by 1"))
           .as("one killed worker and two stopped workers")

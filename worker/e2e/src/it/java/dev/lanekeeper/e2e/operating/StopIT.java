@@ -65,15 +65,14 @@ class StopIT {
     // The first message is held, so the others wait in the client's cache.
     TestLedger.interleaved(ORDERS, OPERATIONS, 6)
         .entries()
-        .forEach(
-            entry ->
-                ledger.add(
-                    entry.operation(),
-                    entry.order(),
-                    entry.transaction(),
-                    entry.sequence(),
-                    entry.cents(),
-                    ledger.size() == 0 ? "wait:" + latch : "pause:100"));
+        .forEach(entry ->
+            ledger.add(
+                entry.operation(),
+                entry.order(),
+                entry.transaction(),
+                entry.sequence(),
+                entry.cents(),
+                ledger.size() == 0 ? "wait:" + latch : "pause:100"));
     programs.replay(ledger);
 
     ProgramResult stopped;
@@ -116,10 +115,9 @@ class StopIT {
     assertThat(database.balances()).isEqualTo(ledger.balances());
     assertThat(database.commits())
         .hasSize(ORDERS)
-        .allSatisfy(
-            (order, sequences) ->
-                assertThat(sequences)
-                    .isEqualTo(LongStream.rangeClosed(1, OPERATIONS).boxed().toList()));
+        .allSatisfy((order, sequences) ->
+            assertThat(sequences)
+                .isEqualTo(LongStream.rangeClosed(1, OPERATIONS).boxed().toList()));
   }
 
   @Test
@@ -262,10 +260,8 @@ class StopIT {
   private static void awaitRunningHandler(JavaProcess worker, LedgerDatabase database) {
     await()
         .atMost(Duration.ofMinutes(3))
-        .until(
-            () ->
-                worker.stderr().contains("receiving:")
-                    && !database.query(RUNNING_HANDLERS).isEmpty());
+        .until(() ->
+            worker.stderr().contains("receiving:") && !database.query(RUNNING_HANDLERS).isEmpty());
   }
 
   private static URI readiness(JavaProcess worker) {

@@ -25,10 +25,9 @@ final class Containers {
   /** Aborts the test unless Docker has our base images, RocketMQ and PostgreSQL. */
   static void assumeBaseImages() {
     ContainerTestBroker.reasonToSkip()
-        .or(
-            () ->
-                DockerImages.reasonToSkip(
-                    "eclipse-temurin:25-jdk-noble", "eclipse-temurin:25-jre-noble", POSTGRES))
+        .or(() ->
+            DockerImages.reasonToSkip(
+                "eclipse-temurin:25-jdk-noble", "eclipse-temurin:25-jre-noble", POSTGRES))
         .ifPresent(Assumptions::abort);
   }
 

@@ -124,10 +124,9 @@ class HttpWalkthroughIT {
     }
     await()
         .atMost(TIMEOUT)
-        .untilAsserted(
-            () ->
-                assertThat(billing.query("select total from account order by customer"))
-                    .containsExactly("40.30", "12.05"));
+        .untilAsserted(() ->
+            assertThat(billing.query("select total from account order by customer"))
+                .containsExactly("40.30", "12.05"));
   }
 
   private void forward(HttpExchange exchange, URI sample) throws IOException {

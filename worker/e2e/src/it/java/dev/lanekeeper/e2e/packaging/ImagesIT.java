@@ -96,15 +96,13 @@ class ImagesIT {
 
       await()
           .atMost(TIMEOUT)
-          .untilAsserted(
-              () -> {
-                assertThat(database.balances()).isEqualTo(ledger.balances());
-                assertThat(database.query("select convert_from(body, 'UTF8') from held_message"))
-                    .containsExactly("no-record");
-                assertThat(get(worker.getMappedPort(METRICS_PORT), "/metrics"))
-                    .contains(
-                        "lanekeeper_messages_total{fate=\"applied\"} " + ledger.size() + ".0");
-              });
+          .untilAsserted(() -> {
+            assertThat(database.balances()).isEqualTo(ledger.balances());
+            assertThat(database.query("select convert_from(body, 'UTF8') from held_message"))
+                .containsExactly("no-record");
+            assertThat(get(worker.getMappedPort(METRICS_PORT), "/metrics"))
+                .contains("lanekeeper_messages_total{fate=\"applied\"} " + ledger.size() + ".0");
+          });
       assertStopsCleanly(worker);
     }
   }
@@ -128,10 +126,8 @@ class ImagesIT {
 
       await()
           .atMost(TIMEOUT)
-          .untilAsserted(
-              () ->
-                  assertThat(database.query("select balance from wallet"))
-                      .containsExactly("29.75"));
+          .untilAsserted(() ->
+              assertThat(database.query("select balance from wallet")).containsExactly("29.75"));
       assertStopsCleanly(wallet);
     }
   }
@@ -167,21 +163,19 @@ class ImagesIT {
         .withEnv("LANEKEEPER_ENDPOINTS", broker.endpointsInDocker())
         .withEnv("LANEKEEPER_TLS", "false")
         .withTmpFs(Map.of("/tmp", "noexec"))
-        .withCreateContainerCmdModifier(
-            command ->
-                requireNonNull(command.getHostConfig())
-                    .withReadonlyRootfs(true)
-                    .withCapDrop(Capability.ALL));
+        .withCreateContainerCmdModifier(command ->
+            requireNonNull(command.getHostConfig())
+                .withReadonlyRootfs(true)
+                .withCapDrop(Capability.ALL));
   }
 
   /** Publishes a port on loopback only. */
   private static GenericContainer<?> publish(GenericContainer<?> container, int port) {
     return container
         .withExposedPorts(port)
-        .withCreateContainerCmdModifier(
-            command ->
-                requireNonNull(command.getHostConfig())
-                    .withPortBindings(PortBinding.parse("127.0.0.1::" + port)));
+        .withCreateContainerCmdModifier(command ->
+            requireNonNull(command.getHostConfig())
+                .withPortBindings(PortBinding.parse("127.0.0.1::" + port)));
   }
 
   private static void assertStopsCleanly(GenericContainer<?> worker) throws Exception {

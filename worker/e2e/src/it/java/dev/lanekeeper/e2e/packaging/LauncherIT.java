@@ -45,8 +45,7 @@ class LauncherIT {
     assertThat(env(migrate)).contains(FROM_THE_CACHE);
     assertThat(env(database, "JAVA_TOOL_OPTIONS=-Xshare:off", "sh", launcher, "migrate"))
         .contains("migrations applied: 0");
-    assertThat(
-            env(database, "JAVA_OPTS=--add-modules=java.instrument", "sh", launcher, "migrate"))
+    assertThat(env(database, "JAVA_OPTS=--add-modules=java.instrument", "sh", launcher, "migrate"))
         .as("an agent adds this module, with which the JVM ignores the cache")
         .isEqualTo(env(database, "sh", launcher, "migrate"));
   }
@@ -176,10 +175,9 @@ class LauncherIT {
   private static void awaitCache(Path installed) {
     await()
         .atMost(Duration.ofMinutes(5))
-        .untilAsserted(
-            () ->
-                assertThat(installed)
-                    .isDirectoryContaining("glob:**.aot")
-                    .isDirectoryNotContaining("glob:**.started"));
+        .untilAsserted(() ->
+            assertThat(installed)
+                .isDirectoryContaining("glob:**.aot")
+                .isDirectoryNotContaining("glob:**.started"));
   }
 }

@@ -80,12 +80,11 @@ class MicrometerLibrariesIT {
   void cacheNeedsAGaugeInsteadOfItsBinder() throws IOException {
     String cache = "var cache = com.github.benmanes.caffeine.cache.Caffeine.newBuilder().build();";
 
-    assertThatThrownBy(
-            () ->
-                create(
-                    "caffeine",
-                    cache
-                        + "io.micrometer.core.instrument.binder.cache.CaffeineCacheMetrics.monitor(meters, cache, \"prices\");"))
+    assertThatThrownBy(() ->
+            create(
+                "caffeine",
+                cache
+                    + "io.micrometer.core.instrument.binder.cache.CaffeineCacheMetrics.monitor(meters, cache, \"prices\");"))
         .hasMessageContainingAll("cannot be created", "caffeine");
     create("caffeine", cache + "meters.gauge(\"cache.size\", cache, it -> it.estimatedSize());");
 

@@ -119,11 +119,10 @@ class ReleaseIT {
               "-cp", classPath, "com.example.embedded.Steps", database.url(), broker.endpoints())) {
         await()
             .atMost(TIMEOUT)
-            .untilAsserted(
-                () ->
-                    assertThat(database.query("select name from step order by number"))
-                        .as(steps::stderr)
-                        .containsExactly("1", "2"));
+            .untilAsserted(() ->
+                assertThat(database.query("select name from step order by number"))
+                    .as(steps::stderr)
+                    .containsExactly("1", "2"));
       }
     }
     assertThat(database.query("select version from worker")).containsExactly(Checkout.version());

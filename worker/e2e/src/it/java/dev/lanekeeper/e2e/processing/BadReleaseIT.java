@@ -62,10 +62,9 @@ class BadReleaseIT {
       assertThat(health.metric("lanekeeper_failing")).isEqualTo(1);
       await()
           .atMost(TIMEOUT)
-          .untilAsserted(
-              () ->
-                  assertThat(programs.operate(database, "status").stdout())
-                      .contains("Every message fails", "discount"));
+          .untilAsserted(() ->
+              assertThat(programs.operate(database, "status").stdout())
+                  .contains("Every message fails", "discount"));
       bad.terminate();
       bad.await(TIMEOUT);
       assertThat(bad.count(LogEvent.FAILING_BEGAN)).isOne();

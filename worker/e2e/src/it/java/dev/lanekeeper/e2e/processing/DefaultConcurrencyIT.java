@@ -38,11 +38,10 @@ class DefaultConcurrencyIT {
       try (RunningProgram worker = stream.worker()) {
         await()
             .atMost(Duration.ofMinutes(1))
-            .untilAsserted(
-                () ->
-                    assertThat(database.query(OPEN_TRANSACTIONS))
-                        .as(worker::stderr)
-                        .hasSizeGreaterThanOrEqualTo(DEFAULT_CONCURRENCY));
+            .untilAsserted(() ->
+                assertThat(database.query(OPEN_TRANSACTIONS))
+                    .as(worker::stderr)
+                    .hasSizeGreaterThanOrEqualTo(DEFAULT_CONCURRENCY));
         Files.createFile(latch);
       }
     }

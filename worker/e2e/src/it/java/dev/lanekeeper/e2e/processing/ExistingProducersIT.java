@@ -176,11 +176,10 @@ class ExistingProducersIT {
       await()
           .atMost(TIMEOUT)
           .pollInterval(Duration.ofMillis(500))
-          .untilAsserted(
-              () ->
-                  assertThat(database.query("select count(*) from inbox"))
-                      .as(() -> processes.stream().map(RunningProgram::stderr).toList().toString())
-                      .containsExactly(Integer.toString(source.messages)));
+          .untilAsserted(() ->
+              assertThat(database.query("select count(*) from inbox"))
+                  .as(() -> processes.stream().map(RunningProgram::stderr).toList().toString())
+                  .containsExactly(Integer.toString(source.messages)));
       assertThat(database.query("select last_error from held_message")).isEmpty();
       if (source == Source.ORDERS) {
         assertThat(database.query("select id from arrival order by left(id, 2), number"))

@@ -180,11 +180,10 @@ class FollowUpEventsIT {
       programs.operate(database, "pause", "--reason=new disk");
       await()
           .atMost(TIMEOUT)
-          .until(
-              () ->
-                  database
-                      .query("select topic from outbox_relay where held_until > current_timestamp")
-                      .isEmpty());
+          .until(() ->
+              database
+                  .query("select topic from outbox_relay where held_until > current_timestamp")
+                  .isEmpty());
       programs.operate(database, "resume");
       purchase(2, 2);
 

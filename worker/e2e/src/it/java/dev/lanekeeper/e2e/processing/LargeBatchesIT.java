@@ -75,10 +75,9 @@ class LargeBatchesIT {
     try (RunningProgram first = programs.worker(database, options)) {
       await()
           .atMost(TIMEOUT)
-          .until(
-              () ->
-                  Files.exists(Path.of(latch + ".reached"))
-                      && number(database, "select count(*) from deferred_message") > 0);
+          .until(() ->
+              Files.exists(Path.of(latch + ".reached"))
+                  && number(database, "select count(*) from deferred_message") > 0);
       try (RunningProgram second = programs.worker(database, options)) {
         second.awaitEvent(TIMEOUT, LogEvent.RECEIVING);
         for (String topic : topics) {
@@ -90,13 +89,12 @@ class LargeBatchesIT {
         await()
             .atMost(TIMEOUT)
             .pollInterval(Duration.ofMillis(500))
-            .untilAsserted(
-                () -> {
-                  assertThat(number(database, "select count(distinct id) from done"))
-                      .as(second::stderr)
-                      .isEqualTo(count);
-                  assertThat(number(database, "select count(*) from deferred_message")).isZero();
-                });
+            .untilAsserted(() -> {
+              assertThat(number(database, "select count(distinct id) from done"))
+                  .as(second::stderr)
+                  .isEqualTo(count);
+              assertThat(number(database, "select count(*) from deferred_message")).isZero();
+            });
       }
     }
 

@@ -53,11 +53,10 @@ class PoisonIT {
         await()
             .atMost(TIMEOUT)
             .failFast(() -> !worker.isAlive())
-            .until(
-                () ->
-                    database
-                        .query("select name from message_group where state = 'parked'")
-                        .equals(List.of("poison")));
+            .until(() ->
+                database
+                    .query("select name from message_group where state = 'parked'")
+                    .equals(List.of("poison")));
         stream.awaitApplied();
       }
     }

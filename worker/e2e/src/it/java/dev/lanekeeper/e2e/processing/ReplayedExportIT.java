@@ -56,11 +56,10 @@ class ReplayedExportIT {
         programs.worker(database, "--handler=" + HANDLER, "--dedup-key=key")) {
       await()
           .atMost(TIMEOUT)
-          .untilAsserted(
-              () ->
-                  assertThat(database.query("select event_id from inbox"))
-                      .as(worker::stderr)
-                      .contains("end-1", "end-2"));
+          .untilAsserted(() ->
+              assertThat(database.query("select event_id from inbox"))
+                  .as(worker::stderr)
+                  .contains("end-1", "end-2"));
     }
 
     assertThat(database.query("select total from sales")).containsExactly("40.00", "40.00");

@@ -94,9 +94,8 @@ class SuspendedWorkerIT {
     assertThat(database.balances()).isEqualTo(ledger.balances());
     assertThat(database.commits())
         .hasSize(ORDERS)
-        .allSatisfy(
-            (order, sequences) ->
-                assertThat(sequences).isEqualTo(LongStream.rangeClosed(1, LAST).boxed().toList()));
+        .allSatisfy((order, sequences) ->
+            assertThat(sequences).isEqualTo(LongStream.rangeClosed(1, LAST).boxed().toList()));
     assertThat(
             database.query("select event_id from inbox where attempts <> 1 or fate <> 'applied'"))
         .isEmpty();

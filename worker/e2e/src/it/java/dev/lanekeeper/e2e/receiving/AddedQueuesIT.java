@@ -122,11 +122,10 @@ class AddedQueuesIT {
       sendToUnreadQueues(worker);
       await()
           .atMost(TIMEOUT)
-          .untilAsserted(
-              () ->
-                  assertThat(programs.operate(database, "status").stdout())
-                      .contains("No consumer reads 2 queues", "backlog: unknown")
-                      .doesNotContain("Nothing is stuck"));
+          .untilAsserted(() ->
+              assertThat(programs.operate(database, "status").stdout())
+                  .contains("No consumer reads 2 queues", "backlog: unknown")
+                  .doesNotContain("Nothing is stuck"));
       try (HealthWatch health = HealthWatch.of(worker)) {
         assertThat(health.metric("lanekeeper_queues_unread")).isEqualTo(2);
         assertThat(health.metric("lanekeeper_backlog{")).isNaN();
@@ -187,11 +186,10 @@ class AddedQueuesIT {
   private void awaitWarnings(RunningProgram worker, int queues) {
     await()
         .atMost(TIMEOUT)
-        .untilAsserted(
-            () ->
-                assertThat(worker.count(LogEvent.QUEUE_START_SKIPPED))
-                    .as(worker::stderr)
-                    .isEqualTo(queues));
+        .untilAsserted(() ->
+            assertThat(worker.count(LogEvent.QUEUE_START_SKIPPED))
+                .as(worker::stderr)
+                .isEqualTo(queues));
     assertThat(worker.stderr())
         .contains("rewind --to-restore", "Do not rewind if an earlier consumer");
     assertThat(worker.count(LogEvent.CONSUMER_PAUSED)).isZero();

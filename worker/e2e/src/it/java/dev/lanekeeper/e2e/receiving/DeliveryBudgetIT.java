@@ -182,11 +182,10 @@ class DeliveryBudgetIT {
         .pollInSameThread()
         .pollInterval(Duration.ofMillis(200))
         .forever()
-        .until(
-            () -> {
-              stream.send("order-" + sent.get() % 48, steps);
-              return sent.incrementAndGet() == 5 * time.toSeconds();
-            });
+        .until(() -> {
+          stream.send("order-" + sent.get() % 48, steps);
+          return sent.incrementAndGet() == 5 * time.toSeconds();
+        });
   }
 
   @Incident("rocketmq-has-dead-lettered-messages")
@@ -237,13 +236,12 @@ class DeliveryBudgetIT {
             ReceiveBudget.unlimited())) {
       await()
           .atMost(TIMEOUT)
-          .until(
-              () -> {
-                for (MessageView message : consumer.receive(1, Duration.ofSeconds(10))) {
-                  consumer.changeInvisibleDuration(message, Duration.ofMillis(10));
-                }
-                return broker.lag(name, name) == 0;
-              });
+          .until(() -> {
+            for (MessageView message : consumer.receive(1, Duration.ofSeconds(10))) {
+              consumer.changeInvisibleDuration(message, Duration.ofMillis(10));
+            }
+            return broker.lag(name, name) == 0;
+          });
     }
   }
 

@@ -127,20 +127,19 @@ class LostMessagesIT {
     await()
         .atMost(TIMEOUT)
         .pollInterval(Duration.ofSeconds(1))
-        .untilAsserted(
-            () ->
-                assertThat(
-                        shared
-                            .stream
-                            .programs()
-                            .operate(
-                                shared.database,
-                                "rewind",
-                                "--to=" + start,
-                                "--dry-run",
-                                "--name-server=" + broker.nameServer())
-                            .stdout())
-                    .containsPattern("/0 +(\\d+) +\\1 +0"));
+        .untilAsserted(() ->
+            assertThat(
+                    shared
+                        .stream
+                        .programs()
+                        .operate(
+                            shared.database,
+                            "rewind",
+                            "--to=" + start,
+                            "--dry-run",
+                            "--name-server=" + broker.nameServer())
+                        .stdout())
+                .containsPattern("/0 +(\\d+) +\\1 +0"));
 
     assertReportsStayAt(0);
   }
@@ -149,14 +148,12 @@ class LostMessagesIT {
     await()
         .during(TWO_POLLS)
         .atMost(TWO_POLLS.plusSeconds(10))
-        .untilAsserted(
-            () ->
-                assertThat(cases.stream().flatMap(each -> each.workers.stream()))
-                    .allSatisfy(
-                        worker ->
-                            assertThat(worker.count(LogEvent.QUEUE_TRUNCATED))
-                                .as(worker::stderr)
-                                .isEqualTo(reports)));
+        .untilAsserted(() ->
+            assertThat(cases.stream().flatMap(each -> each.workers.stream()))
+                .allSatisfy(worker ->
+                    assertThat(worker.count(LogEvent.QUEUE_TRUNCATED))
+                        .as(worker::stderr)
+                        .isEqualTo(reports)));
   }
 
   /** A topic with one queue, and its workers. */

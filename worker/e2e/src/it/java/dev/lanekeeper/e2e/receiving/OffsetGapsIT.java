@@ -46,11 +46,10 @@ class OffsetGapsIT {
       await()
           .atMost(TIMEOUT)
           .pollInterval(Duration.ofSeconds(1))
-          .until(
-              () -> {
-                stream.send("A", "finish");
-                return !database.query("select next_offset from queue_checkpoint").isEmpty();
-              });
+          .until(() -> {
+            stream.send("A", "finish");
+            return !database.query("select next_offset from queue_checkpoint").isEmpty();
+          });
 
       await().atMost(TIMEOUT).untilAsserted(stream::assertOnceAndInOrder);
       assertThat(database.query("select cause from commit_loss")).isEmpty();
@@ -74,14 +73,13 @@ class OffsetGapsIT {
       await()
           .atMost(TIMEOUT)
           .pollInterval(Duration.ofSeconds(1))
-          .untilAsserted(
-              () ->
-                  assertThat(
-                          stream
-                              .programs()
-                              .operate(database, "rewind", "--to-restore", "--dry-run", admin)
-                              .stdout())
-                      .containsPattern("5 +15 +0 +10"));
+          .untilAsserted(() ->
+              assertThat(
+                      stream
+                          .programs()
+                          .operate(database, "rewind", "--to-restore", "--dry-run", admin)
+                          .stdout())
+                  .containsPattern("5 +15 +0 +10"));
 
       try (RunningProgram worker = stream.worker(admin, "--on-lost-commits=rewind")) {
         worker.awaitLog(
@@ -117,19 +115,18 @@ class OffsetGapsIT {
       await()
           .atMost(TIMEOUT)
           .pollInterval(Duration.ofSeconds(1))
-          .untilAsserted(
-              () ->
-                  assertThat(
-                          stream
-                              .programs()
-                              .operate(
-                                  database,
-                                  "rewind",
-                                  "--to-restore",
-                                  "--dry-run",
-                                  "--name-server=" + broker.nameServer())
-                              .stdout())
-                      .containsPattern("1 +11 +0"));
+          .untilAsserted(() ->
+              assertThat(
+                      stream
+                          .programs()
+                          .operate(
+                              database,
+                              "rewind",
+                              "--to-restore",
+                              "--dry-run",
+                              "--name-server=" + broker.nameServer())
+                          .stdout())
+                  .containsPattern("1 +11 +0"));
 
       try (RunningProgram worker = stream.worker(options)) {
         worker.awaitLog(
@@ -150,10 +147,9 @@ class OffsetGapsIT {
     await().atMost(TIMEOUT).until(() -> stream.pending() == 0);
     await()
         .atMost(TIMEOUT)
-        .until(
-            () ->
-                database
-                    .query("select next_offset from queue_checkpoint")
-                    .contains(Integer.toString(checkpoint)));
+        .until(() ->
+            database
+                .query("select next_offset from queue_checkpoint")
+                .contains(Integer.toString(checkpoint)));
   }
 }

@@ -111,15 +111,13 @@ class OldListenerIT {
 
     await()
         .atMost(TIMEOUT)
-        .untilAsserted(
-            () ->
-                assertThat(
-                        stream
-                            .programs()
-                            .operate(
-                                database, "doctor", PULL, "--name-server=" + broker.nameServer())
-                            .stdout())
-                    .containsIgnoringWhitespaces("1 message in " + retryTopic, "do not rewind"));
+        .untilAsserted(() ->
+            assertThat(
+                    stream
+                        .programs()
+                        .operate(database, "doctor", PULL, "--name-server=" + broker.nameServer())
+                        .stdout())
+                .containsIgnoringWhitespaces("1 message in " + retryTopic, "do not rewind"));
   }
 
   @Test

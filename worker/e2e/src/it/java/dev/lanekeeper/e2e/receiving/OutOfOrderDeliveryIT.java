@@ -110,10 +110,9 @@ class OutOfOrderDeliveryIT {
     assertThat(database.balances()).isEqualTo(ledger.balances());
     assertThat(database.commits())
         .hasSize(ORDERS)
-        .allSatisfy(
-            (order, sequences) ->
-                assertThat(sequences)
-                    .isEqualTo(LongStream.rangeClosed(1, OPERATIONS).boxed().toList()));
+        .allSatisfy((order, sequences) ->
+            assertThat(sequences)
+                .isEqualTo(LongStream.rangeClosed(1, OPERATIONS).boxed().toList()));
     assertThat(database.query("select event_id from held_message")).isEmpty();
     assertThat(database.query("select distinct state from message_group")).containsExactly("open");
   }

@@ -198,11 +198,10 @@ class PullModeIT {
               consumer
                   .set("mode", mode)
                   .set("dedup-key", "message-id")
-                  .handler(
-                      (message, handle) -> {
-                        messages.add(RecordedMessage.of(message));
-                        return Optional.empty();
-                      }));
+                  .handler((message, handle) -> {
+                    messages.add(RecordedMessage.of(message));
+                    return Optional.empty();
+                  }));
     }
     try (Lanekeeper keeper = builder.build()) {
       keeper.start();
@@ -279,12 +278,10 @@ class PullModeIT {
           .atMost(TIMEOUT)
           .pollInterval(Duration.ofMillis(250))
           .failFast(() -> !database.query("select event_id from deferred_message").isEmpty())
-          .until(
-              () -> {
-                sender.sendPlain(
-                    "order-" + sent.get() % 7, "event-" + sent.incrementAndGet(), "{}");
-                return !database.query("select topic from queue_checkpoint").isEmpty();
-              });
+          .until(() -> {
+            sender.sendPlain("order-" + sent.get() % 7, "event-" + sent.incrementAndGet(), "{}");
+            return !database.query("select topic from queue_checkpoint").isEmpty();
+          });
       other.shutdown();
       sender.sendPlain("order-0", "event-" + sent.incrementAndGet(), "{}");
 
@@ -321,10 +318,9 @@ class PullModeIT {
     }
     await()
         .atMost(TIMEOUT)
-        .until(
-            () ->
-                Thread.getAllStackTraces().keySet().stream()
-                    .noneMatch(thread -> thread.getName().contains(name)));
+        .until(() ->
+            Thread.getAllStackTraces().keySet().stream()
+                .noneMatch(thread -> thread.getName().contains(name)));
   }
 
   /** After a jump in the offsets, a shipment returns until its queue's position can be read. */
@@ -341,10 +337,8 @@ class PullModeIT {
                     () -> {
                       // Twice the default of RocketMQ, which is 16.
                       if (StackWalker.getInstance()
-                              .walk(
-                                  frames ->
-                                      frames.anyMatch(
-                                          frame -> frame.getMethodName().equals("admit")))
+                              .walk(frames ->
+                                  frames.anyMatch(frame -> frame.getMethodName().equals("admit")))
                           && failedReads.incrementAndGet() <= 32) {
                         throw new SQLException("no connection", "08001");
                       }
@@ -415,12 +409,11 @@ class PullModeIT {
     try (Lanekeeper keeper = library().broker(proxy).meterRegistry(registry).relay().build()) {
       keeper.start();
       Jdbi.create(database.url())
-          .useTransaction(
-              handle -> {
-                for (int number = 0; number < 30; number++) {
-                  keeper.outbox().send(handle, name, "order-" + number % 10, "step", "{}");
-                }
-              });
+          .useTransaction(handle -> {
+            for (int number = 0; number < 30; number++) {
+              keeper.outbox().send(handle, name, "order-" + number % 10, "step", "{}");
+            }
+          });
       await().atMost(TIMEOUT).until(() -> outboxGauge(registry, "failed.sends") > 0);
       assertThat(outboxGauge(registry, "unsent")).isEqualTo(30);
       assertThat(keeper.outboxHealth().get(0).lastError().orElseThrow())
@@ -538,11 +531,10 @@ class PullModeIT {
         .atMost(TIMEOUT)
         .pollInSameThread()
         .pollInterval(Duration.ofMillis(300))
-        .until(
-            () -> {
-              stream.sendMixed(2, random);
-              return condition.getAsBoolean();
-            });
+        .until(() -> {
+          stream.sendMixed(2, random);
+          return condition.getAsBoolean();
+        });
   }
 
   private static void sendAndAwait(PlainStream stream) {

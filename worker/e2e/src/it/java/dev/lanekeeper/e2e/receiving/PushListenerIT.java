@@ -56,13 +56,12 @@ class PushListenerIT {
                     .build())
             .setConsumerGroup(NAME)
             .setSubscriptionExpressions(Map.of(NAME, FilterExpression.SUB_ALL))
-            .setMessageListener(
-                view -> {
-                  seen.addAll(view.getKeys());
-                  return view.getKeys().contains("failing")
-                      ? ConsumeResult.FAILURE
-                      : ConsumeResult.SUCCESS;
-                })
+            .setMessageListener(view -> {
+              seen.addAll(view.getKeys());
+              return view.getKeys().contains("failing")
+                  ? ConsumeResult.FAILURE
+                  : ConsumeResult.SUCCESS;
+            })
             .build();
     try (old) {
       await().atMost(TIMEOUT).until(() -> seen.contains("failing"));
@@ -77,11 +76,10 @@ class PushListenerIT {
             .worker(database, "--handler=" + handler, "--dedup-key=message-id")) {
       await()
           .atMost(TIMEOUT)
-          .untilAsserted(
-              () ->
-                  assertThat(database.query("select body from visit order by number"))
-                      .as(worker::stderr)
-                      .containsExactly("failing", "next"));
+          .untilAsserted(() ->
+              assertThat(database.query("select body from visit order by number"))
+                  .as(worker::stderr)
+                  .containsExactly("failing", "next"));
     }
   }
 }

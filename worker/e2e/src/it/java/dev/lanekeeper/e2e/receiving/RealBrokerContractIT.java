@@ -88,14 +88,13 @@ class RealBrokerContractIT extends BrokerContract {
 
   private long storedMessages() throws IOException {
     return new Brokers(nameServers, name)
-        .request(
-            (broker, queues, connection) -> {
-              long count = 0;
-              for (int queue = 0; queue < QUEUES; queue++) {
-                count += new Offsets(name, name).end(connection, queue);
-              }
-              return List.of(count);
-            })
+        .request((broker, queues, connection) -> {
+          long count = 0;
+          for (int queue = 0; queue < QUEUES; queue++) {
+            count += new Offsets(name, name).end(connection, queue);
+          }
+          return List.of(count);
+        })
         .get(0);
   }
 
@@ -119,9 +118,8 @@ class RealBrokerContractIT extends BrokerContract {
     request.getFilterExpressionBuilder().setType(FilterType.TAG).setExpression("wanted");
     return Futures.getUnchecked(calls.receiveMessage(proxy, request.build(), TIMEOUT)).stream()
         .filter(ReceiveMessageResponse::hasMessage)
-        .<MessageView>map(
-            response ->
-                MessageViewImpl.fromProtobuf(response.getMessage(), new MessageQueueImpl(queue)))
+        .<MessageView>map(response ->
+            MessageViewImpl.fromProtobuf(response.getMessage(), new MessageQueueImpl(queue)))
         .toList();
   }
 
@@ -160,10 +158,9 @@ class RealBrokerContractIT extends BrokerContract {
     DeadLetterWatch watch = new DeadLetterWatch(nameServers, name, name, found -> {});
     await()
         .atMost(TIMEOUT)
-        .untilAsserted(
-            () -> {
-              watch.run();
-              assertThat(watch.count()).hasValue(count);
-            });
+        .untilAsserted(() -> {
+          watch.run();
+          assertThat(watch.count()).hasValue(count);
+        });
   }
 }

@@ -145,12 +145,11 @@ class SeveralTopicsIT {
           "delete from %1$s; insert into %1$s overriding system value select * from backup.%1$s");
       await()
           .atMost(TIMEOUT)
-          .untilAsserted(
-              () ->
-                  assertThat(shop.run("status", "--output", "json"))
-                      .contains(
-                          "\"lost_commits\":[{\"topic\":\"" + shop.orders,
-                          "\"lost_commits\":[{\"topic\":\"" + shop.bills));
+          .untilAsserted(() ->
+              assertThat(shop.run("status", "--output", "json"))
+                  .contains(
+                      "\"lost_commits\":[{\"topic\":\"" + shop.orders,
+                      "\"lost_commits\":[{\"topic\":\"" + shop.bills));
 
       assertThat(shop.run("rewind", "--to-restore", "--reason", "restore"))
           .contains(shop.orders, shop.bills);
@@ -269,12 +268,11 @@ class SeveralTopicsIT {
     void awaitApplied(int ofOrders, int ofBills) {
       await()
           .atMost(TIMEOUT)
-          .untilAsserted(
-              () -> {
-                assertThat(database.query("select id from done where part = 1"))
-                    .hasSize(ofOrders * GROUPS);
-                assertThat(database.query("select id from arrival")).hasSize(ofBills * GROUPS);
-              });
+          .untilAsserted(() -> {
+            assertThat(database.query("select id from done where part = 1"))
+                .hasSize(ofOrders * GROUPS);
+            assertThat(database.query("select id from arrival")).hasSize(ofBills * GROUPS);
+          });
     }
   }
 }

@@ -128,14 +128,13 @@ class TwoProxiesIT {
     await()
         .atMost(limit)
         .failFast(() -> assertThat(worker.isAlive()).as(worker::stderr).isTrue())
-        .untilAsserted(
-            () -> {
-              assertThat(database.query("select id from done order by number"))
-                  .as(worker::stderr)
-                  .isEqualTo(sent);
-              assertThat(database.query("select sent_at from outbox where sent_at is not null"))
-                  .as(worker::stderr)
-                  .hasSameSizeAs(sent);
-            });
+        .untilAsserted(() -> {
+          assertThat(database.query("select id from done order by number"))
+              .as(worker::stderr)
+              .isEqualTo(sent);
+          assertThat(database.query("select sent_at from outbox where sent_at is not null"))
+              .as(worker::stderr)
+              .hasSameSizeAs(sent);
+        });
   }
 }

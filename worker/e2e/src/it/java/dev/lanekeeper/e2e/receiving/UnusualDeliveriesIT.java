@@ -112,11 +112,10 @@ class UnusualDeliveriesIT {
         }
         await()
             .atMost(TIMEOUT)
-            .untilAsserted(
-                () ->
-                    assertThat(applied())
-                        .as(first.stderr())
-                        .hasSize(3 * MESSAGES_PER_PHASE * GROUPS.size()));
+            .untilAsserted(() ->
+                assertThat(applied())
+                    .as(first.stderr())
+                    .hasSize(3 * MESSAGES_PER_PHASE * GROUPS.size()));
 
         for (String group : GROUPS) {
           assertThat(applied())

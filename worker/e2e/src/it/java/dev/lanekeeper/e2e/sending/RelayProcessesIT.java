@@ -115,11 +115,10 @@ class RelayProcessesIT {
     LedgerDatabase database = new LedgerDatabase(DatabaseProduct.POSTGRESQL, folder);
     TestLedger ledger = TestLedger.interleaved(5, 5, 3);
     Jdbi.create(database.url())
-        .useTransaction(
-            handle -> {
-              ledger.entries().forEach(entry -> write(handle, entry));
-              handle.execute("update outbox set topic = ?", name);
-            });
+        .useTransaction(handle -> {
+          ledger.entries().forEach(entry -> write(handle, entry));
+          handle.execute("update outbox set topic = ?", name);
+        });
 
     try (ClosedPort noProxy = new ClosedPort();
         JavaProcess relay =
@@ -215,23 +214,21 @@ class RelayProcessesIT {
   private static void awaitLine(JavaProcess process, String line) {
     await()
         .atMost(TIMEOUT)
-        .until(
-            () -> {
-              assertThat(process.isAlive()).as(process::stderr).isTrue();
-              return process.stderr().contains(line);
-            });
+        .until(() -> {
+          assertThat(process.isAlive()).as(process::stderr).isTrue();
+          return process.stderr().contains(line);
+        });
   }
 
   private static void awaitSent(LedgerDatabase database, int rows, JavaProcess relay) {
     await()
         .atMost(TIMEOUT)
         .pollInterval(Duration.ofMillis(50))
-        .until(
-            () -> {
-              assertThat(relay.isAlive()).as(relay::stderr).isTrue();
-              String sent =
-                  database.query("select count(*) from outbox where sent_at is not null").get(0);
-              return Integer.parseInt(sent) > rows;
-            });
+        .until(() -> {
+          assertThat(relay.isAlive()).as(relay::stderr).isTrue();
+          String sent =
+              database.query("select count(*) from outbox where sent_at is not null").get(0);
+          return Integer.parseInt(sent) > rows;
+        });
   }
 }

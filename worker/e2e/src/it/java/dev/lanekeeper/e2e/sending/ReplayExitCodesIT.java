@@ -222,10 +222,9 @@ class ReplayExitCodesIT {
     receipts.forEach(line -> confirmed.put(receipt(line).messageGroup(), receipt(line).sequence()));
     assertThat(summary.path("incomplete_orders").values())
         .hasSize(10)
-        .allSatisfy(
-            order ->
-                assertThat(order.path("last_confirmed_seq").asLong(0))
-                    .isEqualTo(confirmed.getOrDefault(order.path("order_id").asString(), 0L)));
+        .allSatisfy(order ->
+            assertThat(order.path("last_confirmed_seq").asLong(0))
+                .isEqualTo(confirmed.getOrDefault(order.path("order_id").asString(), 0L)));
   }
 
   private static JsonNode summary(ProgramResult result) {

@@ -128,13 +128,12 @@ class SplitIT {
     await()
         .atMost(TIMEOUT)
         .pollInterval(Duration.ofMillis(20))
-        .until(
-            () -> {
-              if (!split.isAlive()) {
-                throw new AssertionError(split.stderr());
-              }
-              return database.applied() > operations;
-            });
+        .until(() -> {
+          if (!split.isAlive()) {
+            throw new AssertionError(split.stderr());
+          }
+          return database.applied() > operations;
+        });
   }
 
   /** Sends a ledger message that 'batch' would refuse; returns its id. */

@@ -85,12 +85,10 @@ class EndpointIT {
     act(user, "redrive", Map.of("reason", "fixed", "group", "c1"));
     await()
         .atMost(SpringService.TIMEOUT)
-        .untilAsserted(
-            () ->
-                assertThat(
-                        query(
-                            "select concat(customer, ':', step) from step_row order by customer, id"))
-                    .containsExactly("c0:1", "c0:3", "c1:1", "c1:2", "c1:3"));
+        .untilAsserted(() ->
+            assertThat(
+                    query("select concat(customer, ':', step) from step_row order by customer, id"))
+                .containsExactly("c0:1", "c0:3", "c1:1", "c1:2", "c1:3"));
 
     act(user, "pause", Map.of("reason", "update"));
     await()

@@ -81,11 +81,10 @@ final class ListenerService implements AutoCloseable {
   void awaitCount(int expected, String from) {
     JavaProcess process = instances.getLast();
     Supplier<Integer> count = () -> rows("select 1 from " + from).size();
-    assertThatCode(
-            () ->
-                await(from)
-                    .atMost(SpringService.TIMEOUT)
-                    .until(() -> !process.isAlive() || count.get() >= expected))
+    assertThatCode(() ->
+            await(from)
+                .atMost(SpringService.TIMEOUT)
+                .until(() -> !process.isAlive() || count.get() >= expected))
         .as(process::stdout)
         .doesNotThrowAnyException();
     assertThat(count.get()).as(() -> from + ": " + process.stdout()).isEqualTo(expected);

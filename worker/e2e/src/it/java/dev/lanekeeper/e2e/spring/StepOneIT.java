@@ -163,16 +163,16 @@ class StepOneIT {
         Files.writeString(
             folder.resolve("shards.yaml"),
             """
-    dataSources:
-      shard:
-        dataSourceClassName: com.zaxxer.hikari.HikariDataSource
-        jdbcUrl: %s
-        username: postgres
-        maximumPoolSize: 4
-    rules:
-      - !SINGLE
-        tables: ["*.*.*"]
-    """
+            dataSources:
+              shard:
+                dataSourceClassName: com.zaxxer.hikari.HikariDataSource
+                jdbcUrl: %s
+                username: postgres
+                maximumPoolSize: 4
+            rules:
+              - !SINGLE
+                tables: ["*.*.*"]
+            """
                 .formatted(service.url));
 
     return service.startWith(

@@ -132,10 +132,9 @@ class SwitchIT {
 
       await()
           .atMost(Duration.ofMinutes(1))
-          .untilAsserted(
-              () ->
-                  assertThat(service.rows("select detail from result order by id"))
-                      .containsExactly("1", "2", "2", "3"));
+          .untilAsserted(() ->
+              assertThat(service.rows("select detail from result order by id"))
+                  .containsExactly("1", "2", "2", "3"));
     }
   }
 

@@ -100,23 +100,19 @@ class TakeoverIT {
       }
       await()
           .atMost(SpringService.TIMEOUT)
-          .until(
-              () ->
-                  broker.lag(name, name) == 0
-                      && database
-                              .select("select count(*) from deferred_message")
-                              .mapTo(Long.class)
-                              .one()
-                          == 0);
+          .until(() ->
+              broker.lag(name, name) == 0
+                  && database
+                          .select("select count(*) from deferred_message")
+                          .mapTo(Long.class)
+                          .one()
+                      == 0);
 
       assertInOrderWithFewRepeats(database);
       assertThat(service.running())
           .hasSize(2)
-          .allSatisfy(
-              instance ->
-                  assertThat(instance.stdout())
-                      .contains("pull mode")
-                      .doesNotContain("ERROR", SECRET));
+          .allSatisfy(instance ->
+              assertThat(instance.stdout()).contains("pull mode").doesNotContain("ERROR", SECRET));
     }
   }
 

@@ -133,23 +133,21 @@ class RestoredSenderIT {
                     name,
                     name,
                     builder ->
-                        builder.handler(
-                            (message, handle) -> {
-                              handle.execute(
-                                  "insert into done (owner, type) values (?, ?)",
-                                  message.messageGroup(),
-                                  message.type());
-                              return Optional.empty();
-                            }))
+                        builder.handler((message, handle) -> {
+                          handle.execute(
+                              "insert into done (owner, type) values (?, ?)",
+                              message.messageGroup(),
+                              message.type());
+                          return Optional.empty();
+                        }))
                 .build()) {
       downstream.execute("create table done (number serial, owner text, type text)");
       consumer.start();
       await()
           .atMost(TIMEOUT)
-          .until(
-              () ->
-                  ((LocalTestBroker) broker).lag(name, name) == 0
-                      && downstream.query("select 1 from deferred_message").isEmpty());
+          .until(() ->
+              ((LocalTestBroker) broker).lag(name, name) == 0
+                  && downstream.query("select 1 from deferred_message").isEmpty());
 
       commands.groups(downstream, "accept-head", "early", "--all-conflicts", "--reason=restore");
       for (int conflicts = 2; conflicts > 0; conflicts--) {
@@ -206,11 +204,10 @@ class RestoredSenderIT {
   private void awaitSent() {
     await()
         .atMost(TIMEOUT)
-        .until(
-            () ->
-                TestDatabases.query(
-                        senderDatabase.jdbi(), "select type from outbox where sent_at is null")
-                    .isEmpty());
+        .until(() ->
+            TestDatabases.query(
+                    senderDatabase.jdbi(), "select type from outbox where sent_at is null")
+                .isEmpty());
   }
 
   private void execute(String sql) {

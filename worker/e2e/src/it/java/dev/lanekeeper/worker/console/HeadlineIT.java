@@ -111,12 +111,11 @@ class HeadlineIT {
                     database.through(databaseProxy).url()))) {
       await()
           .atMost(TIMEOUT)
-          .untilAsserted(
-              () -> {
-                assertThat(shopWorker.stderr()).contains("receiving:");
-                assertThat(billingWorker.stderr()).contains("receiving:");
-                assertThat(console.stdout()).as(console.stderr()).endsWith("/\n");
-              });
+          .untilAsserted(() -> {
+            assertThat(shopWorker.stderr()).contains("receiving:");
+            assertThat(billingWorker.stderr()).contains("receiving:");
+            assertThat(console.stdout()).as(console.stderr()).endsWith("/\n");
+          });
       String url = console.stdout().replace("console:", "").strip();
       page.navigate(url);
       expect(shop, HEALTHY);
@@ -190,14 +189,12 @@ class HeadlineIT {
 
   /** Records a second broker, which the worker then misses in the route. */
   private void brokerIsMissing() {
-    database.use(
-        jdbi ->
-            jdbi.useHandle(
-                handle ->
-                    handle.execute(
-                        "insert into known_broker (consumer_group, topic, broker) values (?, ?, 'b')",
-                        SHOP,
-                        SHOP)));
+    database.use(jdbi ->
+        jdbi.useHandle(handle ->
+            handle.execute(
+                "insert into known_broker (consumer_group, topic, broker) values (?, ?, 'b')",
+                SHOP,
+                SHOP)));
     // An idle worker reads the brokers again only if the route or another worker changes.
     shopSender.send("E", 1, "order", "{}");
     expect(shop, "Broker b is missing");
@@ -239,9 +236,8 @@ class HeadlineIT {
     operate("pause", "--reason=new disk");
     awaitText("#banner", "new disk");
     operate("resume");
-    refreshUntil(
-        () ->
-            assertThat(page.locator("body").innerText()).doesNotContain("is paused", "are paused"));
+    refreshUntil(() ->
+        assertThat(page.locator("body").innerText()).doesNotContain("is paused", "are paused"));
   }
 
   private void operate(String... arguments) {
@@ -270,10 +266,9 @@ class HeadlineIT {
         .pollInSameThread()
         .pollDelay(Duration.ZERO)
         .pollInterval(Duration.ofMillis(500))
-        .untilAsserted(
-            () -> {
-              page.evaluate("document.dispatchEvent(new Event('visibilitychange'))");
-              assertion.run();
-            });
+        .untilAsserted(() -> {
+          page.evaluate("document.dispatchEvent(new Event('visibilitychange'))");
+          assertion.run();
+        });
   }
 }

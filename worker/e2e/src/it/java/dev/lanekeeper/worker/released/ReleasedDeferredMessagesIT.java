@@ -63,11 +63,10 @@ class ReleasedDeferredMessagesIT {
     try (RunningProgram worker = InProcessWorker.start(arguments)) {
       await()
           .atMost(Duration.ofMinutes(1))
-          .untilAsserted(
-              () ->
-                  assertThat(TestDatabases.query(jdbi, "select event_id from deferred_message"))
-                      .as(worker.stderr())
-                      .isEmpty());
+          .untilAsserted(() ->
+              assertThat(TestDatabases.query(jdbi, "select event_id from deferred_message"))
+                  .as(worker.stderr())
+                  .isEmpty());
     }
 
     assertThat(TestDatabases.query(jdbi, "select id from done order by n"))

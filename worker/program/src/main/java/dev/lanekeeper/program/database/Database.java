@@ -123,15 +123,14 @@ public final class Database extends SqlDatabase implements AutoCloseable {
 
   private static DatabaseProduct product(String url) {
     return DatabaseProduct.ofUrl(url)
-        .orElseThrow(
-            () ->
-                new ProgramException(
-                    ErrorCategory.CONFIGURATION,
-                    "--db \""
-                        + Passwords.masked(url)
-                        + "\" is not a JDBC URL of H2, PostgreSQL, MariaDB or MySQL; write"
-                        + " jdbc:h2:file:./data/lanekeeper, jdbc:postgresql://HOST/DATABASE or"
-                        + " jdbc:mariadb://HOST/DATABASE"));
+        .orElseThrow(() ->
+            new ProgramException(
+                ErrorCategory.CONFIGURATION,
+                "--db \""
+                    + Passwords.masked(url)
+                    + "\" is not a JDBC URL of H2, PostgreSQL, MariaDB or MySQL; write"
+                    + " jdbc:h2:file:./data/lanekeeper, jdbc:postgresql://HOST/DATABASE or"
+                    + " jdbc:mariadb://HOST/DATABASE"));
   }
 
   private static Database connect(

@@ -95,10 +95,9 @@ final class H2Connector implements Connector {
                   refusal));
       default ->
           Causes.of(refusal).stream()
-              .filter(
-                  cause ->
-                      cause instanceof MVStoreException failure
-                          && failure.getErrorCode() == DataUtils.ERROR_WRITING_FAILED)
+              .filter(cause ->
+                  cause instanceof MVStoreException failure
+                      && failure.getErrorCode() == DataUtils.ERROR_WRITING_FAILED)
               .findFirst()
               .map(failure -> H2File.unwritable(Database.nameOf(settings.url()), failure));
     };

@@ -65,11 +65,10 @@ final class MariaDbConnector implements Connector {
     // A primary that is demoted to a read-only replica keeps its connections open. Evict a
     // connection after a read-only error, so that its replacement can reach the new primary.
     pool.setExceptionOverride(
-        new ConnectionEviction(
-            failure ->
-                SqlFailures.hasDriverReconnected(failure)
-                    || failure.getErrorCode() == OPTION_PREVENTS_STATEMENT
-                    || failure.getErrorCode() == READ_ONLY_MODE));
+        new ConnectionEviction(failure ->
+            SqlFailures.hasDriverReconnected(failure)
+                || failure.getErrorCode() == OPTION_PREVENTS_STATEMENT
+                || failure.getErrorCode() == READ_ONLY_MODE));
   }
 
   /** Rejects old servers, which do not support {@code skip locked}. */

@@ -76,11 +76,10 @@ final class MariaDbDataSource extends SettingsDataSource {
     settings
         .timeZone()
         .id()
-        .ifPresent(
-            zone -> {
-              properties.setProperty("connectionTimeZone", zone);
-              properties.setProperty("preserveInstants", "true");
-            });
+        .ifPresent(zone -> {
+          properties.setProperty("connectionTimeZone", zone);
+          properties.setProperty("preserveInstants", "true");
+        });
     return properties;
   }
 }

@@ -122,11 +122,10 @@ public final class SettingNames {
     Map<String, String> others = new HashMap<>(environment);
     others
         .entrySet()
-        .removeIf(
-            variable ->
-                variable.getKey().startsWith(PREFIX)
-                    && ofVariable(variable.getKey()).matches(KUBERNETES_VARIABLE)
-                    && variable.getValue().matches(KUBERNETES_ADDRESS));
+        .removeIf(variable ->
+            variable.getKey().startsWith(PREFIX)
+                && ofVariable(variable.getKey()).matches(KUBERNETES_VARIABLE)
+                && variable.getValue().matches(KUBERNETES_ADDRESS));
     return others;
   }
 }

@@ -129,10 +129,8 @@ public final class Settings implements IDefaultValueProvider {
   public List<GivenSetting> ofTopics() {
     return content.entrySet().stream()
         .filter(entry -> SettingNames.TOPIC_KEY.matcher(entry.getKey()).matches())
-        .map(
-            entry ->
-                new GivenSetting(
-                    entry.getKey(), entry.getValue().strip(), fileOrigin(entry.getKey())))
+        .map(entry ->
+            new GivenSetting(entry.getKey(), entry.getValue().strip(), fileOrigin(entry.getKey())))
         .toList();
   }
 
@@ -157,19 +155,17 @@ public final class Settings implements IDefaultValueProvider {
    */
   public List<GivenSetting> ofHandler() {
     Map<String, GivenSetting> byKey = new TreeMap<>();
-    content.forEach(
-        (key, value) -> {
-          if (key.startsWith(SettingLookup.KEY_PREFIX)) {
-            byKey.put(key, new GivenSetting(key, value.strip(), fileOrigin(key)));
-          }
-        });
-    environment.forEach(
-        (variable, value) -> {
-          if (variable.startsWith(SettingLookup.VARIABLE_PREFIX) && !value.isBlank()) {
-            String key = SettingNames.ofVariable(variable).replaceFirst("-", ".");
-            byKey.put(key, new GivenSetting(key, Secret.MASK, variable + " in the environment"));
-          }
-        });
+    content.forEach((key, value) -> {
+      if (key.startsWith(SettingLookup.KEY_PREFIX)) {
+        byKey.put(key, new GivenSetting(key, value.strip(), fileOrigin(key)));
+      }
+    });
+    environment.forEach((variable, value) -> {
+      if (variable.startsWith(SettingLookup.VARIABLE_PREFIX) && !value.isBlank()) {
+        String key = SettingNames.ofVariable(variable).replaceFirst("-", ".");
+        byKey.put(key, new GivenSetting(key, Secret.MASK, variable + " in the environment"));
+      }
+    });
     return List.copyOf(byKey.values());
   }
 

@@ -135,12 +135,11 @@ public final class Tracing implements AutoCloseable {
     if (!environment.getOrDefault(RESOURCE, "").contains("service.name=")) {
       properties.put("otel.service.name", service);
     }
-    environment.forEach(
-        (name, value) -> {
-          if (name.startsWith("OTEL_") && !value.isBlank()) {
-            properties.put(name.toLowerCase(Locale.ROOT).replace('_', '.'), value);
-          }
-        });
+    environment.forEach((name, value) -> {
+      if (name.startsWith("OTEL_") && !value.isBlank()) {
+        properties.put(name.toLowerCase(Locale.ROOT).replace('_', '.'), value);
+      }
+    });
     return properties;
   }
 

@@ -40,12 +40,10 @@ class MachineTimeZoneTest {
   @Test
   void otherFailuresLeaveTheZoneAlone() {
     SQLException refused = new SQLException("refused", "08001");
-    assertThatThrownBy(
-            () ->
-                MachineTimeZone.connect(
-                    () -> {
-                      throw refused;
-                    }))
+    assertThatThrownBy(() ->
+            MachineTimeZone.connect(() -> {
+              throw refused;
+            }))
         .isSameAs(refused);
     assertThat(TimeZone.getDefault().getID()).isEqualTo("Europe/Kyiv");
   }

@@ -96,12 +96,11 @@ class TracingTest {
             wrong -> assertThat(wrong.category()).isEqualTo(ErrorCategory.CONFIGURATION))
         .hasMessageContaining("zipkin")
         .hasMessageContaining("http/protobuf");
-    assertThatThrownBy(
-            () ->
-                Tracing.open(
-                    "tests",
-                    SOON,
-                    Map.of("OTEL_TRACES_EXPORTER", "otlp", "OTEL_EXPORTER_OTLP_PROTOCOL", "grpc")))
+    assertThatThrownBy(() ->
+            Tracing.open(
+                "tests",
+                SOON,
+                Map.of("OTEL_TRACES_EXPORTER", "otlp", "OTEL_EXPORTER_OTLP_PROTOCOL", "grpc")))
         .isInstanceOf(ProgramException.class);
   }
 

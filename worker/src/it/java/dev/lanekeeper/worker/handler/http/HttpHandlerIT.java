@@ -174,13 +174,12 @@ class HttpHandlerIT {
   @Test
   void callIsClaimedFor65SecondsByDefault() throws Exception {
     List<String> seconds = new CopyOnWriteArrayList<>();
-    endpoint.answers(
-        (server, exchange) -> {
-          seconds.addAll(
-              fixture.query(
-                  "select round(datediff(millisecond, changed_at, claimed_until) / 1000.0) from effect"));
-          Endpoint.status(200).answer(server, exchange);
-        });
+    endpoint.answers((server, exchange) -> {
+      seconds.addAll(
+          fixture.query(
+              "select round(datediff(millisecond, changed_at, claimed_until) / 1000.0) from effect"));
+      Endpoint.status(200).answer(server, exchange);
+    });
     try (ConfiguredHandler byDefault = new ConfiguredHandler(endpoint)) {
       fixture.useEffectHandler(byDefault.handler(), OnUnknownEffect.AUTO);
       fixture.process(sequenced("A", 1));

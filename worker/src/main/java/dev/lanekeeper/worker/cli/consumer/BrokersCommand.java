@@ -87,16 +87,15 @@ public final class BrokersCommand extends ParentCommand {
     @Override
     public Integer call() throws Exception {
       Operator author = operator.operatorWithReason();
-      return change(
-          jdbi -> {
-            List<KnownBroker> remaining = new ArrayList<>();
-            for (TopicConsumer topic : topics(jdbi)) {
-              BrokerOperations brokers = new BrokerOperations(jdbi, topic.name());
-              brokers.retire(topic.topic(), broker, author);
-              remaining.addAll(brokers.list());
-            }
-            return succeed(table(remaining), output);
-          });
+      return change(jdbi -> {
+        List<KnownBroker> remaining = new ArrayList<>();
+        for (TopicConsumer topic : topics(jdbi)) {
+          BrokerOperations brokers = new BrokerOperations(jdbi, topic.name());
+          brokers.retire(topic.topic(), broker, author);
+          remaining.addAll(brokers.list());
+        }
+        return succeed(table(remaining), output);
+      });
     }
 
     /** Returns the selected topics that miss the broker, or else the only one that knows it. */

@@ -87,14 +87,13 @@ final class ConsumerSelection {
     List<OutboxBacklog> outbox = OutboxBacklog.read(database.reading());
     List<StatusView> views =
         statuses.stream()
-            .map(
-                status ->
-                    new StatusView(
-                        status,
-                        topicOf(database, status),
-                        new Requests(database, status.consumerGroup()).open(),
-                        outbox,
-                        leftBehind(database.reading(), status.consumerGroup())))
+            .map(status ->
+                new StatusView(
+                    status,
+                    topicOf(database, status),
+                    new Requests(database, status.consumerGroup()).open(),
+                    outbox,
+                    leftBehind(database.reading(), status.consumerGroup())))
             .toList();
     if (views.isEmpty()) {
       spec.commandLine()

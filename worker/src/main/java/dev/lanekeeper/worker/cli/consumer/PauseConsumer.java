@@ -90,15 +90,14 @@ public final class PauseConsumer extends ProgramCommand {
     if (until.filter(time -> !time.isAfter(now.toInstant())).isPresent()) {
       throw new ProgramException(ErrorCategory.USAGE, "--until " + until.get() + " is in the past");
     }
-    return selection.run(
-        database -> {
-          ConsumerOperations consumers = new ConsumerOperations(database.jdbi());
-          List<String> names = selection.names(database);
-          names.forEach(name -> consumers.pause(name, author, until));
-          List<ConsumerStatus> statuses = awaitIdle(consumers, names);
-          selection.print(database, statuses, output.format());
-          return (areIdle(statuses) ? ExitCode.OK : ExitCode.TEMPORARY).code();
-        });
+    return selection.run(database -> {
+      ConsumerOperations consumers = new ConsumerOperations(database.jdbi());
+      List<String> names = selection.names(database);
+      names.forEach(name -> consumers.pause(name, author, until));
+      List<ConsumerStatus> statuses = awaitIdle(consumers, names);
+      selection.print(database, statuses, output.format());
+      return (areIdle(statuses) ? ExitCode.OK : ExitCode.TEMPORARY).code();
+    });
   }
 
   private List<ConsumerStatus> awaitIdle(ConsumerOperations consumers, List<String> names)

@@ -47,22 +47,21 @@ public final class ResumeConsumer extends ProgramCommand {
   public Integer call() throws Exception {
     LossDecision decision = decision();
     Operator author = acceptLoss ? operator.operatorWithReason() : operator.operator();
-    return selection.run(
-        database -> {
-          ConsumerOperations consumers = new ConsumerOperations(database.jdbi());
-          List<String> names = selection.names(database);
-          List<ConsumerStatus> statuses = consumers.statuses(names);
-          // If none of a group's topics is paused, resuming the first one reports that.
-          boolean mustResume =
-              !selection.isAll() && statuses.stream().allMatch(status -> status.pause().isEmpty());
-          for (ConsumerStatus status : statuses) {
-            if (mustResume || status.pause().isPresent()) {
-              consumers.resume(status.consumerGroup(), author, decision);
-            }
-          }
-          selection.print(database, consumers.statuses(names), output.format());
-          return ExitCode.OK.code();
-        });
+    return selection.run(database -> {
+      ConsumerOperations consumers = new ConsumerOperations(database.jdbi());
+      List<String> names = selection.names(database);
+      List<ConsumerStatus> statuses = consumers.statuses(names);
+      // If none of a group's topics is paused, resuming the first one reports that.
+      boolean mustResume =
+          !selection.isAll() && statuses.stream().allMatch(status -> status.pause().isEmpty());
+      for (ConsumerStatus status : statuses) {
+        if (mustResume || status.pause().isPresent()) {
+          consumers.resume(status.consumerGroup(), author, decision);
+        }
+      }
+      selection.print(database, consumers.statuses(names), output.format());
+      return ExitCode.OK.code();
+    });
   }
 
   private LossDecision decision() {

@@ -196,8 +196,7 @@ public final class RewindConsumer extends ConsumerGroupCommand {
   private void warnOfEarlierConsumers(Part part) {
     part.plan().steps().stream()
         .filter(Rewind.Step::goesBackToFirst)
-        .forEach(
-            step ->
-                err().println(String.format(Locale.ROOT, TO_START, step.queue(), part.topic())));
+        .forEach(step ->
+            err().println(String.format(Locale.ROOT, TO_START, step.queue(), part.topic())));
   }
 }

@@ -26,11 +26,10 @@ public final class StatusCommand extends ProgramCommand {
 
   @Override
   public Integer call() throws Exception {
-    return selection.read(
-        database -> {
-          ConsumerOperations consumers = new ConsumerOperations(database.reading());
-          selection.print(database, consumers.statuses(selection.names(database)), output.format());
-          return ExitCode.OK.code();
-        });
+    return selection.read(database -> {
+      ConsumerOperations consumers = new ConsumerOperations(database.reading());
+      selection.print(database, consumers.statuses(selection.names(database)), output.format());
+      return ExitCode.OK.code();
+    });
   }
 }

@@ -220,14 +220,13 @@ final class StatusView {
     json.put("paused", status.pause().isPresent());
     status
         .pause()
-        .ifPresent(
-            pause -> {
-              ObjectNode detail = json.putObject("pause");
-              detail.put("by", pause.author());
-              detail.put("reason", pause.reason());
-              detail.put("since", pause.since().toString());
-              pause.until().ifPresent(until -> detail.put("until", until.toString()));
-            });
+        .ifPresent(pause -> {
+          ObjectNode detail = json.putObject("pause");
+          detail.put("by", pause.author());
+          detail.put("reason", pause.reason());
+          detail.put("since", pause.since().toString());
+          pause.until().ifPresent(until -> detail.put("until", until.toString()));
+        });
     json.put("state", status.conditions(outbox).get(0).kind().label());
     json.putArray("conditions")
         .addAll(status.conditions(outbox).stream().map(Condition::toJson).toList());

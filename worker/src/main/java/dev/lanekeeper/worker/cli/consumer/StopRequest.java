@@ -26,18 +26,17 @@ public final class StopRequest extends ConsumerGroupCommand {
   @Override
   public Integer call() throws Exception {
     boolean isOpen =
-        groupOptions.run(
-            database -> {
-              Requests requests =
-                  new Requests(
-                      database,
-                      groupOptions.names(database.reading()).stream()
-                          .filter(name -> new Requests(database, name).find(id).isPresent())
-                          .findFirst()
-                          .orElse(consumerGroup()));
-              requests.stop(id);
-              return requests.find(id).filter(RequestProgress::isOpen).isPresent();
-            });
+        groupOptions.run(database -> {
+          Requests requests =
+              new Requests(
+                  database,
+                  groupOptions.names(database.reading()).stream()
+                      .filter(name -> new Requests(database, name).find(id).isPresent())
+                      .findFirst()
+                      .orElse(consumerGroup()));
+          requests.stop(id);
+          return requests.find(id).filter(RequestProgress::isOpen).isPresent();
+        });
     return succeed("request " + id + (isOpen ? " stops after its current message" : " has ended"));
   }
 }

@@ -46,11 +46,10 @@ public abstract class ConsumerGroupCommand extends ProgramCommand {
 
   /** Runs a query for each name under which the selected topics are stored, and joins the rows. */
   protected final <T> List<T> readEach(BiFunction<Jdbi, String, List<T>> query) throws Exception {
-    return read(
-        jdbi ->
-            groupOptions.names(jdbi).stream()
-                .flatMap(name -> query.apply(jdbi, name).stream())
-                .toList());
+    return read(jdbi ->
+        groupOptions.names(jdbi).stream()
+            .flatMap(name -> query.apply(jdbi, name).stream())
+            .toList());
   }
 
   /** A query for the first rows of a stored name. */
@@ -68,21 +67,20 @@ public abstract class ConsumerGroupCommand extends ProgramCommand {
     if (!isRoutine) {
       return readEach((jdbi, name) -> query.first(jdbi, name, Integer.MAX_VALUE));
     }
-    return readEach(
-        (jdbi, name) -> {
-          List<T> rows = query.first(jdbi, name, MAX_ROUTINE_ROWS + 1);
-          if (rows.size() <= MAX_ROUTINE_ROWS) {
-            return rows;
-          }
-          err()
-              .println(
-                  "warning: the list is not complete: it has only the oldest "
-                      + MAX_ROUTINE_ROWS
-                      + " rows of "
-                      + name
-                      + ". A list of the default states has no limit");
-          return rows.subList(0, MAX_ROUTINE_ROWS);
-        });
+    return readEach((jdbi, name) -> {
+      List<T> rows = query.first(jdbi, name, MAX_ROUTINE_ROWS + 1);
+      if (rows.size() <= MAX_ROUTINE_ROWS) {
+        return rows;
+      }
+      err()
+          .println(
+              "warning: the list is not complete: it has only the oldest "
+                  + MAX_ROUTINE_ROWS
+                  + " rows of "
+                  + name
+                  + ". A list of the default states has no limit");
+      return rows.subList(0, MAX_ROUTINE_ROWS);
+    });
   }
 
   /** Returns the dead letter of the given name, in the selected topic that has one. */

@@ -22,12 +22,11 @@ final class DeadLetterJson {
     letter.message().lastError().ifPresent(error -> json.put("last_error", error));
     letter
         .discarded()
-        .ifPresent(
-            discard ->
-                json.putObject("discarded")
-                    .put("by", discard.author())
-                    .put("at", discard.doneAt().toString())
-                    .put("reason", discard.reason()));
+        .ifPresent(discard ->
+            json.putObject("discarded")
+                .put("by", discard.author())
+                .put("at", discard.doneAt().toString())
+                .put("reason", discard.reason()));
     json.put("message_id", letter.message().raw().messageId());
     if (letter.message().raw().tag() != null) {
       json.put("tag", letter.message().raw().tag());

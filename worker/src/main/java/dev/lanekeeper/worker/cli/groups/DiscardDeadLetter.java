@@ -35,12 +35,11 @@ final class DiscardDeadLetter extends ConsumerGroupCommand {
   @Override
   public Integer call() throws Exception {
     Operator author = operator.operatorWithReason();
-    change(
-        jdbi -> {
-          DeadLetters.DeadLetter letter =
-              findDeadLetter(jdbi, name).orElseThrow(() -> unknownDeadLetter(jdbi, name));
-          return new GroupOperations(jdbi).execute(letter.key(), new DiscardAction(letter), author);
-        });
+    change(jdbi -> {
+      DeadLetters.DeadLetter letter =
+          findDeadLetter(jdbi, name).orElseThrow(() -> unknownDeadLetter(jdbi, name));
+      return new GroupOperations(jdbi).execute(letter.key(), new DiscardAction(letter), author);
+    });
     PrintWriter out = out();
     if (output.format() == OutputFormat.JSON) {
       Table table = new Table("name", "result");

@@ -190,22 +190,21 @@ public final class FindCommand extends ConsumerGroupCommand {
 
   private static String asText(ObjectNode fields) {
     StringBuilder text = new StringBuilder();
-    fields.forEachEntry(
-        (name, node) -> {
-          String value =
-              switch (name) {
-                case "id" -> BodyText.escape(IdText.readable(node.asString()));
-                case "last_error" ->
-                    node.asString()
-                        .lines()
-                        .map(BodyText::escape)
-                        .collect(Collectors.joining("\n" + " ".repeat(16)));
-                default -> BodyText.line(node.asString().getBytes(UTF_8));
-              };
-          if (!value.isEmpty()) {
-            text.append(String.format(Locale.ROOT, "%-16s%s%n", name.replace('_', ' '), value));
-          }
-        });
+    fields.forEachEntry((name, node) -> {
+      String value =
+          switch (name) {
+            case "id" -> BodyText.escape(IdText.readable(node.asString()));
+            case "last_error" ->
+                node.asString()
+                    .lines()
+                    .map(BodyText::escape)
+                    .collect(Collectors.joining("\n" + " ".repeat(16)));
+            default -> BodyText.line(node.asString().getBytes(UTF_8));
+          };
+      if (!value.isEmpty()) {
+        text.append(String.format(Locale.ROOT, "%-16s%s%n", name.replace('_', ' '), value));
+      }
+    });
     return text.toString();
   }
 }

@@ -34,11 +34,10 @@ final class GroupJson {
     json.put("explanation", explanation);
     detail
         .contradicted()
-        .ifPresent(
-            content -> {
-              json.put("earlier_fingerprint", content.fingerprint());
-              json.put("earlier_content", content.text().orElse(null));
-            });
+        .ifPresent(content -> {
+          json.put("earlier_fingerprint", content.fingerprint());
+          json.put("earlier_content", content.text().orElse(null));
+        });
     detail.firstMessage().ifPresent(first -> put(json.putObject("head"), first));
     detail.originalPayload().ifPresent(original -> putBody(json.putObject("original"), original));
     ArrayNode messages = json.putArray("messages");

@@ -76,15 +76,14 @@ public final class HistoryCommand extends ConsumerGroupCommand {
 
   private Table history(String group) throws Exception {
     HistoryReport.History history =
-        read(
-            jdbi -> {
-              GroupKey key = groupOptions.key(jdbi, group);
-              // Without --topic, the report also finds a group in a topic that the consumer group
-              // has left.
-              Optional<String> topic =
-                  Optional.of(key.topic()).filter(found -> groupOptions.hasExplicitTopic());
-              return new HistoryReport(jdbi).of(key.consumerGroup(), topic, group, limit);
-            });
+        read(jdbi -> {
+          GroupKey key = groupOptions.key(jdbi, group);
+          // Without --topic, the report also finds a group in a topic that the consumer group
+          // has left.
+          Optional<String> topic =
+              Optional.of(key.topic()).filter(found -> groupOptions.hasExplicitTopic());
+          return new HistoryReport(jdbi).of(key.consumerGroup(), topic, group, limit);
+        });
     if (!history.isComplete()) {
       err().println("only the newest " + limit + " events are shown; --limit N shows more");
     }

@@ -21,21 +21,17 @@ abstract class MessageGroupCommand extends ConsumerGroupCommand {
       OperatorAction<R> action, Operator operator, BiFunction<GroupKey, R, String> describe)
       throws Exception {
     return succeed(
-        groupOptions.run(
-            database -> {
-              GroupKey key = groupOptions.key(database.reading(), name);
-              GroupOperations groups = new GroupOperations(database.jdbi(), hints());
-              return describe.apply(key, groups.execute(key, action, operator));
-            }));
+        groupOptions.run(database -> {
+          GroupKey key = groupOptions.key(database.reading(), name);
+          GroupOperations groups = new GroupOperations(database.jdbi(), hints());
+          return describe.apply(key, groups.execute(key, action, operator));
+        }));
   }
 
   final GroupReport.Detail detail() throws Exception {
-    return read(
-        jdbi -> {
-          GroupKey key = groupOptions.key(jdbi, name);
-          return new GroupReport(jdbi)
-              .show(key)
-              .orElseThrow(() -> new KnownGroups(jdbi).unknown(key));
-        });
+    return read(jdbi -> {
+      GroupKey key = groupOptions.key(jdbi, name);
+      return new GroupReport(jdbi).show(key).orElseThrow(() -> new KnownGroups(jdbi).unknown(key));
+    });
   }
 }

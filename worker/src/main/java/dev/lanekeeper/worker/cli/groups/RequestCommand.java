@@ -34,14 +34,13 @@ abstract class RequestCommand extends ConsumerGroupCommand {
   @Override
   public Integer call() throws Exception {
     try (LocalHandler handler = new LocalHandler(spec, local, builtIn)) {
-      return groupOptions.run(
-          database -> {
-            try {
-              return run(database, handler);
-            } finally {
-              submitted.forEach(ForegroundRequest::close);
-            }
-          });
+      return groupOptions.run(database -> {
+        try {
+          return run(database, handler);
+        } finally {
+          submitted.forEach(ForegroundRequest::close);
+        }
+      });
     }
   }
 

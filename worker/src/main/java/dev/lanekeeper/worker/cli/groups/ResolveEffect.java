@@ -68,13 +68,11 @@ final class ResolveEffect extends ConsumerGroupCommand {
             ? Reconciliation.happened(Optional.ofNullable(result))
             : Reconciliation.didNotHappen();
     EffectRow effect =
-        groupOptions.run(
-            database -> {
-              EffectRow unresolved = findEffect(database.reading(), key);
-              return new GroupOperations(database.jdbi())
-                  .execute(
-                      unresolved.group(), new ResolveEffectAction(unresolved, decision), author);
-            });
+        groupOptions.run(database -> {
+          EffectRow unresolved = findEffect(database.reading(), key);
+          return new GroupOperations(database.jdbi())
+              .execute(unresolved.group(), new ResolveEffectAction(unresolved, decision), author);
+        });
     return succeed(
         effect.idempotencyKey()
             + (happened ? " happened" : " did not happen")

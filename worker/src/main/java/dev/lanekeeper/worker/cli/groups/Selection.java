@@ -82,14 +82,13 @@ final class Selection {
     }
     String group = name;
     SelectedGroups.Result done =
-        groupOptions.run(
-            database -> {
-              GroupKey key = groupOptions.key(database.reading(), group);
-              String result =
-                  new GroupOperations(database.jdbi(), groupOptions.hints(command))
-                      .execute(key, action.apply(head.orElse(ExpectedHead.ANY)), operator);
-              return new SelectedGroups.Result(key, true, describe.apply(key, result));
-            });
+        groupOptions.run(database -> {
+          GroupKey key = groupOptions.key(database.reading(), group);
+          String result =
+              new GroupOperations(database.jdbi(), groupOptions.hints(command))
+                  .execute(key, action.apply(head.orElse(ExpectedHead.ANY)), operator);
+          return new SelectedGroups.Result(key, true, describe.apply(key, result));
+        });
     if (output.format() == OutputFormat.JSON) {
       print(command, 1, List.of(done));
     } else {
@@ -107,15 +106,14 @@ final class Selection {
     List<TopicConsumer> topics = groupOptions.topics(database.reading());
     List<BlockedGroup> selected =
         topics.stream()
-            .flatMap(
-                topic ->
-                    groups
-                        .parked(
-                            topic.name(),
-                            topic.topic(),
-                            Optional.empty(),
-                            Optional.ofNullable(errorLike))
-                        .stream())
+            .flatMap(topic ->
+                groups
+                    .parked(
+                        topic.name(),
+                        topic.topic(),
+                        Optional.empty(),
+                        Optional.ofNullable(errorLike))
+                    .stream())
             .toList();
     List<SelectedGroups.Result> results =
         dryRun

@@ -102,20 +102,19 @@ public final class TopCommand extends ProgramCommand {
             "deferred");
     result.heads().stream()
         .limit(limit)
-        .forEach(
-            reported -> {
-              HeadOfLine.Head head = reported.head();
-              table.row(
-                  printable(head.messageGroup()),
-                  head.topic(),
-                  head.state(),
-                  head.waited().toSeconds(),
-                  head.attempt(),
-                  head.nextTry().map(next -> String.valueOf(next.toSeconds())).orElse(""),
-                  head.behind(),
-                  reported.worker(),
-                  head.deferred());
-            });
+        .forEach(reported -> {
+          HeadOfLine.Head head = reported.head();
+          table.row(
+              printable(head.messageGroup()),
+              head.topic(),
+              head.state(),
+              head.waited().toSeconds(),
+              head.attempt(),
+              head.nextTry().map(next -> String.valueOf(next.toSeconds())).orElse(""),
+              head.behind(),
+              reported.worker(),
+              head.deferred());
+        });
     return table;
   }
 

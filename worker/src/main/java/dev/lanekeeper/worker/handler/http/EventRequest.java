@@ -91,14 +91,13 @@ final class EventRequest {
     message
         .traceParent()
         .filter(trace -> trace.matches(TRACE_PARENT))
-        .ifPresent(
-            trace -> {
-              headers.put("traceparent", trace);
-              message
-                  .property("tracestate")
-                  .filter(EventRequest::isValidTraceState)
-                  .ifPresent(state -> headers.put("tracestate", state));
-            });
+        .ifPresent(trace -> {
+          headers.put("traceparent", trace);
+          message
+              .property("tracestate")
+              .filter(EventRequest::isValidTraceState)
+              .ifPresent(state -> headers.put("tracestate", state));
+        });
     return headers;
   }
 
@@ -129,20 +128,18 @@ final class EventRequest {
    */
   private static Map<String, String> extensionAttributes(Map<String, String> properties) {
     Map<String, String> extensions = new TreeMap<>();
-    properties.forEach(
-        (property, value) -> {
-          boolean isPrefixed = property.startsWith(MessageAttributes.PREFIX);
-          String name =
-              isPrefixed ? property.substring(MessageAttributes.PREFIX.length()) : property;
-          if (!name.matches(ATTRIBUTE) || RESERVED_ATTRIBUTES.contains(name) || value.isEmpty()) {
-            return;
-          }
-          if (isPrefixed) {
-            extensions.put(name, value);
-          } else {
-            extensions.putIfAbsent(name, value);
-          }
-        });
+    properties.forEach((property, value) -> {
+      boolean isPrefixed = property.startsWith(MessageAttributes.PREFIX);
+      String name = isPrefixed ? property.substring(MessageAttributes.PREFIX.length()) : property;
+      if (!name.matches(ATTRIBUTE) || RESERVED_ATTRIBUTES.contains(name) || value.isEmpty()) {
+        return;
+      }
+      if (isPrefixed) {
+        extensions.put(name, value);
+      } else {
+        extensions.putIfAbsent(name, value);
+      }
+    });
     return extensions;
   }
 

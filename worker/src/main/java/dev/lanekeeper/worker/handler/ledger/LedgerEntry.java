@@ -51,10 +51,9 @@ record LedgerEntry(
     String tag = text(record, "op");
     LedgerOperation operation =
         LedgerOperation.ofTag(tag)
-            .orElseThrow(
-                () ->
-                    new RejectedMessageException(
-                        "op is \"" + tag + "\": create, add, modify or delete is expected"));
+            .orElseThrow(() ->
+                new RejectedMessageException(
+                    "op is \"" + tag + "\": create, add, modify or delete is expected"));
     boolean hasAmount = operation != LedgerOperation.DELETE;
     return new LedgerEntry(
         operation,

@@ -79,10 +79,8 @@ final class LedgerTables {
 
   Optional<LedgerOrder> findOrder(Handle handle, Message message, LedgerEntry entry) {
     return bind(handle.createQuery(FIND_ORDER), message, entry)
-        .map(
-            (row, context) ->
-                new LedgerOrder(
-                    row.getString("status").equals("deleted"), row.getString("currency")))
+        .map((row, context) ->
+            new LedgerOrder(row.getString("status").equals("deleted"), row.getString("currency")))
         .findOne();
   }
 

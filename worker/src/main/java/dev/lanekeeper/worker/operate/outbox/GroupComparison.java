@@ -68,11 +68,10 @@ final class GroupComparison {
     return rows.headMap(lastForgotten, true).keySet().stream()
         .filter(sequence -> colliding.contains(sequence) || !sent.contains(sequence))
         .findFirst()
-        .map(
-            first ->
-                rows.tailMap(first, true).descendingMap().values().stream()
-                    .map(row -> move(row, lastForgotten + 1 - first))
-                    .toList())
+        .map(first ->
+            rows.tailMap(first, true).descendingMap().values().stream()
+                .map(row -> move(row, lastForgotten + 1 - first))
+                .toList())
         .orElse(List.of());
   }
 

@@ -82,10 +82,9 @@ public final class OutboxResync {
   public Plan plan(Instant since) throws IOException {
     Map<String, Long> counters = jdbi.withHandle(this::counters);
     Map<String, GroupComparison> groups = new TreeMap<>();
-    jdbi.useTransaction(
-        handle ->
-            tables.readRecent(
-                handle, since, (row, isSent) -> groupOf(row, groups).addRow(row, isSent)));
+    jdbi.useTransaction(handle ->
+        tables.readRecent(
+            handle, since, (row, isSent) -> groupOf(row, groups).addRow(row, isSent)));
     List<BrokerScan> brokers =
         scanner.scan(
             since,
@@ -94,13 +93,12 @@ public final class OutboxResync {
                 OutboxEvent.of(message)
                     .ifPresent(event -> groupOf(event, groups).addMessage(event)));
     List<Step> steps = new ArrayList<>();
-    groups.forEach(
-        (name, comparison) -> {
-          Step step = new Step(name, counters.getOrDefault(name, 0L), comparison);
-          if (step.newCounter() > step.counter()) {
-            steps.add(step);
-          }
-        });
+    groups.forEach((name, comparison) -> {
+      Step step = new Step(name, counters.getOrDefault(name, 0L), comparison);
+      if (step.newCounter() > step.counter()) {
+        steps.add(step);
+      }
+    });
     return new Plan(brokers, List.copyOf(steps));
   }
 
@@ -111,13 +109,12 @@ public final class OutboxResync {
   private Map<String, Long> counters(Handle handle) {
     tables
         .uncountedGroup(handle)
-        .ifPresent(
-            group -> {
-              throw new NotPossibleException(
-                  "message group "
-                      + group
-                      + " has no row in outbox_group, so the application numbers its messages itself; correct its own counters");
-            });
+        .ifPresent(group -> {
+          throw new NotPossibleException(
+              "message group "
+                  + group
+                  + " has no row in outbox_group, so the application numbers its messages itself; correct its own counters");
+        });
     return tables.counters(handle);
   }
 
@@ -134,13 +131,10 @@ public final class OutboxResync {
   private void requireStoppedRelay(Handle handle) {
     tables
         .activeRelay(handle)
-        .ifPresent(
-            holder -> {
-              throw new NotPossibleException(
-                  "the relay "
-                      + holder
-                      + " is running; stop it, or wait until its claim has ended");
-            });
+        .ifPresent(holder -> {
+          throw new NotPossibleException(
+              "the relay " + holder + " is running; stop it, or wait until its claim has ended");
+        });
   }
 
   /**

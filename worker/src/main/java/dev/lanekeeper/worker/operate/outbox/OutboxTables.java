@@ -130,15 +130,14 @@ public record OutboxTables(String topic) {
         .setFetchSize(FETCH_SIZE)
         .bind("topic", topic)
         .bind("since", Timestamp.from(since))
-        .map(
-            (row, context) ->
-                Map.entry(
-                    new OutboxEvent(
-                        row.getString("message_group"),
-                        row.getLong("sequence"),
-                        new DedupKey(row.getString("source"), row.getString("event_id")),
-                        Fingerprint.of(null, row.getBytes("body"))),
-                    row.getTimestamp("sent_at") != null))
+        .map((row, context) ->
+            Map.entry(
+                new OutboxEvent(
+                    row.getString("message_group"),
+                    row.getLong("sequence"),
+                    new DedupKey(row.getString("source"), row.getString("event_id")),
+                    Fingerprint.of(null, row.getBytes("body"))),
+                row.getTimestamp("sent_at") != null))
         .forEach(row -> receiver.accept(row.getKey(), row.getValue()));
   }
 

@@ -44,27 +44,26 @@ public final class TopicScanner {
   public List<BrokerScan> scan(Instant since, Instant now, Consumer<StoredMessage> receiver)
       throws IOException {
     brokers.requireMasters();
-    return brokers.request(
-        (broker, queues, connection) -> {
-          Optional<BrokerConfig> config = BrokerConfig.readIfAllowed(connection);
-          boolean hasOlder = false;
-          boolean hasAll = true;
-          long messages = 0;
-          for (int queue = 0; queue < queues; queue++) {
-            long begin = offsets.begin(connection, queue);
-            long first = Math.max(begin, offsets.at(connection, queue, since));
-            long end = offsets.end(connection, queue);
-            hasOlder |= first > begin;
-            hasAll &= begin == 0 || first > begin;
-            messages += end - first;
-            scan(connection, queue, first, end, receiver);
-          }
-          // A broker deletes the oldest part of a log that all queues share. Without its settings,
-          // an older message in any queue therefore shows that the period is retained.
-          boolean isRetained =
-              config.map(known -> since.plus(known.retention()).isAfter(now)).orElse(hasOlder);
-          return List.of(new BrokerScan(broker, messages, isRetained || hasAll));
-        });
+    return brokers.request((broker, queues, connection) -> {
+      Optional<BrokerConfig> config = BrokerConfig.readIfAllowed(connection);
+      boolean hasOlder = false;
+      boolean hasAll = true;
+      long messages = 0;
+      for (int queue = 0; queue < queues; queue++) {
+        long begin = offsets.begin(connection, queue);
+        long first = Math.max(begin, offsets.at(connection, queue, since));
+        long end = offsets.end(connection, queue);
+        hasOlder |= first > begin;
+        hasAll &= begin == 0 || first > begin;
+        messages += end - first;
+        scan(connection, queue, first, end, receiver);
+      }
+      // A broker deletes the oldest part of a log that all queues share. Without its settings,
+      // an older message in any queue therefore shows that the period is retained.
+      boolean isRetained =
+          config.map(known -> since.plus(known.retention()).isAfter(now)).orElse(hasOlder);
+      return List.of(new BrokerScan(broker, messages, isRetained || hasAll));
+    });
   }
 
   private void scan(

@@ -70,10 +70,9 @@ class AddressPolicyTest {
 
   @Test
   void unresolvableHostIsAnEnvironmentFailure() {
-    useResolver(
-        host -> {
-          throw new UnknownHostException(host);
-        });
+    useResolver(host -> {
+      throw new UnknownHostException(host);
+    });
     assertEnvironmentFailure("127.0.0.1 cannot be resolved");
     assertThat(endpoint.requests()).isEmpty();
   }

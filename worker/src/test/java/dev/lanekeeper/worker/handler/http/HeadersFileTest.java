@@ -124,10 +124,9 @@ class HeadersFileTest {
 
     assertThat(endpoint.requests().get(0).headers().keySet())
         .contains("Host", "Webhook-signature", "Tracestate")
-        .allSatisfy(
-            name ->
-                assertThatThrownBy(() -> handlerWith(name + ": 1").close())
-                    .hasMessageContaining("the handler sets " + name + " itself"));
+        .allSatisfy(name ->
+            assertThatThrownBy(() -> handlerWith(name + ": 1").close())
+                .hasMessageContaining("the handler sets " + name + " itself"));
   }
 
   @Test

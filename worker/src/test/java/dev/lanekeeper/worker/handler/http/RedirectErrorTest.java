@@ -33,10 +33,9 @@ class RedirectErrorTest {
         .isInstanceOf(UnknownOutcomeException.class)
         .hasMessageEndingWith(
             "/hook answered " + status + ": it redirects to " + shown.replace("HOST", host))
-        .satisfies(
-            error ->
-                assertThat(ErrorText.withoutResponse(ErrorText.brief(error)))
-                    .doesNotContain("redirects"));
+        .satisfies(error ->
+            assertThat(ErrorText.withoutResponse(ErrorText.brief(error)))
+                .doesNotContain("redirects"));
     assertThat(endpoint.requests()).hasSize(1);
   }
 
@@ -71,10 +70,9 @@ class RedirectErrorTest {
 
   /** Answers as Express and Apache do, whose bodies repeat the location. */
   private void redirect(int status, String location) {
-    endpoint.answers(
-        (server, exchange) -> {
-          exchange.getResponseHeaders().add("Location", location);
-          Endpoint.text(status, "Redirecting to " + location).answer(server, exchange);
-        });
+    endpoint.answers((server, exchange) -> {
+      exchange.getResponseHeaders().add("Location", location);
+      Endpoint.text(status, "Redirecting to " + location).answer(server, exchange);
+    });
   }
 }

@@ -63,14 +63,13 @@ class LedgerEdgeCasesTest {
   @Test
   void idsThatDifferByCaseOrSpaceShareNoOrder() {
     Map<String, String> amounts = Map.of("ord-Ab1", "1", "ord-aB1", "2", "ord-Ab1 ", "4");
-    amounts.forEach(
-        (id, amount) ->
-            assertThat(
-                    fixture.processWithRetries(
-                        message(
-                            "{\"op\":\"create\",\"order_id\":\"%s\",\"txn_id\":\"t1\",\"seq\":1,\"amount\":%s,\"currency\":\"EUR\"}"
-                                .formatted(id, amount))))
-                .isEqualTo(new Outcome.Applied(false)));
+    amounts.forEach((id, amount) ->
+        assertThat(
+                fixture.processWithRetries(
+                    message(
+                        "{\"op\":\"create\",\"order_id\":\"%s\",\"txn_id\":\"t1\",\"seq\":1,\"amount\":%s,\"currency\":\"EUR\"}"
+                            .formatted(id, amount))))
+            .isEqualTo(new Outcome.Applied(false)));
 
     assertThat(fixture.query("select order_id from ledger_order"))
         .containsExactlyInAnyOrderElementsOf(amounts.keySet());

@@ -88,30 +88,26 @@ class LedgerHandlerTest {
             .formatted(operation, transaction, amount, currency);
     database
         .jdbi()
-        .useTransaction(
-            handle ->
-                handler.handle(
-                    new MessageBuilder("A", new DedupKey("test", "1"), "test")
-                        .consumerGroup("group")
-                        .topic("topic")
-                        .body(MessageAttributes.JSON, body.getBytes(UTF_8))
-                        .build(),
-                    handle));
+        .useTransaction(handle ->
+            handler.handle(
+                new MessageBuilder("A", new DedupKey("test", "1"), "test")
+                    .consumerGroup("group")
+                    .topic("topic")
+                    .body(MessageAttributes.JSON, body.getBytes(UTF_8))
+                    .build(),
+                handle));
   }
 
   private String order() {
     return database
         .jdbi()
-        .withHandle(
-            handle ->
-                handle
-                    .createQuery("select status, balance, operations from ledger_order")
-                    .map(
-                        (row, context) ->
-                            "%s %s, %d operations"
-                                .formatted(
-                                    row.getString(1), plain(row.getBigDecimal(2)), row.getInt(3)))
-                    .one());
+        .withHandle(handle ->
+            handle
+                .createQuery("select status, balance, operations from ledger_order")
+                .map((row, context) ->
+                    "%s %s, %d operations"
+                        .formatted(row.getString(1), plain(row.getBigDecimal(2)), row.getInt(3)))
+                .one());
   }
 
   private static String plain(BigDecimal balance) {

@@ -32,23 +32,22 @@ class PurgePlanIT {
     this.explain = product == DatabaseProduct.MARIADB ? "explain format = json " : "explain ";
     database
         .jdbi()
-        .useHandle(
-            handle -> {
-              String numbers = TestDatabase.of(product).numbersTo(ROWS);
-              OldRows.insert(handle, numbers);
-              handle.execute(
-                  """
-                  insert into effect
-                    (consumer_group, source, event_id, name, topic, message_group,
-                     idempotency_key, state, epoch, owner, claimed_until, changed_at)
-                  select '%s', 'test', concat(x, ''), 'call', 'test', 'A',
-                         concat(x, ''), 'done', 1, 'test', current_timestamp,
-                         current_timestamp - x * interval '1' second
-                    from %s
-                  """
-                      .formatted(CONSUMER_GROUP, numbers));
-              TestDatabase.of(product).analyze(handle);
-            });
+        .useHandle(handle -> {
+          String numbers = TestDatabase.of(product).numbersTo(ROWS);
+          OldRows.insert(handle, numbers);
+          handle.execute(
+              """
+              insert into effect
+                (consumer_group, source, event_id, name, topic, message_group,
+                 idempotency_key, state, epoch, owner, claimed_until, changed_at)
+              select '%s', 'test', concat(x, ''), 'call', 'test', 'A',
+                     concat(x, ''), 'done', 1, 'test', current_timestamp,
+                     current_timestamp - x * interval '1' second
+                from %s
+              """
+                  .formatted(CONSUMER_GROUP, numbers));
+          TestDatabase.of(product).analyze(handle);
+        });
   }
 
   @AfterEach

@@ -58,9 +58,8 @@ public final class ClaimRenewals {
     Map<Claim, Duration> due = new HashMap<>(kept);
     due.keySet().retainAll(keptBefore);
     keptBefore = Set.copyOf(kept.keySet());
-    due.forEach(
-        (claim, duration) ->
-            jdbi.useHandle(
-                handle -> new Effects().renew(handle, claim.key(), claim.epoch(), duration)));
+    due.forEach((claim, duration) ->
+        jdbi.useHandle(
+            handle -> new Effects().renew(handle, claim.key(), claim.epoch(), duration)));
   }
 }

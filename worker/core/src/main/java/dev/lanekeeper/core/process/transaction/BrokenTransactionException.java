@@ -103,11 +103,10 @@ public final class BrokenTransactionException extends RuntimeException {
   static Exception explainClosed(Exception failure, SQLException first) {
     boolean isClosed =
         Causes.of(failure).stream()
-            .anyMatch(
-                cause ->
-                    cause instanceof SQLException sql
-                        && (sql.getSQLState() == null
-                            || CLOSED_CONNECTION.contains(sql.getSQLState())));
+            .anyMatch(cause ->
+                cause instanceof SQLException sql
+                    && (sql.getSQLState() == null
+                        || CLOSED_CONNECTION.contains(sql.getSQLState())));
     return isClosed && INVALID_TRANSACTION_TERMINATION.equals(first.getSQLState())
         ? after(first)
         : failure;

@@ -77,22 +77,20 @@ public final class QueueOrder {
                     Collectors.mapping(ReceiptHandle::queueOffset, Collectors.toList())));
     Set<QueueKey> postponed = new HashSet<>(offsets.keySet());
     if (storedCount() == 0) {
-      offsets.forEach(
-          (queue, delivered) -> {
-            if (delivered.get(0) <= settled.nextOffset(queue)) {
-              postponed.remove(queue);
-            }
-          });
+      offsets.forEach((queue, delivered) -> {
+        if (delivered.get(0) <= settled.nextOffset(queue)) {
+          postponed.remove(queue);
+        }
+      });
     }
     if (!postponed.isEmpty() && !hasUnstoredMessages()) {
       try {
         List<Position> recorded = database.reading().withHandle(positions::read);
-        offsets.forEach(
-            (queue, delivered) -> {
-              if (isNext(queue, delivered.get(0), recorded)) {
-                postponed.remove(queue);
-              }
-            });
+        offsets.forEach((queue, delivered) -> {
+          if (isNext(queue, delivered.get(0), recorded)) {
+            postponed.remove(queue);
+          }
+        });
       } catch (JdbiException failure) {
         log.debug("cannot read the queue positions; the messages return to the broker", failure);
       }
@@ -142,13 +140,12 @@ public final class QueueOrder {
       // the mark as early as possible.
       database
           .jdbi()
-          .useTransaction(
-              handle -> {
-                for (QueueKey queue : queues) {
+          .useTransaction(handle -> {
+            for (QueueKey queue : queues) {
 
-                  positions.markUnordered(handle, queue);
-                }
-              });
+              positions.markUnordered(handle, queue);
+            }
+          });
       database
           .jdbi()
           .useTransaction(handle -> shipment.forEach(entry -> messages.add(handle, entry)));
@@ -187,10 +184,8 @@ public final class QueueOrder {
     if (!changed.isEmpty()) {
       database
           .jdbi()
-          .useTransaction(
-              handle ->
-                  changed.forEach(
-                      (queue, nextOffset) -> positions.advance(handle, queue, nextOffset)));
+          .useTransaction(handle ->
+              changed.forEach((queue, nextOffset) -> positions.advance(handle, queue, nextOffset)));
       published.putAll(changed);
     }
   }

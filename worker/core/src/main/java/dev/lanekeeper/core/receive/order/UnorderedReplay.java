@@ -215,18 +215,17 @@ public final class UnorderedReplay implements Runnable {
             head.message(),
             head.message().bornAt(),
             describeProblem(head, nextOffset));
-    jdbi.useTransaction(
-        handle -> {
-          if (order.messages().markReported(handle)) {
-            new ConsumerPauses()
-                .begin(
-                    handle,
-                    order.positions().consumerGroup(),
-                    ConsumerPause.WORKERS,
-                    reason,
-                    Optional.empty());
-          }
-        });
+    jdbi.useTransaction(handle -> {
+      if (order.messages().markReported(handle)) {
+        new ConsumerPauses()
+            .begin(
+                handle,
+                order.positions().consumerGroup(),
+                ConsumerPause.WORKERS,
+                reason,
+                Optional.empty());
+      }
+    });
     listener.orderLost(head.queue(), reason);
   }
 

@@ -96,10 +96,10 @@ public final class GroupHeads {
   private static final String BLOCKED_ONE =
       blocked("message_group")
           + """
-             where known.consumer_group = :consumer_group
-               and known.topic = :topic
-               and known.name = :message_group
-            """;
+           where known.consumer_group = :consumer_group
+             and known.topic = :topic
+             and known.name = :message_group
+          """;
 
   public static final int FETCH_SIZE = 1000;
 

@@ -40,14 +40,13 @@ public record OpenFailures(OnExhausted onExhausted) {
   public boolean isOpen(Handle handle, GroupKey group, DedupKey message) {
     Query query = Columns.bindGroup(handle.createQuery(SELECT), group);
     return Columns.bindKey(query, group.consumerGroup(), message)
-        .map(
-            (row, context) -> {
-              GroupState state = GroupState.ofLabel(row.getString("state"));
-              return state == GroupState.PARKED
-                  || (state != GroupState.PAUSED
-                      && (row.getBoolean("is_retried") || row.getBoolean("is_held")))
-                  || (onExhausted == OnExhausted.SKIP && row.getBoolean("is_dead"));
-            })
+        .map((row, context) -> {
+          GroupState state = GroupState.ofLabel(row.getString("state"));
+          return state == GroupState.PARKED
+              || (state != GroupState.PAUSED
+                  && (row.getBoolean("is_retried") || row.getBoolean("is_held")))
+              || (onExhausted == OnExhausted.SKIP && row.getBoolean("is_dead"));
+        })
         .one();
   }
 }

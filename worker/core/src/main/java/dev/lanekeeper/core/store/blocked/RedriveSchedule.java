@@ -47,14 +47,14 @@ public final class RedriveSchedule {
       """
           + GroupHeads.HEAD_POSITION
           + """
-             )
-       where known.consumer_group = :consumer_group and known.state = 'parked'
-         and not exists (select 1
-                           from held_message other
-                          where other.consumer_group = known.consumer_group
-                            and other.topic = known.topic and other.message_group = known.name
-                            and other.status = 'held' and other.why = 'partly applied')
-      """;
+                 )
+           where known.consumer_group = :consumer_group and known.state = 'parked'
+             and not exists (select 1
+                               from held_message other
+                              where other.consumer_group = known.consumer_group
+                                and other.topic = known.topic and other.message_group = known.name
+                                and other.status = 'held' and other.why = 'partly applied')
+          """;
   private static final String IS_TEMPORARY =
       "(known.reason in ('attempts', 'unfinished redrive') or (known.reason = 'unknown effect' and\n"
           + MessageQueries.MAY_CALL_AGAIN
@@ -83,10 +83,10 @@ public final class RedriveSchedule {
       SELECT
           + ELIGIBLE
           + """
-         and coalesce(held.redrives, 0) = :redrives
-         and greatest(known.changed_at, coalesce(held.redriven_at, known.changed_at))
-               < current_timestamp - cast(:delay as double precision) * interval '1' second
-      """
+             and coalesce(held.redrives, 0) = :redrives
+             and greatest(known.changed_at, coalesce(held.redriven_at, known.changed_at))
+                   < current_timestamp - cast(:delay as double precision) * interval '1' second
+          """
           + NOT_REQUESTED
           + LEAST_RECENTLY_TRIED;
 
@@ -97,23 +97,23 @@ public final class RedriveSchedule {
           + IS_TEMPORARY
           + ")\n"
           + """
-         and held.recoveries < :redrives
-         and (held.redriven_at is null or held.redriven_at < current_timestamp - interval '5' second)
-         and not exists (select 1
-                           from held_message other
-                          where other.consumer_group = known.consumer_group
-                            and other.topic = known.topic and other.message_group = known.name
-                            and other.status = 'held' and other.why = 'conflict')
-      """
+             and held.recoveries < :redrives
+             and (held.redriven_at is null or held.redriven_at < current_timestamp - interval '5' second)
+             and not exists (select 1
+                               from held_message other
+                              where other.consumer_group = known.consumer_group
+                                and other.topic = known.topic and other.message_group = known.name
+                                and other.status = 'held' and other.why = 'conflict')
+          """
           + NOT_REQUESTED
           + " order by held.recoveries, held.held_at desc fetch first 1000 rows only";
 
   private static final String REJECTED =
       PARKED_HEADS
           + """
-         and known.reason = 'rejected' and position(:rejection in held.last_error) > 0
-         and coalesce(held.redrives, 0) < :redrives
-      """
+             and known.reason = 'rejected' and position(:rejection in held.last_error) > 0
+             and coalesce(held.redrives, 0) < :redrives
+          """
           + NOT_REQUESTED;
 
   private static final String REJECTED_TYPES =
@@ -256,13 +256,11 @@ public final class RedriveSchedule {
     heads
         .blocked(handle, key)
         .flatMap(BlockedGroup::head)
-        .ifPresent(
-            head ->
-                Columns.bindGroup(
-                        handle.createUpdate(isRecovery ? COUNT_RECOVERY : COUNT_REDRIVE), key)
-                    .bind("position", head.position())
-                    .bind("failures", counts ? 1 : 0)
-                    .execute());
+        .ifPresent(head ->
+            Columns.bindGroup(handle.createUpdate(isRecovery ? COUNT_RECOVERY : COUNT_REDRIVE), key)
+                .bind("position", head.position())
+                .bind("failures", counts ? 1 : 0)
+                .execute());
   }
 
   /** Returns how long parked groups have waited at most, by their number of redrives so far. */

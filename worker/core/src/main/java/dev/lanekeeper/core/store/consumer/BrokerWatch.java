@@ -64,12 +64,10 @@ public final class BrokerWatch {
     List<String> missingBefore = missing();
     Optional<Set<String>> latest = unrecordedRoute.getAndSet(Optional.empty());
     known =
-        jdbi.withHandle(
-            handle -> {
-              latest.ifPresent(
-                  brokers -> knownBrokers.record(handle, consumerGroup, topic, brokers));
-              return knownBrokers.list(handle, consumerGroup, topic);
-            });
+        jdbi.withHandle(handle -> {
+          latest.ifPresent(brokers -> knownBrokers.record(handle, consumerGroup, topic, brokers));
+          return knownBrokers.list(handle, consumerGroup, topic);
+        });
     Set<String> unaccounted = new TreeSet<>(missingBefore);
     for (KnownBroker broker : known) {
       boolean wasMissing = unaccounted.remove(broker.name());

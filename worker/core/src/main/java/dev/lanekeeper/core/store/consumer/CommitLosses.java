@@ -45,14 +45,13 @@ public record CommitLosses(String consumerGroup) {
     return handle
         .createQuery(SELECT)
         .bind("consumer_group", consumerGroup)
-        .map(
-            (row, context) ->
-                new CommitLoss(
-                    row.getString("topic"),
-                    LossCause.ofLabel(row.getString("cause")),
-                    row.getString("evidence"),
-                    row.getTimestamp("detected_at").toInstant(),
-                    row.getTimestamp("reset_to").toInstant()))
+        .map((row, context) ->
+            new CommitLoss(
+                row.getString("topic"),
+                LossCause.ofLabel(row.getString("cause")),
+                row.getString("evidence"),
+                row.getTimestamp("detected_at").toInstant(),
+                row.getTimestamp("reset_to").toInstant()))
         .list();
   }
 

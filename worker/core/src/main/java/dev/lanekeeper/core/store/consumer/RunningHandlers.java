@@ -37,12 +37,11 @@ public record RunningHandlers(List<HandlerBuild> builds) {
   /** Returns a warning if the handlers differ. */
   public Optional<Condition> condition() {
     return differing()
-        .map(
-            labels ->
-                new Condition(
-                    Condition.Kind.DIFFERENT_HANDLERS,
-                    "Workers have different handlers",
-                    labels
-                        + " each get a part of the messages. Finish the update, or give each handler its own consumer group."));
+        .map(labels ->
+            new Condition(
+                Condition.Kind.DIFFERENT_HANDLERS,
+                "Workers have different handlers",
+                labels
+                    + " each get a part of the messages. Finish the update, or give each handler its own consumer group."));
   }
 }

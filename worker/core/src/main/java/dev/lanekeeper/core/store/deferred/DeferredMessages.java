@@ -98,12 +98,12 @@ public final class DeferredMessages {
   private static final KeyLookup EXTENTS =
       new KeyLookup(
           """
-      select message_group, count(*) as messages, min(position) as first_position,
-                 max(position) as last_position
-        from deferred_message
-       where consumer_group = :consumer_group and topic = :topic and message_group in (<keys>)
-       group by message_group
-      """);
+          select message_group, count(*) as messages, min(position) as first_position,
+                     max(position) as last_position
+            from deferred_message
+           where consumer_group = :consumer_group and topic = :topic and message_group in (<keys>)
+           group by message_group
+          """);
 
   private static final String GROUPS =
       """
@@ -192,14 +192,13 @@ public final class DeferredMessages {
   public Map<String, Extent> extents(Handle handle, List<GroupKey> keys) {
     return EXTENTS
         .ofGroups(handle, keys)
-        .map(
-            (row, context) ->
-                Map.entry(
-                    row.getString("message_group"),
-                    new Extent(
-                        row.getInt("messages"),
-                        row.getLong("first_position"),
-                        row.getLong("last_position"))))
+        .map((row, context) ->
+            Map.entry(
+                row.getString("message_group"),
+                new Extent(
+                    row.getInt("messages"),
+                    row.getLong("first_position"),
+                    row.getLong("last_position"))))
         .collectToMap(Map.Entry::getKey, Map.Entry::getValue);
   }
 
@@ -245,14 +244,12 @@ public final class DeferredMessages {
     return handle
         .createQuery(GROUPS)
         .bind("consumer_group", consumerGroup)
-        .map(
-            (row, context) ->
-                new DeferredGroup(
-                    new GroupKey(
-                        consumerGroup, row.getString("topic"), row.getString("message_group")),
-                    row.getInt("messages"),
-                    row.getLong("bytes"),
-                    between(row, "received_at", "read_at")))
+        .map((row, context) ->
+            new DeferredGroup(
+                new GroupKey(consumerGroup, row.getString("topic"), row.getString("message_group")),
+                row.getInt("messages"),
+                row.getLong("bytes"),
+                between(row, "received_at", "read_at")))
         .list();
   }
 

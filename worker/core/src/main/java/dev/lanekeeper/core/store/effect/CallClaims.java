@@ -121,14 +121,13 @@ public record CallClaims(Dialect dialect, String owner) {
     messages.stream()
         .map(Message::dedupKey)
         .collect(Collectors.groupingBy(DedupKey::source))
-        .forEach(
-            (source, keys) ->
-                EXISTING
-                    .of(handle, keys.stream().map(DedupKey::id).toList())
-                    .bind("consumer_group", messages.get(0).consumerGroup())
-                    .bind("source", source)
-                    .mapTo(String.class)
-                    .forEach(id -> found.add(new DedupKey(source, id))));
+        .forEach((source, keys) ->
+            EXISTING
+                .of(handle, keys.stream().map(DedupKey::id).toList())
+                .bind("consumer_group", messages.get(0).consumerGroup())
+                .bind("source", source)
+                .mapTo(String.class)
+                .forEach(id -> found.add(new DedupKey(source, id))));
     return found;
   }
 

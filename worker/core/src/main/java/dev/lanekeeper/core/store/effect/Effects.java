@@ -134,9 +134,8 @@ public final class Effects {
           effect
               .claimLeft()
               .map(ClaimResult::busy)
-              .orElseGet(
-                  () ->
-                      ClaimResult.expired(markUnknown(handle, key, effect.epoch()).orElseThrow()));
+              .orElseGet(() ->
+                  ClaimResult.expired(markUnknown(handle, key, effect.epoch()).orElseThrow()));
     };
   }
 
@@ -228,10 +227,8 @@ public final class Effects {
   public void markFailureUnknown(Handle handle, EffectKey key) {
     find(handle, key)
         .map(Effect::epoch)
-        .ifPresent(
-            epoch ->
-                change(
-                    handle, key, EffectState.FAILED, epoch, EffectState.UNKNOWN, epoch + 1, null));
+        .ifPresent(epoch ->
+            change(handle, key, EffectState.FAILED, epoch, EffectState.UNKNOWN, epoch + 1, null));
   }
 
   /** Returns the epoch of the new claim, or empty if the effect has another state or epoch. */

@@ -41,17 +41,17 @@ public final class GroupHistory {
   private static final KeyLookup NEWEST =
       new KeyLookup(
           """
-      select newest.message_group, newest.number, newest.event, newest.why, newest.error,
-             newest.source, newest.event_id, extent.row_count,
-             newest.first_at > current_timestamp - interval '1' hour as is_recent
-        from (select max(number) as last_number, count(*) as row_count
-                from (select message_group, number from group_history
-                       where consumer_group = :consumer_group and topic = :topic
-                         and message_group in (<keys>)
-                       order by message_group, number) numbers
-               group by message_group) extent
-        join group_history newest on newest.number = extent.last_number
-      """);
+          select newest.message_group, newest.number, newest.event, newest.why, newest.error,
+                 newest.source, newest.event_id, extent.row_count,
+                 newest.first_at > current_timestamp - interval '1' hour as is_recent
+            from (select max(number) as last_number, count(*) as row_count
+                    from (select message_group, number from group_history
+                           where consumer_group = :consumer_group and topic = :topic
+                             and message_group in (<keys>)
+                           order by message_group, number) numbers
+                   group by message_group) extent
+            join group_history newest on newest.number = extent.last_number
+          """);
 
   private static final String COUNT =
       """
@@ -182,12 +182,11 @@ public final class GroupHistory {
     List<Newest> found =
         NEWEST
             .ofGroups(handle, entries.stream().map(Entry::group).toList())
-            .map(
-                (row, context) -> {
-                  Entry entry = requireNonNull(added.get(row.getString("message_group")));
-                  return new Newest(
-                      entry, row.getLong("number"), row.getInt("row_count"), entry.repeats(row));
-                })
+            .map((row, context) -> {
+              Entry entry = requireNonNull(added.get(row.getString("message_group")));
+              return new Newest(
+                  entry, row.getLong("number"), row.getInt("row_count"), entry.repeats(row));
+            })
             .list();
     try (PreparedBatch counts = handle.prepareBatch(COUNT)) {
       for (Newest newest : found) {

@@ -129,14 +129,13 @@ public record GroupQueries(Jdbi jdbi, String consumerGroup) {
   /** Returns the groups whose messages have been held longest, the longest first. */
   public List<LongestBlockedGroup> longestBlocked(int limit) {
     return list(Blocked.class, SLOWEST, Map.of("limit", limit)).stream()
-        .map(
-            row ->
-                new LongestBlockedGroup(
-                    row.key,
-                    row.state,
-                    Duration.between(row.since, row.now),
-                    row.attempts,
-                    row.heldCount))
+        .map(row ->
+            new LongestBlockedGroup(
+                row.key,
+                row.state,
+                Duration.between(row.since, row.now),
+                row.attempts,
+                row.heldCount))
         .toList();
   }
 

@@ -56,13 +56,13 @@ public final class MessageGroups {
   private static final KeyLookup LOCK_ALL =
       KeyLookup.beginningBatch(
           """
-      select name, state, first_sequence, last_sequence, sent_millis, held_count, reason,
-             origin_queue, origin_millis
-        from message_group force index (primary)
-       where consumer_group = :consumer_group and topic = :topic and name in (<keys>)
-       order by name
-         for update
-      """);
+          select name, state, first_sequence, last_sequence, sent_millis, held_count, reason,
+                 origin_queue, origin_millis
+            from message_group force index (primary)
+           where consumer_group = :consumer_group and topic = :topic and name in (<keys>)
+           order by name
+             for update
+          """);
 
   private static final String UPDATE =
       """
@@ -182,13 +182,12 @@ public final class MessageGroups {
     Supplier<Optional<MessageGroup>> lock =
         () -> query(handle.createQuery(LOCK).bind("deferred_position", deferredPosition), key);
     return lock.get()
-        .or(
-            () -> {
-              Columns.bindGroup(handle.createUpdate(CREATE_IF_ABSENT), key)
-                  .bind("deferred_position", deferredPosition)
-                  .execute();
-              return lock.get();
-            });
+        .or(() -> {
+          Columns.bindGroup(handle.createUpdate(CREATE_IF_ABSENT), key)
+              .bind("deferred_position", deferredPosition)
+              .execute();
+          return lock.get();
+        });
   }
 
   /** Reads a group's row without a lock, so the result may be outdated. */
@@ -214,9 +213,8 @@ public final class MessageGroups {
   public void advanceAll(Handle handle, Dialect dialect, List<Row> rows) {
     rows.stream()
         .collect(Collectors.partitioningBy(row -> row.group().isActive()))
-        .forEach(
-            (isOpen, alike) ->
-                ROWS.update(handle, dialect, alike, KEY, isOpen ? PROGRESS : PROGRESS_AND_STATE));
+        .forEach((isOpen, alike) ->
+            ROWS.update(handle, dialect, alike, KEY, isOpen ? PROGRESS : PROGRESS_AND_STATE));
   }
 
   /**

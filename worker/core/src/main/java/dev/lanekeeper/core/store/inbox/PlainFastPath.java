@@ -75,10 +75,9 @@ final class PlainFastPath implements FastPath {
 
   @Override
   public boolean tryRecord(Handle handle, IncomingMessage incoming, int attempt) {
-    return SqlFailures.unlessDuplicate(
-        () ->
-            (execute(handle, advance, incoming, attempt) || createGroup(handle, incoming))
-                && execute(handle, Inbox.SETTLE, incoming, attempt));
+    return SqlFailures.unlessDuplicate(() ->
+        (execute(handle, advance, incoming, attempt) || createGroup(handle, incoming))
+            && execute(handle, Inbox.SETTLE, incoming, attempt));
   }
 
   /** Creates the group if the message may start one, and no deferred message precedes it. */

@@ -84,13 +84,12 @@ public record UnorderedMessages(String consumerGroup, String topic) {
   public List<Entry> first(Handle handle, QueueKey queue) {
     return queue
         .bind(handle.createQuery(FIRST), consumerGroup, topic)
-        .map(
-            (row, context) ->
-                new Entry(
-                    queue,
-                    row.getLong("queue_offset"),
-                    HeldRow.raw(row).fromQueue(queue.toString()),
-                    Status.valueOf(row.getString("status").toUpperCase(Locale.ROOT))))
+        .map((row, context) ->
+            new Entry(
+                queue,
+                row.getLong("queue_offset"),
+                HeldRow.raw(row).fromQueue(queue.toString()),
+                Status.valueOf(row.getString("status").toUpperCase(Locale.ROOT))))
         .list();
   }
 

@@ -40,10 +40,9 @@ public record Chunks(int size, int helpers, Executor handlers) {
   <T> int delete(Jdbi jdbi, List<T> rows, ToIntBiFunction<Handle, List<T>> deletion) {
     List<FutureTask<Integer>> tasks =
         split(rows, size).stream()
-            .map(
-                chunk ->
-                    new FutureTask<Integer>(
-                        () -> IndexScans.call(jdbi, handle -> deletion.applyAsInt(handle, chunk))))
+            .map(chunk ->
+                new FutureTask<Integer>(
+                    () -> IndexScans.call(jdbi, handle -> deletion.applyAsInt(handle, chunk))))
             .toList();
     tasks.stream().skip(1).limit(helpers).forEach(handlers::execute);
     // A task runs only once. This thread takes those for which no handler has become free.

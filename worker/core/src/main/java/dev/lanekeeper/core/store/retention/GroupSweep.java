@@ -56,15 +56,14 @@ record GroupSweep(
   static GroupSweep read(Handle handle, String consumerGroup, Instant now) {
     return Rows.of(handle.createQuery(READ).bind("consumer_group", consumerGroup), GroupSweep.class)
         .findOne()
-        .orElseGet(
-            () -> {
-              handle
-                  .createUpdate(INSERT)
-                  .bind("consumer_group", consumerGroup)
-                  .bind("now", Timestamp.from(now))
-                  .execute();
-              return new GroupSweep(consumerGroup, "", "", now, now);
-            });
+        .orElseGet(() -> {
+          handle
+              .createUpdate(INSERT)
+              .bind("consumer_group", consumerGroup)
+              .bind("now", Timestamp.from(now))
+              .execute();
+          return new GroupSweep(consumerGroup, "", "", now, now);
+        });
   }
 
   /** Examines the next groups unless the sweep pauses, and stores its progress. */

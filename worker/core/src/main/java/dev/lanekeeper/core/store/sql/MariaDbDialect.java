@@ -147,9 +147,8 @@ final class MariaDbDialect implements Dialect {
   public ServerState serverState(Handle handle) {
     return handle
         .createQuery("select " + clock() + ", @@global.read_only")
-        .map(
-            (row, context) ->
-                new ServerState(row.getTimestamp(1).toInstant(), isReadOnly(row.getString(2))))
+        .map((row, context) ->
+            new ServerState(row.getTimestamp(1).toInstant(), isReadOnly(row.getString(2))))
         .one();
   }
 
@@ -339,13 +338,12 @@ final class MariaDbDialect implements Dialect {
         handle,
         () ->
             zone.offsets().keySet().stream()
-                .anyMatch(
-                    moment ->
-                        handle
-                                .select(EPOCH_SECOND, moment.atOffset(ZoneOffset.UTC))
-                                .mapTo(long.class)
-                                .one()
-                            != moment.getEpochSecond()));
+                .anyMatch(moment ->
+                    handle
+                            .select(EPOCH_SECOND, moment.atOffset(ZoneOffset.UTC))
+                            .mapTo(long.class)
+                            .one()
+                        != moment.getEpochSecond()));
   }
 
   @Override

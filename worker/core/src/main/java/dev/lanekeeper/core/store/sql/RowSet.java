@@ -137,11 +137,10 @@ public final class RowSet<T> {
   private String values(Dialect dialect, Function<Column<T>, String> given) {
     Stream<String> variables =
         columns.stream()
-            .map(
-                column ->
-                    column.kind() == Column.Kind.SECONDS_AGO
-                        ? dialect.secondsAgo(given.apply(column))
-                        : given.apply(column));
+            .map(column ->
+                column.kind() == Column.Kind.SECONDS_AGO
+                    ? dialect.secondsAgo(given.apply(column))
+                    : given.apply(column));
     return Stream.concat(variables, constants.values().stream()).collect(joining(", "));
   }
 }

@@ -55,11 +55,7 @@ public record ServerZone(String name, Map<Instant, ZoneOffset> offsets, Optional
     return ZoneId.getAvailableZoneIds().stream()
         .filter(id -> id.equalsIgnoreCase(name) && agreesWith(ZoneId.of(id)))
         .findFirst()
-        .or(
-            () ->
-                offsets.values().stream()
-                    .filter(this::agreesWith)
-                    .map(ZoneOffset::getId)
-                    .findFirst());
+        .or(() ->
+            offsets.values().stream().filter(this::agreesWith).map(ZoneOffset::getId).findFirst());
   }
 }

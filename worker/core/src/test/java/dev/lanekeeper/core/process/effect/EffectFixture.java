@@ -71,10 +71,8 @@ public final class EffectFixture implements AutoCloseable {
     fixture
         .database()
         .jdbi()
-        .useHandle(
-            handle ->
-                handle.execute(
-                    "update effect set claimed_until = timestamp '2020-01-01 00:00:00'"));
+        .useHandle(handle ->
+            handle.execute("update effect set claimed_until = timestamp '2020-01-01 00:00:00'"));
   }
 
   public List<String> states() {

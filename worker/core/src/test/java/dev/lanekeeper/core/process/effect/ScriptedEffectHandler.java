@@ -45,10 +45,9 @@ public final class ScriptedEffectHandler implements EffectHandler {
       throw new InterruptedException();
     }
     during.run();
-    failure.ifPresent(
-        thrown -> {
-          throw thrown;
-        });
+    failure.ifPresent(thrown -> {
+      throw thrown;
+    });
     return Optional.of(result.isEmpty() ? "called " + message.dedupKey().id() : result);
   }
 

@@ -41,20 +41,19 @@ class MessageTransactionTest {
       AtomicBoolean hasEnded = new AtomicBoolean();
 
       Throwable failure =
-          catchThrowable(
-              () ->
-                  MessageTransaction.call(
-                      jdbi,
-                      transaction -> {
-                        transaction.onEnd(() -> hasEnded.set(true));
-                        transaction.handle().execute("insert into work values (1)");
-                        if (end.equals("throw")) {
-                          throw new IllegalStateException();
-                        } else if (end.equals("roll back")) {
-                          transaction.setRollbackOnly();
-                        }
-                        return true;
-                      }));
+          catchThrowable(() ->
+              MessageTransaction.call(
+                  jdbi,
+                  transaction -> {
+                    transaction.onEnd(() -> hasEnded.set(true));
+                    transaction.handle().execute("insert into work values (1)");
+                    if (end.equals("throw")) {
+                      throw new IllegalStateException();
+                    } else if (end.equals("roll back")) {
+                      transaction.setRollbackOnly();
+                    }
+                    return true;
+                  }));
 
       assertThat(failure != null).isEqualTo(end.equals("throw"));
       assertThat(hasEnded).isTrue();
@@ -69,14 +68,13 @@ class MessageTransactionTest {
       Jdbi jdbi = Jdbi.create(connection);
       jdbi.useHandle(handle -> handle.execute("create table work (id int)"));
 
-      assertThatThrownBy(
-              () ->
-                  MessageTransaction.run(
-                      jdbi,
-                      handle -> {
-                        handle.rollback().execute("insert into work values (1)");
-                        throw new IllegalStateException();
-                      }))
+      assertThatThrownBy(() ->
+              MessageTransaction.run(
+                  jdbi,
+                  handle -> {
+                    handle.rollback().execute("insert into work values (1)");
+                    throw new IllegalStateException();
+                  }))
           .isInstanceOf(IllegalStateException.class);
 
       assertThat(TestDatabases.query(jdbi, "select id from work")).isEmpty();
@@ -126,13 +124,12 @@ class MessageTransactionTest {
             new ProcessingFixture(DatabaseProduct.POSTGRESQL, OnExhausted.PARK, FirstSequence.ONE);
         Connection connection = DriverManager.getConnection(fixture.url())) {
       Throwable failure =
-          catchThrowable(
-              () ->
-                  MessageTransaction.call(
-                      Jdbi.create(connection),
-                      transaction -> {
-                        throw new SQLException(error, "XX000");
-                      }));
+          catchThrowable(() ->
+              MessageTransaction.call(
+                  Jdbi.create(connection),
+                  transaction -> {
+                    throw new SQLException(error, "XX000");
+                  }));
 
       assertThat(connection.isClosed()).isEqualTo(isDiscarded);
       assertThat(MessageTransaction.lostConnection(failure)).isEqualTo(isDiscarded);

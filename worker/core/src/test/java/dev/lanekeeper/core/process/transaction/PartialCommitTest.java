@@ -30,11 +30,10 @@ class PartialCommitTest {
 
   PartialCommitTest(DatabaseProduct product) {
     fixture = new ProcessingFixture(product, OnExhausted.SKIP, FirstSequence.ONE);
-    fixture.handlerDoes(
-        (message, handle) -> {
-          handle.getConnection().unwrap(Connection.class).commit();
-          throw new IllegalStateException("the second half failed");
-        });
+    fixture.handlerDoes((message, handle) -> {
+      handle.getConnection().unwrap(Connection.class).commit();
+      throw new IllegalStateException("the second half failed");
+    });
   }
 
   @AfterEach
@@ -74,12 +73,11 @@ class PartialCommitTest {
     RawMessage raw = unsequenced("A", "x");
     try (ProcessingFixture other =
         new ProcessingFixture(product, TestDatabases.settings(fixture.url()))) {
-      fixture.handlerDoes(
-          (message, handle) -> {
-            handle.execute("rollback");
-            other.process(raw);
-            return Optional.empty();
-          });
+      fixture.handlerDoes((message, handle) -> {
+        handle.execute("rollback");
+        other.process(raw);
+        return Optional.empty();
+      });
 
       assertThat(fixture.processWithRetries(raw)).isInstanceOf(Outcome.Duplicate.class);
     }

@@ -162,13 +162,12 @@ class UnorderedReplayTest {
   void slowGroupDoesNotDelayLaterUnorderedDeliveriesOfOtherGroups() throws Exception {
     CountDownLatch release = new CountDownLatch(1);
     try (Workers workers = new Workers(DatabaseProduct.POSTGRESQL)) {
-      workers.fixture.handlerDoes(
-          (message, handle) -> {
-            if (message.messageGroup().equals("slow")) {
-              release.await();
-            }
-            return Optional.empty();
-          });
+      workers.fixture.handlerDoes((message, handle) -> {
+        if (message.messageGroup().equals("slow")) {
+          release.await();
+        }
+        return Optional.empty();
+      });
       workers.first.store(List.of(Entry.of(handle(0, false), Messages.unsequenced("slow", "0"))));
       workers.runUntil(() -> workers.fixture.runs() == 1);
 
@@ -197,11 +196,10 @@ class UnorderedReplayTest {
     try (Workers workers = new Workers(DatabaseProduct.POSTGRESQL)) {
       workers.execute("alter table unordered_message rename to hidden");
       Future<?> stored =
-          workers.threads.submit(
-              () -> {
-                workers.first.store(unordered(0));
-                return true;
-              });
+          workers.threads.submit(() -> {
+            workers.first.store(unordered(0));
+            return true;
+          });
       await().during(Duration.ofMillis(200)).until(workers.first::hasUnstoredMessages);
       assertThat(workers.second.admit(ordered(1))).containsExactly(QUEUE);
 
@@ -220,11 +218,10 @@ class UnorderedReplayTest {
               .mapToObj(offset -> unordered(offset).get(0))
               .toList());
       Future<?> capacity =
-          workers.threads.submit(
-              () -> {
-                workers.first.awaitCapacity(() -> false);
-                return true;
-              });
+          workers.threads.submit(() -> {
+            workers.first.awaitCapacity(() -> false);
+            return true;
+          });
 
       await().during(Duration.ofMillis(200)).until(() -> !capacity.isDone());
       workers.runUntil(capacity::isDone);
@@ -319,20 +316,18 @@ class UnorderedReplayTest {
       await()
           .atMost(Duration.ofMinutes(1))
           .pollInterval(Duration.ofMillis(20))
-          .until(
-              () -> {
-                run(Duration.ofSeconds(1));
-                return condition.getAsBoolean();
-              });
+          .until(() -> {
+            run(Duration.ofSeconds(1));
+            return condition.getAsBoolean();
+          });
     }
 
     /** A message that leaves the first table may only have been deferred. */
     void drain() {
-      runUntil(
-          () ->
-              fixture
-                  .query("select 1 from unordered_message union all select 1 from deferred_message")
-                  .isEmpty());
+      runUntil(() ->
+          fixture
+              .query("select 1 from unordered_message union all select 1 from deferred_message")
+              .isEmpty());
     }
 
     void exceedGapTimeout() {

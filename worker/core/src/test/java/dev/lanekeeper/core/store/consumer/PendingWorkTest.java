@@ -30,11 +30,10 @@ class PendingWorkTest {
       fixture
           .database()
           .jdbi()
-          .useHandle(
-              handle -> {
-                register(handle, CONSUMER_GROUP);
-                register(handle, "idle");
-              });
+          .useHandle(handle -> {
+            register(handle, CONSUMER_GROUP);
+            register(handle, "idle");
+          });
       assertThat(poll(fixture)).containsExactly(Kind.BLOCKED);
 
       Map<Kind, String> changes =
@@ -48,12 +47,11 @@ class PendingWorkTest {
                   Kind.MISSING_BROKER,
                       "insert into known_broker (consumer_group, topic, broker, missing_since) values ('tests', 't', 'b', current_timestamp)"));
       List<Kind> expected = new ArrayList<>(List.of(Kind.BLOCKED));
-      changes.forEach(
-          (kind, sql) -> {
-            fixture.database().jdbi().useHandle(handle -> handle.execute(sql));
-            expected.add(kind);
-            assertThat(poll(fixture)).containsExactlyInAnyOrderElementsOf(expected);
-          });
+      changes.forEach((kind, sql) -> {
+        fixture.database().jdbi().useHandle(handle -> handle.execute(sql));
+        expected.add(kind);
+        assertThat(poll(fixture)).containsExactlyInAnyOrderElementsOf(expected);
+      });
     }
   }
 

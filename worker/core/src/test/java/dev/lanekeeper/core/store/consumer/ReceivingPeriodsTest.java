@@ -46,27 +46,22 @@ class ReceivingPeriodsTest {
     try (Database database = TestDatabases.create(product)) {
       database
           .jdbi()
-          .useHandle(
-              handle -> {
-                periods.confirm(handle, "a");
-                periods.confirm(handle, "a");
-                assertThat(count(handle)).isEqualTo(1);
-                assertThat(periods.elapsedTimeCovering(handle, "a", Duration.ofMinutes(1)))
-                    .isEmpty();
+          .useHandle(handle -> {
+            periods.confirm(handle, "a");
+            periods.confirm(handle, "a");
+            assertThat(count(handle)).isEqualTo(1);
+            assertThat(periods.elapsedTimeCovering(handle, "a", Duration.ofMinutes(1))).isEmpty();
 
-                handle.execute(
-                    "update receiving_period set began_at = began_at - interval '2' hour,"
-                        + " ended_at = ended_at - interval '1' hour");
-                periods.confirm(handle, "a");
-                assertThat(count(handle)).isEqualTo(2);
-                assertThat(periods.elapsedTimeCovering(handle, "a", Duration.ofMinutes(30)))
-                    .hasValueSatisfying(
-                        back ->
-                            assertThat(back)
-                                .isBetween(Duration.ofMinutes(89), Duration.ofMinutes(91)));
-                assertThat(periods.elapsedTimeCovering(handle, "b", Duration.ofMinutes(30)))
-                    .isEmpty();
-              });
+            handle.execute(
+                "update receiving_period set began_at = began_at - interval '2' hour,"
+                    + " ended_at = ended_at - interval '1' hour");
+            periods.confirm(handle, "a");
+            assertThat(count(handle)).isEqualTo(2);
+            assertThat(periods.elapsedTimeCovering(handle, "a", Duration.ofMinutes(30)))
+                .hasValueSatisfying(back ->
+                    assertThat(back).isBetween(Duration.ofMinutes(89), Duration.ofMinutes(91)));
+            assertThat(periods.elapsedTimeCovering(handle, "b", Duration.ofMinutes(30))).isEmpty();
+          });
     }
   }
 

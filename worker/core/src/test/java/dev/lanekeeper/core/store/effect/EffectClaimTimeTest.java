@@ -40,27 +40,23 @@ class EffectClaimTimeTest {
     Message message = new MessageBuilder("A", new DedupKey("/test/A", "1"), "test.v1").build();
     database
         .jdbi()
-        .useTransaction(
-            handle -> {
-              Instant begun = clock(handle);
-              await()
-                  .atMost(Duration.ofSeconds(10))
-                  .until(
-                      () ->
-                          Duration.between(
-                                      begun,
-                                      database.reading().withHandle(EffectClaimTimeTest::clock))
-                                  .toMillis()
-                              > 300);
-              new Effects().tryClaim(handle, message, "w1", CLAIM);
-              Instant until =
-                  handle
-                      .createQuery("select claimed_until from effect")
-                      .mapTo(Timestamp.class)
-                      .one()
-                      .toInstant();
-              assertThat(until).isAfter(begun.plus(CLAIM).plusMillis(300));
-            });
+        .useTransaction(handle -> {
+          Instant begun = clock(handle);
+          await()
+              .atMost(Duration.ofSeconds(10))
+              .until(() ->
+                  Duration.between(begun, database.reading().withHandle(EffectClaimTimeTest::clock))
+                          .toMillis()
+                      > 300);
+          new Effects().tryClaim(handle, message, "w1", CLAIM);
+          Instant until =
+              handle
+                  .createQuery("select claimed_until from effect")
+                  .mapTo(Timestamp.class)
+                  .one()
+                  .toInstant();
+          assertThat(until).isAfter(begun.plus(CLAIM).plusMillis(300));
+        });
   }
 
   private static Instant clock(Handle handle) {

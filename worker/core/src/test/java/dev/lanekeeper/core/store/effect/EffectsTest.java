@@ -137,13 +137,11 @@ class EffectsTest {
   @Test
   void effectIsDoneOnlyIfTheMessageIsSettled() {
     begin("w1", LONG);
-    assertThatThrownBy(
-            () ->
-                jdbi.useTransaction(
-                    handle -> {
-                      assertThat(effects.markDone(handle, key, 1, RESULT)).isTrue();
-                      throw new IllegalStateException("the message is not settled");
-                    }))
+    assertThatThrownBy(() ->
+            jdbi.useTransaction(handle -> {
+              assertThat(effects.markDone(handle, key, 1, RESULT)).isTrue();
+              throw new IllegalStateException("the message is not settled");
+            }))
         .hasMessage("the message is not settled");
     assertThat(state()).isEqualTo("in_progress 1 w1");
   }

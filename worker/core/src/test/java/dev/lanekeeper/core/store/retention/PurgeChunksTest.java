@@ -121,12 +121,11 @@ class PurgeChunksTest {
     fixture
         .database()
         .jdbi()
-        .useTransaction(
-            (Handle handle) -> {
-              assertThat(other.tryTake(handle, Claims.Kind.PURGE, List.of())).isTrue();
-              // The purge uses another connection, like a second process, and does not wait.
-              assertThat(purge.next()).isEqualTo(PurgeResult.EMPTY);
-            });
+        .useTransaction((Handle handle) -> {
+          assertThat(other.tryTake(handle, Claims.Kind.PURGE, List.of())).isTrue();
+          // The purge uses another connection, like a second process, and does not wait.
+          assertThat(purge.next()).isEqualTo(PurgeResult.EMPTY);
+        });
     // The other process also keeps the lock between its chunks.
     assertThat(purge.next()).isEqualTo(PurgeResult.EMPTY);
     assertThat(fixture.query("select event_id from inbox")).containsExactly("1");

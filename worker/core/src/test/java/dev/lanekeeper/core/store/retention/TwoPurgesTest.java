@@ -63,17 +63,15 @@ class TwoPurgesTest {
     insertOld();
     CyclicBarrier barrier = new CyclicBarrier(GROUPS + 2);
     Future<Integer> here =
-        threads.submit(
-            () -> {
-              barrier.await(30, TimeUnit.SECONDS);
-              return purgeAll(purge(fixture.database(), "here"));
-            });
+        threads.submit(() -> {
+          barrier.await(30, TimeUnit.SECONDS);
+          return purgeAll(purge(fixture.database(), "here"));
+        });
     Future<Integer> there =
-        threads.submit(
-            () -> {
-              barrier.await(30, TimeUnit.SECONDS);
-              return purgeAll(purge(other, "there"));
-            });
+        threads.submit(() -> {
+          barrier.await(30, TimeUnit.SECONDS);
+          return purgeAll(purge(other, "there"));
+        });
     List<Future<List<Outcome>>> groups = new ArrayList<>();
     for (int group = 0; group < GROUPS; group++) {
       String name = "G" + group;

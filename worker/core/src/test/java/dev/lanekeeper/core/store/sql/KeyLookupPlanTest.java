@@ -46,29 +46,28 @@ class KeyLookupPlanTest {
   void newConsumerGroupIsSearchedByPrimaryKey() {
     database
         .jdbi()
-        .useTransaction(
-            handle -> {
-              handle.execute(
-                  """
-                  insert into inbox
-                    (consumer_group, source, event_id, topic, message_group, fingerprint, fate,
-                     attempts, received_at, settled_at, message_id, delivery_attempt)
-                  select 'other', '/test', md5(x::text), 'test', 'group-' || x % 1000, '', 'applied',
-                         1, now(), now(), '', 1
-                    from generate_series(1, 20000) x
-                  """);
-              handle.execute(
-                  """
-                  insert into effect
-                    (consumer_group, source, event_id, name, topic, message_group,
-                     idempotency_key, state, epoch, owner, claimed_until, changed_at)
-                  select 'other', '/test', md5(x::text), 'call', 'test', 'A', '', 'done', 1, '',
-                         now(), now()
-                    from generate_series(1, 20000) x
-                  """);
-              handle.execute("analyze inbox, effect");
-              assertLookupsUsePrimaryKeys(handle);
-            });
+        .useTransaction(handle -> {
+          handle.execute(
+              """
+              insert into inbox
+                (consumer_group, source, event_id, topic, message_group, fingerprint, fate,
+                 attempts, received_at, settled_at, message_id, delivery_attempt)
+              select 'other', '/test', md5(x::text), 'test', 'group-' || x % 1000, '', 'applied',
+                     1, now(), now(), '', 1
+                from generate_series(1, 20000) x
+              """);
+          handle.execute(
+              """
+              insert into effect
+                (consumer_group, source, event_id, name, topic, message_group,
+                 idempotency_key, state, epoch, owner, claimed_until, changed_at)
+              select 'other', '/test', md5(x::text), 'call', 'test', 'A', '', 'done', 1, '',
+                     now(), now()
+                from generate_series(1, 20000) x
+              """);
+          handle.execute("analyze inbox, effect");
+          assertLookupsUsePrimaryKeys(handle);
+        });
   }
 
   private static void assertLookupsUsePrimaryKeys(Handle handle) {

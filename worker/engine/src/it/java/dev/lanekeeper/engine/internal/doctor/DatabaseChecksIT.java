@@ -55,15 +55,13 @@ class DatabaseChecksIT {
       database.jdbi().useHandle(handle -> handle.execute(change));
       assertThat(new SessionCheck(database).examine())
           .singleElement()
-          .satisfies(
-              found -> {
-                // A failover can pass, so it is no error of the settings.
-                assertThat(found.severity())
-                    .isEqualTo(
-                        problem.contains("read-only") ? Severity.UNREACHABLE : Severity.ERROR);
-                assertThat(found.what()).contains(problem);
-                assertThat(found.remedy()).contains(fix);
-              });
+          .satisfies(found -> {
+            // A failover can pass, so it is no error of the settings.
+            assertThat(found.severity())
+                .isEqualTo(problem.contains("read-only") ? Severity.UNREACHABLE : Severity.ERROR);
+            assertThat(found.what()).contains(problem);
+            assertThat(found.remedy()).contains(fix);
+          });
     }
   }
 
@@ -79,11 +77,10 @@ class DatabaseChecksIT {
       database.jdbi().useHandle(handle -> handle.execute(change));
       assertThat(new SessionCheck(database).examine())
           .singleElement()
-          .satisfies(
-              found -> {
-                assertThat(found.severity()).isEqualTo(Severity.ERROR);
-                assertThat(found.what()).contains(problem);
-              });
+          .satisfies(found -> {
+            assertThat(found.severity()).isEqualTo(Severity.ERROR);
+            assertThat(found.what()).contains(problem);
+          });
     }
   }
 
@@ -103,12 +100,11 @@ class DatabaseChecksIT {
 
       assertThat(new SchemaCheck(database, DoctorTest.NEEDS).examine())
           .singleElement()
-          .satisfies(
-              found -> {
-                assertThat(found.severity()).isEqualTo(Severity.ERROR);
-                assertThat(found.what()).contains("newer", "999 (of a later version)");
-                assertThat(found.remedy()).contains("worker.jar that belongs to the schema");
-              });
+          .satisfies(found -> {
+            assertThat(found.severity()).isEqualTo(Severity.ERROR);
+            assertThat(found.what()).contains("newer", "999 (of a later version)");
+            assertThat(found.remedy()).contains("worker.jar that belongs to the schema");
+          });
       Schema schema = new Schema(database);
       for (Runnable use : List.<Runnable>of(schema::requireCurrent, schema::migrate)) {
         assertThatThrownBy(use::run)
@@ -156,18 +152,16 @@ class DatabaseChecksIT {
     try (Database database = TestDatabases.create(DatabaseProduct.H2)) {
       database
           .jdbi()
-          .useHandle(
-              handle ->
-                  handle.execute(
-                      "update \"lanekeeper_schema_history\" set \"checksum\" = 1"
-                          + " where \"version\" = '1'"));
+          .useHandle(handle ->
+              handle.execute(
+                  "update \"lanekeeper_schema_history\" set \"checksum\" = 1"
+                      + " where \"version\" = '1'"));
       assertThat(new SchemaCheck(database, DoctorTest.NEEDS).examine())
           .singleElement()
-          .satisfies(
-              found -> {
-                assertThat(found.severity()).isEqualTo(Severity.ERROR);
-                assertThat(found.what()).contains("not the one that this version needs");
-              });
+          .satisfies(found -> {
+            assertThat(found.severity()).isEqualTo(Severity.ERROR);
+            assertThat(found.what()).contains("not the one that this version needs");
+          });
     }
   }
 
@@ -178,12 +172,11 @@ class DatabaseChecksIT {
     try (Database database = oneConnection(TestDatabases.newUrl(DatabaseProduct.POSTGRESQL))) {
       assertThat(new PoolCheck(database, DoctorTest.withPoolSize(size)).examine())
           .singleElement()
-          .satisfies(
-              found -> {
-                assertThat(found.severity()).isEqualTo(severity);
-                assertThat(found.what()).startsWith(size + " ");
-                assertThat(found.remedy()).startsWith(fix);
-              });
+          .satisfies(found -> {
+            assertThat(found.severity()).isEqualTo(severity);
+            assertThat(found.what()).startsWith(size + " ");
+            assertThat(found.remedy()).startsWith(fix);
+          });
     }
   }
 
@@ -192,11 +185,10 @@ class DatabaseChecksIT {
     try (Database database = oneConnection(TestDatabases.newUrl(DatabaseProduct.H2))) {
       assertThat(new PoolCheck(database, DoctorTest.withPoolSize(19)).examine())
           .singleElement()
-          .satisfies(
-              found -> {
-                assertThat(found.severity()).isEqualTo(Severity.NOTE);
-                assertThat(found.what()).endsWith("so one handler runs and not 16");
-              });
+          .satisfies(found -> {
+            assertThat(found.severity()).isEqualTo(Severity.NOTE);
+            assertThat(found.what()).endsWith("so one handler runs and not 16");
+          });
     }
   }
 
@@ -205,29 +197,27 @@ class DatabaseChecksIT {
     try (Database database = oneConnection(TestDatabases.newUrl(DatabaseProduct.POSTGRESQL))) {
       assertThat(new PoolCheck(database, DoctorTest.withPoolSize(10_000)).examine())
           .singleElement()
-          .satisfies(
-              found -> {
-                assertThat(found.severity()).isEqualTo(Severity.WARNING);
-                assertThat(found.what()).contains("may grow to 10000", "connections left");
-                assertThat(found.remedy()).contains("max_connections");
-              });
+          .satisfies(found -> {
+            assertThat(found.severity()).isEqualTo(Severity.WARNING);
+            assertThat(found.what()).contains("may grow to 10000", "connections left");
+            assertThat(found.remedy()).contains("max_connections");
+          });
     }
   }
 
   private static void migrateByALaterVersion(Database database) {
     database
         .jdbi()
-        .useHandle(
-            handle ->
-                handle.execute(
-                    """
-                    insert into "lanekeeper_schema_history"
-                      ("installed_rank", "version", "description", "type", "script", "checksum",
-                       "installed_by", "execution_time", "success")
-                    values (999, '999', 'of a later version', 'SQL', 'V999__of_a_later_version.sql',
-                            1, 'somebody', 1, true)
-                    """
-                        .replace('"', database.product() == DatabaseProduct.MARIADB ? '`' : '"')));
+        .useHandle(handle ->
+            handle.execute(
+                """
+                insert into "lanekeeper_schema_history"
+                  ("installed_rank", "version", "description", "type", "script", "checksum",
+                   "installed_by", "execution_time", "success")
+                values (999, '999', 'of a later version', 'SQL', 'V999__of_a_later_version.sql',
+                        1, 'somebody', 1, true)
+                """
+                    .replace('"', database.product() == DatabaseProduct.MARIADB ? '`' : '"')));
   }
 
   private static Database oneConnection(String url) {

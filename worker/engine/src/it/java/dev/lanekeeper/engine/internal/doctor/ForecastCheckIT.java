@@ -93,13 +93,11 @@ class ForecastCheckIT {
     fixture
         .database()
         .jdbi()
-        .useTransaction(
-            handle -> {
-              new JdbcOutbox(fixture.database(), topic -> {})
-                  .send(handle, "events", "A", "t", "{}");
-              handle.execute("update outbox set sent_at = current_timestamp");
-              handle.execute("update inbox set settled_at = settled_at - interval '12' hour");
-            });
+        .useTransaction(handle -> {
+          new JdbcOutbox(fixture.database(), topic -> {}).send(handle, "events", "A", "t", "{}");
+          handle.execute("update outbox set sent_at = current_timestamp");
+          handle.execute("update inbox set settled_at = settled_at - interval '12' hour");
+        });
   }
 
   /**
@@ -109,14 +107,13 @@ class ForecastCheckIT {
   private void withStatistics(Runnable assertions) {
     await()
         .atMost(Duration.ofMinutes(1))
-        .untilAsserted(
-            () -> {
-              fixture
-                  .database()
-                  .jdbi()
-                  .useHandle(TestDatabase.of(fixture.database().product())::analyze);
-              assertions.run();
-            });
+        .untilAsserted(() -> {
+          fixture
+              .database()
+              .jdbi()
+              .useHandle(TestDatabase.of(fixture.database().product())::analyze);
+          assertions.run();
+        });
   }
 
   private String finding(Map<Setting<?>, String> settings) {

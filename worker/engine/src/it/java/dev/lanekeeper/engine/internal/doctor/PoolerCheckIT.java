@@ -58,15 +58,14 @@ class PoolerCheckIT {
 
   private static boolean isMarked(String url) {
     return Jdbi.create(url)
-        .inTransaction(
-            handle -> {
-              handle
-                  .createQuery("select " + PostgresStatus.MARK)
-                  .bind("process_id", PostgresStatus.processId(handle.getConnection()))
-                  .mapTo(String.class)
-                  .list();
-              return PostgresStatus.isInMarkedTransaction(handle.getConnection());
-            });
+        .inTransaction(handle -> {
+          handle
+              .createQuery("select " + PostgresStatus.MARK)
+              .bind("process_id", PostgresStatus.processId(handle.getConnection()))
+              .mapTo(String.class)
+              .list();
+          return PostgresStatus.isInMarkedTransaction(handle.getConnection());
+        });
   }
 
   @Test

@@ -43,11 +43,10 @@ class ServerSettingsIT {
       assertThat(handlerOffsetHours(east)).isEqualTo(8);
 
       east.jdbi()
-          .useHandle(
-              handle ->
-                  handle.execute(
-                      "insert into receiving_period (consumer_group, began_at, ended_at) values ('g', ?, current_timestamp)",
-                      TIME));
+          .useHandle(handle ->
+              handle.execute(
+                  "insert into receiving_period (consumer_group, began_at, ended_at) values ('g', ?, current_timestamp)",
+                  TIME));
 
       assertThat(
               TestDatabases.query(
@@ -69,11 +68,10 @@ class ServerSettingsIT {
   })
   void unknownZoneIsRefusedWithAnAlternative(String zone, String sessions, String reason) {
     String url = TestDatabases.newUrl(DatabaseProduct.MARIADB);
-    assertThatThrownBy(
-            () ->
-                Database.open(
-                    TestDatabases.withOptions(
-                        url, "--session-time-zone", zone, "--db-sessions", sessions)))
+    assertThatThrownBy(() ->
+            Database.open(
+                TestDatabases.withOptions(
+                    url, "--session-time-zone", zone, "--db-sessions", sessions)))
         .isInstanceOf(ProgramException.class)
         .hasMessageContainingAll("--session-time-zone", reason, "+08:00");
   }
@@ -93,10 +91,9 @@ class ServerSettingsIT {
           .contains("--session-time-zone Asia/Tokyo")
           .doesNotContain("log_timezone");
       await()
-          .untilAsserted(
-              () ->
-                  assertThat(sessionFindings(url.replace("user=postgres", "user=shop")))
-                      .contains("--session-time-zone Asia/Shanghai", "judging by log_timezone"));
+          .untilAsserted(() ->
+              assertThat(sessionFindings(url.replace("user=postgres", "user=shop")))
+                  .contains("--session-time-zone Asia/Shanghai", "judging by log_timezone"));
     }
   }
 
@@ -192,12 +189,11 @@ class ServerSettingsIT {
   private static Instant time(Database database, String column) {
     return database
         .reading()
-        .withHandle(
-            handle ->
-                handle
-                    .select("select " + column + " from receiving_period")
-                    .mapTo(Instant.class)
-                    .one());
+        .withHandle(handle ->
+            handle
+                .select("select " + column + " from receiving_period")
+                .mapTo(Instant.class)
+                .one());
   }
 
   private static int handlerOffsetHours(Database database) {

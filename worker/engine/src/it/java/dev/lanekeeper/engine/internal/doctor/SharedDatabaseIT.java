@@ -51,12 +51,11 @@ class SharedDatabaseIT {
     int applied =
         IntStream.range(0, 4)
             .parallel()
-            .map(
-                process -> {
-                  try (Database database = open(url, "own")) {
-                    return new Schema(database).migrate();
-                  }
-                })
+            .map(process -> {
+              try (Database database = open(url, "own")) {
+                return new Schema(database).migrate();
+              }
+            })
             .sum();
     try (Database database = open(url, "own")) {
       new Schema(database).requireCurrent();
@@ -96,22 +95,20 @@ class SharedDatabaseIT {
       new Schema(database).migrate();
       database
           .jdbi()
-          .useTransaction(
-              handle -> {
-                String letters = "select letter from inbox";
-                assertThat(
-                        ApplicationSql.<List<Integer>, RuntimeException>run(
-                            handle,
-                            () -> {
-                              handle.execute("create table parcel (id int)");
-                              handle.execute("select count(*) from outbox_group");
-                              return handle.select(letters).mapTo(Integer.class).list();
-                            }))
-                    .containsExactly(42);
-                assertThat(
-                        handle.select("select count(event_id) from inbox").mapTo(int.class).one())
-                    .isZero();
-              });
+          .useTransaction(handle -> {
+            String letters = "select letter from inbox";
+            assertThat(
+                    ApplicationSql.<List<Integer>, RuntimeException>run(
+                        handle,
+                        () -> {
+                          handle.execute("create table parcel (id int)");
+                          handle.execute("select count(*) from outbox_group");
+                          return handle.select(letters).mapTo(Integer.class).list();
+                        }))
+                .containsExactly(42);
+            assertThat(handle.select("select count(event_id) from inbox").mapTo(int.class).one())
+                .isZero();
+          });
       assertThat(numbers(database, "select count(*) from sales.parcel")).containsExactly(0);
       assertThat(numbers(database, "select count(event_id) from inbox")).containsExactly(0);
     }
@@ -130,14 +127,12 @@ class SharedDatabaseIT {
       assertThat(InboxSize.read(database.reading(), "g").bytes()).isPresent();
       database
           .jdbi()
-          .useTransaction(
-              handle -> {
-                ApplicationSql.<Object, RuntimeException>run(
-                    handle, () -> handle.select("select current_timestamp").mapToMap().list());
-                assertThat(
-                        handle.select("select count(event_id) from inbox").mapTo(int.class).one())
-                    .isZero();
-              });
+          .useTransaction(handle -> {
+            ApplicationSql.<Object, RuntimeException>run(
+                handle, () -> handle.select("select current_timestamp").mapToMap().list());
+            assertThat(handle.select("select count(event_id) from inbox").mapTo(int.class).one())
+                .isZero();
+          });
     }
     try (Database plain = open(url, null)) {
       execute(plain, "create table inbox (letter int)");
@@ -150,11 +145,10 @@ class SharedDatabaseIT {
       List<Integer> letters =
           database
               .jdbi()
-              .inTransaction(
-                  handle ->
-                      ApplicationSql.<List<Integer>, RuntimeException>run(
-                          handle,
-                          () -> handle.select("select letter from inbox").mapTo(int.class).list()));
+              .inTransaction(handle ->
+                  ApplicationSql.<List<Integer>, RuntimeException>run(
+                      handle,
+                      () -> handle.select("select letter from inbox").mapTo(int.class).list()));
       assertThat(letters).containsExactly(42);
     }
   }

@@ -165,12 +165,11 @@ class TimeZoneCheckIT {
             rules.previousTransition(WINTER.toInstant()),
             change -> rules.nextTransition(change.getInstant()))
         .limit(24)
-        .forEach(
-            change ->
-                application.execute(
-                    "replace into mysql.time_zone_transition values (1, ?, ?)",
-                    change.toEpochSecond(),
-                    change.isGap() ? 1 : 0));
+        .forEach(change ->
+            application.execute(
+                "replace into mysql.time_zone_transition values (1, ?, ?)",
+                change.toEpochSecond(),
+                change.isGap() ? 1 : 0));
   }
 
   private Database open(String setting) {
@@ -193,13 +192,10 @@ class TimeZoneCheckIT {
     application.execute("delete from paid");
     database
         .jdbi()
-        .useTransaction(
-            handle ->
-                ApplicationSql.run(
-                    handle,
-                    () ->
-                        handle.execute(
-                            "insert into paid (zoned, plain) values (?, ?)", time, time)));
+        .useTransaction(handle ->
+            ApplicationSql.run(
+                handle,
+                () -> handle.execute("insert into paid (zoned, plain) values (?, ?)", time, time)));
   }
 
   /** Reads a column as text, so that no driver converts it. */

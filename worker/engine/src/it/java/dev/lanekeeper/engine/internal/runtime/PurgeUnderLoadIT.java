@@ -103,24 +103,23 @@ class PurgeUnderLoadIT {
   private static void fill(Database database, int rows) {
     database
         .jdbi()
-        .useHandle(
-            handle -> {
-              for (int from = 0; from < rows; from += FILLED_AT_ONCE) {
-                handle.execute(
-                    """
-                  insert into inbox (consumer_group, source, event_id, topic, message_group, sequence,
-                                     fingerprint, fate, attempts, received_at, settled_at,
-                                     message_id, delivery_attempt)
-                  select ?, '/ledger/orders/old-' || n / 100, n % 100 + 1, 'test', 'old-' || n / 100,
-                         n % 100 + 1, md5(n::text) || md5(n::text), 'applied', 1,
-                         now() - interval '30 days', now() - interval '30 days' + n * interval '1 ms',
-                         md5(n::text), 1
-                    from generate_series(?, ?) n
-                  """,
-                    CONSUMER_GROUP, from, Math.min(rows, from + FILLED_AT_ONCE) - 1);
-              }
-              handle.execute("vacuum analyze inbox");
-            });
+        .useHandle(handle -> {
+          for (int from = 0; from < rows; from += FILLED_AT_ONCE) {
+            handle.execute(
+                """
+                insert into inbox (consumer_group, source, event_id, topic, message_group, sequence,
+                                   fingerprint, fate, attempts, received_at, settled_at,
+                                   message_id, delivery_attempt)
+                select ?, '/ledger/orders/old-' || n / 100, n % 100 + 1, 'test', 'old-' || n / 100,
+                       n % 100 + 1, md5(n::text) || md5(n::text), 'applied', 1,
+                       now() - interval '30 days', now() - interval '30 days' + n * interval '1 ms',
+                       md5(n::text), 1
+                  from generate_series(?, ?) n
+                """,
+                CONSUMER_GROUP, from, Math.min(rows, from + FILLED_AT_ONCE) - 1);
+          }
+          handle.execute("vacuum analyze inbox");
+        });
   }
 
   /** Returns the bytes of the inbox with its indexes. */

@@ -60,15 +60,14 @@ class ReplacedTypeIT {
   /** The driver remembers the number of a named type for as long as the connection lives. */
   @Test
   void withATypeThatTheHandlerNames() {
-    assertSurvivesMigration(
-        handle ->
-            handle
-                .createUpdate("insert into shipment select unnest(?)")
-                .bindBySqlType(
-                    0,
-                    handle.getConnection().createArrayOf("state", new String[] {"open"}),
-                    Types.ARRAY)
-                .execute());
+    assertSurvivesMigration(handle ->
+        handle
+            .createUpdate("insert into shipment select unnest(?)")
+            .bindBySqlType(
+                0,
+                handle.getConnection().createArrayOf("state", new String[] {"open"}),
+                Types.ARRAY)
+            .execute());
   }
 
   private static void insert(Handle handle) {
@@ -81,11 +80,10 @@ class ReplacedTypeIT {
   private void assertSurvivesMigration(HandleConsumer<SQLException> insert) {
     Jdbi owner = Jdbi.create(fixture.url());
     owner.useHandle(handle -> handle.execute(SET_UP));
-    fixture.handlerDoes(
-        (message, handle) -> {
-          insert.useHandle(handle);
-          return Optional.empty();
-        });
+    fixture.handlerDoes((message, handle) -> {
+      insert.useHandle(handle);
+      return Optional.empty();
+    });
     // The driver prepares a statement at the server after its fifth use.
     IntStream.rangeClosed(1, 9).forEach(sequence -> fixture.process(sequenced("A", sequence)));
     owner.useHandle(handle -> handle.execute(MIGRATION));

@@ -112,11 +112,10 @@ final class MemoryBroker {
   /** Returns false if the lease is over. */
   synchronized boolean acknowledge(MessageView message) {
     Optional<Entry> entry = leased(message);
-    entry.ifPresent(
-        it -> {
-          acknowledged.add(it.key);
-          queueOf(message).acknowledge(it);
-        });
+    entry.ifPresent(it -> {
+      acknowledged.add(it.key);
+      queueOf(message).acknowledge(it);
+    });
     return entry.isPresent();
   }
 
@@ -134,10 +133,9 @@ final class MemoryBroker {
   private Optional<Entry> leased(MessageView message) {
     OrderedQueue queue = queueOf(message);
     return queue.inFlight.stream()
-        .filter(
-            entry ->
-                entry.visibleAt > nanoTime.getAsLong()
-                    && queue.handle(entry).equals(((MessageViewImpl) message).getReceiptHandle()))
+        .filter(entry ->
+            entry.visibleAt > nanoTime.getAsLong()
+                && queue.handle(entry).equals(((MessageViewImpl) message).getReceiptHandle()))
         .findFirst();
   }
 

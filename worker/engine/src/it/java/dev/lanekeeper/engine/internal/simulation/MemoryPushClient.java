@@ -47,12 +47,11 @@ final class MemoryPushClient implements PushClient {
     var unused =
         connection
             .receive(budget, call.size(), BrokerContract.LEASE)
-            .whenComplete(
-                (shipment, failure) -> {
-                  if (failure != null) {
-                    call.failed(failure);
-                  }
-                })
+            .whenComplete((shipment, failure) -> {
+              if (failure != null) {
+                call.failed(failure);
+              }
+            })
             .thenCompose(call::received)
             .whenComplete((done, failure) -> idleQueues.add(queue));
   }

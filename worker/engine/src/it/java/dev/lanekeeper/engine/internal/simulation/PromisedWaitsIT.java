@@ -38,11 +38,10 @@ class PromisedWaitsIT {
   /** The worker has a lease if it defers nothing, and otherwise a claim on the deferred group. */
   static Stream<Arguments> takeovers() {
     return Stream.of(Mode.SIMPLE, Mode.PUSH)
-        .flatMap(
-            mode ->
-                Stream.concat(
-                    Stream.of(Takeover.values()).map(fault -> Arguments.of(mode, fault, false)),
-                    Stream.of(Arguments.of(mode, Takeover.KILL, true))));
+        .flatMap(mode ->
+            Stream.concat(
+                Stream.of(Takeover.values()).map(fault -> Arguments.of(mode, fault, false)),
+                Stream.of(Arguments.of(mode, Takeover.KILL, true))));
   }
 
   @ParameterizedTest
@@ -79,10 +78,9 @@ class PromisedWaitsIT {
     simulation.pass(Duration.ofSeconds(8));
     await()
         .atMost(Duration.ofMinutes(1))
-        .until(
-            () ->
-                simulation.database.query("select event_id from deferred_message").size()
-                    == (defers ? 1 : 0));
+        .until(() ->
+            simulation.database.query("select event_id from deferred_message").size()
+                == (defers ? 1 : 0));
   }
 
   private static void inflict(Takeover fault, SimulatedWorker victim) {

@@ -133,13 +133,12 @@ final class SimulatedWorker {
 
   /** Runs the worker's timers, and returns the receive calls that the broker may answer now. */
   List<MemoryClient.Poll> step() {
-    slowHandlers.forEach(
-        (done, endsAt) -> {
-          if (isFrozen || isKilled || endsAt <= simulation.nanoTime()) {
-            slowHandlers.remove(done);
-            done.countDown();
-          }
-        });
+    slowHandlers.forEach((done, endsAt) -> {
+      if (isFrozen || isKilled || endsAt <= simulation.nanoTime()) {
+        slowHandlers.remove(done);
+        done.countDown();
+      }
+    });
     if (isFrozen) {
       return List.of();
     }

@@ -94,13 +94,12 @@ final class Simulation implements AutoCloseable {
   static void run(Path folder, Setup setup, Consumer<Simulation> script) throws Exception {
     Simulation simulation = new Simulation(folder, setup);
     FutureTask<Boolean> task =
-        new FutureTask<>(
-            () -> {
-              try (simulation) {
-                script.accept(simulation);
-                return true;
-              }
-            });
+        new FutureTask<>(() -> {
+          try (simulation) {
+            script.accept(simulation);
+            return true;
+          }
+        });
     new Thread(new ThreadGroup(GROUP), task).start();
     task.get();
   }
@@ -254,16 +253,15 @@ final class Simulation implements AutoCloseable {
         database.query("select id from done order by number").stream()
             .collect(Collectors.groupingBy(id -> id.substring(0, id.indexOf('#'))));
     List<String> pending = new ArrayList<>();
-    sent.forEach(
-        (group, ids) -> {
-          List<String> done = applied.getOrDefault(group, List.of());
-          assertThat(done)
-              .as("the rows of %s", group)
-              .isEqualTo(ids.subList(0, Math.min(done.size(), ids.size())));
-          if (!group.startsWith(SimulatedWorker.BROKEN)) {
-            pending.addAll(ids.subList(done.size(), ids.size()));
-          }
-        });
+    sent.forEach((group, ids) -> {
+      List<String> done = applied.getOrDefault(group, List.of());
+      assertThat(done)
+          .as("the rows of %s", group)
+          .isEqualTo(ids.subList(0, Math.min(done.size(), ids.size())));
+      if (!group.startsWith(SimulatedWorker.BROKEN)) {
+        pending.addAll(ids.subList(done.size(), ids.size()));
+      }
+    });
     return pending;
   }
 

@@ -40,16 +40,15 @@ record BackupCheck(SqlDatabase database) implements Check {
         .mapTo(String.class)
         .findOne()
         .filter(application -> !application.equals(schema.name()))
-        .map(
-            application ->
-                note(
-                    "a backup needs both databases, " + application + " and " + schema.name(),
-                    "if only "
-                        + application
-                        + " is restored, the inbox still counts its lost messages as applied, and no worker notices",
-                    "dump both in one transaction with the server's own program, and restore them together: "
-                        + ShellCommand.of(program + " --single-transaction --routines --databases")
-                            .operand(application)
-                            .operand(schema.name())));
+        .map(application ->
+            note(
+                "a backup needs both databases, " + application + " and " + schema.name(),
+                "if only "
+                    + application
+                    + " is restored, the inbox still counts its lost messages as applied, and no worker notices",
+                "dump both in one transaction with the server's own program, and restore them together: "
+                    + ShellCommand.of(program + " --single-transaction --routines --databases")
+                        .operand(application)
+                        .operand(schema.name())));
   }
 }

@@ -28,10 +28,8 @@ record BrokerDurabilityCheck(CheckContext context) implements Check {
     try {
       return new ClusterReader(nameServers, context.topic(), context.consumerGroup())
           .configByBroker().entrySet().stream()
-              .flatMap(
-                  broker ->
-                      evaluate("broker " + broker.getKey(), broker.getValue().durability())
-                          .stream())
+              .flatMap(broker ->
+                  evaluate("broker " + broker.getKey(), broker.getValue().durability()).stream())
               .toList();
     } catch (IOException failure) {
       // RetentionCheck reports other failures.

@@ -34,10 +34,8 @@ record BrokersCheck(
         ? List.of()
         : database
             .reading()
-            .withHandle(
-                handle ->
-                    new KnownBrokers()
-                        .list(handle, checkContext.consumerName(), checkContext.topic()));
+            .withHandle(handle ->
+                new KnownBrokers().list(handle, checkContext.consumerName(), checkContext.topic()));
   }
 
   @Override
@@ -81,9 +79,8 @@ record BrokersCheck(
     }
     String brokers =
         copies.entrySet().stream()
-            .map(
-                broker ->
-                    broker.getKey() + " with " + CountText.of(broker.getValue() - 1, "replica"))
+            .map(broker ->
+                broker.getKey() + " with " + CountText.of(broker.getValue() - 1, "replica"))
             .sorted()
             .collect(Collectors.joining(", "));
     if (copies.size() == 1) {

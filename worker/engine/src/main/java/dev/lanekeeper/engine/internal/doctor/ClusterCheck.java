@@ -60,11 +60,10 @@ record ClusterCheck(ProbeResult<List<Member>> cluster, String group) implements 
   private static String describeGroup(Member broker) {
     return broker
             .group()
-            .map(
-                settings ->
-                    (settings.orderly() ? "orderly" : "not orderly")
-                        + " with retryMaxTimes "
-                        + settings.retryMaxTimes())
+            .map(settings ->
+                (settings.orderly() ? "orderly" : "not orderly")
+                    + " with retryMaxTimes "
+                    + settings.retryMaxTimes())
             .orElse("missing")
         + " on "
         + broker.name();

@@ -164,13 +164,12 @@ public final class Doctor {
                 new BrokersCheck(responses.route(), context, knownBrokers)));
     responses
         .cluster()
-        .ifPresent(
-            cluster -> {
-              checks.add(new ClusterCheck(cluster, context.consumerGroup()));
-              if (!(cluster instanceof ProbeResult.Failed<?> failed && failed.isInconclusive())) {
-                checks.add(new BrokerSettingsCheck(context));
-              }
-            });
+        .ifPresent(cluster -> {
+          checks.add(new ClusterCheck(cluster, context.consumerGroup()));
+          if (!(cluster instanceof ProbeResult.Failed<?> failed && failed.isInconclusive())) {
+            checks.add(new BrokerSettingsCheck(context));
+          }
+        });
     return checks;
   }
 

@@ -69,13 +69,12 @@ record ForecastCheck(SqlDatabase database, CheckContext context) implements Chec
         largest,
         forecast
             .bestSaving()
-            .map(
-                saving ->
-                    ". "
-                        + saving.setting()
-                        + " saves most, "
-                        + ByteText.of(saving.bytes())
-                        + "; first read worker/docs/retention.md")
+            .map(saving ->
+                ". "
+                    + saving.setting()
+                    + " saves most, "
+                    + ByteText.of(saving.bytes())
+                    + "; first read worker/docs/retention.md")
             .orElse(""));
   }
 }

@@ -37,15 +37,14 @@ record RetentionCheck(CheckContext context) implements Check {
         context
             .nameServers()
             .map(this::queryBrokers)
-            .orElseGet(
-                () ->
-                    note(
-                        "clients cannot read how long the broker keeps messages"
-                            + " (fileReservedTime, hours)",
-                        WHY,
-                        Phrase.format(
-                            "%s | grep fileReservedTime; or %s NAMESERVER:9876",
-                            Mqadmin.brokerSettings(), CoreSettings.NAME_SERVER))));
+            .orElseGet(() ->
+                note(
+                    "clients cannot read how long the broker keeps messages"
+                        + " (fileReservedTime, hours)",
+                    WHY,
+                    Phrase.format(
+                        "%s | grep fileReservedTime; or %s NAMESERVER:9876",
+                        Mqadmin.brokerSettings(), CoreSettings.NAME_SERVER))));
   }
 
   private Finding queryBrokers(NameServers nameServers) {

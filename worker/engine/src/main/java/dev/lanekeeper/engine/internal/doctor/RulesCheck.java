@@ -27,12 +27,11 @@ record RulesCheck(SqlDatabase database, CheckContext context) implements Check {
             .stream()
             .filter(WorkerRow::isAlive)
             .flatMap(worker -> worker.health().flatMap(WorkerHealth::differentRules).stream())
-            .map(
-                condition ->
-                    warning(
-                        "workers have different rules",
-                        condition.detail(),
-                        "see ops/README.md#workers-have-different-rules"))
+            .map(condition ->
+                warning(
+                    "workers have different rules",
+                    condition.detail(),
+                    "see ops/README.md#workers-have-different-rules"))
             .toList();
     return waiting.isEmpty() ? List.of(ok("no worker waits for one with other rules")) : waiting;
   }

@@ -47,14 +47,13 @@ record ServerCheck(SqlDatabase database) implements Check {
         database.product() == DatabaseProduct.MARIADB
             && handle.select(POLARDB_VARIABLE).mapToMap().findFirst().isPresent();
     return untestedProduct(version, hasPolarDbVariable).stream()
-        .map(
-            product ->
-                warning(
-                    "the server is " + product + " (" + version + "), which is not tested",
-                    "applying messages once and in order depends on row locks, isolation and error"
-                        + " codes, which may differ there",
-                    "use PostgreSQL, MariaDB or MySQL, or test crashes and concurrent workers on"
-                        + " this server yourself"))
+        .map(product ->
+            warning(
+                "the server is " + product + " (" + version + "), which is not tested",
+                "applying messages once and in order depends on row locks, isolation and error"
+                    + " codes, which may differ there",
+                "use PostgreSQL, MariaDB or MySQL, or test crashes and concurrent workers on"
+                    + " this server yourself"))
         .toList();
   }
 

@@ -27,12 +27,11 @@ record SpeedCheck(SqlDatabase database, String consumerGroup) implements Check {
         .filter(WorkerRow::isAlive)
         .flatMap(worker -> worker.health().flatMap(WorkerHealth::advice).stream())
         .distinct()
-        .map(
-            advice ->
-                warning(
-                    "the backlog keeps growing although handlers are quick",
-                    advice,
-                    "see worker/docs/handlers.md#shared-transactions"))
+        .map(advice ->
+            warning(
+                "the backlog keeps growing although handlers are quick",
+                advice,
+                "see worker/docs/handlers.md#shared-transactions"))
         .toList();
   }
 }

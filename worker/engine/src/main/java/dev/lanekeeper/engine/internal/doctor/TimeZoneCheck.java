@@ -44,13 +44,12 @@ record TimeZoneCheck(String name, SqlDatabase database) implements Check {
     }
     return server
         .filter(zone -> dialect.shiftsTimes(handle, zone))
-        .map(
-            zone ->
-                mismatch(
-                    "with keep, the driver chooses the zone of a handler's times (the JVM has "
-                        + ZoneId.systemDefault()
-                        + ")",
-                    zone));
+        .map(zone ->
+            mismatch(
+                "with keep, the driver chooses the zone of a handler's times (the JVM has "
+                    + ZoneId.systemDefault()
+                    + ")",
+                zone));
   }
 
   private Finding mismatch(String handlers, ServerZone zone) {

@@ -55,9 +55,8 @@ record WritingNodeCheck(SqlDatabase database) implements Check {
 
   private Optional<Finding> examine(Handle handle) throws SQLException {
     return remedyForSpreading(handle.getConnection().getMetaData().getURL())
-        .map(
-            remedy ->
-                warning("the URL spreads connections over several nodes", REASON, remedy + MANUAL))
+        .map(remedy ->
+            warning("the URL spreads connections over several nodes", REASON, remedy + MANUAL))
         .or(() -> clusterWithSeveralWriters(handle).map(this::rule));
   }
 

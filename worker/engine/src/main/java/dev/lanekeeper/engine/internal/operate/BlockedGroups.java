@@ -99,18 +99,17 @@ public final class BlockedGroups {
   /** Returns the causes of the groups in these states, most frequent first. */
   public List<Cause> causes(String consumerGroup, Collection<GroupState> states) {
     Map<List<Object>, Cause> causes = new HashMap<>();
-    jdbi.useTransaction(
-        handle ->
-            heads.forEachBlocked(
-                handle,
-                consumerGroup,
-                states,
-                group -> {
-                  Cause cause = cause(group, ErrorPattern.of(redact(group)).text());
-                  boolean isKept = causes.size() < MAX_CAUSES || causes.containsKey(cause.key());
-                  Cause counted = isKept ? cause : cause(group, OTHERS);
-                  causes.merge(counted.key(), counted, Cause::and);
-                }));
+    jdbi.useTransaction(handle ->
+        heads.forEachBlocked(
+            handle,
+            consumerGroup,
+            states,
+            group -> {
+              Cause cause = cause(group, ErrorPattern.of(redact(group)).text());
+              boolean isKept = causes.size() < MAX_CAUSES || causes.containsKey(cause.key());
+              Cause counted = isKept ? cause : cause(group, OTHERS);
+              causes.merge(counted.key(), counted, Cause::and);
+            }));
     return causes.values().stream()
         .sorted(Comparator.comparing(Cause::groups).reversed().thenComparing(Cause::oldest))
         .toList();
@@ -202,10 +201,9 @@ public final class BlockedGroups {
       Supplier<List<Cause>> allCauses) {
     ErrorSelection selection = new ErrorSelection(filter.error());
     int maxRows = filter.error().isPresent() ? Integer.MAX_VALUE : limit;
-    jdbi.useTransaction(
-        handle ->
-            search.forEach(
-                handle, consumerGroup, filter, maxRows, group -> selection.add(redact(group))));
+    jdbi.useTransaction(handle ->
+        search.forEach(
+            handle, consumerGroup, filter, maxRows, group -> selection.add(redact(group))));
     if (selection.hasInexactMatch()
         && filter.period().filter(WaitingPeriods.Period::isPartial).isPresent()) {
       allCauses.get().stream()
@@ -216,13 +214,12 @@ public final class BlockedGroups {
   }
 
   private void forEachParked(String consumerGroup, Consumer<BlockedGroup> action) {
-    jdbi.useTransaction(
-        handle ->
-            heads.forEachBlocked(
-                handle,
-                consumerGroup,
-                EnumSet.of(GroupState.PARKED),
-                group -> action.accept(redact(group))));
+    jdbi.useTransaction(handle ->
+        heads.forEachBlocked(
+            handle,
+            consumerGroup,
+            EnumSet.of(GroupState.PARKED),
+            group -> action.accept(redact(group))));
   }
 
   private BlockedGroup redact(BlockedGroup group) {

@@ -33,12 +33,10 @@ public final class ConsumerOperations {
    * @param until when the pause ends automatically
    */
   public void pause(String consumerGroup, Operator operator, Optional<Instant> until) {
-    jdbi.useTransaction(
-        handle -> {
-          pauses.begin(handle, consumerGroup, operator.author(), operator.reason(), until);
-          actions.record(
-              handle, consumerGroupKey(consumerGroup), Action.PAUSE_CONSUMER, operator, 0);
-        });
+    jdbi.useTransaction(handle -> {
+      pauses.begin(handle, consumerGroup, operator.author(), operator.reason(), until);
+      actions.record(handle, consumerGroupKey(consumerGroup), Action.PAUSE_CONSUMER, operator, 0);
+    });
   }
 
   /**
@@ -60,34 +58,32 @@ public final class ConsumerOperations {
    *     decision is given
    */
   public void resume(String consumerGroup, Operator operator, LossDecision decision) {
-    jdbi.useTransaction(
-        handle -> {
-          NotPossibleException.unless(
-              pauses.current(handle, consumerGroup).isPresent(),
-              "consumer group " + consumerGroup + " is not paused");
-          for (CommitLoss loss : new CommitLosses(consumerGroup).list(handle)) {
-            NotPossibleException.unless(
-                decision != LossDecision.NONE,
-                "consumer group "
-                    + consumerGroup
-                    + " stays paused, because "
-                    + loss.description()
-                    + "; "
-                    + loss.remedy());
-            Checkpoints checkpoints = new Checkpoints(consumerGroup, loss.topic());
-            GroupKey topic = new GroupKey(consumerGroup, loss.topic(), "");
-            if (decision == LossDecision.ACCEPT) {
-              checkpoints.acceptLoss(handle);
-              actions.record(handle, topic, Action.ACCEPT_LOSS, operator, 0);
-            } else {
-              checkpoints.resolveLoss(handle);
-              actions.record(handle, topic, Action.REWIND, operator, 0);
-            }
-          }
-          pauses.end(handle, consumerGroup);
-          actions.record(
-              handle, consumerGroupKey(consumerGroup), Action.RESUME_CONSUMER, operator, 0);
-        });
+    jdbi.useTransaction(handle -> {
+      NotPossibleException.unless(
+          pauses.current(handle, consumerGroup).isPresent(),
+          "consumer group " + consumerGroup + " is not paused");
+      for (CommitLoss loss : new CommitLosses(consumerGroup).list(handle)) {
+        NotPossibleException.unless(
+            decision != LossDecision.NONE,
+            "consumer group "
+                + consumerGroup
+                + " stays paused, because "
+                + loss.description()
+                + "; "
+                + loss.remedy());
+        Checkpoints checkpoints = new Checkpoints(consumerGroup, loss.topic());
+        GroupKey topic = new GroupKey(consumerGroup, loss.topic(), "");
+        if (decision == LossDecision.ACCEPT) {
+          checkpoints.acceptLoss(handle);
+          actions.record(handle, topic, Action.ACCEPT_LOSS, operator, 0);
+        } else {
+          checkpoints.resolveLoss(handle);
+          actions.record(handle, topic, Action.REWIND, operator, 0);
+        }
+      }
+      pauses.end(handle, consumerGroup);
+      actions.record(handle, consumerGroupKey(consumerGroup), Action.RESUME_CONSUMER, operator, 0);
+    });
   }
 
   /** Returns the names of all consumer groups, including those that were paused but never used. */
@@ -102,23 +98,21 @@ public final class ConsumerOperations {
 
   /** Returns the state of a consumer group. */
   public ConsumerStatus status(String consumerGroup) {
-    return jdbi.inTransaction(
-        handle -> {
-          List<WorkerRow> listed = workers.list(handle, consumerGroup);
-          Instant now = Dialect.of(handle).now(handle);
-          return new ConsumerStatus(
-              consumerGroup,
-              pauses.current(handle, consumerGroup),
-              listed,
-              new CommitLosses(consumerGroup).list(handle),
-              new ConsumerGroups().parkedGroups(handle, consumerGroup),
-              new ConsumerGroups().pausedGroups(handle, consumerGroup),
-              new DeferredMessages().groups(handle, consumerGroup),
-              LongestWait.read(
-                  handle, consumerGroup, ConsumerStatus.withRecentHeartbeat(listed, now)),
-              UnattendedMessages.count(handle, consumerGroup, listed),
-              now);
-        });
+    return jdbi.inTransaction(handle -> {
+      List<WorkerRow> listed = workers.list(handle, consumerGroup);
+      Instant now = Dialect.of(handle).now(handle);
+      return new ConsumerStatus(
+          consumerGroup,
+          pauses.current(handle, consumerGroup),
+          listed,
+          new CommitLosses(consumerGroup).list(handle),
+          new ConsumerGroups().parkedGroups(handle, consumerGroup),
+          new ConsumerGroups().pausedGroups(handle, consumerGroup),
+          new DeferredMessages().groups(handle, consumerGroup),
+          LongestWait.read(handle, consumerGroup, ConsumerStatus.withRecentHeartbeat(listed, now)),
+          UnattendedMessages.count(handle, consumerGroup, listed),
+          now);
+    });
   }
 
   /**

@@ -76,9 +76,8 @@ public final class DeadLetters {
     for (int first = 0; first < keys.size(); first += PAGE_SIZE) {
       List<RowKey> page = keys.subList(first, Math.min(first + PAGE_SIZE, keys.size()));
       new TreeMap<>(new MessageQueries(jdbi, consumerGroup).deadLetters(page))
-          .forEach(
-              (place, row) ->
-                  action.accept(new DeadLetter(page.get(place).group(), row, Optional.empty())));
+          .forEach((place, row) ->
+              action.accept(new DeadLetter(page.get(place).group(), row, Optional.empty())));
     }
   }
 
@@ -92,11 +91,9 @@ public final class DeadLetters {
     }
     GroupKey key = new GroupKey(consumerGroup, topic, parts.group(1));
     long position = Long.parseLong(parts.group(2));
-    return jdbi.withHandle(
-        handle ->
-            MessageQueries.deadLetter(handle, key, position)
-                .map(
-                    dead ->
-                        new DeadLetter(key, dead.row(), actions.find(handle, dead.discardedBy()))));
+    return jdbi.withHandle(handle ->
+        MessageQueries.deadLetter(handle, key, position)
+            .map(
+                dead -> new DeadLetter(key, dead.row(), actions.find(handle, dead.discardedBy()))));
   }
 }

@@ -33,21 +33,20 @@ public final class GroupOperations {
    * @throws NotPossibleException if the group's head, state or messages do not allow the action
    */
   public <R> R execute(GroupKey key, OperatorAction<R> action, Operator operator) {
-    return jdbi.inTransaction(
-        handle -> {
-          // A pause or a call can precede the commit of the group's first message.
-          LockedGroup group =
-              action.kind() == Action.PAUSE || action.kind() == Action.RESOLVE_EFFECT
-                  ? LockedGroup.lockOrCreate(handle, key, hints)
-                  : LockedGroup.lock(handle, key, hints);
-          action.expectedHead().check(group, action.kind());
-          action.allowedStates().check(group);
-          OperatorAction.Change<R> change = action.apply(group);
-          change.next().ifPresent(next -> write(group, next, operator));
-          long number = log.record(handle, key, action.kind(), operator, change.messages());
-          action.recordedAs(number, group);
-          return change.result();
-        });
+    return jdbi.inTransaction(handle -> {
+      // A pause or a call can precede the commit of the group's first message.
+      LockedGroup group =
+          action.kind() == Action.PAUSE || action.kind() == Action.RESOLVE_EFFECT
+              ? LockedGroup.lockOrCreate(handle, key, hints)
+              : LockedGroup.lock(handle, key, hints);
+      action.expectedHead().check(group, action.kind());
+      action.allowedStates().check(group);
+      OperatorAction.Change<R> change = action.apply(group);
+      change.next().ifPresent(next -> write(group, next, operator));
+      long number = log.record(handle, key, action.kind(), operator, change.messages());
+      action.recordedAs(number, group);
+      return change.result();
+    });
   }
 
   /**

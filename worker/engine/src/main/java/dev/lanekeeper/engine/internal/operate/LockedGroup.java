@@ -42,13 +42,12 @@ public record LockedGroup(Handle handle, GroupKey key, MessageGroup row, Hints h
     OperatorAction.AllowedStates.WITH_HEAD.check(this);
     return new GroupHeads()
         .head(handle, key, row.reason().orElse(""))
-        .orElseThrow(
-            () ->
-                new NotPossibleException(
-                    row.state() == GroupState.PAUSED
-                        ? key
-                            + " is paused, and holds no message. A worker holds a retried message when its next attempt is due"
-                        : key + " holds no message; open it with: " + hint(NextStep.Kind.REDRIVE)));
+        .orElseThrow(() ->
+            new NotPossibleException(
+                row.state() == GroupState.PAUSED
+                    ? key
+                        + " is paused, and holds no message. A worker holds a retried message when its next attempt is due"
+                    : key + " holds no message; open it with: " + hint(NextStep.Kind.REDRIVE)));
   }
 
   String hint(NextStep.Kind kind) {

@@ -136,11 +136,9 @@ public final class Rewind {
   public Plan planToMissingMessages() throws IOException {
     Instant retained = retentionStart().orElse(Instant.EPOCH);
     Map<String, Long> targets = new HashMap<>(jdbi.inTransaction(checkpoints::recoveryPoint));
-    jdbi.useTransaction(
-        handle ->
-            targets.replaceAll(
-                (queue, checkpoint) ->
-                    addedQueues.isSkippedSince(handle, queue, retained) ? 0L : checkpoint));
+    jdbi.useTransaction(handle ->
+        targets.replaceAll((queue, checkpoint) ->
+            addedQueues.isSkippedSince(handle, queue, retained) ? 0L : checkpoint));
     return planTo(targets);
   }
 
@@ -208,13 +206,12 @@ public final class Rewind {
 
   /** Returns the time before which workers delete inbox rows; empty if they delete none. */
   private Optional<Instant> retentionStart() {
-    return jdbi.inTransaction(
-        handle ->
-            checkpoints
-                .state(handle)
-                .map(Checkpoints.TopicState::inboxRetention)
-                .orElse(Optional.of(Retention.DEFAULT_INBOX))
-                .map(Dialect.of(handle).now(handle)::minus));
+    return jdbi.inTransaction(handle ->
+        checkpoints
+            .state(handle)
+            .map(Checkpoints.TopicState::inboxRetention)
+            .orElse(Optional.of(Retention.DEFAULT_INBOX))
+            .map(Dialect.of(handle).now(handle)::minus));
   }
 
   private static String retentionWarning(Instant start) {
@@ -248,36 +245,33 @@ public final class Rewind {
             + consumerGroup
             + " are running; pause them first with 'worker.jar pause'");
     plan.retentionWarning()
-        .ifPresent(
-            warning ->
-                NotPossibleException.unless(
-                    force,
-                    warning
-                        + "; use "
-                        + CommandOption.TO
-                        + " with a later time, or add "
-                        + CommandOption.FORCE));
+        .ifPresent(warning ->
+            NotPossibleException.unless(
+                force,
+                warning
+                    + "; use "
+                    + CommandOption.TO
+                    + " with a later time, or add "
+                    + CommandOption.FORCE));
     broker.reset(plan.steps().stream().collect(Collectors.toMap(Step::queue, Step::target)), pulls);
-    jdbi.useTransaction(
-        handle -> {
-          Map<String, Long> known = checkpoints.recoveryPoint(handle);
-          if (plan.steps().stream()
-              .allMatch(
-                  step -> step.target() <= known.getOrDefault(step.queue(), Long.MAX_VALUE))) {
-            checkpoints.resolveLoss(handle);
-          }
-          plan.steps().stream()
-              .filter(Step::isToStart)
-              .forEach(step -> addedQueues.markRewound(handle, step.queue()));
-          new OperatorActions()
-              .record(
-                  handle,
-                  new GroupKey(consumerGroup, topic, ""),
-                  Action.REWIND,
-                  operator,
-                  (int) Math.min(plan.redeliveries(), Integer.MAX_VALUE));
-          finish.accept(handle);
-        });
+    jdbi.useTransaction(handle -> {
+      Map<String, Long> known = checkpoints.recoveryPoint(handle);
+      if (plan.steps().stream()
+          .allMatch(step -> step.target() <= known.getOrDefault(step.queue(), Long.MAX_VALUE))) {
+        checkpoints.resolveLoss(handle);
+      }
+      plan.steps().stream()
+          .filter(Step::isToStart)
+          .forEach(step -> addedQueues.markRewound(handle, step.queue()));
+      new OperatorActions()
+          .record(
+              handle,
+              new GroupKey(consumerGroup, topic, ""),
+              Action.REWIND,
+              operator,
+              (int) Math.min(plan.redeliveries(), Integer.MAX_VALUE));
+      finish.accept(handle);
+    });
   }
 
   /**

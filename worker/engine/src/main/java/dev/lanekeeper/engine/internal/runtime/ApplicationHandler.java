@@ -129,11 +129,10 @@ public sealed class ApplicationHandler implements EffectHandler, AutoCloseable {
   @Override
   public void close() throws Exception {
     if (handler instanceof AutoCloseable closeable) {
-      scope.call(
-          () -> {
-            closeable.close();
-            return true;
-          });
+      scope.call(() -> {
+        closeable.close();
+        return true;
+      });
     }
   }
 

@@ -59,9 +59,8 @@ record EngineOperations(EngineConsumer consumer, Operator operator, Spelling spe
 
   @Override
   public void pause() {
-    run(
-        jdbi ->
-            new ConsumerOperations(jdbi).pause(consumer.storedName(), operator, Optional.empty()));
+    run(jdbi ->
+        new ConsumerOperations(jdbi).pause(consumer.storedName(), operator, Optional.empty()));
   }
 
   @Override
@@ -71,10 +70,8 @@ record EngineOperations(EngineConsumer consumer, Operator operator, Spelling spe
 
   @Override
   public void acceptLoss() {
-    run(
-        jdbi ->
-            new ConsumerOperations(jdbi)
-                .resume(consumer.storedName(), operator, LossDecision.ACCEPT));
+    run(jdbi ->
+        new ConsumerOperations(jdbi).resume(consumer.storedName(), operator, LossDecision.ACCEPT));
   }
 
   @Override

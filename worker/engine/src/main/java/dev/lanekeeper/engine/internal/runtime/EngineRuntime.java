@@ -122,10 +122,8 @@ public final class EngineRuntime implements Lanekeeper {
     // A start that does not end in time stops the rest when it does.
     return lifecycle
         .stop(CANCEL_TIMEOUT, this::stopAll)
-        .orElseGet(
-            () ->
-                stopWorkers(
-                    workers().stream().filter(worker -> worker.health().isStarted()).toList()));
+        .orElseGet(() ->
+            stopWorkers(workers().stream().filter(worker -> worker.health().isStarted()).toList()));
   }
 
   private List<WorkerRuntime> workers() {
@@ -221,10 +219,9 @@ public final class EngineRuntime implements Lanekeeper {
     return consumersOf(consumerGroup).stream()
         .filter(consumer -> consumer.topic().equals(topic))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "consumer group " + consumerGroup + " has no topic " + topic));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "consumer group " + consumerGroup + " has no topic " + topic));
   }
 
   private List<EngineConsumer> consumersOf(String consumerGroup) {

@@ -18,10 +18,9 @@ public final class ForwardingOutbox implements Outbox {
   @Override
   public long send(Connection transaction, OutboxMessage message) throws SQLException {
     return target
-        .orElseThrow(
-            () ->
-                new IllegalStateException(
-                    "the outbox cannot send yet; send while you handle a message, not in the constructor"))
+        .orElseThrow(() ->
+            new IllegalStateException(
+                "the outbox cannot send yet; send while you handle a message, not in the constructor"))
         .get()
         .send(transaction, message);
   }

@@ -34,13 +34,12 @@ record LocalSender(List<EngineConsumer> consumers) implements MessageSender {
     for (LocalReceiver receiver : receivers) {
       isDurable = isDurable.thenCombine(deliver(receiver, message, messageId), Boolean::logicalAnd);
     }
-    return isDurable.thenApply(
-        isConfirmed -> {
-          if (!isConfirmed) {
-            throw notReceiving("a consumer");
-          }
-          return new Receipt.Stored(messageId, -1, -1);
-        });
+    return isDurable.thenApply(isConfirmed -> {
+      if (!isConfirmed) {
+        throw notReceiving("a consumer");
+      }
+      return new Receipt.Stored(messageId, -1, -1);
+    });
   }
 
   private static CompletableFuture<Boolean> deliver(

@@ -61,9 +61,8 @@ public record OutboxSettings(ConsumerSettings settings) {
         topic -> Names.requireTopic(problems, "the relay's topic '" + topic + "'", topic));
     problems.collect(() -> RelaySettings.RELAY_IN_FLIGHT.check(settings.values()));
     orderlyTopics()
-        .forEach(
-            topic ->
-                Names.requireTopic(problems, Phrase.of(RelaySettings.RELAY_ORDERLY_TOPICS), topic));
+        .forEach(topic ->
+            Names.requireTopic(problems, Phrase.of(RelaySettings.RELAY_ORDERLY_TOPICS), topic));
     problems.require(
         orderlyTopics().isEmpty() || !settings.mode().usesProxy(),
         Phrase.format(

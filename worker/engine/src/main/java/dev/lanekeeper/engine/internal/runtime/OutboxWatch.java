@@ -61,15 +61,14 @@ final class OutboxWatch {
   /** Returns the last successful reading, with the application's names of settings in errors. */
   List<OutboxHealth> health(Spelling spelling) {
     return latest.stream()
-        .<OutboxHealth>map(
-            backlog ->
-                new Snapshot(
-                    backlog.topic(),
-                    backlog.unsent(),
-                    backlog.oldestAge(),
-                    backlog.failedSends(),
-                    backlog.lastError().map(error -> StoredAdvice.render(error, spelling)),
-                    backlog.isStuck()))
+        .<OutboxHealth>map(backlog ->
+            new Snapshot(
+                backlog.topic(),
+                backlog.unsent(),
+                backlog.oldestAge(),
+                backlog.failedSends(),
+                backlog.lastError().map(error -> StoredAdvice.render(error, spelling)),
+                backlog.isStuck()))
         .toList();
   }
 

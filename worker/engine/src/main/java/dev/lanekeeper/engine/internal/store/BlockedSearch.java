@@ -162,11 +162,10 @@ public final class BlockedSearch {
 
     filter
         .period()
-        .ifPresent(
-            time ->
-                query
-                    .bind("after", Timestamp.from(time.after()))
-                    .bind("until", Timestamp.from(time.until().orElse(NEVER))));
+        .ifPresent(time ->
+            query
+                .bind("after", Timestamp.from(time.after()))
+                .bind("until", Timestamp.from(time.until().orElse(NEVER))));
     if (filter.name().isPresent()) {
       List<String> topics = new ConsumerGroups().topics(handle, consumerGroup);
       if (topics.isEmpty()) {

@@ -45,15 +45,14 @@ public record DeadLetterSummary(
    */
   public static List<DeadLetterSummary> all(Jdbi jdbi, String consumerGroup) {
     // PostgreSQL fetches rows in pages only inside a transaction.
-    return jdbi.inTransaction(
-        handle -> {
-          Query query =
-              handle
-                  .createQuery(OLDEST_FIRST)
-                  .setFetchSize(GroupHeads.FETCH_SIZE)
-                  .bind("consumer_group", consumerGroup);
-          return Rows.of(query, DeadLetterSummary.class).map(DeadLetterSummary::brief).list();
-        });
+    return jdbi.inTransaction(handle -> {
+      Query query =
+          handle
+              .createQuery(OLDEST_FIRST)
+              .setFetchSize(GroupHeads.FETCH_SIZE)
+              .bind("consumer_group", consumerGroup);
+      return Rows.of(query, DeadLetterSummary.class).map(DeadLetterSummary::brief).list();
+    });
   }
 
   public static List<DeadLetterSummary> newest(Jdbi jdbi, String consumerGroup, int limit) {

@@ -56,12 +56,10 @@ public record LeftBehind(String name, String topic, long deferred, long unordere
     Rows.list(handle, consumer.name(), LeftBehind.class, OF_OTHERS, topic)
         .forEach(other -> others.put(other.name, other));
     return others.values().stream()
-        .filter(
-            other ->
-                new WorkerRows().list(handle, other.name).stream().noneMatch(WorkerRow::isAlive))
-        .map(
-            other ->
-                other.withHeld(Rows.list(handle, other.name, Long.class, COUNT_HELD, topic).get(0)))
+        .filter(other ->
+            new WorkerRows().list(handle, other.name).stream().noneMatch(WorkerRow::isAlive))
+        .map(other ->
+            other.withHeld(Rows.list(handle, other.name, Long.class, COUNT_HELD, topic).get(0)))
         .filter(other -> other.deferred + other.unordered + other.held > 0)
         .toList();
   }

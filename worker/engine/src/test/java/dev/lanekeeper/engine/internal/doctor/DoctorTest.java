@@ -119,22 +119,17 @@ class DoctorTest {
             new ProbeResult.Failed<>(ClientFailure.UNAUTHORIZED, "no"));
     assertThat(new CredentialsCheck(responses, NEEDS, true).examine())
         .singleElement()
-        .satisfies(
-            found -> {
-              assertThat(found.severity()).isEqualTo(Severity.ERROR);
-              assertThat(found.remedy())
-                  .contains("LANEKEEPER_ACCESS_KEY", "Topic:topic,Group:group");
-            });
+        .satisfies(found -> {
+          assertThat(found.severity()).isEqualTo(Severity.ERROR);
+          assertThat(found.remedy()).contains("LANEKEEPER_ACCESS_KEY", "Topic:topic,Group:group");
+        });
     assertThat(new CredentialsCheck(responses, NEEDS, false).examine())
         .singleElement()
-        .satisfies(
-            found -> {
-              assertThat(found.severity()).isEqualTo(Severity.ERROR);
-              assertThat(found.what()).contains("requires credentials, and none are set");
-              assertThat(found.remedy())
-                  .contains("LANEKEEPER_ACCESS_KEY")
-                  .doesNotContain("mqadmin");
-            });
+        .satisfies(found -> {
+          assertThat(found.severity()).isEqualTo(Severity.ERROR);
+          assertThat(found.what()).contains("requires credentials, and none are set");
+          assertThat(found.remedy()).contains("LANEKEEPER_ACCESS_KEY").doesNotContain("mqadmin");
+        });
   }
 
   /** The same errors occur while the only broker is down, so a supervisor must retry. */
@@ -168,11 +163,10 @@ class DoctorTest {
             new ProbeResult.Failed<>(ClientFailure.CONSUMER_GROUP_NOT_FOUND, "no"));
     assertThat(new GroupCheck(responses, NEEDS, () -> receivedBefore).examine())
         .singleElement()
-        .satisfies(
-            found -> {
-              assertThat(found.severity()).isEqualTo(severity);
-              assertThat(found.remedy()).contains("mqadmin updateSubGroup");
-            });
+        .satisfies(found -> {
+          assertThat(found.severity()).isEqualTo(severity);
+          assertThat(found.remedy()).contains("mqadmin updateSubGroup");
+        });
   }
 
   @Test
@@ -184,10 +178,8 @@ class DoctorTest {
             new ProbeResult.Success<>(new GroupSettings(true, 10_000)));
     assertThat(new TopicCheck(responses.route(), NEEDS).examine())
         .singleElement()
-        .satisfies(
-            found ->
-                assertThat(found.remedy())
-                    .endsWith("-t NEW_TOPIC -r 16 -w 16 -a +message.type=FIFO"));
+        .satisfies(found ->
+            assertThat(found.remedy()).endsWith("-t NEW_TOPIC -r 16 -w 16 -a +message.type=FIFO"));
   }
 
   @Test
@@ -200,10 +192,9 @@ class DoctorTest {
             new ProbeResult.Failed<>(ClientFailure.TOPIC_NOT_FOUND, "no"));
     assertThat(new EndpointsCheck(responses, new Tls(true, Optional.empty())).examine())
         .singleElement()
-        .satisfies(
-            found ->
-                assertThat(found.what().toString())
-                    .isEqualTo("h:1 answers, with TLS, whose certificate is not checked"));
+        .satisfies(found ->
+            assertThat(found.what().toString())
+                .isEqualTo("h:1 answers, with TLS, whose certificate is not checked"));
   }
 
   @Test
@@ -214,11 +205,10 @@ class DoctorTest {
 
     assertThat(new EndpointsCheck(responses, new Tls(false, Optional.empty())).examine())
         .singleElement()
-        .satisfies(
-            found -> {
-              assertThat(found.severity()).isEqualTo(Severity.ERROR);
-              assertThat(found.line()).contains("'mq_proxy' has an underscore", "alias");
-            });
+        .satisfies(found -> {
+          assertThat(found.severity()).isEqualTo(Severity.ERROR);
+          assertThat(found.line()).contains("'mq_proxy' has an underscore", "alias");
+        });
   }
 
   @ParameterizedTest
@@ -230,11 +220,10 @@ class DoctorTest {
             new ProbeResult.Failed<>(kind, "no"));
     assertThat(new EndpointsCheck(responses, new Tls(tls, Optional.empty())).examine())
         .singleElement()
-        .satisfies(
-            found -> {
-              assertThat(found.severity()).isEqualTo(severity);
-              assertThat(found.remedy()).startsWith(fix);
-            });
+        .satisfies(found -> {
+          assertThat(found.severity()).isEqualTo(severity);
+          assertThat(found.remedy()).startsWith(fix);
+        });
   }
 
   @ParameterizedTest
@@ -311,11 +300,10 @@ class DoctorTest {
 
     assertThat(new StartOffsetCheck(() -> false, further).examine())
         .singleElement()
-        .satisfies(
-            finding -> {
-              assertThat(finding.severity()).isEqualTo(Severity.WARNING);
-              assertThat(finding.remedy()).contains("--name-server", "-g shop -t bills");
-            });
+        .satisfies(finding -> {
+          assertThat(finding.severity()).isEqualTo(Severity.WARNING);
+          assertThat(finding.remedy()).contains("--name-server", "-g shop -t bills");
+        });
   }
 
   @Test

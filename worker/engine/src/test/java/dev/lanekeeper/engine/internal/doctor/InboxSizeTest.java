@@ -25,9 +25,8 @@ class InboxSizeTest {
       fixture
           .database()
           .jdbi()
-          .useHandle(
-              handle ->
-                  handle.execute("update inbox set settled_at = settled_at - interval '2' day"));
+          .useHandle(handle ->
+              handle.execute("update inbox set settled_at = settled_at - interval '2' day"));
 
       InboxSize size = read(fixture);
       assertThat(size.bytes().orElse(0)).isGreaterThan(4096);

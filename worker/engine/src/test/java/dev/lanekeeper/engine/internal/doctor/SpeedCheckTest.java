@@ -64,23 +64,22 @@ class SpeedCheckTest {
       fixture
           .database()
           .jdbi()
-          .useHandle(
-              handle -> {
-                handle.execute(
-                    """
-                    insert into worker (consumer_group, id, topic, host, process_id, version, mode, state,
-                                        running, started_at, heartbeats, heartbeat_at)
-                    values ('tests', 'w', 'test', 'host', 1, '0', 'simple', 'receiving',
-                            0, current_timestamp, 0, current_timestamp)
-                    """);
-                new WorkerRows()
-                    .reportHealth(
-                        handle,
-                        "tests",
-                        "w",
-                        new WorkerHealth(
-                            List.of(), OptionalLong.empty(), Optional.empty(), advice.current()));
-              });
+          .useHandle(handle -> {
+            handle.execute(
+                """
+                insert into worker (consumer_group, id, topic, host, process_id, version, mode, state,
+                                    running, started_at, heartbeats, heartbeat_at)
+                values ('tests', 'w', 'test', 'host', 1, '0', 'simple', 'receiving',
+                        0, current_timestamp, 0, current_timestamp)
+                """);
+            new WorkerRows()
+                .reportHealth(
+                    handle,
+                    "tests",
+                    "w",
+                    new WorkerHealth(
+                        List.of(), OptionalLong.empty(), Optional.empty(), advice.current()));
+          });
 
       assertThat(new SpeedCheck(fixture.database(), "tests").examine())
           .map(each -> each.line().toString())

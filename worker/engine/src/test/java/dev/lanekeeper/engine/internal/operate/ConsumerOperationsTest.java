@@ -55,13 +55,12 @@ class ConsumerOperationsTest {
     List<String> actions =
         database
             .jdbi()
-            .withHandle(
-                handle ->
-                    handle
-                        .createQuery(
-                            "select concat(action, ' ', author) from operator_action order by number")
-                        .mapTo(String.class)
-                        .list());
+            .withHandle(handle ->
+                handle
+                    .createQuery(
+                        "select concat(action, ' ', author) from operator_action order by number")
+                    .mapTo(String.class)
+                    .list());
     assertThat(actions).containsExactly("pause-consumer ada", "resume-consumer bob");
     assertThatThrownBy(() -> operations.resume(GROUP, ADA))
         .isInstanceOf(NotPossibleException.class)
@@ -83,11 +82,10 @@ class ConsumerOperationsTest {
     start("lost");
     database
         .jdbi()
-        .useHandle(
-            handle ->
-                handle.execute(
-                    "update worker set heartbeat_at = heartbeat_at - interval '1' minute"
-                        + " where id = 'lost'"));
+        .useHandle(handle ->
+            handle.execute(
+                "update worker set heartbeat_at = heartbeat_at - interval '1' minute"
+                    + " where id = 'lost'"));
     ConsumerStatus status = operations.status(GROUP);
     assertThat(status.workers())
         .extracting(worker -> worker.identity().host() + " " + worker.isAlive())
@@ -96,12 +94,11 @@ class ConsumerOperationsTest {
 
     database
         .jdbi()
-        .useTransaction(
-            handle ->
-                assertThat(
-                        workers.heartbeat(
-                            handle, GROUP, "runs", WorkerState.PAUSED, 0, WorkerHealth.GOOD, false))
-                    .isTrue());
+        .useTransaction(handle ->
+            assertThat(
+                    workers.heartbeat(
+                        handle, GROUP, "runs", WorkerState.PAUSED, 0, WorkerHealth.GOOD, false))
+                .isTrue());
     assertThat(operations.status(GROUP).unpausedWorkers()).isEmpty();
   }
 

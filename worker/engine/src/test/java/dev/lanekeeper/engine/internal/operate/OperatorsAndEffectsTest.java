@@ -54,9 +54,8 @@ class OperatorsAndEffectsTest {
     caller.during =
         () -> {
           caller.during = () -> {};
-          assertThatThrownBy(
-                  () ->
-                      operations.execute(key("A"), new SkipHeadAction(ExpectedHead.ANY), OPERATOR))
+          assertThatThrownBy(() ->
+                  operations.execute(key("A"), new SkipHeadAction(ExpectedHead.ANY), OPERATOR))
               .isInstanceOf(NotPossibleException.class)
               .hasMessageContaining("may be calling; wait until then");
           assertThatThrownBy(this::replaceHead)

@@ -107,10 +107,9 @@ class RetentionTest {
         fixture.database().jdbi().getConfig(SqlStatements.class).getTemplateEngine();
     Jdbi shifted =
         Jdbi.create(fixture.database().dataSource())
-            .setTemplateEngine(
-                (sql, context) ->
-                    usual.render(
-                        sql.replace("current_timestamp", "current_timestamp " + shift), context));
+            .setTemplateEngine((sql, context) ->
+                usual.render(
+                    sql.replace("current_timestamp", "current_timestamp " + shift), context));
     return new Purge(
         shifted, CONSUMER_GROUP, "this", RETENTION, TestParts.SERIAL, System::nanoTime);
   }
@@ -155,10 +154,9 @@ class RetentionTest {
     fixture.processWithRetries(sequenced("A", 1));
     fixture.process(sequenced("A", 2));
     fixture.process(sequenced("C", 1));
-    fixture.handlerDoes(
-        (message, handle) -> {
-          throw new RejectedMessageException("never");
-        });
+    fixture.handlerDoes((message, handle) -> {
+      throw new RejectedMessageException("never");
+    });
     fixture.processWithRetries(sequenced("B", 1));
     new GroupOperations(fixture.database().jdbi())
         .execute(key("B"), new SkipHeadAction(ExpectedHead.ANY), OPERATOR);
@@ -193,10 +191,8 @@ class RetentionTest {
     fixture
         .database()
         .jdbi()
-        .useHandle(
-            handle ->
-                handle.execute(
-                    "update operator_action set done_at = timestamp '2020-01-01 00:00:00'"));
+        .useHandle(handle ->
+            handle.execute("update operator_action set done_at = timestamp '2020-01-01 00:00:00'"));
     purgeAll();
     assertThat(fixture.query("select message_group from held_message")).containsExactly("A");
     assertThat(fixture.query("select message_group from inbox")).containsExactly("A");

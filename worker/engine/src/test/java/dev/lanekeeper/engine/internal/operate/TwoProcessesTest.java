@@ -61,17 +61,16 @@ class TwoProcessesTest {
   void reusedPositionIsNotMistakenForTheAppliedMessage() {
     hold(sequenced("A", 2));
     first.process(sequenced("A", 1));
-    betweenRecordAndRun(
-        () -> {
-          second.backdateAttempts();
-          assertThat(second.drain("A")).hasSize(1);
-          hold(sequenced("A", 4));
-          second.process(sequenced("A", 3));
-          second.handlerFails();
-          assertThat(second.drainNext(key("A"), TestDelivery.repeated()))
-              .isInstanceOf(Outcome.TryAgain.class);
-          second.handlerSucceeds();
-        });
+    betweenRecordAndRun(() -> {
+      second.backdateAttempts();
+      assertThat(second.drain("A")).hasSize(1);
+      hold(sequenced("A", 4));
+      second.process(sequenced("A", 3));
+      second.handlerFails();
+      assertThat(second.drainNext(key("A"), TestDelivery.repeated()))
+          .isInstanceOf(Outcome.TryAgain.class);
+      second.handlerSucceeds();
+    });
 
     assertThat(first.drainNext(key("A"), TestDelivery.repeated()))
         .isInstanceOf(Outcome.Unprocessed.class);
@@ -86,19 +85,17 @@ class TwoProcessesTest {
     List<String> applied = new ArrayList<>();
     first.handlerFails();
     first.processWithRetries(sequenced("A", 1));
-    first.handlerDoes(
-        (message, handle) -> {
-          applied.add(new String(message.body(), UTF_8));
-          return Optional.empty();
-        });
-    betweenRecordAndRun(
-        () ->
-            new GroupOperations(second.database().jdbi())
-                .execute(
-                    key("A"),
-                    new ReplaceHeadAction(
-                        ExpectedHead.ANY, new Payload("{\"corrected\":true}".getBytes(UTF_8))),
-                    new Operator("test", "mended")));
+    first.handlerDoes((message, handle) -> {
+      applied.add(new String(message.body(), UTF_8));
+      return Optional.empty();
+    });
+    betweenRecordAndRun(() ->
+        new GroupOperations(second.database().jdbi())
+            .execute(
+                key("A"),
+                new ReplaceHeadAction(
+                    ExpectedHead.ANY, new Payload("{\"corrected\":true}".getBytes(UTF_8))),
+                new Operator("test", "mended")));
 
     first.redrive("A");
     first.redrive("A");
@@ -111,12 +108,11 @@ class TwoProcessesTest {
     hold(sequenced("A", 2));
     first.process(sequenced("A", 1));
     List<Outcome> meanwhile = new ArrayList<>();
-    betweenRecordAndRun(
-        () -> {
-          for (int i = 0; i < 2 * ProcessingFixture.MAX_ATTEMPTS; i++) {
-            meanwhile.add(second.drainNext(key("A"), TestDelivery.repeated()));
-          }
-        });
+    betweenRecordAndRun(() -> {
+      for (int i = 0; i < 2 * ProcessingFixture.MAX_ATTEMPTS; i++) {
+        meanwhile.add(second.drainNext(key("A"), TestDelivery.repeated()));
+      }
+    });
 
     assertThat(first.drain("A")).hasOnlyElementsOfType(Outcome.Applied.class);
 
@@ -127,12 +123,11 @@ class TwoProcessesTest {
   @Test
   void redeliveryOfARunningMessageCostsNoAttempt() {
     List<Outcome> meanwhile = new ArrayList<>();
-    betweenRecordAndRun(
-        () -> {
-          for (int i = 0; i < 2 * ProcessingFixture.MAX_ATTEMPTS; i++) {
-            meanwhile.add(second.process(sequenced("A", 1), TestDelivery.repeated()));
-          }
-        });
+    betweenRecordAndRun(() -> {
+      for (int i = 0; i < 2 * ProcessingFixture.MAX_ATTEMPTS; i++) {
+        meanwhile.add(second.process(sequenced("A", 1), TestDelivery.repeated()));
+      }
+    });
 
     assertThat(first.process(sequenced("A", 1), TestDelivery.repeated()))
         .isInstanceOf(Outcome.Applied.class);
@@ -153,11 +148,10 @@ class TwoProcessesTest {
       second
           .database()
           .jdbi()
-          .useTransaction(
-              handle -> {
-                new MessageGroups().lock(handle, key("B"));
-                third.processing().gapTimeout().parkOverdue();
-              });
+          .useTransaction(handle -> {
+            new MessageGroups().lock(handle, key("B"));
+            third.processing().gapTimeout().parkOverdue();
+          });
     }
 
     assertThat(first.query("select name from message_group where state = 'parked' order by name"))
@@ -166,12 +160,11 @@ class TwoProcessesTest {
 
   @Test
   void staleAttemptIsTreatedAsACrash() {
-    betweenRecordAndRun(
-        () -> {
-          second.backdateAttempts();
-          assertThat(second.process(sequenced("A", 1), TestDelivery.repeated()))
-              .isInstanceOf(Outcome.Applied.class);
-        });
+    betweenRecordAndRun(() -> {
+      second.backdateAttempts();
+      assertThat(second.process(sequenced("A", 1), TestDelivery.repeated()))
+          .isInstanceOf(Outcome.Applied.class);
+    });
 
     assertThat(first.process(sequenced("A", 1), TestDelivery.repeated()))
         .isInstanceOf(Outcome.Duplicate.class);

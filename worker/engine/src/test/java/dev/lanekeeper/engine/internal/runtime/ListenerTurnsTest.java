@@ -72,14 +72,13 @@ class ListenerTurnsTest {
     List<Envelope> some =
         IntStream.range(0, 10)
             .mapToObj(i -> backlog[101 * i])
-            .map(
-                raw ->
-                    TestParts.withoutCrashes(System::nanoTime)
-                        .delivered(
-                            ProcessingFixture.key(raw.messageGroup()),
-                            raw,
-                            () -> true,
-                            CrashDetection.Past.NONE))
+            .map(raw ->
+                TestParts.withoutCrashes(System::nanoTime)
+                    .delivered(
+                        ProcessingFixture.key(raw.messageGroup()),
+                        raw,
+                        () -> true,
+                        CrashDetection.Past.NONE))
             .toList();
     stopped.exchange(List.of(), some).orElseThrow().claimed().forEach(stopped::release);
     processing.pendingWrites().flush();

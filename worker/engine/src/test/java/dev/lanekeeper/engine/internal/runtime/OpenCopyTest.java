@@ -45,47 +45,43 @@ class OpenCopyTest {
 
   @Test
   void handlerThatThrowsDuringACopyParksItsGroupWithItsOwnError() {
-    fixture.handlerDoes(
-        (message, handle) -> {
-          beginCopy(handle);
-          throw new NumberFormatException("not an amount: x");
-        });
+    fixture.handlerDoes((message, handle) -> {
+      beginCopy(handle);
+      throw new NumberFormatException("not an amount: x");
+    });
 
     assertThat(parkingError()).isEqualTo("not an amount: x");
   }
 
   @Test
   void handlerThatReturnsDuringACopyParksItsGroup() {
-    fixture.handlerDoes(
-        (message, handle) -> {
-          beginCopy(handle);
-          return Optional.empty();
-        });
+    fixture.handlerDoes((message, handle) -> {
+      beginCopy(handle);
+      return Optional.empty();
+    });
 
     assertThat(parkingError()).contains("COPY", "endCopy");
   }
 
   @Test
   void handlerThatLeavesRowsOfACopyUnreadParksItsGroup() {
-    fixture.handlerDoes(
-        (message, handle) -> {
-          copies(handle).copyOut("copy (select generate_series(1, 3)) to stdout").readFromCopy();
-          return Optional.of("a result");
-        });
+    fixture.handlerDoes((message, handle) -> {
+      copies(handle).copyOut("copy (select generate_series(1, 3)) to stdout").readFromCopy();
+      return Optional.of("a result");
+    });
 
     assertThat(parkingError()).contains("COPY");
   }
 
   @Test
   void sharedTransactionIsolatesTheMessageThatHasLeftItsCopyOpen() {
-    fixture.handlerDoes(
-        (message, handle) -> {
-          CopyIn copy = beginCopy(handle);
-          if (!message.messageGroup().equals("B")) {
-            copy.endCopy();
-          }
-          return Optional.empty();
-        });
+    fixture.handlerDoes((message, handle) -> {
+      CopyIn copy = beginCopy(handle);
+      if (!message.messageGroup().equals("B")) {
+        copy.endCopy();
+      }
+      return Optional.empty();
+    });
 
     Outcome outcome =
         fixture.processTogether(
@@ -103,11 +99,10 @@ class OpenCopyTest {
   /** After its first failure, a batch handler is called again between savepoints. */
   @Test
   void searchForTheCulpritOfABatchDoesNotWaitForItsCopy() {
-    fixture.useBatchHandler(
-        (messages, handle) -> {
-          beginCopy(handle);
-          throw new NumberFormatException("not an amount: x");
-        });
+    fixture.useBatchHandler((messages, handle) -> {
+      beginCopy(handle);
+      throw new NumberFormatException("not an amount: x");
+    });
     List<RawMessage> batch =
         IntStream.range(0, 16).mapToObj(i -> unsequenced("group-" + i, "id-" + i)).toList();
 
@@ -117,18 +112,16 @@ class OpenCopyTest {
 
   @Test
   void copyOfAnAfterCommitActionLeavesTheMessageApplied() {
-    fixture.handlerDoes(
-        (message, handle) -> {
-          handle.afterCommit(
-              () -> {
-                try {
-                  beginCopy(handle);
-                } catch (SQLException ended) {
-                  throw new IllegalStateException(ended);
-                }
-              });
-          return Optional.empty();
-        });
+    fixture.handlerDoes((message, handle) -> {
+      handle.afterCommit(() -> {
+        try {
+          beginCopy(handle);
+        } catch (SQLException ended) {
+          throw new IllegalStateException(ended);
+        }
+      });
+      return Optional.empty();
+    });
 
     assertThat(fixture.process(unsequenced("A", "1"))).isInstanceOf(Outcome.Applied.class);
 

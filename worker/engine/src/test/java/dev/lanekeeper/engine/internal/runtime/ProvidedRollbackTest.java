@@ -37,11 +37,10 @@ class ProvidedRollbackTest {
   @Test
   void rollbackEndsAtTheTimeoutWithTheHandlersOwnError() throws Exception {
     PoolTransactions.borrow(fixture, ApplicationPool.Kind.HIKARI, true);
-    fixture.handlerDoes(
-        (message, handle) -> {
-          waitForTheLockInAnotherThread(handle);
-          throw new IllegalStateException("no currency");
-        });
+    fixture.handlerDoes((message, handle) -> {
+      waitForTheLockInAnotherThread(handle);
+      throw new IllegalStateException("no currency");
+    });
     FutureTask<Outcome> attempt = new FutureTask<>(() -> fixture.process(unsequenced("A", "1")));
     Thread thread = new Thread(attempt);
 
@@ -79,10 +78,9 @@ class ProvidedRollbackTest {
 
   private static void awaitRollbackOfTheProvider(Thread thread) {
     await()
-        .untilAsserted(
-            () ->
-                assertThat(thread.getStackTrace())
-                    .extracting(at -> at.getClassName() + "." + at.getMethodName())
-                    .contains(PoolTransactions.class.getName() + "$JdbcTransaction.rollback"));
+        .untilAsserted(() ->
+            assertThat(thread.getStackTrace())
+                .extracting(at -> at.getClassName() + "." + at.getMethodName())
+                .contains(PoolTransactions.class.getName() + "$JdbcTransaction.rollback"));
   }
 }

@@ -33,13 +33,12 @@ class ReturnedConnectionTest {
   @Test
   void failedRollbackSparesAConnectionThatTheHandlerHasReturned() throws SQLException {
     fixture.borrowFrom(ApplicationPool.Kind.DRUID);
-    fixture.handlerDoes(
-        (message, handle) -> {
-          try (Connection connection = handle.getConnection()) {
-            used.add(Wrappers.physical(connection));
-          }
-          return Optional.empty();
-        });
+    fixture.handlerDoes((message, handle) -> {
+      try (Connection connection = handle.getConnection()) {
+        used.add(Wrappers.physical(connection));
+      }
+      return Optional.empty();
+    });
 
     assertAttemptFailsAndConnectionStaysOpen();
   }
@@ -53,11 +52,10 @@ class ReturnedConnectionTest {
                 database,
                 callbacks ->
                     new AfterRollback(new PoolTransactions(pool).begin(callbacks), this::timeOut)));
-    fixture.handlerDoes(
-        (message, handle) -> {
-          used.add(Wrappers.physical(handle.getConnection()));
-          throw new IllegalStateException("no currency");
-        });
+    fixture.handlerDoes((message, handle) -> {
+      used.add(Wrappers.physical(handle.getConnection()));
+      throw new IllegalStateException("no currency");
+    });
 
     assertAttemptFailsAndConnectionStaysOpen();
   }
@@ -74,12 +72,11 @@ class ReturnedConnectionTest {
                   used.add(transaction.connection());
                   return transaction;
                 }));
-    fixture.handlerDoes(
-        (message, handle) -> {
-          used.get(used.size() - 1).close();
-          handle.getConnection().unwrap(Connection.class).clearWarnings();
-          return Optional.empty();
-        });
+    fixture.handlerDoes((message, handle) -> {
+      used.get(used.size() - 1).close();
+      handle.getConnection().unwrap(Connection.class).clearWarnings();
+      return Optional.empty();
+    });
 
     assertThat(fixture.process(unsequenced("A", "1"))).isInstanceOf(Outcome.TryAgain.class);
     assertThat(fixture.failures()).containsExactly(FailureClassifier.Kind.FAILED);

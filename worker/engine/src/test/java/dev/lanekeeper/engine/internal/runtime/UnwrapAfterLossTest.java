@@ -29,15 +29,14 @@ class UnwrapAfterLossTest {
     fixture.borrowFrom(
         ApplicationPool.Kind.HIKARI,
         (database, pool) -> ProvidedTransaction.jdbi(database, new PoolTransactions(unpooled)));
-    fixture.handlerDoes(
-        (message, handle) -> {
-          try {
-            handle.execute("select pg_terminate_backend(pg_backend_pid())");
-          } finally {
-            Wrappers.physical(handle.getConnection()).clearWarnings();
-          }
-          return Optional.empty();
-        });
+    fixture.handlerDoes((message, handle) -> {
+      try {
+        handle.execute("select pg_terminate_backend(pg_backend_pid())");
+      } finally {
+        Wrappers.physical(handle.getConnection()).clearWarnings();
+      }
+      return Optional.empty();
+    });
 
     fixture.process(unsequenced("A", "1"));
 

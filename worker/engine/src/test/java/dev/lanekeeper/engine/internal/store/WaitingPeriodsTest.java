@@ -70,10 +70,9 @@ class WaitingPeriodsTest {
     return fixture
         .database()
         .reading()
-        .withHandle(
-            handle ->
-                new BlockedSearch()
-                    .find(handle, new TopicConsumer(CONSUMER_GROUP, "test"), WAITING.in(period), 9))
+        .withHandle(handle ->
+            new BlockedSearch()
+                .find(handle, new TopicConsumer(CONSUMER_GROUP, "test"), WAITING.in(period), 9))
         .stream()
         .map(group -> group.key().name())
         .toList();

@@ -104,13 +104,12 @@ class AutomaticRedrivesIT {
     fixture.process(sequenced("A", 3));
     timePasses();
     run(first);
-    fixture.handlerDoes(
-        (message, handle) -> {
-          if (message.dedupKey().id().equals("3")) {
-            throw new IllegalStateException("down");
-          }
-          return Optional.empty();
-        });
+    fixture.handlerDoes((message, handle) -> {
+      if (message.dedupKey().id().equals("3")) {
+        throw new IllegalStateException("down");
+      }
+      return Optional.empty();
+    });
     timePasses();
     run(first);
     assertThat(fixture.effects("A")).containsExactly("1", "2");
@@ -127,10 +126,9 @@ class AutomaticRedrivesIT {
   void permanentFailuresAreLeftToAnOperator() throws Exception {
     fixture.process(sequenced("conflict", 1));
     fixture.process(sequenced("conflict", 1, "{\"other\":true}"));
-    fixture.handlerDoes(
-        (message, handle) -> {
-          throw new RejectedMessageException("never");
-        });
+    fixture.handlerDoes((message, handle) -> {
+      throw new RejectedMessageException("never");
+    });
     fixture.process(sequenced("rejected", 1));
     fixture.process(sequenced("gap", 2));
     fixture.backdateGroups();
@@ -193,10 +191,9 @@ class AutomaticRedrivesIT {
   void environmentFailuresUseUpNoRedrive() {
     park("A");
     int runs = fixture.runs();
-    fixture.handlerDoes(
-        (message, handle) -> {
-          throw new EnvironmentException("down");
-        });
+    fixture.handlerDoes((message, handle) -> {
+      throw new EnvironmentException("down");
+    });
 
     for (int i = 0; i < 4; i++) {
       timePasses();
@@ -252,11 +249,10 @@ class AutomaticRedrivesIT {
     fixture
         .database()
         .jdbi()
-        .useHandle(
-            handle -> {
-              handle.execute("update held_message set why = 'partly applied'");
-              handle.execute("update message_group set reason = ?", reasonOfGroup);
-            });
+        .useHandle(handle -> {
+          handle.execute("update held_message set why = 'partly applied'");
+          handle.execute("update message_group set reason = ?", reasonOfGroup);
+        });
 
     timePasses();
     run(first);
@@ -273,14 +269,13 @@ class AutomaticRedrivesIT {
     fixture
         .database()
         .jdbi()
-        .useHandle(
-            handle -> {
-              String longAgo = "timestamp '2020-01-01 00:00:00'";
-              handle.execute("update message_group set changed_at = " + longAgo);
-              handle.execute(
-                  "update held_message set redriven_at = "
-                      + longAgo
-                      + " where redriven_at is not null");
-            });
+        .useHandle(handle -> {
+          String longAgo = "timestamp '2020-01-01 00:00:00'";
+          handle.execute("update message_group set changed_at = " + longAgo);
+          handle.execute(
+              "update held_message set redriven_at = "
+                  + longAgo
+                  + " where redriven_at is not null");
+        });
   }
 }

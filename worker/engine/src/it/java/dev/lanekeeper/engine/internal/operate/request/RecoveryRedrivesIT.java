@@ -190,9 +190,8 @@ class RecoveryRedrivesIT {
     assertThat(fixture.query("select reason from message_group")).containsOnly("unknown effect");
     assertThat(fixture.query("select last_error from held_message where event_id = '1'"))
         .hasSize(GROUPS)
-        .allSatisfy(
-            error ->
-                assertThat(error).containsSubsequence("/total", "stack trace:", "UnexpectedBody"));
+        .allSatisfy(error ->
+            assertThat(error).containsSubsequence("/total", "stack trace:", "UnexpectedBody"));
   }
 
   /** Version 0.8.0 left the same rows with every policy as this version does with "again". */

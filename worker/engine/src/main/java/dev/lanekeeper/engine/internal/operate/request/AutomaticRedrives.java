@@ -58,23 +58,18 @@ public final class AutomaticRedrives {
     Map<Integer, Duration> waited =
         jdbi.withHandle(handle -> schedule.longestWaits(handle, consumerGroup, delays.size()));
     List<Duration> remaining = new ArrayList<>();
-    waited.forEach(
-        (redrives, time) -> {
-          Duration left = delays.get(redrives).minus(time);
-          remaining.add(left);
-          if (left.isNegative()) {
-            submit(
-                new Operator(
-                    "worker",
-                    CoreSettings.REDRIVE_AFTER
-                        + ", number "
-                        + (redrives + 1)
-                        + " of "
-                        + delays.size()),
-                /* isShared= */ true,
-                handle -> schedule.due(handle, consumerGroup, redrives, delays.get(redrives)));
-          }
-        });
+    waited.forEach((redrives, time) -> {
+      Duration left = delays.get(redrives).minus(time);
+      remaining.add(left);
+      if (left.isNegative()) {
+        submit(
+            new Operator(
+                "worker",
+                CoreSettings.REDRIVE_AFTER + ", number " + (redrives + 1) + " of " + delays.size()),
+            /* isShared= */ true,
+            handle -> schedule.due(handle, consumerGroup, redrives, delays.get(redrives)));
+      }
+    });
     return remaining.stream().min(Duration::compareTo);
   }
 
@@ -86,9 +81,8 @@ public final class AutomaticRedrives {
         handle ->
             schedule.rejectedTypes(handle, consumerGroup, types.rejection()).stream()
                 .filter(types.isKnown())
-                .flatMap(
-                    type ->
-                        schedule.rejected(handle, consumerGroup, types.rejection(), type).stream())
+                .flatMap(type ->
+                    schedule.rejected(handle, consumerGroup, types.rejection(), type).stream())
                 .toList());
   }
 

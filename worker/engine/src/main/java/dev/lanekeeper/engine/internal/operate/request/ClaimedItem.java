@@ -75,11 +75,10 @@ final class ClaimedItem {
     if (!rows.start(handle, position(), owner, action)) {
       throw new ClaimLostException();
     }
-    handle.afterCommit(
-        () -> {
-          isStarted = true;
-          actionNumber = action;
-        });
+    handle.afterCommit(() -> {
+      isStarted = true;
+      actionNumber = action;
+    });
   }
 
   OptionalLong actionNumber() {

@@ -41,10 +41,10 @@ record ItemRows(String consumerGroup, String requestId) {
   private static final String OPEN =
       SELECT
           + """
-       where request_id = :request_id and position >= :position and position < :end_position
-         and (status is null or status = 'stopped')
-       order by position
-      """;
+           where request_id = :request_id and position >= :position and position < :end_position
+             and (status is null or status = 'stopped')
+           order by position
+          """;
 
   private static final String CLAIM =
       "update request_item set owner = :owner, crashes = :crashes, leased_until = "
@@ -75,23 +75,23 @@ record ItemRows(String consumerGroup, String requestId) {
   private static final String RESULTS =
       SELECT
           + """
-       where request_id = :request_id and position >= :position and position < :end_position
-         and status is not null
-       order by position
-      """;
+           where request_id = :request_id and position >= :position and position < :end_position
+             and status is not null
+           order by position
+          """;
   private static final String FAILURES =
       SELECT
           + """
-       where request_id = :request_id and status in ('failed', 'unavailable')
-       order by position
-       fetch first :max_rows rows only
-      """;
+           where request_id = :request_id and status in ('failed', 'unavailable')
+           order by position
+           fetch first :max_rows rows only
+          """;
   private static final String UNFINISHED =
       SELECT
           + """
-       where request_id = :request_id and (status is null or status = 'stopped')
-       order by position
-      """;
+           where request_id = :request_id and (status is null or status = 'stopped')
+           order by position
+          """;
 
   /**
    * An item with the progress recorded so far. Immutable.

@@ -108,20 +108,17 @@ final class RedriveAction implements ItemAction {
     Request request = item.request();
     if (request.kind() == Request.Kind.AUTOMATIC_REDRIVE && item.isStarted() && !outcome.isDone()) {
       boolean counts = outcome.status() == ItemOutcome.Status.FAILED && item.processed() == 0;
-      jdbi.useTransaction(
-          handle ->
-              new RedriveSchedule().postpone(handle, item.group(), request.isRecovery(), counts));
+      jdbi.useTransaction(handle ->
+          new RedriveSchedule().postpone(handle, item.group(), request.isRecovery(), counts));
     }
   }
 
   private void start(ClaimedItem item) {
     Operator operator = item.request().operator();
-    jdbi.useTransaction(
-        handle ->
-            item.start(
-                handle,
-                OptionalLong.of(
-                    actions.record(handle, item.group(), Action.REDRIVE, operator, 0))));
+    jdbi.useTransaction(handle ->
+        item.start(
+            handle,
+            OptionalLong.of(actions.record(handle, item.group(), Action.REDRIVE, operator, 0))));
   }
 
   private boolean hasChanged(ClaimedItem item) {

@@ -88,18 +88,17 @@ public final class RequestRunner {
     var unused =
         execution
             .end()
-            .whenComplete(
-                (ended, failure) -> {
-                  if (failure instanceof Error) {
-                    shutdown();
-                    onFatal.accept(failure);
-                  } else if (failure != null) {
-                    log.warn(
-                        "request {} is interrupted and continues later: {}",
-                        request.id(),
-                        ErrorText.brief(failure));
-                  }
-                });
+            .whenComplete((ended, failure) -> {
+              if (failure instanceof Error) {
+                shutdown();
+                onFatal.accept(failure);
+              } else if (failure != null) {
+                log.warn(
+                    "request {} is interrupted and continues later: {}",
+                    request.id(),
+                    ErrorText.brief(failure));
+              }
+            });
     return execution;
   }
 
@@ -123,11 +122,10 @@ public final class RequestRunner {
       return execution;
     }
     executions.put(request.id(), execution);
-    threads.execute(
-        () -> {
-          execution.run();
-          executions.remove(request.id());
-        });
+    threads.execute(() -> {
+      execution.run();
+      executions.remove(request.id());
+    });
     return execution;
   }
 

@@ -38,12 +38,11 @@ public final class Requests {
     ItemRows items = new ItemRows(consumerGroup, progress.request().id());
     return database
         .reading()
-        .withHandle(
-            handle ->
-                items.results(
-                    handle,
-                    first,
-                    progress.hasEnded() ? progress.items() : progress.firstUnfinished()));
+        .withHandle(handle ->
+            items.results(
+                handle,
+                first,
+                progress.hasEnded() ? progress.items() : progress.firstUnfinished()));
   }
 
   /** Returns the first items of a request that have failed. */

@@ -87,15 +87,14 @@ final class DeadlockWatch implements AutoCloseable {
   private void watch(int session) {
     try {
       while (!closed.await(INTERVAL_MILLIS, TimeUnit.MILLISECONDS)) {
-        jdbi.useHandle(
-            handle -> {
-              if (hasRow(handle, DETECT, session) && closed.getCount() > 0) {
-                hasFoundDeadlock = true;
-                if (hasRow(handle, CANCEL, session)) {
-                  close();
-                }
-              }
-            });
+        jdbi.useHandle(handle -> {
+          if (hasRow(handle, DETECT, session) && closed.getCount() > 0) {
+            hasFoundDeadlock = true;
+            if (hasRow(handle, CANCEL, session)) {
+              close();
+            }
+          }
+        });
       }
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();

@@ -266,19 +266,18 @@ public record HandlerSetUp(SqlDatabase database, String consumerGroup) {
     ListIterator<SetUpStatement> remaining = statements.listIterator();
     DeadlockWatch watch = new DeadlockWatch(database.jdbi());
     try (watch) {
-      jdbi.useTransaction(
-          handle -> {
-            if (database.product() == DatabaseProduct.POSTGRESQL) {
-              watch.start(handle.getConnection());
-            }
-            for (SetUpStatement.TableName table : lockedFirst) {
-              session(handle).lock(table);
-            }
-            while (remaining.hasNext()) {
-              boolean mayWait = firstMayWait || remaining.hasPrevious();
-              session(handle).run(remaining.next(), mayWait);
-            }
-          });
+      jdbi.useTransaction(handle -> {
+        if (database.product() == DatabaseProduct.POSTGRESQL) {
+          watch.start(handle.getConnection());
+        }
+        for (SetUpStatement.TableName table : lockedFirst) {
+          session(handle).lock(table);
+        }
+        while (remaining.hasNext()) {
+          boolean mayWait = firstMayWait || remaining.hasPrevious();
+          session(handle).run(remaining.next(), mayWait);
+        }
+      });
       return Optional.empty();
     } catch (SQLException failure) {
       return Optional.of(

@@ -46,15 +46,14 @@ record SetUpHistory(Jdbi jdbi, String consumerGroup) {
   void write(List<SetUpStatement> succeeded) {
     String digests =
         succeeded.stream().map(SetUpStatement::digest).collect(Collectors.joining(","));
-    jdbi.useTransaction(
-        handle -> {
-          for (String sql : List.of(INSERT, UPDATE)) {
-            handle
-                .createUpdate(sql)
-                .bind("consumer_group", consumerGroup)
-                .bind("setting", digests)
-                .execute();
-          }
-        });
+    jdbi.useTransaction(handle -> {
+      for (String sql : List.of(INSERT, UPDATE)) {
+        handle
+            .createUpdate(sql)
+            .bind("consumer_group", consumerGroup)
+            .bind("setting", digests)
+            .execute();
+      }
+    });
   }
 }

@@ -102,11 +102,10 @@ class BulkRedriveTest {
     redrive(Optional.empty());
 
     assertThat(results)
-        .extracting(
-            done ->
-                done.item().group().name()
-                    + " "
-                    + (done.outcome().isDone() ? "open" : done.outcome().detail()))
+        .extracting(done ->
+            done.item().group().name()
+                + " "
+                + (done.outcome().isDone() ? "open" : done.outcome().detail()))
         .containsExactly("A " + BlockedGroup.CHANGED_SINCE_SELECTION, "B open", "C open", "D open");
     assertThat(parked()).containsExactly("A", "later");
   }
@@ -114,16 +113,15 @@ class BulkRedriveTest {
   @Test
   void stopLetsTheCurrentMessageEnd() throws InterruptedException {
 
-    fixture.handlerDoes(
-        (message, handle) -> {
-          if (message.messageGroup().equals("B")) {
-            assertThat(requests.find(ID).orElseThrow().processed()).isEqualTo(2);
-            assertThat(requests.find(ID).orElseThrow().state())
-                .isEqualTo(RequestProgress.State.STARTED);
-            client.stop(ID);
-          }
-          return Optional.empty();
-        });
+    fixture.handlerDoes((message, handle) -> {
+      if (message.messageGroup().equals("B")) {
+        assertThat(requests.find(ID).orElseThrow().processed()).isEqualTo(2);
+        assertThat(requests.find(ID).orElseThrow().state())
+            .isEqualTo(RequestProgress.State.STARTED);
+        client.stop(ID);
+      }
+      return Optional.empty();
+    });
 
     RequestProgress end = redrive(Optional.empty());
 
@@ -137,10 +135,9 @@ class BulkRedriveTest {
   @Test
   void nothingMoreIsTriedWhenAServiceIsDown() throws InterruptedException {
 
-    fixture.handlerDoes(
-        (message, handle) -> {
-          throw new EnvironmentException("the billing service refuses connections");
-        });
+    fixture.handlerDoes((message, handle) -> {
+      throw new EnvironmentException("the billing service refuses connections");
+    });
 
     RequestProgress end = redrive(Optional.empty());
 
@@ -155,21 +152,20 @@ class BulkRedriveTest {
     fixture
         .database()
         .jdbi()
-        .useTransaction(
-            handle -> {
-              rows.insert(
-                  handle,
-                  new Request("old", Request.Kind.REDRIVE, OPERATOR, Request.Limits.NONE),
-                  selected);
-              rows.claim(handle, "old", "command", true);
-              String longAgo = "timestamp '2020-01-01 00:00:00'";
-              handle.execute(
-                  "update operator_request set leased_until = "
-                      + longAgo
-                      + ", created_at = "
-                      + longAgo);
-              assertThat(rows.claim(handle, "old", "worker", false)).isFalse();
-            });
+        .useTransaction(handle -> {
+          rows.insert(
+              handle,
+              new Request("old", Request.Kind.REDRIVE, OPERATOR, Request.Limits.NONE),
+              selected);
+          rows.claim(handle, "old", "command", true);
+          String longAgo = "timestamp '2020-01-01 00:00:00'";
+          handle.execute(
+              "update operator_request set leased_until = "
+                  + longAgo
+                  + ", created_at = "
+                  + longAgo);
+          assertThat(rows.claim(handle, "old", "worker", false)).isFalse();
+        });
     assertThat(requests.open()).isEmpty();
     assertThat(requests.find("old").orElseThrow().state())
         .isEqualTo(RequestProgress.State.ABANDONED);
@@ -189,13 +185,12 @@ class BulkRedriveTest {
   }
 
   private void handlerRejects(String... groups) {
-    fixture.handlerDoes(
-        (message, handle) -> {
-          if (List.of(groups).contains(message.messageGroup())) {
-            throw new RejectedMessageException(message.messageGroup() + " has no currency");
-          }
-          return Optional.empty();
-        });
+    fixture.handlerDoes((message, handle) -> {
+      if (List.of(groups).contains(message.messageGroup())) {
+        throw new RejectedMessageException(message.messageGroup() + " has no currency");
+      }
+      return Optional.empty();
+    });
   }
 
   private List<String> parked() {

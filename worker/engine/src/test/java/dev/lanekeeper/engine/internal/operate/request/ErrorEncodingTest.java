@@ -97,10 +97,9 @@ class ErrorEncodingTest {
   }
 
   private void handlerThrows(String error) {
-    fixture.handlerDoes(
-        (message, handle) -> {
-          throw new IllegalStateException(error);
-        });
+    fixture.handlerDoes((message, handle) -> {
+      throw new IllegalStateException(error);
+    });
   }
 
   private String errorOfHeld(String group) {

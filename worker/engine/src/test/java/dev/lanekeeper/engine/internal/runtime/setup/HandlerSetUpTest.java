@@ -88,11 +88,10 @@ class HandlerSetUpTest {
       Set<String> attempts = new HashSet<>();
       await()
           .atMost(Duration.ofMinutes(1))
-          .until(
-              () -> {
-                attempts.addAll(TestDatabases.query(database.reading(), waitingSince));
-                return attempts.size() > 1;
-              });
+          .until(() -> {
+            attempts.addAll(TestDatabases.query(database.reading(), waitingSince));
+            return attempts.size() > 1;
+          });
       first.commit();
 
       assertThat(second).succeedsWithin(Duration.ofMinutes(1));
@@ -155,14 +154,13 @@ class HandlerSetUpTest {
     String set = isPostgres ? "set shop.tenant = 7" : "set @tenant = 7";
     String tenant = isPostgres ? "cast(current_setting('shop.tenant', true) as int)" : "@tenant";
     try (Database database = TestDatabases.create(product)) {
-      assertThatThrownBy(
-              () ->
-                  setUp(
-                      database,
-                      set,
-                      CREATE,
-                      "insert into sales values (" + tenant + ")",
-                      "create tabel x"))
+      assertThatThrownBy(() ->
+              setUp(
+                  database,
+                  set,
+                  CREATE,
+                  "insert into sales values (" + tenant + ")",
+                  "create tabel x"))
           .hasMessageContaining("create tabel x");
 
       assertThat(TestDatabases.query(database.reading(), "select id from sales"))
@@ -272,11 +270,10 @@ class HandlerSetUpTest {
       database.jdbi().useHandle(handle -> List.of(CREATE, index).forEach(handle::execute));
       database
           .jdbi()
-          .useHandle(
-              handle ->
-                  handle.execute(
-                      "update pg_index set indisvalid = ? where indexrelid = to_regclass('by_id')",
-                      isFinished));
+          .useHandle(handle ->
+              handle.execute(
+                  "update pg_index set indisvalid = ? where indexrelid = to_regclass('by_id')",
+                  isFinished));
       assertRunsBesideAWriter(database, CREATE, index);
     }
   }
@@ -316,20 +313,16 @@ class HandlerSetUpTest {
       setUp(database, CREATE, "create table booking (id int)", function, trigger);
       latch.begin().execute("select pg_advisory_xact_lock(7)");
       var start =
-          inNewThread(
-              () ->
-                  setUp(
-                      database,
-                      "drop trigger book on sales",
-                      "select pg_advisory_xact_lock(7)",
-                      trigger));
+          inNewThread(() ->
+              setUp(
+                  database,
+                  "drop trigger book on sales",
+                  "select pg_advisory_xact_lock(7)",
+                  trigger));
       await().until(() -> waitingSessions(database) == 1);
       var sale =
-          inNewThread(
-              () ->
-                  database
-                      .jdbi()
-                      .useHandle(handle -> handle.execute("insert into sales values (1)")));
+          inNewThread(() ->
+              database.jdbi().useHandle(handle -> handle.execute("insert into sales values (1)")));
       await().until(() -> sale.isDone() || waitingSessions(database) == 2);
       latch.commit();
 
@@ -376,9 +369,8 @@ class HandlerSetUpTest {
                 .limit(count)
                 .toArray(CompletableFuture<?>[]::new));
     await()
-        .until(
-            () ->
-                TestDatabases.query(database.reading(), "select id from sales").size() > 2 * count);
+        .until(() ->
+            TestDatabases.query(database.reading(), "select id from sales").size() > 2 * count);
     return writers;
   }
 
@@ -386,12 +378,11 @@ class HandlerSetUpTest {
     while (isSelling.get()) {
       database
           .jdbi()
-          .useTransaction(
-              sale -> {
-                sale.execute("insert into stock values (1)");
-                sale.execute("select pg_sleep(random() / 50)");
-                sale.execute("insert into sales values (txid_current())");
-              });
+          .useTransaction(sale -> {
+            sale.execute("insert into stock values (1)");
+            sale.execute("select pg_sleep(random() / 50)");
+            sale.execute("insert into sales values (txid_current())");
+          });
     }
   }
 
@@ -465,10 +456,8 @@ class HandlerSetUpTest {
               inNewThread(() -> writeSlowly(application, "accounts", "refunds", isWriting)));
       try {
         await()
-            .until(
-                () ->
-                    !TestDatabases.query(database.reading(), "select 1 from sales, refunds")
-                        .isEmpty());
+            .until(() ->
+                !TestDatabases.query(database.reading(), "select 1 from sales, refunds").isEmpty());
 
         setUp(database, tables.stream().map(table -> "truncate " + table).toArray(String[]::new));
       } finally {
@@ -517,11 +506,9 @@ class HandlerSetUpTest {
     try (Database database = TestDatabases.create(DatabaseProduct.POSTGRESQL)) {
       setUp(database, "create sequence tries");
 
-      assertThatThrownBy(
-              () ->
-                  setUp(
-                      database,
-                      "do 'begin perform nextval(''tries''); raise deadlock_detected; end'"))
+      assertThatThrownBy(() ->
+              setUp(
+                  database, "do 'begin perform nextval(''tries''); raise deadlock_detected; end'"))
           .isInstanceOfSatisfying(
               ProgramException.class,
               failure -> assertThat(failure.category()).isEqualTo(ErrorCategory.UNAVAILABLE));
@@ -553,20 +540,14 @@ class HandlerSetUpTest {
       writer.begin().execute("insert into stock values (1)");
       String slowOnce = "select pg_sleep(2.5) where not exists (select from sales)";
       var start =
-          inNewThread(
-              () ->
-                  setUp(
-                      database,
-                      "alter table sales drop if exists old",
-                      slowOnce,
-                      "truncate stock"));
+          inNewThread(() ->
+              setUp(database, "alter table sales drop if exists old", slowOnce, "truncate stock"));
       await()
-          .until(
-              () ->
-                  !TestDatabases.query(
-                          database.reading(),
-                          "select pid from pg_stat_activity where datname = current_database() and wait_event = 'PgSleep'")
-                      .isEmpty());
+          .until(() ->
+              !TestDatabases.query(
+                      database.reading(),
+                      "select pid from pg_stat_activity where datname = current_database() and wait_event = 'PgSleep'")
+                  .isEmpty());
 
       writer.execute("insert into sales values (1)");
       writer.commit();
@@ -813,12 +794,11 @@ class HandlerSetUpTest {
   private static void assertRunsBesideAWriter(Database database, String... statements) {
     database
         .jdbi()
-        .useTransaction(
-            writer -> {
-              writer.execute("insert into sales values (1)");
-              assertThat(inNewThread(() -> setUp(database, statements)))
-                  .succeedsWithin(database.sessionSettings().lockTimeout());
-            });
+        .useTransaction(writer -> {
+          writer.execute("insert into sales values (1)");
+          assertThat(inNewThread(() -> setUp(database, statements)))
+              .succeedsWithin(database.sessionSettings().lockTimeout());
+        });
   }
 
   /** Avoids the common pool, which has only one thread on two cores. */
