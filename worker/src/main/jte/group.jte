@@ -86,7 +86,7 @@
     <h2>History</h2>
     <p><a href="${Links.find(detail.group().key().name())}">Show its messages</a></p>
     <ol class="history" reversed>
-      @for(Timeline.Entry entry : Text.newestFirst(history.entries()))
+      @for(Timeline.Entry entry : history.entries().reversed())
         <li><time datetime="${Text.isoTime(entry.firstAt())}">${Text.time(entry.firstAt())}</time>
           <div><strong>${Text.humanize(entry.event())}</strong>@if(entry.times() > 1) ${entry.times()} times@endif
           @if(entry.sequence().isPresent()) sequence ${entry.sequence().getAsLong()}@endif

@@ -61,7 +61,7 @@ final class IsolationChart {
         "How long healthy groups wait when other groups misbehave",
         format(
             "p99 latency. %s, %d queues, %d messages a second. Shorter is better.",
-            Deployment.displayName(shown.get(0).product()),
+            Deployment.displayName(shown.getFirst().product()),
             IsolationSeries.QUEUES,
             IsolationSeries.MESSAGES_PER_SECOND),
         y,
@@ -74,7 +74,7 @@ final class IsolationChart {
    * measured database.
    */
   private static List<Deployment> shownDeployments(List<Deployment> all) {
-    DatabaseProduct product = all.get(0).product();
+    DatabaseProduct product = all.getFirst().product();
     Optional<Deployment> lanekeeper =
         all.stream()
             .filter(each -> each.product() == product && each.subject().isLanekeeper())

@@ -140,7 +140,7 @@ record LiveSeries(
         new Table(
             "PostgreSQL | processor time ÷ FIFO listener | µs in consumer | in broker"
                 + " | in database | p50, ms | p99, ms");
-    Row listener = rows.get(0);
+    Row listener = rows.getFirst();
     for (Row row : rows) {
       List<Double> ratios =
           Table.paired(row.micros(Drain::cpu), listener.micros(Drain::cpu), (a, b) -> a / b);

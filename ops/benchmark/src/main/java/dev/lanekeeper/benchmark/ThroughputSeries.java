@@ -97,7 +97,7 @@ record ThroughputSeries(
         tables.append(table(result)).append('\n');
         warmUps.addAll(result.warmUps);
         check(result);
-        if (product == products.get(0) && loads.contains(Load.CLEAN)) {
+        if (product == products.getFirst() && loads.contains(Load.CLEAN)) {
           Files.createDirectories(folder);
           Files.writeString(folder.resolve("throughput.svg"), chart(result));
         }

@@ -123,7 +123,7 @@ final class WorkerSet implements AutoCloseable {
               + " of "
               + target
               + ": "
-              + processes.get(0).logTail());
+              + processes.getFirst().logTail());
     }
   }
 

@@ -36,7 +36,7 @@ final class Catalog {
 
   Catalog(List<BrokerController> brokers, Optional<ProxyRouteWaiter> servedRoutes) {
     this.brokers = brokers;
-    this.first = brokers.get(0);
+    this.first = brokers.getFirst();
     this.servedRoutes = servedRoutes;
   }
 

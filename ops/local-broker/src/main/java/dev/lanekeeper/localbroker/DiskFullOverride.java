@@ -18,7 +18,7 @@ final class DiskFullOverride implements PutMessageHook {
   }
 
   static void install(MessageStore store) {
-    store.getPutMessageHookList().add(0, new DiskFullOverride(store));
+    store.getPutMessageHookList().addFirst(new DiskFullOverride(store));
   }
 
   @Override

@@ -51,6 +51,6 @@ record Ports(int grpc, OptionalInt remoting, int namesrv, List<BrokerNode> broke
 
   /** Returns the address of the first broker. */
   String brokerAddress() {
-    return brokers.get(0).address();
+    return brokers.getFirst().address();
   }
 }

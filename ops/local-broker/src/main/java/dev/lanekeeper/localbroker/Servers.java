@@ -34,7 +34,7 @@ final class Servers implements Closeable {
       return new Catalog(controllers, Optional.empty());
     }
 
-    Proxy proxy = add(Proxy.start(folder, ports, brokers.get(0), options));
+    Proxy proxy = add(Proxy.start(folder, ports, brokers.getFirst(), options));
     return new Catalog(controllers, Optional.of(new ProxyRouteWaiter(proxy.processor(), ports)));
   }
 

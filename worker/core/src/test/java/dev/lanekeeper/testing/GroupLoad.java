@@ -27,7 +27,7 @@ public final class GroupLoad implements AutoCloseable {
           sorted.size() * 1e9 / length.toNanos(),
           Duration.ofNanos(sorted.get(sorted.size() / 2)),
           Duration.ofNanos(sorted.get(sorted.size() * 99 / 100)),
-          Duration.ofNanos(sorted.get(sorted.size() - 1)));
+          Duration.ofNanos(sorted.getLast()));
     }
 
     /** Returns the measurement with the median throughput. */

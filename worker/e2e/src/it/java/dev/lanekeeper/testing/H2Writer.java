@@ -32,7 +32,7 @@ public final class H2Writer {
 
   private static void write(ProcessingFixture fixture, String group, boolean printsProgress) {
     List<String> known = fixture.effects(group);
-    long sequence = known.isEmpty() ? 0 : Long.parseLong(known.get(known.size() - 1));
+    long sequence = known.isEmpty() ? 0 : Long.parseLong(known.getLast());
     while (true) {
       if (printsProgress) {
         System.out.println(sequence);

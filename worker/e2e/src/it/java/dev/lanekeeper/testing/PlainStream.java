@@ -75,7 +75,7 @@ public final class PlainStream implements AutoCloseable {
     String id = "event-" + sends.size();
     sent.computeIfAbsent(group, added -> new ArrayList<>()).add(id);
     sends.add(() -> sender.sendPlain(group, id, tag, steps));
-    sends.get(sends.size() - 1).run();
+    sends.getLast().run();
   }
 
   /** Sends a message that must not be applied. */

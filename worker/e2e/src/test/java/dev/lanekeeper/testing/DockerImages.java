@@ -32,7 +32,7 @@ public final class DockerImages {
         | DockerClientException
         | ConditionTimeoutException failure) {
       List<Throwable> causes = Causes.of(failure);
-      Throwable cause = causes.get(causes.size() - 1);
+      Throwable cause = causes.getLast();
       // Testcontainers repeats a pull for two minutes if the engine cannot reach its registry.
       String reason =
           cause instanceof ConditionTimeoutException

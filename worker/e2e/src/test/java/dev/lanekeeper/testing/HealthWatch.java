@@ -65,7 +65,7 @@ public final class HealthWatch implements AutoCloseable {
   }
 
   private synchronized void recordChange(List<Boolean> changes, boolean state) {
-    if (changes.isEmpty() || changes.get(changes.size() - 1) != state) {
+    if (changes.isEmpty() || changes.getLast() != state) {
       changes.add(state);
     }
   }
@@ -86,11 +86,11 @@ public final class HealthWatch implements AutoCloseable {
   }
 
   public synchronized boolean isReady() {
-    return readiness.get(readiness.size() - 1);
+    return readiness.getLast();
   }
 
   public synchronized boolean isAlive() {
-    return liveness.get(liveness.size() - 1);
+    return liveness.getLast();
   }
 
   /** Returns the sum of the metric samples whose line starts with the prefix. */

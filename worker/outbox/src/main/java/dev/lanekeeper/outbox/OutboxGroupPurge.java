@@ -95,7 +95,7 @@ final class OutboxGroupPurge {
     handle.useTransaction(transaction ->
         page.stream().filter(Group::isIdle).forEach(group -> purge(transaction, group)));
     boolean hasMore = page.size() == OutboxPurge.CHUNK_SIZE;
-    position = hasMore ? page.get(page.size() - 1).messageGroup() : "";
+    position = hasMore ? page.getLast().messageGroup() : "";
     return hasMore;
   }
 

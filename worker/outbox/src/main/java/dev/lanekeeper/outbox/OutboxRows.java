@@ -106,7 +106,7 @@ record OutboxRows(String topic) {
     List<OutboxRow> readyRows = new ArrayList<>();
     for (List<OutboxRow> group : groups.values()) {
       group.sort(Comparator.comparingLong(OutboxRow::sequence));
-      long next = group.get(0).lastSent() + 1;
+      long next = group.getFirst().lastSent() + 1;
       for (OutboxRow row : group) {
         if (row.sequence() == next) {
           readyRows.add(row);

@@ -244,7 +244,7 @@ public final class Relay {
       if (!readyRows.isEmpty() || page.isEmpty() || stop.isRequested()) {
         return readyRows;
       }
-      after = page.get(page.size() - 1).number();
+      after = page.getLast().number();
     }
   }
 
@@ -256,7 +256,7 @@ public final class Relay {
             .toList();
     // A stopping relay does not retry, so its failures may be harmless.
     if (!errors.isEmpty() && !stop.isRequested()) {
-      failedSends.add(errors.size(), errors.get(errors.size() - 1));
+      failedSends.add(errors.size(), errors.getLast());
     }
   }
 

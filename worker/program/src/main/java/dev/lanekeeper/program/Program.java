@@ -77,7 +77,8 @@ public final class Program {
       return version;
     }
     if (!settings.problems().isEmpty()) {
-      throw new ParameterException(last.commandSpec().commandLine(), settings.problems().get(0));
+      throw new ParameterException(
+          last.commandSpec().commandLine(), settings.problems().getFirst());
     }
     PrintWriter err = last.commandSpec().commandLine().getErr();
     settings.warnings().forEach(warning -> err.println("warning: " + warning));

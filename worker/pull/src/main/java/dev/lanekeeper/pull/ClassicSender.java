@@ -127,7 +127,7 @@ final class ClassicSender implements MessageSender {
 
   private static ClassifiedException classify(Throwable failure) {
     List<Throwable> causes = Causes.of(failure);
-    Throwable root = causes.get(causes.size() - 1);
+    Throwable root = causes.getLast();
     String reason = String.valueOf(root.getMessage()).lines().findFirst().orElse("");
     return new ClassifiedException(
         kindOf(root, reason), "sending to the broker failed: " + reason, failure);

@@ -65,7 +65,7 @@ record QueueCursor(String topic, BrokerQueue queue, QueueHistory history) {
       throws IOException, InterruptedException {
     List<MessageExt> messages = result.getMsgFoundList();
     long next = result.getNextBeginOffset();
-    Position end = messages.isEmpty() ? start : Position.after(messages.get(messages.size() - 1));
+    Position end = messages.isEmpty() ? start : Position.after(messages.getLast());
     if (end.offset() != next) {
       end = new Position(next, queue.lookUp(next - 1).bookmark());
     }
@@ -85,7 +85,8 @@ record QueueCursor(String topic, BrokerQueue queue, QueueHistory history) {
     }
     Duration pause =
         Duration.between(
-            start.previous().get().storedAt(), PulledMessages.bookmark(messages.get(0)).storedAt());
+            start.previous().get().storedAt(),
+            PulledMessages.bookmark(messages.getFirst()).storedAt());
     return !pause.isNegative() && pause.compareTo(MIN_RECOVERY_TIME) < 0;
   }
 

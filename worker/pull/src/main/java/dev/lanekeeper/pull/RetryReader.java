@@ -75,7 +75,7 @@ final class RetryReader {
       dispatcher.sawConcurrentListener();
     }
     List<MessageExt> found = page.getMsgFoundList();
-    if (found.isEmpty() || !isSubscribed(found.get(0))) {
+    if (found.isEmpty() || !isSubscribed(found.getFirst())) {
       return;
     }
     hasBacklog = true;

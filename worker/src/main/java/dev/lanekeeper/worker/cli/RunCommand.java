@@ -120,7 +120,7 @@ final class RunCommand extends ProgramCommand implements ValidatingCommand {
     if (logging.format() == LogFormat.JSON) {
       Logs.asJson(
           topics.size() == 1
-              ? Map.of("topic", topics.get(0).topic(), "consumer_group", receive.group())
+              ? Map.of("topic", topics.getFirst().topic(), "consumer_group", receive.group())
               : Map.of("consumer_group", receive.group()));
     }
     try (Tracing tracing = Tracing.open("lanekeeper-worker", SPAN_EXPORT_TIMEOUT, System.getenv());
@@ -143,9 +143,9 @@ final class RunCommand extends ProgramCommand implements ValidatingCommand {
             topics.size() == 1,
             CoreSettings.ONE_AT_A_TIME
                 + " needs one --topic, because topics run in parallel; start a worker for each")
-        .collect(() -> topics.get(0).checkStrictMode(source))
+        .collect(() -> topics.getFirst().checkStrictMode(source))
         .throwIfAny();
-    return List.of(topics.get(0).inStrictMode());
+    return List.of(topics.getFirst().inStrictMode());
   }
 
   @Override

@@ -141,7 +141,7 @@ final class WorkerProcess implements Host {
             jar.path());
       }
       Optional<ProgramException> databaseFailure = database.permanentFailure();
-      Deadline deadline = workers.get(0).beginStop();
+      Deadline deadline = workers.getFirst().beginStop();
       boolean drained = engine.stop();
       new DatabaseShutdown(database).close(drained, deadline.remainingMinus(Duration.ZERO));
       log.info("the database is closed; closing the port {}", http.port());

@@ -80,7 +80,7 @@ final class Form {
 
   Map<String, String> all() {
     Map<String, String> fields = new HashMap<>();
-    request.formParamMap().forEach((name, values) -> fields.put(name, values.get(0)));
+    request.formParamMap().forEach((name, values) -> fields.put(name, values.getFirst()));
     return fields;
   }
 }

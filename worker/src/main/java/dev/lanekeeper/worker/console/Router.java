@@ -90,7 +90,7 @@ final class Router implements AutoCloseable {
     renderer.show(
         request,
         "consumers",
-        renderer.layout(request, "Consumer groups", statuses.get(0).now(), Optional.empty()),
+        renderer.layout(request, "Consumer groups", statuses.getFirst().now(), Optional.empty()),
         Map.of("statuses", statuses, "outbox", consumers.outbox(), "labels", labels));
   }
 
@@ -124,7 +124,7 @@ final class Router implements AutoCloseable {
     } else {
       redirect(
           request,
-          Links.consumerPath(consumers.statuses().get(0).consumerGroup())
+          Links.consumerPath(consumers.statuses().getFirst().consumerGroup())
               + Links.currentPage(request));
     }
   }

@@ -9,8 +9,6 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 
@@ -99,13 +97,6 @@ public final class Text {
         Reason.REORDERED,
         Reason.PARTLY_APPLIED,
         Reason.UNKNOWN_EFFECT);
-  }
-
-  /** Returns a reversed copy of a chronological list. */
-  public static <T> List<T> newestFirst(List<T> events) {
-    List<T> reversed = new ArrayList<>(events);
-    Collections.reverse(reversed);
-    return reversed;
   }
 
   /** Replaces the hyphens and underscores of a label with spaces. */

@@ -118,7 +118,7 @@ record HandlerCandidate(
                 "handler '%s' is in several jars: %s. %s is in use; leave only one release in the folder",
                 name,
                 jars.stream().map(Path::toString).collect(Collectors.joining(", ")),
-                jars.get(0)))
+                jars.getFirst()))
         .map(text ->
             new HandlerWarning(
                 text,

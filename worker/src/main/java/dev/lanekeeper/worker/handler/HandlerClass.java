@@ -136,7 +136,7 @@ final class HandlerClass implements HandlerProvider {
       throw new IllegalStateException(
           "several of its constructors fit equally; leave only one of " + constructors);
     }
-    Constructor<?> constructor = constructors.get(0);
+    Constructor<?> constructor = constructors.getFirst();
     constructor.setAccessible(true);
     Object[] arguments =
         Stream.of(constructor.getParameterTypes())

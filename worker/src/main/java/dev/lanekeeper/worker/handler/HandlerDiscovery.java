@@ -120,7 +120,7 @@ final class HandlerDiscovery implements AutoCloseable {
               name,
               list(named)));
     }
-    return named.get(0);
+    return named.getFirst();
   }
 
   private String adviceForUnknown(String name, List<HandlerCandidate> known) {

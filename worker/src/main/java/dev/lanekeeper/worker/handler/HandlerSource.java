@@ -62,7 +62,7 @@ record HandlerSource(Path file) {
           "exactly one top-level class must implement MessageHandler; found: "
               + handlers.stream().map(HandlerClass::name).sorted().toList());
     }
-    return handlers.get(0).candidate(compiled.code());
+    return handlers.getFirst().candidate(compiled.code());
   }
 
   private ProgramException invalid(String reason) {

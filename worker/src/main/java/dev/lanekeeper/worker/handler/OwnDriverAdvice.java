@@ -47,7 +47,7 @@ final class OwnDriverAdvice implements BatchInterceptor {
   /** Reads only the root cause, because wrappers quote the class of any exception of the driver. */
   private static boolean namesDriverClass(Exception failure) {
     List<Throwable> causes = Causes.of(failure);
-    return String.valueOf(causes.get(causes.size() - 1).getMessage())
+    return String.valueOf(causes.getLast().getMessage())
         .replace(QUOTED_DATABASE_ERROR, "")
         .contains(SharedClassLoader.POSTGRES_DRIVER);
   }

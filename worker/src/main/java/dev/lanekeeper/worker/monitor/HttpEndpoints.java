@@ -147,7 +147,7 @@ public final class HttpEndpoints implements AutoCloseable {
             .filter(passes.negate())
             .findFirst()
             .or(() -> workers.stream().filter(health -> !health.isTakingMessages()).findFirst())
-            .orElse(workers.get(0));
+            .orElse(workers.getFirst());
     return MonitoringResponse.probe(passes.test(worst), worst.json());
   }
 

@@ -50,7 +50,7 @@ public final class MessageLogContext implements BatchInterceptor {
   @Override
   public void interceptBatch(List<Message> messages, Invocation next) throws Exception {
     if (messages.size() == 1) {
-      intercept(messages.get(0), next);
+      intercept(messages.getFirst(), next);
     } else {
       next.proceed();
     }

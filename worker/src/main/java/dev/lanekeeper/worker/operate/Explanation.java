@@ -96,7 +96,7 @@ public final class Explanation {
         advice.option("More may follow; 'find' lists them.");
       }
       events
-          .get(0)
+          .getFirst()
           .problem()
           .ifPresent(problem ->
               advice.option(BodyText.escape("Error of topic " + topic + ": " + problem)));

@@ -46,7 +46,7 @@ public final class Gaps {
   }
 
   public boolean isSingleNumber() {
-    return gaps.size() == 1 && gaps.get(0).first() == gaps.get(0).last();
+    return gaps.size() == 1 && gaps.getFirst().first() == gaps.getFirst().last();
   }
 
   /** Returns a text such as "2, 3 and 7 to 20". */

@@ -6,7 +6,6 @@ import dev.lanekeeper.core.store.group.GroupEvent;
 import dev.lanekeeper.worker.store.Timeline;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -47,8 +46,7 @@ public final class HistoryReport {
   public History of(GroupKey key, int limit) {
     List<Timeline.Entry> newest = jdbi.withHandle(handle -> timeline.last(handle, key, limit + 1));
     boolean isComplete = newest.size() <= limit;
-    List<Timeline.Entry> entries = new ArrayList<>(isComplete ? newest : newest.subList(0, limit));
-    Collections.reverse(entries);
+    List<Timeline.Entry> entries = (isComplete ? newest : newest.subList(0, limit)).reversed();
     return new History(key, withArrivalsFirst(entries, isComplete), isComplete);
   }
 

@@ -41,7 +41,7 @@ public record KnownGroups(Jdbi jdbi) {
             .map(ConsumerNames::groupOf)
             .distinct()
             .toList();
-    return known.size() == 1 ? Optional.of(known.get(0)) : Optional.empty();
+    return known.size() == 1 ? Optional.of(known.getFirst()) : Optional.empty();
   }
 
   /** Returns a note that lists other consumer groups, if this one has no message groups. */
@@ -89,7 +89,7 @@ public record KnownGroups(Jdbi jdbi) {
             + name
             + "; choose one with --topic "
             + String.join(" or ", topics));
-    return new GroupKey(consumerGroup, topics.get(0), name);
+    return new GroupKey(consumerGroup, topics.getFirst(), name);
   }
 
   /**

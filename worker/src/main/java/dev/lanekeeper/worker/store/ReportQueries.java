@@ -235,11 +235,11 @@ public record ReportQueries(Jdbi jdbi, String consumerGroup) {
   private record DeferredError(String topic, String messageGroup, String lastError) {}
 
   public boolean hasGroups() {
-    return list(Boolean.class, HAS_ROWS, Map.of()).get(0);
+    return list(Boolean.class, HAS_ROWS, Map.of()).getFirst();
   }
 
   public boolean hasParkedGroups() {
-    return list(Boolean.class, HAS_PARKED, Map.of()).get(0);
+    return list(Boolean.class, HAS_PARKED, Map.of()).getFirst();
   }
 
   /** Returns the topics that have a message group of this name. */

@@ -27,7 +27,7 @@ final class Comparison {
    *     the same inbox row and group row
    */
   static List<Finding> of(Receipt receipt, List<MessageRecord> records) {
-    MessageRecord first = records.get(0);
+    MessageRecord first = records.getFirst();
     Optional<HeldEntry> discarded = discarded(records);
     boolean isApplied = first.inbox().filter(known -> known.fate() == Fate.APPLIED).isPresent();
     if (discarded.isPresent() && !isApplied) {

@@ -84,7 +84,7 @@ public final class Verification {
     Map<Receipt, List<MessageRecord>> records = findChunk();
     for (Receipt receipt : chunk) {
       List<MessageRecord> rows = requireNonNull(records.get(receipt));
-      if (rows.get(0).isMissing()) {
+      if (rows.getFirst().isMissing()) {
         keys.requireComplete(receipt);
       }
       List<Finding> found = Comparison.of(receipt, rows);
@@ -92,7 +92,9 @@ public final class Verification {
       // Copies of an event are different messages if the workers tell them apart by message id.
       long[] key =
           digest.of(
-              receipt.dedupKey().source(), receipt.dedupKey().id(), keys.of(receipt).get(0).id());
+              receipt.dedupKey().source(),
+              receipt.dedupKey().id(),
+              keys.of(receipt).getFirst().id());
       messages.add(key[0], key[1], VerificationTotals.bits(found));
     }
   }
@@ -104,9 +106,9 @@ public final class Verification {
     for (int choice = 0; !open.isEmpty(); choice++) {
       List<Receipt> missing = new ArrayList<>();
       for (List<MessageRecord> rows : find(open, choice)) {
-        Receipt receipt = open.get(rows.get(0).number());
+        Receipt receipt = open.get(rows.getFirst().number());
         records.put(receipt, rows);
-        if (rows.get(0).isMissing() && choice + 1 < keys.of(receipt).size()) {
+        if (rows.getFirst().isMissing() && choice + 1 < keys.of(receipt).size()) {
           missing.add(receipt);
         }
       }

@@ -33,7 +33,7 @@ class EventIdTest {
     park(eventId);
     park("next");
     List<String> commands = groups("explain A").shownCommands();
-    String skip = commands.get(commands.size() - 1);
+    String skip = commands.getLast();
 
     assertThat(CommandRun.pasted(REJECTING, skip).exitCode()).isZero();
     fixture.drain("A");

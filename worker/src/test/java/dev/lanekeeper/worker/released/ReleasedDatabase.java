@@ -45,7 +45,7 @@ record ReleasedDatabase(String version) {
   static Stream<Arguments> since(String first, DatabaseProduct... products) {
     List<String> all = VERSIONS.subList(VERSIONS.indexOf(first), VERSIONS.size());
     List<String> selected =
-        TestOptions.tier() == TestOptions.Tier.CI ? List.of(first, all.get(all.size() - 1)) : all;
+        TestOptions.tier() == TestOptions.Tier.CI ? List.of(first, all.getLast()) : all;
     return Stream.of(products)
         .flatMap(product ->
             (product == DatabaseProduct.POSTGRESQL ? all : selected)

@@ -94,7 +94,7 @@ class TestConsumerIT {
     BatchHandler handler =
         (messages, handle) -> {
           batches.add(messages.stream().map(message -> message.sequence().getAsLong()).toList());
-          if (batches.get(batches.size() - 1).contains(4L)) {
+          if (batches.getLast().contains(4L)) {
             throw new RejectedMessageException("no");
           }
         };

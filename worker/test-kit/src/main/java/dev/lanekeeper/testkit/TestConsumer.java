@@ -128,7 +128,7 @@ public final class TestConsumer {
    * @throws IllegalStateException if a worker would keep waiting for the database or a service
    */
   public DeliveryResult deliver(TestMessage message) {
-    return deliverAll(List.of(message)).get(0);
+    return deliverAll(List.of(message)).getFirst();
   }
 
   /**
@@ -141,7 +141,7 @@ public final class TestConsumer {
     List<Envelope> waiting = new ArrayList<>(messages.stream().map(this::takeEnvelope).toList());
     List<DeliveryResult> results = new ArrayList<>();
     while (!waiting.isEmpty()) {
-      int maxBatch = waiting.get(0).maxBatch();
+      int maxBatch = waiting.getFirst().maxBatch();
       List<Envelope> batch =
           waiting.stream()
               .takeWhile(message -> message.maxBatch() == maxBatch)

@@ -36,7 +36,7 @@ record MachineUsage(
     }
 
     static MachineTime now() throws IOException {
-      return parse(Files.readAllLines(PROC.resolve("stat")).get(0));
+      return parse(Files.readAllLines(PROC.resolve("stat")).getFirst());
     }
   }
 

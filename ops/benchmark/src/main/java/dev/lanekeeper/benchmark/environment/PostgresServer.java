@@ -34,7 +34,7 @@ final class PostgresServer implements DatabaseServer {
             .setServerConfig("track_commit_timestamp", "on");
     DURABILITY_SETTINGS.forEach(setting -> builder.setServerConfig(setting, "on"));
     EmbeddedPostgres started = builder.start();
-    long pid = Long.parseLong(Files.readAllLines(data.resolve("postmaster.pid")).get(0));
+    long pid = Long.parseLong(Files.readAllLines(data.resolve("postmaster.pid")).getFirst());
     PostgresServer server = new PostgresServer(started, ProcessHandle.of(pid).orElseThrow());
     for (String setting : DURABILITY_SETTINGS) {
       if (!server.show(setting).equals("on")) {

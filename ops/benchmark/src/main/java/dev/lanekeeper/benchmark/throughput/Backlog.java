@@ -61,7 +61,7 @@ public final class Backlog implements AutoCloseable {
             .forEach(batch::add);
       }
       if (random.nextInt(BATCHES_PER_DUPLICATE) == 0) {
-        batch.add(batch.get(0));
+        batch.add(batch.getFirst());
       }
       producer.send(batch, queue);
     }

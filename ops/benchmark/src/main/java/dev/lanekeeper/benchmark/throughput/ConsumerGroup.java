@@ -294,7 +294,7 @@ public final class ConsumerGroup implements AutoCloseable {
 
   /** Returns the heap of the first process after a full garbage collection. */
   public double liveHeapMib() throws IOException, InterruptedException {
-    return processes.get(0).liveHeapMib();
+    return processes.getFirst().liveHeapMib();
   }
 
   /** Polls a condition, and throws if a process ends, or stalls. */
@@ -304,7 +304,7 @@ public final class ConsumerGroup implements AutoCloseable {
       processes.forEach(JavaProcess::requireAlive);
       if (System.nanoTime() - start > MAX_WAIT.toNanos()) {
         throw new IllegalStateException(
-            contender.label() + " has stalled: " + processes.get(0).logTail());
+            contender.label() + " has stalled: " + processes.getFirst().logTail());
       }
       TimeUnit.NANOSECONDS.sleep(interval.toNanos());
     }

@@ -72,7 +72,7 @@ public record Rollback(
     group.await(() -> group.table().countAfter(0) >= total(), POLL_INTERVAL);
     double seconds = (System.nanoTime() - start) / 1e9;
     group.verify();
-    return new Result(seconds, started.get(0).liveHeapMib());
+    return new Result(seconds, started.getFirst().liveHeapMib());
   }
 
   private int total() {

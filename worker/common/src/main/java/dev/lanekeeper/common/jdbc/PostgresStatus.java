@@ -99,7 +99,7 @@ public final class PostgresStatus {
     try {
       return executor.isEmpty()
           ? Optional.empty()
-          : Optional.of(executor.get(0).getDeclaredField("lockedFor"))
+          : Optional.of(executor.getFirst().getDeclaredField("lockedFor"))
               .filter(Field::trySetAccessible);
     } catch (NoSuchFieldException otherDriver) {
       return Optional.empty();
@@ -110,7 +110,7 @@ public final class PostgresStatus {
     try {
       return DRIVER.isEmpty()
           ? Optional.empty()
-          : Optional.of(DRIVER.get(0).getMethod(name, parameters));
+          : Optional.of(DRIVER.getFirst().getMethod(name, parameters));
     } catch (NoSuchMethodException oldDriver) {
       return Optional.empty();
     }

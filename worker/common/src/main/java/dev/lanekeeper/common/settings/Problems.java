@@ -46,13 +46,13 @@ public final class Problems {
    */
   public void throwIfAny() {
     if (found.size() == 1) {
-      throw found.get(0);
+      throw found.getFirst();
     }
     if (!found.isEmpty()) {
       boolean usage = found.stream().anyMatch(it -> it.category() == ErrorCategory.USAGE);
       ProgramException all =
           new ProgramException(
-              usage ? ErrorCategory.USAGE : found.get(0).category(),
+              usage ? ErrorCategory.USAGE : found.getFirst().category(),
               Phrase.join("\n", found.stream().map(ProgramException::phrase).toList()));
       found.forEach(all::addSuppressed);
       throw all;

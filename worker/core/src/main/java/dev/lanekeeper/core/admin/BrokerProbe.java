@@ -184,7 +184,7 @@ public final class BrokerProbe {
 
   private static String reason(Exception failure) {
     List<Throwable> causes = Causes.of(failure);
-    Throwable root = causes.get(causes.size() - 1);
+    Throwable root = causes.getLast();
     return Optional.ofNullable(root.getMessage())
         .flatMap(message -> message.lines().findFirst())
         .map(ClientFailure::withoutSystemCall)

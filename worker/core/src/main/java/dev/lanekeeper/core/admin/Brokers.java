@@ -273,7 +273,7 @@ public final class Brokers {
   }
 
   private static Endpoints.Address address(String text) {
-    return Endpoints.parse(text).addresses().get(0);
+    return Endpoints.parse(text).addresses().getFirst();
   }
 
   public static RemotingConnection.Response requireSuccess(RemotingConnection.Response response)

@@ -140,7 +140,7 @@ public record Offsets(String topic, String consumerGroup) {
    * @throws UnreadableMessageException if the broker refuses the request, or has no such entry
    */
   IndexEntry entry(RemotingConnection connection, int queue, long offset) throws IOException {
-    return entries(connection, queue, offset, 1).get(0);
+    return entries(connection, queue, offset, 1).getFirst();
   }
 
   /**

@@ -79,7 +79,7 @@ public final class RemotingConnection implements AutoCloseable {
       socket.startHandshake();
     } catch (IOException failure) {
       List<Throwable> causes = Causes.of(failure);
-      String reason = causes.get(causes.size() - 1).getMessage();
+      String reason = causes.getLast().getMessage();
       throw new IOException(
           ClientFailure.of(failure) == ClientFailure.UNTRUSTED
               ? "its certificate is not trusted (" + reason + ConnectionAdvice.CHECK_AUTHORITY

@@ -63,7 +63,7 @@ public record TopicRoute(
     queues.forEach(
         queue -> queue.getAcceptMessageTypesList().forEach(type -> types.add(type.name())));
     apache.rocketmq.v2.Endpoints target =
-        readable.isEmpty() ? queriedProxy : readable.get(0).getBroker().getEndpoints();
+        readable.isEmpty() ? queriedProxy : readable.getFirst().getBroker().getEndpoints();
     long unread =
         queues.stream()
             .filter(queue ->

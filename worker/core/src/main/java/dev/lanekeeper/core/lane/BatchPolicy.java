@@ -147,7 +147,7 @@ final class BatchPolicy {
   private void resize(int messages, HandlerClock.Usage usage, Outcome outcome) {
     if (usage.hasRunOut() || (ceiling < limits.largest() && usage.calls() >= ceiling)) {
       long fitting = affordable(HandlerClock.MAX_SHARED_TIME.dividedBy(2), usage.calls(), usage);
-      ceiling = (int) Math.max(1, Math.min(fitting, Math.min(2 * ceiling, limits.largest())));
+      ceiling = Math.clamp(Math.min(fitting, 2L * ceiling), 1, limits.largest());
     }
     // Duplicates reach no handler, so they say nothing about its speed.
     int handled =

@@ -127,7 +127,7 @@ public final class LaneScheduler {
 
   /** Submits messages in their order. All are in their lanes before the first one starts. */
   public Submission submit(List<Envelope> messages) {
-    return submitAll(List.of(messages)).get(0);
+    return submitAll(List.of(messages)).getFirst();
   }
 
   /** Submits the messages of several queues at once, so that they can share a transaction. */

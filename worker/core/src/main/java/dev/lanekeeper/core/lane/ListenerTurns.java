@@ -71,7 +71,7 @@ final class ListenerTurns {
 
   /** Runs a turn with one message. Returns false if that must take the general path. */
   boolean run(Lanes.Turn.Messages turn, HandlerSlot slot) {
-    Envelope message = turn.envelopes().get(0);
+    Envelope message = turn.envelopes().getFirst();
     if (!isPlain(message)) {
       return false;
     }

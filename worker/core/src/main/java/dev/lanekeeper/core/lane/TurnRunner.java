@@ -115,7 +115,7 @@ final class TurnRunner {
 
   private Outcome attempt(Lanes.Turn.Messages turn, HandlerSlot slot) {
     List<Envelope> batch = turn.envelopes();
-    if (batch.size() == 1 && !(throttle.awaitStart(slot) && batch.get(0).lease().isValid())) {
+    if (batch.size() == 1 && !(throttle.awaitStart(slot) && batch.getFirst().lease().isValid())) {
       return new Outcome.Unprocessed();
     }
     return processing.processor().process(batch, slot);

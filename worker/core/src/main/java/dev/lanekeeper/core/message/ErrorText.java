@@ -159,7 +159,7 @@ public final class ErrorText {
     if (cause != null && COMMIT.matcher(message).find()) {
       // Jdbi and Spring say only that the commit has failed. The database names the constraint.
       List<Throwable> causes = Causes.of(cause);
-      Throwable root = causes.get(causes.size() - 1);
+      Throwable root = causes.getLast();
       String reason = String.valueOf(root.getMessage()).lines().findFirst().orElse("");
       if (root instanceof SQLException && !message.contains(reason)) {
         return message + ": " + reason;

@@ -127,7 +127,7 @@ public final class KeyExpression {
 
   private static String join(List<String> values) {
     return values.size() == 1
-        ? values.get(0)
+        ? values.getFirst()
         : String.join(
             "/",
             values.stream().map(value -> value.replace("%", "%25").replace("/", "%2F")).toList());

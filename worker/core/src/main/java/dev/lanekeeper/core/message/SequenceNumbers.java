@@ -54,7 +54,7 @@ final class SequenceNumbers {
   static long read(KeyExpression rule, RawMessage raw, int min) {
     List<String> parts = rule.values(raw);
     if (parts.size() == 1) {
-      return parse(rule, parts.get(0), min);
+      return parse(rule, parts.getFirst(), min);
     }
     int[] bits = parts.size() == 2 ? BITS_OF_TWO_PARTS : BITS_OF_THREE_PARTS;
     long packed = 0;

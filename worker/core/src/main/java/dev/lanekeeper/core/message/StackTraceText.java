@@ -73,7 +73,7 @@ final class StackTraceText {
               .filter(StackTraceText::isApplication)
               .toList();
       for (String frame : frames) {
-        if (packageOf(frame).equals(packageOf(frames.get(frames.size() - 1)))) {
+        if (packageOf(frame).equals(packageOf(frames.getLast()))) {
           return exceptionClass(cause) + " at " + frame;
         }
       }
@@ -106,7 +106,7 @@ final class StackTraceText {
                     frame.getMethodName(),
                     frame.getFileName(),
                     frame.getLineNumber()));
-      } else if (!lines.get(lines.size() - 1).equals(OMITTED)) {
+      } else if (!lines.getLast().equals(OMITTED)) {
         lines.add(OMITTED);
       }
     }

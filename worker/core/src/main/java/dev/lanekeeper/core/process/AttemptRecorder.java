@@ -109,7 +109,8 @@ record AttemptRecorder(ProcessingScope scope, RetryPolicy retryPolicy, SuspectSl
   static void requireUnclaimed(Handle handle, List<Attempt> batch) {
     List<IncomingMessage> messages =
         batch.stream().filter(Attempt::mayBeCalledElsewhere).map(Attempt::incoming).toList();
-    if (messages.size() <= 1 || CallClaims.hasCall(handle, batch.get(0).key().consumerGroup())) {
+    if (messages.size() <= 1
+        || CallClaims.hasCall(handle, batch.getFirst().key().consumerGroup())) {
       messages.forEach(message -> requireUnclaimed(handle, message));
     }
   }

@@ -147,7 +147,7 @@ record BatchStore(BatchInbox batchInbox, GroupRules rules, GroupStore store, Inb
     }
     SettledOffsets.recordAll(
         handle,
-        all.get(0).key().consumerGroup(),
+        all.getFirst().key().consumerGroup(),
         all.stream().map(it -> it.incoming().raw()).toList());
     record Kind(String note, Optional<String> difference) {}
     Map<Kind, List<IncomingMessage>> alike = new LinkedHashMap<>();

@@ -80,7 +80,7 @@ final class CulpritSearch {
           return Optional.empty();
         }
         if (part.size() == 1) {
-          return Optional.of(part.get(0));
+          return Optional.of(part.getFirst());
         }
         rollBack(connection, before);
         suspects = part;

@@ -86,7 +86,7 @@ public final class Deferrals {
   }
 
   private boolean store(List<Request> requests, int maxPerGroup, boolean isClaimed) {
-    GroupKey first = requests.get(0).envelope().key();
+    GroupKey first = requests.getFirst().envelope().key();
     if (maxPerGroup != UNLIMITED
         && (totalMessages.get() >= (long) MAX_FULL_GROUPS * maxPerGroup
             || totalBytes.get() >= MAX_TOTAL_BYTES)) {

@@ -33,7 +33,7 @@ public record DeferredBacklog(List<DeferredGroup> groups, Map<GroupKey, Claims.S
   }
 
   public Duration oldest() {
-    return groups.isEmpty() ? Duration.ZERO : groups.get(0).oldest();
+    return groups.isEmpty() ? Duration.ZERO : groups.getFirst().oldest();
   }
 
   /**

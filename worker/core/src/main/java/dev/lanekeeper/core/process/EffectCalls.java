@@ -130,7 +130,7 @@ record EffectCalls(
     if (result instanceof StepResult.Proceed) {
       thread.slot().releaseConnection();
       try {
-        watchCall(attempt, claimed.get(0), thread);
+        watchCall(attempt, claimed.getFirst(), thread);
       } finally {
         thread.slot().acquireConnection();
       }

@@ -91,7 +91,7 @@ final class FailureHandler {
    * @param culprits the messages of a batch that are known to have caused the failure
    */
   Outcome outcome(List<Attempt> batch, Set<Attempt> culprits, Exception thrown) {
-    Attempt first = batch.get(0);
+    Attempt first = batch.getFirst();
     first.effect().ifPresent(effect -> pendingWrites.add(first.key(), () -> effects.record(first)));
     Exception failure = thrown;
     if (first.number() > 0) {

@@ -94,7 +94,7 @@ public record GapTimeout(Jdbi jdbi, Processing.Rules rules, GroupStore store) {
       }
     }
     if (!failures.isEmpty()) {
-      throw failures.get(0);
+      throw failures.getFirst();
     }
   }
 

@@ -119,7 +119,8 @@ public final class ListenerCalls {
     GroupOrder.removeDeferred(handle, finished);
     List<Attempt> applied = plan.toApply();
     if (!applied.isEmpty()) {
-      CommitGuard.of(handle).ifPresent(it -> it.expectApplied(handle, applied.get(0).incoming()));
+      CommitGuard.of(handle)
+          .ifPresent(it -> it.expectApplied(handle, applied.getFirst().incoming()));
     }
     List<Attempt> unclaimed = withoutEarlierClaims(handle, plan.next());
     List<Call> calls = unclaimed.stream().map(attempt -> new Call(attempt)).toList();

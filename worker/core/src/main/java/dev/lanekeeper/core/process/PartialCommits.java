@@ -47,7 +47,7 @@ record PartialCommits(Jdbi jdbi, GroupRules rules, GroupStore store, PendingWrit
                     wasCommitted.compareAndSet(
                         null,
                         jdbi.withHandle(
-                            handle -> INBOX.hasRowOf(handle, ofGroup.get(0).incoming())));
+                            handle -> INBOX.hasRowOf(handle, ofGroup.getFirst().incoming())));
                   }
                   if (Boolean.TRUE.equals(wasCommitted.get())) {
                     MessageTransaction.run(

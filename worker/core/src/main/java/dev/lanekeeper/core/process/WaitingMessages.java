@@ -57,7 +57,7 @@ public record WaitingMessages(
                 rows.stream()
                     .map(row -> crashes.deferred(key, row, deferred.isTakenOver()))
                     .toList(),
-                rows.isEmpty() ? Duration.ZERO : rows.get(0).message().retryIn()));
+                rows.isEmpty() ? Duration.ZERO : rows.getFirst().message().retryIn()));
   }
 
   /** Returns the next held message of a group that is not parked, paused or ended. */

@@ -38,7 +38,7 @@ final class BulkAcknowledger {
 
   /** Acknowledges the messages, and returns a result for each in the same order. */
   List<CompletableFuture<Void>> send(List<MessageView> messages) {
-    MessageViewImpl first = (MessageViewImpl) messages.get(0);
+    MessageViewImpl first = (MessageViewImpl) messages.getFirst();
     AckMessageRequest.Builder request =
         AckMessageRequest.newBuilder().setGroup(consumerGroup).setTopic(resource(first.getTopic()));
     for (MessageView message : messages) {

@@ -139,7 +139,7 @@ public final class PullDispatcher {
       return false;
     }
     events.received(messages.size());
-    RawMessage first = messages.get(0);
+    RawMessage first = messages.getFirst();
     warnOfQueueGroups(first);
     guard.delivered(first.queueOffset().orElseThrow(), first.bornAt());
     List<Envelope> deliveries = envelopes(messages, queue::isLocked, queue.past());
@@ -178,7 +178,7 @@ public final class PullDispatcher {
   public int dispatchRetries(List<RawMessage> messages, BooleanSupplier hasLease)
       throws InterruptedException {
     events.received(messages.size());
-    warnOfQueueGroups(messages.get(0));
+    warnOfQueueGroups(messages.getFirst());
     List<Envelope> deliveries = envelopes(messages, hasLease, CrashDetection.Past.MAY_BE_ATTEMPTED);
     Submission submission = lanes.submit(deliveries);
     while (!submission.hasEnded()) {

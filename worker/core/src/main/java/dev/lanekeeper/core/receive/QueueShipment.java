@@ -103,7 +103,7 @@ final class QueueShipment {
   List<Delivery> remove(int count) {
     List<Delivery> removed = new ArrayList<>();
     while (removed.size() < count) {
-      removed.add(accepted.isEmpty() ? refused.removeFirst() : accepted.remove(0));
+      removed.add(accepted.isEmpty() ? refused.removeFirst() : accepted.removeFirst());
     }
     snapshot = messages().toList();
     return removed;

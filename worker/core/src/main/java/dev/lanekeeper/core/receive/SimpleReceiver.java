@@ -89,7 +89,7 @@ public final class SimpleReceiver implements Receiver {
    */
   void start(Connection connection, int loops, Duration longPoll) {
     SimpleConsumer connected = connection.consumer();
-    IntSupplier activeLoops = () -> Math.max(1, Math.min(loops, connection.queues().getAsInt()));
+    IntSupplier activeLoops = () -> Math.clamp(connection.queues().getAsInt(), 1, loops);
     BrokerCalls calls = dispatchers.callsOf(connected);
     consumer = connected;
     dispatcher = dispatchers.create(calls, budget, connection.maxDeliveries(), receiving);

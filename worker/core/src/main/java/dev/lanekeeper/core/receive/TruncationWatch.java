@@ -119,7 +119,7 @@ public final class TruncationWatch implements Runnable {
       } else {
         missing.remove(mark);
       }
-      boolean isLast = mark.equals(marks.get(marks.size() - 1));
+      boolean isLast = mark.equals(marks.getLast());
       if (finding == Finding.EXPIRED || (!isLast && !isAbsent(finding))) {
         deliveries.forget(mark);
       }
@@ -161,6 +161,6 @@ public final class TruncationWatch implements Runnable {
                 .map(mark -> now - lastSeen.getOrDefault(mark, mark.deliveredAt()))
                 .toList());
     lost.forEach(deliveries::forget);
-    listener.truncated(lost.get(0).position(), MAX_CLOCK_SKEW.plusNanos(sinceSeen));
+    listener.truncated(lost.getFirst().position(), MAX_CLOCK_SKEW.plusNanos(sinceSeen));
   }
 }

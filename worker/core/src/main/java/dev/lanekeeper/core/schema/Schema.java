@@ -121,7 +121,7 @@ public final class Schema {
           ErrorCategory.CONFIGURATION,
           Phrase.format(
               "the schema lacks %s, the first is %s; %s",
-              CountText.of(pending.size(), "migration"), pending.get(0), remedy()));
+              CountText.of(pending.size(), "migration"), pending.getFirst(), remedy()));
     }
   }
 
@@ -193,7 +193,7 @@ public final class Schema {
   }
 
   private static SchemaVersion lastVersion(List<Migration> migrations) {
-    return migrations.get(migrations.size() - 1).version();
+    return migrations.getLast().version();
   }
 
   SchemaHistory history() {

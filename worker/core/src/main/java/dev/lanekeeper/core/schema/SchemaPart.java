@@ -32,7 +32,7 @@ public record SchemaPart(Kind kind, String table, List<String> columns) {
   public String toString() {
     return switch (kind) {
       case TABLE -> "table " + table;
-      case COLUMN -> "column " + table + "." + columns.get(0);
+      case COLUMN -> "column " + table + "." + columns.getFirst();
       case KEY -> "unique key of " + table + " (" + String.join(", ", columns) + ")";
       case INDEX -> "index on " + table + " (" + String.join(", ", columns) + ")";
     };

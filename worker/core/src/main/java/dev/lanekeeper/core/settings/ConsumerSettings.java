@@ -262,7 +262,7 @@ public record ConsumerSettings(Map<Setting<?>, String> values) {
   private static BrokerConnection plainConnection(Endpoints servers) {
     return BrokerConnection.of(
         ClientConfiguration.newBuilder()
-            .setEndpoints(servers.addresses().get(0).toString())
+            .setEndpoints(servers.addresses().getFirst().toString())
             .enableSsl(false)
             .build());
   }

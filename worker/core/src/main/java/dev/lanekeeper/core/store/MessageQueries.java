@@ -178,7 +178,7 @@ public record MessageQueries(Jdbi jdbi, String consumerGroup) {
     List<Oldest> rows = list(Oldest.class, OLDEST_APPLIED, Map.of());
     return rows.isEmpty()
         ? Duration.ZERO
-        : Duration.between(rows.get(0).settledAt, rows.get(0).now);
+        : Duration.between(rows.getFirst().settledAt, rows.getFirst().now);
   }
 
   private <T> List<T> list(Class<T> type, String sql, Map<String, ?> parameters) {

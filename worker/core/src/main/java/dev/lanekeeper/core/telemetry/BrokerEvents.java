@@ -155,7 +155,7 @@ public final class BrokerEvents implements ReceiveListener, OrderListener, Block
 
   private static String describe(Throwable failure) {
     List<Throwable> causes = Causes.of(failure);
-    String rootCause = causes.get(causes.size() - 1).toString().lines().findFirst().orElse("");
+    String rootCause = causes.getLast().toString().lines().findFirst().orElse("");
     boolean needsLibrary =
         causes.stream()
             .anyMatch(cause -> cause instanceof LinkageError && cause.toString().contains("zstd"));
@@ -165,7 +165,7 @@ public final class BrokerEvents implements ReceiveListener, OrderListener, Block
   @Override
   public void deliveredUnordered(List<Entry> shipment) {
     counters.count(Metric.UNORDERED_DELIVERIES, shipment.size());
-    Entry first = shipment.get(0);
+    Entry first = shipment.getFirst();
     unorderedDeliveries
         .record(shipment.size())
         .ifPresent(count ->
@@ -190,7 +190,7 @@ public final class BrokerEvents implements ReceiveListener, OrderListener, Block
           .log(
               "cannot store the unordered messages that start with {}; retrying. If the worker"
                   + " stops first, see ops/README.md#messages-are-in-the-retry-topic ({})",
-              shipment.get(0).message(),
+              shipment.getFirst().message(),
               SqlFailures.reason(cause).orElseGet(() -> ErrorText.brief(cause)));
     }
   }

@@ -112,7 +112,7 @@ public final class FailureReport {
         .values()
         .stream()
         .max(Comparator.comparingInt(List::size))
-        .map(alike -> alike.get(0).getValue());
+        .map(alike -> alike.getFirst().getValue());
   }
 
   Optional<Condition> condition() {

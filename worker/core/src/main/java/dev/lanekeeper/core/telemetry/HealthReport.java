@@ -80,7 +80,7 @@ public record HealthReport(
     return new Condition(
         Condition.Kind.MISSING_BROKER,
         names.size() == 1
-            ? "Broker " + names.get(0) + " is missing"
+            ? "Broker " + names.getFirst() + " is missing"
             : "Brokers " + String.join(", ", names) + " are missing",
         "The messages there are not delivered. Start the broker, or run 'brokers retire'.");
   }
@@ -104,7 +104,7 @@ public record HealthReport(
     return new Condition(
         Condition.Kind.HANGING_HANDLER,
         messages.size() == 1 ? "A handler hangs" : messages.size() + " handlers hang",
-        "No result yet for " + messages.get(0) + ". The worker's log has the stack trace.");
+        "No result yet for " + messages.getFirst() + ". The worker's log has the stack trace.");
   }
 
   private static Condition outage(CircuitBreaker.Side side, String cause) {

@@ -85,7 +85,7 @@ public final class MessageTraces {
               ? sender
               : Span.fromContext(deliveries.get(i).context()).getSpanContext());
     }
-    return spans.beginBatch(messages.get(0).topic(), consumerGroup, links);
+    return spans.beginBatch(messages.getFirst().topic(), consumerGroup, links);
   }
 
   private TracedMessage traced(RawMessage raw) {

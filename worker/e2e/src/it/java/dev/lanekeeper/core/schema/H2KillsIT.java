@@ -48,7 +48,7 @@ class H2KillsIT {
         List<Long> sequences = completeLines(writer.stdout());
         assertThat(sequences).as(writer.stderr()).hasSizeGreaterThan(1);
         assertThat(sequences.get(0)).isGreaterThanOrEqualTo(settled);
-        settled = sequences.get(sequences.size() - 1);
+        settled = sequences.getLast();
       }
       assertThat(assertAtomicTransactions(url)).isGreaterThanOrEqualTo(settled);
     }

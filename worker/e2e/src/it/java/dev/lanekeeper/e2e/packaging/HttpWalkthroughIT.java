@@ -132,7 +132,7 @@ class HttpWalkthroughIT {
   private void forward(HttpExchange exchange, URI sample) throws IOException {
     String id = String.valueOf(exchange.getRequestHeaders().getFirst("ce-id"));
     List<Endpoint.Request> requests = requestsFor(id);
-    HttpResponse<byte[]> answer = send(copy(requests.get(requests.size() - 1), sample));
+    HttpResponse<byte[]> answer = send(copy(requests.getLast(), sample));
     boolean isLost = id.equals("p-1") && requests.size() == 1;
     byte[] body = answer.body();
     exchange.sendResponseHeaders(

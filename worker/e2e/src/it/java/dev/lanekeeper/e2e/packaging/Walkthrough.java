@@ -85,7 +85,7 @@ final class Walkthrough implements AutoCloseable {
 
   /** Returns the terminal of the last step. */
   Terminal lastTerminal() {
-    return terminals.get(terminals.size() - 1);
+    return terminals.getLast();
   }
 
   private void run(String commands, String shown) throws IOException, InterruptedException {

@@ -74,7 +74,7 @@ final class GroupPrimary {
     hosts.remove(current);
     HostAddress preferred = lastPrimary;
     if (hosts.remove(preferred)) {
-      hosts.add(0, preferred);
+      hosts.addFirst(preferred);
     }
     return hosts;
   }

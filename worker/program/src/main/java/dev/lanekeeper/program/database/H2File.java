@@ -86,7 +86,7 @@ final class H2File {
         "the H2 database "
             + file
             + " cannot be written ("
-            + SqlFailures.firstLine(causes.get(causes.size() - 1).getMessage())
+            + SqlFailures.firstLine(causes.getLast().getMessage())
             + "); check the free space of its disk, and start again",
         failure);
   }

@@ -107,7 +107,7 @@ final class ConsumerSelection {
                   ? JsonNodeFactory.instance
                       .arrayNode()
                       .addAll(views.stream().map(StatusView::json).toList())
-                  : views.get(0).json());
+                  : views.getFirst().json());
       case TABLE -> {
         if (views.isEmpty()) { // The database of a service that only sends.
           StatusView.printOutbox(outbox, out);

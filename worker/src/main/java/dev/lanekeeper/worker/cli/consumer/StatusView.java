@@ -227,7 +227,7 @@ final class StatusView {
           detail.put("since", pause.since().toString());
           pause.until().ifPresent(until -> detail.put("until", until.toString()));
         });
-    json.put("state", status.conditions(outbox).get(0).kind().label());
+    json.put("state", status.conditions(outbox).getFirst().kind().label());
     json.putArray("conditions")
         .addAll(status.conditions(outbox).stream().map(Condition::toJson).toList());
     json.put("parked", status.parked());

@@ -95,7 +95,7 @@ public abstract class ConsumerGroupCommand extends ProgramCommand {
   final ProgramException unknownDeadLetter(Jdbi jdbi, String name) {
     List<TopicConsumer> topics = groupOptions.topics(jdbi);
     String allTopics = topics.stream().map(TopicConsumer::topic).collect(Collectors.joining(","));
-    GroupKey key = new GroupKey(topics.get(0).name(), allTopics, "");
+    GroupKey key = new GroupKey(topics.getFirst().name(), allTopics, "");
     return new ProgramException(
         ErrorCategory.DATA,
         "no dead letter \"" + name + "\"; see: " + hints().topic("dead-letters list", key));

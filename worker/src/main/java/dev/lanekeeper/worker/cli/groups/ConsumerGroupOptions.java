@@ -122,7 +122,7 @@ public final class ConsumerGroupOptions {
     NotPossibleException.unless(
         found.size() <= 1,
         "several topics have " + what + "; choose one with --topic " + choices(found));
-    return found.isEmpty() ? all.get(0) : found.get(0);
+    return found.isEmpty() ? all.getFirst() : found.getFirst();
   }
 
   /**

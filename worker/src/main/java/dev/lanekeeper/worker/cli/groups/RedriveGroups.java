@@ -150,7 +150,7 @@ final class RedriveGroups extends RequestCommand {
             groups.stream().map(RequestItem::of).toList(),
             results::add);
     results.forEach(result -> addRow(table, result));
-    RequestProgress.State last = ends.get(ends.size() - 1).state();
+    RequestProgress.State last = ends.getLast().state();
     if (last == RequestProgress.State.CANARY_FAILED) {
       table.row("", "the others", 0, "", "not begun", "a canary stopped");
     } else if (last == RequestProgress.State.STOPPED && results.size() < groups.size()) {

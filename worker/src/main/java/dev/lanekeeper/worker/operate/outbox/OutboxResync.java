@@ -55,7 +55,7 @@ public final class OutboxResync {
 
     /** Returns that number after the change. */
     public long newCounter() {
-      return moves.isEmpty() ? lastForgotten : moves.get(0).to();
+      return moves.isEmpty() ? lastForgotten : moves.getFirst().to();
     }
 
     /** Returns how many events that were written after the restore get new numbers. */

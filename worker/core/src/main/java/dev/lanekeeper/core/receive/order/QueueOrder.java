@@ -78,7 +78,7 @@ public final class QueueOrder {
     Set<QueueKey> postponed = new HashSet<>(offsets.keySet());
     if (storedCount() == 0) {
       offsets.forEach((queue, delivered) -> {
-        if (delivered.get(0) <= settled.nextOffset(queue)) {
+        if (delivered.getFirst() <= settled.nextOffset(queue)) {
           postponed.remove(queue);
         }
       });
@@ -87,7 +87,7 @@ public final class QueueOrder {
       try {
         List<Position> recorded = database.reading().withHandle(positions::read);
         offsets.forEach((queue, delivered) -> {
-          if (isNext(queue, delivered.get(0), recorded)) {
+          if (isNext(queue, delivered.getFirst(), recorded)) {
             postponed.remove(queue);
           }
         });

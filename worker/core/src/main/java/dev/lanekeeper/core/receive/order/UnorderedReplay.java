@@ -157,9 +157,9 @@ public final class UnorderedReplay implements Runnable {
     if (!ready.isEmpty()) {
       submit(position.queue(), ready);
     } else if (!stored.isEmpty()
-        && stored.get(0).status() == Status.WAITING
+        && stored.getFirst().status() == Status.WAITING
         && hasElapsed(GAP_TIMEOUT, wait.advancedAt())) {
-      pause(stored.get(0), position.nextOffset());
+      pause(stored.getFirst(), position.nextOffset());
     }
   }
 

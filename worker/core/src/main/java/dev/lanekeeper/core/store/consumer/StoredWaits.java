@@ -95,7 +95,7 @@ public record StoredWaits(String consumerGroup) {
     Map<String, Integer> parameters = Map.of("limit", limit);
     // Most often no group waits, and the result then does not depend on the table of held messages.
     boolean hasHeld =
-        Rows.list(handle, consumerGroup, Boolean.class, HAS_WAITING_GROUP, Map.of()).get(0);
+        Rows.list(handle, consumerGroup, Boolean.class, HAS_WAITING_GROUP, Map.of()).getFirst();
     return Stream.of(
             hasHeld ? read(handle, Place.HELD, HELD, parameters) : List.<Wait>of(),
             read(handle, Place.DEFERRED, DEFERRED, parameters),

@@ -65,9 +65,9 @@ public record TopicRegistration(ConsumerNames names, String topic, Collection<St
     ConsumerPauses pauses = new ConsumerPauses();
     List<String> others = names.names(handle);
     if (others.stream().allMatch(other -> pauses.current(handle, other).isPresent())
-        && new CommitLosses(others.get(0)).list(handle).isEmpty()) {
+        && new CommitLosses(others.getFirst()).list(handle).isEmpty()) {
       pauses
-          .current(handle, others.get(0))
+          .current(handle, others.getFirst())
           .ifPresent(it -> pauses.begin(handle, name, it.author(), it.reason(), it.until()));
     }
   }

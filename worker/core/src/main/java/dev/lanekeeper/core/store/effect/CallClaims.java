@@ -124,7 +124,7 @@ public record CallClaims(Dialect dialect, String owner) {
         .forEach((source, keys) ->
             EXISTING
                 .of(handle, keys.stream().map(DedupKey::id).toList())
-                .bind("consumer_group", messages.get(0).consumerGroup())
+                .bind("consumer_group", messages.getFirst().consumerGroup())
                 .bind("source", source)
                 .mapTo(String.class)
                 .forEach(id -> found.add(new DedupKey(source, id))));

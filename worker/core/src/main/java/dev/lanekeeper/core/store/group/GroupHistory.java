@@ -102,7 +102,7 @@ public final class GroupHistory {
         String why,
         int attempts,
         String error) {
-      IncomingMessage last = ofOneGroup.get(ofOneGroup.size() - 1);
+      IncomingMessage last = ofOneGroup.getLast();
       return new Entry(
           last.key(),
           event,

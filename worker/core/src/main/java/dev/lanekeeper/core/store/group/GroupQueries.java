@@ -116,7 +116,7 @@ public record GroupQueries(Jdbi jdbi, String consumerGroup) {
 
   public static GroupCounts counts(Handle handle, String consumerGroup) {
     Map<String, Integer> parameters = Map.of("max_recoveries", RedriveSchedule.MAX_RECOVERIES);
-    Counts row = Rows.list(handle, consumerGroup, Counts.class, COUNTS, parameters).get(0);
+    Counts row = Rows.list(handle, consumerGroup, Counts.class, COUNTS, parameters).getFirst();
     Map<GroupState, Long> groups = new EnumMap<>(GroupState.class);
     groups.put(GroupState.WAITING, row.waiting);
     groups.put(GroupState.PARKED, row.parked);
@@ -141,7 +141,7 @@ public record GroupQueries(Jdbi jdbi, String consumerGroup) {
 
   /** Returns whether the consumer group has processed messages of a topic. */
   public boolean hasTopic(String topic) {
-    return list(Boolean.class, HAS_TOPIC, Map.of("topic", topic)).get(0);
+    return list(Boolean.class, HAS_TOPIC, Map.of("topic", topic)).getFirst();
   }
 
   /** Returns another topic from which the consumer group has processed messages. */

@@ -188,7 +188,7 @@ public final class Inbox {
         .forEach((source, keys) ->
             FIND_ALL
                 .of(handle, keys.stream().map(DedupKey::id).toList())
-                .bind("consumer_group", messages.get(0).message().consumerGroup())
+                .bind("consumer_group", messages.getFirst().message().consumerGroup())
                 .bind("source", source)
                 .reduceResultSet(
                     known,

@@ -99,7 +99,7 @@ final class KeyOrderSearch {
 
   private static Stream<String> permutations(String prefix, List<String> keys) {
     return keys.size() == 1
-        ? Stream.of(prefix + keys.get(0))
+        ? Stream.of(prefix + keys.getFirst())
         : keys.stream().flatMap(key -> permutations(prefix + key + " ", without(keys, key)));
   }
 

@@ -110,7 +110,7 @@ public record SettledOffsets(String consumerGroup, String topic) {
     }
     Optional<CommitGuard> guard = CommitGuard.of(handle);
     guard.ifPresent(present -> present.requireNoLoss(handle));
-    new SettledOffsets(consumerGroup, messages.get(0).topic()).add(handle, offsets);
+    new SettledOffsets(consumerGroup, messages.getFirst().topic()).add(handle, offsets);
     guard.ifPresent(present -> offsets.forEach(offset -> present.expectSettled(handle, offset)));
   }
 

@@ -141,7 +141,8 @@ record ExpiredGroups(String consumerGroup, Retention retention, Instant now, Ins
         keys.stream().collect(Collectors.groupingBy(GroupKey::topic)).values()) {
       for (List<GroupKey> part : Chunks.split(ofTopic, ExpiredRows.ROWS_PER_STATEMENT)) {
         deleted +=
-            delete(transaction, part.get(0).topic(), part.stream().map(GroupKey::name).toList());
+            delete(
+                transaction, part.getFirst().topic(), part.stream().map(GroupKey::name).toList());
       }
     }
     return deleted;

@@ -111,7 +111,7 @@ final class ExpiredMessages {
       List<Row> rows = find(handle, query, limit);
       rows.forEach(row -> addresses.add(row.address()));
       if (!rows.isEmpty()) {
-        Instant last = rows.get(rows.size() - 1).settledAt();
+        Instant last = rows.getLast().settledAt();
         positions.put(query, last);
         if (rows.size() == limit && last.isBefore(progress)) {
           progress = last;

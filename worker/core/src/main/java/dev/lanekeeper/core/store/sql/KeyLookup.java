@@ -61,8 +61,8 @@ public final class KeyLookup {
   /** Creates the query for different groups of one topic. */
   public Query ofGroups(Handle handle, List<GroupKey> groups) {
     return of(handle, groups.stream().map(GroupKey::name).toList())
-        .bind("consumer_group", groups.get(0).consumerGroup())
-        .bind("topic", groups.get(0).topic());
+        .bind("consumer_group", groups.getFirst().consumerGroup())
+        .bind("topic", groups.getFirst().topic());
   }
 
   /** Creates the query for different keys. */

@@ -159,7 +159,7 @@ public final class Shapes {
 
     @Override
     public void consumeMessageBefore(ConsumeMessageContext context) {
-      TENANT.set(context.getMsgList().get(0).getUserProperty("tenant"));
+      TENANT.set(context.getMsgList().getFirst().getUserProperty("tenant"));
     }
 
     @Override

@@ -179,7 +179,7 @@ record BrokerResponses(
         .filter(response -> response.route() instanceof ProbeResult.Success<TopicRoute>)
         .findFirst()
         .or(() -> routes.stream().filter(response -> !isInconclusive(response)).findFirst())
-        .orElse(routes.get(0));
+        .orElse(routes.getFirst());
   }
 
   static boolean isInconclusive(ProxyResponse response) {

@@ -51,7 +51,7 @@ record SchemaCheck(SqlDatabase database, CheckContext context) implements Check 
       return error(
           what + "; schema " + String.join(", ", others) + " has tables of Lanekeeper",
           why,
-          Phrase.format("add %s %s", ConnectionSettings.SCHEMA, others.get(0)));
+          Phrase.format("add %s %s", ConnectionSettings.SCHEMA, others.getFirst()));
     }
     return context.migrates()
         ? note(what, why, "'run' applies them automatically here")

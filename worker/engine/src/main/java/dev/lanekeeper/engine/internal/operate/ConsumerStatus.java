@@ -108,7 +108,7 @@ public record ConsumerStatus(
 
   /** Returns the most urgent condition. */
   public Condition headline() {
-    return conditions().get(0);
+    return conditions().getFirst();
   }
 
   /** Returns one condition of each kind that applies, the most urgent first. Never empty. */

@@ -49,6 +49,6 @@ public final class EffectSearch {
               consumerGroup,
               prefix));
     }
-    return found.get(0);
+    return found.getFirst();
   }
 }

@@ -146,7 +146,9 @@ record EngineOperations(EngineConsumer consumer, Operator operator, Spelling spe
         results.stream().map(ItemResult::outcome).filter(outcome -> !outcome.isDone()).toList();
     long left = new GroupQueries(database.reading(), consumer.storedName()).counts().dead();
     String reason =
-        failed.isEmpty() ? "replay again" : StoredAdvice.render(failed.get(0).detail(), spelling);
+        failed.isEmpty()
+            ? "replay again"
+            : StoredAdvice.render(failed.getFirst().detail(), spelling);
     return new Redriven(
         results.size() - failed.size(),
         left == 0

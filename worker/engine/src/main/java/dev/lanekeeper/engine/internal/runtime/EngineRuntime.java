@@ -211,7 +211,7 @@ public final class EngineRuntime implements Lanekeeper {
               + found.stream().map(EngineConsumer::topic).toList()
               + "; name one of them");
     }
-    return found.get(0);
+    return found.getFirst();
   }
 
   @Override

@@ -34,7 +34,7 @@ final class Interception<T> implements MessageInterceptor.Invocation {
     }
     Interception<T> invocation =
         new Interception<>(() -> call(interceptors.subList(1, interceptors.size()), entry, code));
-    entry.enter(interceptors.get(0), invocation);
+    entry.enter(interceptors.getFirst(), invocation);
     return invocation.outcome.call();
   }
 

@@ -98,7 +98,7 @@ public record DailyRows(
     long ended = latest.stream().filter(Sample::isLast).count();
     long unnumbered =
         latest.stream()
-            .filter(row -> !row.isNumbered && !row.changedAt.isBefore(latest.get(0).settledAt))
+            .filter(row -> !row.isNumbered && !row.changedAt.isBefore(latest.getFirst().settledAt))
             .map(Sample::name)
             .distinct()
             .count();

@@ -59,7 +59,7 @@ public record LeftBehind(String name, String topic, long deferred, long unordere
         .filter(other ->
             new WorkerRows().list(handle, other.name).stream().noneMatch(WorkerRow::isAlive))
         .map(other ->
-            other.withHeld(Rows.list(handle, other.name, Long.class, COUNT_HELD, topic).get(0)))
+            other.withHeld(Rows.list(handle, other.name, Long.class, COUNT_HELD, topic).getFirst()))
         .filter(other -> other.deferred + other.unordered + other.held > 0)
         .toList();
   }

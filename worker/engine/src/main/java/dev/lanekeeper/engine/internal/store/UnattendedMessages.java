@@ -26,7 +26,7 @@ public record UnattendedMessages(long deferred, long unordered, long held) {
     return workers.stream().anyMatch(WorkerRow::isAlive)
         ? Optional.empty()
         : Optional.of(
-            Rows.list(handle, consumerGroup, UnattendedMessages.class, COUNT, Map.of()).get(0));
+            Rows.list(handle, consumerGroup, UnattendedMessages.class, COUNT, Map.of()).getFirst());
   }
 
   public long total() {

@@ -73,7 +73,7 @@ class ReturnedConnectionTest {
                   return transaction;
                 }));
     fixture.handlerDoes((message, handle) -> {
-      used.get(used.size() - 1).close();
+      used.getLast().close();
       handle.getConnection().unwrap(Connection.class).clearWarnings();
       return Optional.empty();
     });

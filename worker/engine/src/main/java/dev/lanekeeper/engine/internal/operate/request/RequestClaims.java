@@ -92,7 +92,7 @@ final class RequestClaims {
       }
     }
 
-    int firstUnfinished = open.isEmpty() ? end : open.get(0).position();
+    int firstUnfinished = open.isEmpty() ? end : open.getFirst().position();
     int canaries = request.limits().canaries().orElse(0);
     boolean waitsForCanaries =
         before.nextPosition() <= canaries && (firstUnfinished < canaries || failed > 0);

@@ -81,7 +81,7 @@ public final class RequestClient implements AutoCloseable {
     this.requests = new Requests(database, consumerGroup);
     this.handlers =
         Executors.newFixedThreadPool(
-            Math.max(1, Math.min(MAX_LOCAL_REQUESTS, (database.poolSize() - 1) / 2)),
+            Math.clamp((database.poolSize() - 1) / 2, 1, MAX_LOCAL_REQUESTS),
             RequestRunner::newThread);
     this.runner =
         new RequestRunner(
