@@ -48,7 +48,7 @@ public final class EmbeddedRelay implements AutoCloseable {
   private final StopSignal stop = new StopSignal();
   private final Map<String, Semaphore> wakeUps = new HashMap<>();
   private final ExecutorService threads =
-      Executors.newCachedThreadPool(task -> new Thread(task, "lanekeeper-relay"));
+      Executors.newCachedThreadPool(Thread.ofPlatform().name("lanekeeper-relay").factory());
   private final Set<String> missingTopics = ConcurrentHashMap.newKeySet();
   private final OutboxDrain drain;
   private boolean running;

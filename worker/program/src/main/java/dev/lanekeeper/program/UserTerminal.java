@@ -9,21 +9,12 @@ public final class UserTerminal {
 
   /** Returns the terminal, unless standard input or output is redirected. */
   public static Optional<Console> find() {
-    return Optional.ofNullable(System.console()).filter(UserTerminal::isTerminal);
+    return Optional.ofNullable(System.console()).filter(Console::isTerminal);
   }
 
   /** Asks a question, and returns whether the answer is yes. */
   public static boolean confirms(Console terminal, String question) {
     String answer = terminal.readLine("%s [y/N] ", question);
     return answer != null && answer.strip().matches("(?i)y|yes");
-  }
-
-  private static boolean isTerminal(Console console) {
-    try {
-      // Java 22 to 24 have a console even if the output is redirected.
-      return (boolean) Console.class.getMethod("isTerminal").invoke(console);
-    } catch (ReflectiveOperationException olderJava) {
-      return true;
-    }
   }
 }

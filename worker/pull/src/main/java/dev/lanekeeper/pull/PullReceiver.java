@@ -103,9 +103,7 @@ final class PullReceiver implements Receiver {
     if (consumer != null) {
       current = null;
       closing.add(consumer);
-      Thread thread = new Thread(() -> close(consumer), "client-closer");
-      thread.setDaemon(true);
-      thread.start();
+      Thread.ofPlatform().daemon().name("client-closer").start(() -> close(consumer));
     }
   }
 

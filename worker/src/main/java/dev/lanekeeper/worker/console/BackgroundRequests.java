@@ -32,7 +32,7 @@ final class BackgroundRequests implements AutoCloseable {
 
   private final RequestClient client;
   private final ExecutorService executor =
-      Executors.newCachedThreadPool(task -> new Thread(task, "console-request"));
+      Executors.newCachedThreadPool(Thread.ofPlatform().name("console-request").factory());
 
   BackgroundRequests(RequestClient client) {
     this.client = client;

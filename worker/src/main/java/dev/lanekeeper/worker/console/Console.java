@@ -93,9 +93,7 @@ public final class Console implements AutoCloseable {
   }
 
   private static Thread queryThread(Runnable task) {
-    Thread thread = new Thread(task, "console-query");
-    thread.setDaemon(true);
-    return thread;
+    return Thread.ofPlatform().daemon().name("console-query").unstarted(task);
   }
 
   /** Returns the local URL of the console. */

@@ -103,9 +103,7 @@ public final class HandlerMeters implements AutoCloseable {
   }
 
   private static void startDaemon(Runnable task) {
-    Thread thread = new Thread(task, "handler-metrics");
-    thread.setDaemon(true);
-    thread.start();
+    Thread.ofPlatform().daemon().name("handler-metrics").start(task);
   }
 
   private void warnOnce(String subject, String warning) {

@@ -41,8 +41,7 @@ public final class HttpEndpoints implements AutoCloseable {
 
   static {
     // The JDK's HTTP server reads these properties only once, so set them before it is loaded. They
-    // are the timeouts for slow clients in seconds, and the maximum header size in bytes (supported
-    // since JDK 17.0.13 and 21.0.5).
+    // are the timeouts for slow clients in seconds, and the maximum header size in bytes.
     setIfAbsent("sun.net.httpserver.maxReqTime", "2");
     setIfAbsent("sun.net.httpserver.maxRspTime", "10");
     setIfAbsent("sun.net.httpserver.maxReqHeaderSize", "16384");
@@ -71,13 +70,7 @@ public final class HttpEndpoints implements AutoCloseable {
     this.routes = routes;
     this.rateLimiter = rateLimiter;
     this.threads =
-        Executors.newFixedThreadPool(
-            THREADS,
-            task -> {
-              Thread thread = new Thread(task, "http");
-              thread.setDaemon(true);
-              return thread;
-            });
+        Executors.newFixedThreadPool(THREADS, Thread.ofPlatform().daemon().name("http").factory());
   }
 
   /**

@@ -24,9 +24,7 @@ public final class BoundedClose {
           client.close();
           return true;
         });
-    Thread thread = new Thread(task, "bounded-close");
-    thread.setDaemon(true);
-    thread.start();
+    Thread.ofPlatform().daemon().name("bounded-close").start(task);
     try {
       return task.get(limit.toMillis(), TimeUnit.MILLISECONDS);
     } catch (ExecutionException failed) {

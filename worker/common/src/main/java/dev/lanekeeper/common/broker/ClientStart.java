@@ -97,9 +97,7 @@ public record ClientStart(
   private static <T> T start(Callable<T> build, Duration limit)
       throws ExecutionException, TimeoutException, InterruptedException {
     CompletableFuture<T> client = new CompletableFuture<>();
-    Thread thread = new Thread(() -> build(build, client), "rocketmq-client-start");
-    thread.setDaemon(true);
-    thread.start();
+    Thread.ofPlatform().daemon().name("rocketmq-client-start").start(() -> build(build, client));
     try {
       return client.get(limit.toMillis(), TimeUnit.MILLISECONDS);
     } catch (TimeoutException | InterruptedException abandoned) {

@@ -105,9 +105,7 @@ public final class ReservedConnection implements AutoCloseable {
         && !isReplacing
         && nanoTime.getAsLong() - openedAt > MAX_AGE.toNanos()) {
       isReplacing = true;
-      Thread thread = new Thread(this::replace, "lanekeeper-reconnect");
-      thread.setDaemon(true);
-      thread.start();
+      Thread.ofPlatform().daemon().name("lanekeeper-reconnect").start(this::replace);
     }
     return current;
   }

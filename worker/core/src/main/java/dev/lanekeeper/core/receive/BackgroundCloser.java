@@ -29,9 +29,7 @@ final class BackgroundCloser {
   }
 
   private static void runInBackground(Runnable task) {
-    Thread thread = new Thread(task, "client-closer");
-    thread.setDaemon(true);
-    thread.start();
+    Thread.ofPlatform().daemon().name("client-closer").start(task);
   }
 
   /** Waits until all clients are closed. Returns false after the time limit. */

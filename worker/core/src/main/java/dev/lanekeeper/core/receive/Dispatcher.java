@@ -58,11 +58,7 @@ final class Dispatcher {
   private static final Duration MAX_SHIPMENT_WAIT = Duration.ofMillis(250);
 
   private final ExecutorService threads =
-      Executors.newCachedThreadPool(task -> {
-        Thread thread = new Thread(task, "dispatcher");
-        thread.setDaemon(true);
-        return thread;
-      });
+      Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("dispatcher").factory());
   private final AtomicInteger running = new AtomicInteger();
   private final Set<QueueShipment> openShipments = ConcurrentHashMap.newKeySet();
   private final AtomicInteger shipmentsNearLimit = new AtomicInteger();

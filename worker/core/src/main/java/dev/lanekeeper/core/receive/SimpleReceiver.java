@@ -10,7 +10,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
@@ -66,10 +65,7 @@ public final class SimpleReceiver implements Receiver {
     this.budget = budget;
     this.watchdog = new ClientWatchdog(nanoTime);
     this.receiving = new ReceiveSwitch(watchdog, timer);
-    AtomicInteger number = new AtomicInteger();
-    this.threads =
-        Executors.newCachedThreadPool(
-            task -> new Thread(task, "receive-" + number.incrementAndGet()));
+    this.threads = Executors.newCachedThreadPool(Thread.ofPlatform().name("receive-", 1).factory());
   }
 
   @Override

@@ -99,9 +99,7 @@ final class ParallelLogins {
 
   private void startSpare() {
     CompletableFuture<Optional<Connection>> spare = new CompletableFuture<>();
-    Thread thread = new Thread(() -> offer(spare), "lanekeeper-login");
-    thread.setDaemon(true);
-    thread.start();
+    Thread.ofPlatform().daemon().name("lanekeeper-login").start(() -> offer(spare));
     spares.add(spare); // Only now, because a thread that cannot start would never complete it.
   }
 

@@ -30,8 +30,11 @@ final class BackgroundStart {
 
   BackgroundStart(EngineConsumer consumer, LanekeeperException outage) {
     this.consumer = consumer;
-    this.thread = new Thread(this::run, "lanekeeper-" + consumer.label() + "-connect");
-    thread.setDaemon(true);
+    this.thread =
+        Thread.ofPlatform()
+            .daemon()
+            .name("lanekeeper-" + consumer.label() + "-connect")
+            .unstarted(this::run);
     report(State.STARTING, String.valueOf(outage.getMessage()));
   }
 

@@ -169,8 +169,6 @@ public final class RequestRunner {
   }
 
   static Thread newThread(Runnable task) {
-    Thread thread = new Thread(task, "request");
-    thread.setDaemon(true);
-    return thread;
+    return Thread.ofPlatform().daemon().name("request").unstarted(task);
   }
 }

@@ -66,9 +66,7 @@ final class DeadlockWatch implements AutoCloseable {
   /** Starts to watch the current transaction of a connection. */
   void start(Connection connection) throws SQLException {
     int session = Integer.parseInt(PlainStatements.query(connection, "select pg_backend_pid()"));
-    Thread thread = new Thread(() -> watch(session), "lanekeeper-set-up-watch");
-    thread.setDaemon(true);
-    thread.start();
+    Thread.ofPlatform().daemon().name("lanekeeper-set-up-watch").start(() -> watch(session));
   }
 
   /** Returns the failure of a statement, but as a deadlock if this watch has caused it. */
