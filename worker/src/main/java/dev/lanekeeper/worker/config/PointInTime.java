@@ -54,11 +54,10 @@ public final class PointInTime {
   }
 
   private ZonedDateTime on(ZonedDateTime now) {
-    if (parsed instanceof LocalTime time) {
-      return now.toLocalDate().atTime(time).atZone(now.getZone());
-    }
-    return parsed instanceof LocalDateTime local
-        ? local.atZone(now.getZone())
-        : ((OffsetDateTime) parsed).toZonedDateTime();
+    return switch (parsed) {
+      case LocalTime time -> now.toLocalDate().atTime(time).atZone(now.getZone());
+      case LocalDateTime local -> local.atZone(now.getZone());
+      default -> ZonedDateTime.from(parsed);
+    };
   }
 }

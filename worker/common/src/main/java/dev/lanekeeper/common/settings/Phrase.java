@@ -27,13 +27,12 @@ public final class Phrase implements CharSequence, Serializable {
   }
 
   private static Stream<Object> partsOf(Object value) {
-    if (value instanceof Phrase phrase) {
-      return phrase.parts.stream();
-    }
-    if (value instanceof Setting<?> setting) {
-      return Stream.of(setting.name());
-    }
-    return Stream.of(value instanceof SettingName ? value : value.toString());
+    return switch (value) {
+      case Phrase phrase -> phrase.parts.stream();
+      case Setting<?> setting -> Stream.of(setting.name());
+      case SettingName name -> Stream.of(name);
+      default -> Stream.of(value.toString());
+    };
   }
 
   /** Concatenates values. Settings, their names and phrases are kept; all others become text. */

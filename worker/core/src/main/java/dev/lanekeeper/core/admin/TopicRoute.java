@@ -76,14 +76,13 @@ public record TopicRoute(
 
   /** Returns the names of the brokers that serve a topic; empty if the request got no answer. */
   public static Optional<Set<String>> brokersOf(ProbeResult<TopicRoute> route) {
-    if (route instanceof ProbeResult.Success<TopicRoute> given) {
-      return Optional.of(given.value().brokers().keySet());
-    }
-    // A NameServer drops a topic's route when the topic's last broker is unregistered. "Topic not
-    // found" is therefore a valid response, which means that no broker serves the topic.
-    return ((ProbeResult.Failed<TopicRoute>) route).kind() == ClientFailure.TOPIC_NOT_FOUND
-        ? Optional.of(Set.of())
-        : Optional.empty();
+    return switch (route) {
+      case ProbeResult.Success(TopicRoute given) -> Optional.of(given.brokers().keySet());
+      // A NameServer drops a topic's route when the topic's last broker is unregistered. "Topic not
+      // found" is therefore a valid response, which means that no broker serves the topic.
+      case ProbeResult.Failed(ClientFailure kind, _) ->
+          kind == ClientFailure.TOPIC_NOT_FOUND ? Optional.of(Set.of()) : Optional.empty();
+    };
   }
 
   /**

@@ -40,10 +40,9 @@ final class QueueWatch {
       return;
     }
     failures.succeeded();
-    if (!(result instanceof ProbeResult.Success<TopicRoute> success)) {
+    if (!(result instanceof ProbeResult.Success(TopicRoute route))) {
       return;
     }
-    TopicRoute route = success.value();
     if (firstQueues.isEmpty()) {
       firstQueues = route.queuesByBroker();
     }

@@ -84,33 +84,34 @@ final class TurnRunner {
   }
 
   void runNext(WorkerPool.Slot slot) {
-    Lanes.Turn turn = batches.take(lanes).orElse(null);
-    if (turn instanceof Lanes.Turn.Messages messages) {
-      slot.onAbandon(
-          ending -> pool.execute(other -> end(messages, HandlerClock.Usage.NONE, ending.get())));
-      if (messages.tasks().size() > 1) {
-        slot.clock().limit(lanes::isHalted);
-      }
-      Outcome outcome;
-      try {
-        if (listenerTurns.isPresent() && listenerTurns.get().run(messages, slot)) {
-          return;
-        }
-        outcome = attempt(messages, slot);
-      } catch (VirtualMachineError fatal) {
-        // The stopping worker would otherwise wait for these messages until its drain time is over.
-        lanes.stop();
-        end(messages, HandlerClock.Usage.NONE, new Outcome.Split(messages.envelopes()));
-        throw fatal;
-      }
-      end(messages, slot.clock().usage(), outcome);
-    } else if (turn instanceof Lanes.Turn.Loads loads) {
-      if (loads.kind() == LaneTask.Load.DEFERRED) {
-        loadDeferred(loads.keys());
-      } else {
-        loads.keys().forEach(this::load);
-      }
+    switch (batches.take(lanes).orElse(null)) {
+      case null -> {}
+      case Lanes.Turn.Messages messages -> run(messages, slot);
+      case Lanes.Turn.Loads loads when loads.kind() == LaneTask.Load.DEFERRED ->
+          loadDeferred(loads.keys());
+      case Lanes.Turn.Loads loads -> loads.keys().forEach(this::load);
     }
+  }
+
+  private void run(Lanes.Turn.Messages messages, WorkerPool.Slot slot) {
+    slot.onAbandon(
+        ending -> pool.execute(other -> end(messages, HandlerClock.Usage.NONE, ending.get())));
+    if (messages.tasks().size() > 1) {
+      slot.clock().limit(lanes::isHalted);
+    }
+    Outcome outcome;
+    try {
+      if (listenerTurns.isPresent() && listenerTurns.get().run(messages, slot)) {
+        return;
+      }
+      outcome = attempt(messages, slot);
+    } catch (VirtualMachineError fatal) {
+      // The stopping worker would otherwise wait for these messages until its drain time is over.
+      lanes.stop();
+      end(messages, HandlerClock.Usage.NONE, new Outcome.Split(messages.envelopes()));
+      throw fatal;
+    }
+    end(messages, slot.clock().usage(), outcome);
   }
 
   private Outcome attempt(Lanes.Turn.Messages turn, HandlerSlot slot) {

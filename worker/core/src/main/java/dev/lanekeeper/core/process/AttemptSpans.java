@@ -89,15 +89,14 @@ record AttemptSpans(MessageTraces traces) {
     if (outcome instanceof Outcome.Settled settled) {
       span.setAttribute(FATE, settled.fate().label());
     }
-    if (outcome instanceof Outcome.TryAgain again) {
-      MessageSpans.recordFailure(span, again.cause());
-    } else if (outcome instanceof Outcome.Parked parked) {
-      span.setStatus(StatusCode.ERROR, parked.reason().label());
-    } else if (outcome instanceof Outcome.DeadLettered givenUp) {
-      span.setStatus(StatusCode.ERROR, givenUp.reason().label());
-    } else if (outcome instanceof Outcome.Split split
-        && split.culprits().contains(attempt.envelope())) {
-      span.setStatus(StatusCode.ERROR, ROLLED_BACK);
+    switch (outcome) {
+      case Outcome.TryAgain again -> MessageSpans.recordFailure(span, again.cause());
+      case Outcome.Parked parked -> span.setStatus(StatusCode.ERROR, parked.reason().label());
+      case Outcome.DeadLettered givenUp ->
+          span.setStatus(StatusCode.ERROR, givenUp.reason().label());
+      case Outcome.Split split when split.culprits().contains(attempt.envelope()) ->
+          span.setStatus(StatusCode.ERROR, ROLLED_BACK);
+      default -> {}
     }
   }
 }

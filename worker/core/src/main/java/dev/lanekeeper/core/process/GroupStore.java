@@ -96,15 +96,18 @@ public final class GroupStore {
           HISTORY.record(handle, incoming, GroupEvent.REORDERED, "", 0, explanation);
           report(handle, it -> it.reordered(incoming.message(), explanation));
         });
-    if (outcome instanceof Outcome.Held held) {
-      hold(handle, incoming, before, held.reason());
-    } else if (outcome instanceof Outcome.Parked parked) {
-      handle.afterCommit(() -> scope.faults().passed(Step.PARKED));
-      keep(handle, incoming, decision, HeldStatus.HELD, parked.reason());
-    } else if (outcome instanceof Outcome.DeadLettered dead) {
-      keep(handle, incoming, decision, HeldStatus.DEAD, dead.reason());
-    } else {
-      incoming.heldPosition().ifPresent(position -> HELD.remove(handle, incoming.key(), position));
+    switch (outcome) {
+      case Outcome.Held(Reason reason) -> hold(handle, incoming, before, reason);
+      case Outcome.Parked(_, Reason reason) -> {
+        handle.afterCommit(() -> scope.faults().passed(Step.PARKED));
+        keep(handle, incoming, decision, HeldStatus.HELD, reason);
+      }
+      case Outcome.DeadLettered(_, Reason reason, _) ->
+          keep(handle, incoming, decision, HeldStatus.DEAD, reason);
+      default ->
+          incoming
+              .heldPosition()
+              .ifPresent(position -> HELD.remove(handle, incoming.key(), position));
     }
     if (outcome instanceof Outcome.Duplicate) {
       recordDuplicates(handle, List.of(incoming), decision.note(), decision.difference());

@@ -152,22 +152,26 @@ final class History {
   }
 
   private void prepare(Fault fault, int target) throws Exception {
-    if (fault == Fault.KILL_WORKER || fault == Fault.FREEZE_WORKER) {
-      workers.asProcess(target);
-    } else if (fault == Fault.DELIVER_UNORDERED) {
-      bed.awaitThat(() -> Instant.now().isAfter(lastDisconnect.plus(SEPARATION)));
-      // Keeps messages deferred until the unordered ones have arrived.
-      database.execute("insert into blocked_group values ('slow')");
-    } else if (fault == Fault.TRUNCATE_BROKER) {
-      workers.asProcess(0);
-      workers.asProcess(1);
-      brokerSnapshot = Optional.of(broker.snapshot());
-    } else if (fault == Fault.RESTORE_DATABASE) {
-      bed.awaitThat(() -> Instant.now().isAfter(lastUnordered.plus(SEPARATION)));
-      bed.awaitThat(() ->
-          database.query("select topic from queue_checkpoint where exact").size()
-                  == bed.topics.queues()
-              || !lastUnordered.equals(Instant.EPOCH));
+    switch (fault) {
+      case KILL_WORKER, FREEZE_WORKER -> workers.asProcess(target);
+      case DELIVER_UNORDERED -> {
+        bed.awaitThat(() -> Instant.now().isAfter(lastDisconnect.plus(SEPARATION)));
+        // Keeps messages deferred until the unordered ones have arrived.
+        database.execute("insert into blocked_group values ('slow')");
+      }
+      case TRUNCATE_BROKER -> {
+        workers.asProcess(0);
+        workers.asProcess(1);
+        brokerSnapshot = Optional.of(broker.snapshot());
+      }
+      case RESTORE_DATABASE -> {
+        bed.awaitThat(() -> Instant.now().isAfter(lastUnordered.plus(SEPARATION)));
+        bed.awaitThat(() ->
+            database.query("select topic from queue_checkpoint where exact").size()
+                    == bed.topics.queues()
+                || !lastUnordered.equals(Instant.EPOCH));
+      }
+      default -> {}
     }
   }
 

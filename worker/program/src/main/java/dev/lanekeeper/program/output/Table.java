@@ -90,12 +90,10 @@ public final class Table {
   }
 
   private static void put(ObjectNode object, String name, Object value) {
-    if (value instanceof Integer || value instanceof Long) {
-      object.put(name, ((Number) value).longValue());
-    } else if (value instanceof Boolean flag) {
-      object.put(name, flag);
-    } else {
-      object.put(name, text(value));
+    switch (value) {
+      case Integer _, Long _ -> object.put(name, ((Number) value).longValue());
+      case Boolean flag -> object.put(name, flag);
+      default -> object.put(name, text(value));
     }
   }
 }

@@ -100,15 +100,12 @@ public record Column<T>(String name, Kind kind, Function<T, @Nullable Object> va
 
   /** Returns the value as a literal of MariaDB. Text is hexadecimal, so it needs no escaping. */
   public String literal(T row) {
-    Object given = value.apply(row);
-    if (given instanceof String text) {
-      return "_utf8mb4 x'" + HexFormat.of().formatHex(text.getBytes(UTF_8)) + "'";
-    }
-    if (given instanceof Double seconds) {
-      return BigDecimal.valueOf(seconds).toPlainString();
-    }
-    return given instanceof byte[] bytes
-        ? "x'" + HexFormat.of().formatHex(bytes) + "'"
-        : String.valueOf(given);
+    return switch (value.apply(row)) {
+      case null -> "null";
+      case String text -> "_utf8mb4 x'" + HexFormat.of().formatHex(text.getBytes(UTF_8)) + "'";
+      case Double seconds -> BigDecimal.valueOf(seconds).toPlainString();
+      case byte[] bytes -> "x'" + HexFormat.of().formatHex(bytes) + "'";
+      case Object other -> other.toString();
+    };
   }
 }

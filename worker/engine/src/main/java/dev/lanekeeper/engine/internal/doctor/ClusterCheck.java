@@ -22,18 +22,19 @@ record ClusterCheck(ProbeResult<List<Member>> cluster, String group) implements 
 
   @Override
   public List<Finding> examine() {
-    if (cluster instanceof ProbeResult.Failed<List<Member>> failed) {
-      return List.of(
-          failed.kind() == ClientFailure.UNAUTHORIZED
-              ? BrokerRight.LIST_GROUPS.missingFor(this, WHY)
-              : warning(
-                  "not known: " + failed.reason(),
+    return List.of(
+        switch (cluster) {
+          case ProbeResult.Success(List<Member> members) -> compareGroup(members);
+          case ProbeResult.Failed(ClientFailure kind, _) when kind == ClientFailure.UNAUTHORIZED ->
+              BrokerRight.LIST_GROUPS.missingFor(this, WHY);
+          case ProbeResult.Failed(_, String reason) ->
+              warning(
+                  "not known: " + reason,
                   WHY,
                   Phrase.format(
                       "check the brokers, and %s: a NameServer's HOST:9876",
-                      CoreSettings.NAME_SERVER)));
-    }
-    return List.of(compareGroup(((ProbeResult.Success<List<Member>>) cluster).value()));
+                      CoreSettings.NAME_SERVER));
+        });
   }
 
   private Finding compareGroup(List<Member> brokers) {

@@ -6,7 +6,6 @@ import dev.lanekeeper.common.broker.Mqadmin;
 import dev.lanekeeper.common.broker.Names;
 import dev.lanekeeper.common.settings.Phrase;
 import dev.lanekeeper.core.admin.GroupSettings;
-import dev.lanekeeper.core.admin.ProbeResult;
 import dev.lanekeeper.core.admin.ProbeResult.Failed;
 import dev.lanekeeper.core.admin.ProbeResult.Success;
 import dev.lanekeeper.core.admin.TopicRoute;
@@ -60,19 +59,22 @@ record GroupCheck(BrokerResponses responses, CheckContext context, BooleanSuppli
   }
 
   private Finding state() {
+    return switch (responses.settings()) {
+      case Success(GroupSettings settings) -> order(settings);
+      case Failed<GroupSettings> failure -> failed(failure);
+    };
+  }
+
+  private Finding order(GroupSettings settings) {
     String group = context.consumerGroup();
-    ProbeResult<GroupSettings> settings = responses.settings();
-    if (settings instanceof Success<GroupSettings> given) {
-      return given.value().orderly()
-          ? ok(String.format(Locale.ROOT, "'%s' is orderly", group))
-          : error(
-              String.format(Locale.ROOT, "consumer group '%s' is not orderly", group),
-              "the broker delivers messages out of order, and several from one message group at"
-                  + " once",
-              Mqadmin.orderlyGroup(group)
-                  + "; then wait a minute for the proxies' caches, and restart every worker of the group");
-    }
-    return failed((Failed<GroupSettings>) settings);
+    return settings.orderly()
+        ? ok(String.format(Locale.ROOT, "'%s' is orderly", group))
+        : error(
+            String.format(Locale.ROOT, "consumer group '%s' is not orderly", group),
+            "the broker delivers messages out of order, and several from one message group at"
+                + " once",
+            Mqadmin.orderlyGroup(group)
+                + "; then wait a minute for the proxies' caches, and restart every worker of the group");
   }
 
   private Finding failed(Failed<GroupSettings> failed) {

@@ -25,14 +25,15 @@ record PullConsumersCheck(ClusterReader cluster, boolean hasCredentials) impleme
 
   @Override
   public List<Finding> examine() {
-    ProbeResult<Set<String>> consumers = cluster.consumers();
-    if (consumers instanceof ProbeResult.Success<Set<String>> connected) {
-      return List.of(
-          Finding.ok(
-              CREDENTIALS, hasCredentials ? "not refused" : "none are set, and none are required"),
-          describe(connected.value()));
-    }
-    return List.of(failed((ProbeResult.Failed<Set<String>>) consumers));
+    return switch (cluster.consumers()) {
+      case ProbeResult.Success(Set<String> clientIds) ->
+          List.of(
+              Finding.ok(
+                  CREDENTIALS,
+                  hasCredentials ? "not refused" : "none are set, and none are required"),
+              describe(clientIds));
+      case ProbeResult.Failed<Set<String>> failure -> List.of(failed(failure));
+    };
   }
 
   private Finding describe(Set<String> clientIds) {

@@ -3,7 +3,6 @@ package dev.lanekeeper.engine.internal.doctor;
 import dev.lanekeeper.common.broker.Mqadmin;
 import dev.lanekeeper.common.settings.Phrase;
 import dev.lanekeeper.core.admin.GroupSettings;
-import dev.lanekeeper.core.admin.ProbeResult;
 import dev.lanekeeper.core.admin.ProbeResult.Failed;
 import dev.lanekeeper.core.admin.ProbeResult.Success;
 import dev.lanekeeper.core.config.CoreSettings;
@@ -31,11 +30,11 @@ record RetriesCheck(BrokerResponses responses, CheckContext context) implements 
 
   @Override
   public List<Finding> examine() {
-    ProbeResult<GroupSettings> settings = responses.settings();
     return List.of(
-        settings instanceof Success<GroupSettings> given
-            ? examine(given.value())
-            : Finding.notChecked(name(), ((Failed<GroupSettings>) settings).reason()));
+        switch (responses.settings()) {
+          case Success(GroupSettings settings) -> examine(settings);
+          case Failed(_, String reason) -> Finding.notChecked(name(), reason);
+        });
   }
 
   private Finding examine(GroupSettings settings) {

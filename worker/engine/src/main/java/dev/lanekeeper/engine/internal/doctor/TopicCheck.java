@@ -27,11 +27,11 @@ record TopicCheck(ProbeResult<TopicRoute> route, CheckContext context) implement
 
   @Override
   public List<Finding> examine() {
-
-    if (route instanceof Success<TopicRoute> given) {
-      return List.of(examine(given.value()));
-    }
-    return List.of(failed((Failed<TopicRoute>) route));
+    return List.of(
+        switch (route) {
+          case Success(TopicRoute given) -> examine(given);
+          case Failed<TopicRoute> failure -> failed(failure);
+        });
   }
 
   private Finding examine(TopicRoute route) {

@@ -250,11 +250,10 @@ final class RequestExecution implements Runnable {
 
     private void complete(Supplier<ItemAction.StepResult> work) {
       try {
-        ItemAction.StepResult result = work.get();
-        if (result instanceof ItemAction.Finished finished) {
-          finish(item, finished.outcome());
-        } else if (result instanceof ItemAction.Continue next) {
-          dueAt = nanoTime.getAsLong() + next.delay().toNanos();
+        switch (work.get()) {
+          case ItemAction.Finished(ItemOutcome outcome) -> finish(item, outcome);
+          case ItemAction.Continue(Duration delay) ->
+              dueAt = nanoTime.getAsLong() + delay.toNanos();
         }
         if (item.processed() > 0) {
           hasProcessed = true;
