@@ -79,7 +79,7 @@ final class IsolationChart {
         all.stream()
             .filter(each -> each.product() == product && each.subject().isLanekeeper())
             .min(
-                Comparator.comparing(Deployment::workers)
+                Comparator.comparingInt(Deployment::workers)
                     .thenComparing(each -> each.subject() != Subject.E));
     return Stream.concat(
             lanekeeper.stream(), all.stream().filter(Deployment.listener(product)::equals))

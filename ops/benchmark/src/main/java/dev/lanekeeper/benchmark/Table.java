@@ -27,6 +27,7 @@ final class Table {
   }
 
   /** Formats values independently of the default locale. */
+  @SuppressWarnings("AnnotateFormatMethod") // The annotation would need a library.
   static String format(String format, Object... values) {
     return String.format(Locale.ROOT, format, values);
   }

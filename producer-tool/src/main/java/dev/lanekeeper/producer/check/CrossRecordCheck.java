@@ -52,6 +52,7 @@ final class CrossRecordCheck implements AutoCloseable {
      *
      * @param text the description of the problem, as a format string for {@code values}
      */
+    @SuppressWarnings("AnnotateFormatMethod") // The annotation would need a library.
     void add(SortedRecords.Row row, String text, Object... values) {
       String problem = String.format(Locale.ROOT, text, values);
       receiver.accept(

@@ -30,6 +30,7 @@ final class GroupTimes {
       Arrays.fill(dayFirst, NONE);
     }
 
+    @SuppressWarnings("ReferenceEquality") // Both share one array until they differ.
     void set(int index, long ifDayFirst, long ifMonthFirst) {
       if (ifDayFirst != ifMonthFirst && monthFirst == dayFirst) {
         monthFirst = dayFirst.clone();

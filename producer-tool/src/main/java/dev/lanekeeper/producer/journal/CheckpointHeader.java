@@ -129,6 +129,7 @@ record CheckpointHeader(
         });
   }
 
+  @SuppressWarnings("AnnotateFormatMethod") // The annotation would need a library.
   private static ProgramException changed(Path checkpoint, String format, Object... values) {
     return new ProgramException(
         ErrorCategory.DATA,

@@ -98,7 +98,7 @@ final class GenericRowParser implements CsvRowParser {
     if (Collections.frequency(columns, "") > 1 && needsColumnNames.getAsBoolean()) {
       nameByPosition(seen);
     }
-    return problems;
+    return List.copyOf(problems);
   }
 
   /** Names each unnamed column after the first. */

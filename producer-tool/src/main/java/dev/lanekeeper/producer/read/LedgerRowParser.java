@@ -76,7 +76,7 @@ final class LedgerRowParser implements CsvRowParser {
         problems.add("column '" + field.label() + "' is missing");
       }
     }
-    return problems;
+    return List.copyOf(problems);
   }
 
   @Override

@@ -64,7 +64,7 @@ public enum TestDatabase {
       }
     }
 
-    /** Returns the migrated schema as a SQL script. */
+    // Returns the migrated schema as a SQL script.
     private synchronized String script() {
       if (script.isEmpty()) {
         try (Database migrated = TestDatabases.open(create("migrated"))) {
@@ -131,7 +131,7 @@ public enum TestDatabase {
       return create(name, MIGRATED);
     }
 
-    /** Does nothing, because the database was created from a migrated template. */
+    // Does nothing, because the database was created from a migrated template.
     @Override
     void copySchema(Database database) {}
 
@@ -208,7 +208,7 @@ public enum TestDatabase {
       return server().createCopy(name);
     }
 
-    /** Does nothing, because the database was created with its tables. */
+    // Does nothing, because the database was created with its tables.
     @Override
     void copySchema(Database database) {}
 
@@ -224,7 +224,7 @@ public enum TestDatabase {
       return "select 1 from information_schema.innodb_trx where trx_state = 'LOCK WAIT'";
     }
 
-    /** Changes the SQL mode, because {@code ||} means OR here, even in a worker's sessions. */
+    // Changes the SQL mode, because || means OR here, even in a worker's sessions.
     @Override
     void setPipesAsConcat(Handle handle, boolean on) {
       handle.execute(

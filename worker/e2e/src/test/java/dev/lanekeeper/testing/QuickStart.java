@@ -70,7 +70,7 @@ final class QuickStart {
     }
     List<String> options = new ArrayList<>(QUIET);
     options.add("-XX:SharedArchiveFile=" + archive(jar));
-    return options;
+    return List.copyOf(options);
   }
 
   /** Returns the archive path for this build of the jar and this JDK. */

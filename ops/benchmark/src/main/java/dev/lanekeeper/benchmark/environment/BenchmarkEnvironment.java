@@ -154,6 +154,7 @@ public final class BenchmarkEnvironment implements AutoCloseable {
     return usage.conditions();
   }
 
+  @SuppressWarnings("AnnotateFormatMethod") // The annotation would need a library.
   public void report(String format, Object... values) {
     progress.println(String.format(Locale.ROOT, format, values));
     progress.flush();

@@ -11,6 +11,7 @@ public final class Proxies {
   private Proxies() {}
 
   /** Returns a proxy that is equal only to itself. */
+  @SuppressWarnings("ReferenceEquality") // This defines equality.
   public static <T> T proxy(Class<T> type, InvocationHandler handler) {
     InvocationHandler withIdentity =
         (proxy, method, arguments) ->

@@ -132,7 +132,7 @@ public class SqlDatabase {
         isSessionShared);
   }
 
-  Jdbi createJdbi(ConnectionFactory connections) {
+  final Jdbi createJdbi(ConnectionFactory connections) {
     Jdbi created = Jdbi.create(connections).setSqlParser(PARSER).setTemplateEngine(translator);
     // By default, Jdbi appends the statement and its values, which would reach the log.
     created

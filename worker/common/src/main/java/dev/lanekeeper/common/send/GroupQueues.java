@@ -34,6 +34,7 @@ final class GroupQueues<T extends Dispatchable> {
   }
 
   /** Removes a confirmed message, which makes its successor ready. */
+  @SuppressWarnings("ReferenceEquality") // Equal messages can follow each other.
   void remove(T pending) {
     String name = pending.message().messageGroup();
     Deque<T> group = groups.get(name);

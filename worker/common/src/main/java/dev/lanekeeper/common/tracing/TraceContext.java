@@ -55,6 +55,6 @@ public final class TraceContext {
         context,
         properties,
         (carrier, name, value) -> Objects.requireNonNull(carrier).put(name, value));
-    return properties;
+    return Map.copyOf(properties);
   }
 }

@@ -7,6 +7,7 @@ import dev.lanekeeper.common.broker.NameServers;
 import dev.lanekeeper.common.settings.ConnectionAdvice;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -138,7 +139,7 @@ public final class Brokers {
         queues.put(name, numberOfQueues(route, name));
       }
     }
-    return queues;
+    return Collections.unmodifiableMap(queues);
   }
 
   /** Returns the names of the brokers that accept new messages of the topic. */

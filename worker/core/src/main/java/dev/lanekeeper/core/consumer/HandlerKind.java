@@ -27,7 +27,7 @@ public enum HandlerKind {
       return concurrency;
     }
 
-    /** A listener that had one thread may rely on that, and no rollback ends its call. */
+    // A listener that had one thread may rely on that, and no rollback ends its call.
     @Override
     boolean replacesHangingCalls() {
       return false;

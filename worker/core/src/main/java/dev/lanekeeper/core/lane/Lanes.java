@@ -12,6 +12,7 @@ import dev.lanekeeper.core.process.WaitingMessages;
 import dev.lanekeeper.core.process.failure.GroupFullException;
 import dev.lanekeeper.core.store.GroupKey;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -352,7 +353,7 @@ final class Lanes {
           lane.head().equals(message) ? lane.retryIn(nanoTime.getAsLong()) : Duration.ZERO;
       requests.put(message, new Deferrals.Request(message.envelope(), retryIn));
     }
-    return requests;
+    return Collections.unmodifiableMap(requests);
   }
 
   /** Returns whether the unfinished messages of one group prevent their submission's deferral. */

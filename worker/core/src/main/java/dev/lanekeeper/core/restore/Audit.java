@@ -299,7 +299,7 @@ final class Audit {
             brokers.add(broker(queue));
           }
         });
-    return brokers;
+    return Collections.unmodifiableSet(brokers);
   }
 
   /**

@@ -64,7 +64,7 @@ class GroupStatesTest {
   private static final Decoder DECODER = new Decoder("tests", KeyRules.DEFAULT);
   private static final GroupRules RULES = rules(OnExhausted.PARK);
 
-  private record Cell(String event, GroupState state, String expected) {}
+  record Cell(String event, GroupState state, String expected) {}
 
   static List<Cell> cells() {
     List<String[]> rows = TABLE.lines().map(line -> line.split("\\s*\\|\\s*", -1)).toList();

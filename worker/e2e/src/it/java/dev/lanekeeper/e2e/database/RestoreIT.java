@@ -27,6 +27,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -147,7 +148,7 @@ class RestoreIT {
       assertThat(arrivals().stream().distinct()).isEqualTo(sent);
       assertThat(arrivals())
           .containsExactlyInAnyOrderElementsOf(
-              Stream.concat(sent.stream(), sent.stream()).toList());
+              Collections.nCopies(2, sent).stream().flatMap(List::stream).toList());
       assertThat(List.of(first, second, console)).allMatch(RunningProgram::isAlive);
     }
   }

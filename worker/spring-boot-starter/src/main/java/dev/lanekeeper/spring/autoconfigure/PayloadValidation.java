@@ -40,6 +40,7 @@ final class PayloadValidation {
               .anyMatch(validated -> validated == payload || isIn(payload, validated));
     }
 
+    @SuppressWarnings("ReferenceEquality") // An equal object is not the payload.
     private static boolean isIn(Object payloads, Object validated) {
       return payloads instanceof List<?> list && list.stream().anyMatch(it -> it == validated);
     }

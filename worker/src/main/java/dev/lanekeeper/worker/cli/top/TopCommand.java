@@ -59,6 +59,7 @@ public final class TopCommand extends ProgramCommand {
   private int limit = 20;
 
   @Override
+  @SuppressWarnings("LoopConditionChecker") // At a terminal, it runs until it is interrupted.
   public Integer call() throws InterruptedException {
     if (limit < 0) {
       throw new ProgramException(ErrorCategory.USAGE, "--limit must not be negative");

@@ -80,7 +80,7 @@ public enum TransactionCheck {
       }
     }
 
-    /** Releases a savepoint, and returns false if it does not exist. */
+    // Releases a savepoint, and returns false if it does not exist.
     private boolean release(Connection connection, Savepoint savepoint) {
       try {
         Savepoints.release(connection, savepoint);

@@ -205,7 +205,7 @@ final class MemoryBroker {
           shipment.add(message(entry));
         }
       }
-      return shipment;
+      return List.copyOf(shipment);
     }
 
     QueueState state() {

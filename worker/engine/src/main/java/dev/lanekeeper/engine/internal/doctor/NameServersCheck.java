@@ -52,6 +52,6 @@ record NameServersCheck(NameServers nameServers, CheckContext context) implement
               ? Finding.warning(name(), failure, "the other NameServers take its load", REMEDY)
               : Finding.unreachable(name(), failure, "nothing can be received", REMEDY));
     }
-    return findings;
+    return List.copyOf(findings);
   }
 }

@@ -111,7 +111,7 @@ public final class BlockedGroups {
               causes.merge(counted.key(), counted, Cause::and);
             }));
     return causes.values().stream()
-        .sorted(Comparator.comparing(Cause::groups).reversed().thenComparing(Cause::oldest))
+        .sorted(Comparator.comparingLong(Cause::groups).reversed().thenComparing(Cause::oldest))
         .toList();
   }
 
