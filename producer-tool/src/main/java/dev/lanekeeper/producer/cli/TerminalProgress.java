@@ -5,6 +5,7 @@ import me.tongfei.progressbar.ConsoleProgressBarConsumer;
 import me.tongfei.progressbar.ProgressBar;
 import me.tongfei.progressbar.ProgressBarBuilder;
 import me.tongfei.progressbar.ProgressBarStyle;
+import org.jline.terminal.TerminalBuilder;
 import org.jline.terminal.impl.exec.ExecTerminalProvider;
 import org.jline.terminal.spi.SystemStream;
 
@@ -24,6 +25,8 @@ final class TerminalProgress implements Progress {
     if (!isTerminal()) {
       return NONE;
     }
+    // JLine would query the terminal, and consume what the user types while it waits for the answer.
+    System.setProperty(TerminalBuilder.PROP_GRAPHEME_CLUSTER, "false");
     return new TerminalProgress(
         new ProgressBarBuilder()
             .setTaskName("sending")

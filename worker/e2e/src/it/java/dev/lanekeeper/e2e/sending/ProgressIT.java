@@ -33,6 +33,11 @@ class ProgressIT {
     assertThat(terminal).containsPattern("\\(\\d+:\\d\\d:\\d\\d / (\\d+:\\d\\d:\\d\\d|\\?)\\)");
     assertThat(folder.resolve("summary.json")).content().startsWith("{").contains("\"sent\":50,");
 
+    assertThat(replayOnATerminal(broker, "--no-checkpoint"))
+        .contains("100%")
+        .as("queries to the terminal")
+        .doesNotContain("\033[?", "\033[c");
+
     String quiet = replayOnATerminal(broker, "2> errors.txt");
     assertThat(quiet).doesNotContain("sending").contains("\"sent\":50,");
     assertThat(folder.resolve("errors.txt")).content().doesNotContain("sending");
@@ -40,7 +45,7 @@ class ProgressIT {
 
   private String replayOnATerminal(TestBroker broker, String redirection) throws Exception {
     String command =
-        "'%s/bin/java' -jar '%s' replay --endpoints %s --topic progress --output json ledger.csv %s"
+        "TERM=xterm '%s/bin/java' -jar '%s' replay --endpoints %s --topic progress --output json ledger.csv %s"
             .formatted(
                 System.getProperty("java.home"),
                 Jars.producerTool(),
