@@ -4,9 +4,11 @@ updates:
     directory: /
     schedule:
       interval: weekly
-    # These services test the oldest supported versions.
+    # These poms have the versions of the oldest supported Spring Boot, and of a stock broker.
     exclude-paths:
       - worker/e2e/services/**
+      - worker/spring-boot-starter/pom.xml
+      - ops/local-broker/pom.xml
     groups:
       patches:
         update-types: [patch]
