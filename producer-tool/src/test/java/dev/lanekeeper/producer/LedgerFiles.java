@@ -43,8 +43,7 @@ public final class LedgerFiles {
 
   /** Checks files that hold every order from its first record on. */
   public static CheckResult checkWholeOrders(Path... files) {
-    return LedgerCheck.of(
-        List.of(files).stream().map(LedgerFile::new).toList(), true, problem -> {});
+    return LedgerCheck.of(List.of(files).stream().map(LedgerFile::new).toList(), true, _ -> {});
   }
 
   /** The problems of one file, each without the file's name. */
@@ -66,7 +65,7 @@ public final class LedgerFiles {
     List<EventMessage> messages = new ArrayList<>();
     CheckedRecords.forEach(
         check.files(),
-        (position, record, sequence) -> {
+        (_, record, sequence) -> {
           messages.add(RecordMessages.of(record, sequence));
           return true;
         });

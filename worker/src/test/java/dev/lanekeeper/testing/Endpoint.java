@@ -144,7 +144,7 @@ public final class Endpoint implements AutoCloseable {
     String key = exchange.getRequestHeaders().getFirst(KEY);
     return record.computeIfAbsent(
         key,
-        unseen -> {
+        _ -> {
           effects.add(key);
           return "effect " + effects.size();
         });
@@ -164,7 +164,7 @@ public final class Endpoint implements AutoCloseable {
 
   /** Responds with the status and the text, without an effect. */
   public static Behaviour text(int status, String text) {
-    return (endpoint, exchange) -> {
+    return (_, exchange) -> {
       byte[] body = text.getBytes(UTF_8);
       exchange.sendResponseHeaders(status, body.length);
       exchange.getResponseBody().write(body);

@@ -29,7 +29,7 @@ public final class InProcessCommands {
 
   /** Runs a command of the worker. */
   public static ProgramResult worker(List<String> arguments) {
-    return worker(WorkerCommand.commandLine(new LedgerHandler(), signal -> {}), arguments);
+    return worker(WorkerCommand.commandLine(new LedgerHandler(), _ -> {}), arguments);
   }
 
   /** Runs a command of the worker on the given command line. */

@@ -241,7 +241,7 @@ public final class BenchmarkCommand implements Callable<Integer> {
   static CommandLine commandLine() {
     return new CommandLine(new BenchmarkCommand())
         .setCaseInsensitiveEnumValuesAllowed(true)
-        .setParameterExceptionHandler((problem, arguments) -> {
+        .setParameterExceptionHandler((problem, _) -> {
           CommandLine line = problem.getCommandLine();
           line.getErr().println("error: " + problem.getMessage());
           line.getErr().println("Try 'ops/benchmark/run --help'.");

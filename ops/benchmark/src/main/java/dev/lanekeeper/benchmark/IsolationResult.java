@@ -39,9 +39,7 @@ final class IsolationResult {
 
   /** Adds the result of the next round. */
   void add(Deployment deployment, Disturbance scenario, double millis) {
-    p99Millis
-        .computeIfAbsent(new Cell(deployment, scenario), cell -> new ArrayList<>())
-        .add(millis);
+    p99Millis.computeIfAbsent(new Cell(deployment, scenario), _ -> new ArrayList<>()).add(millis);
   }
 
   private List<Double> rounds(Deployment deployment, Disturbance scenario) {

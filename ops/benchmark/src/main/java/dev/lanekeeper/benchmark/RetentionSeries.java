@@ -133,7 +133,7 @@ record RetentionSeries(
     }
 
     private DoubleSummaryStatistics figure(String name) {
-      return samples.computeIfAbsent(name, added -> new DoubleSummaryStatistics());
+      return samples.computeIfAbsent(name, _ -> new DoubleSummaryStatistics());
     }
   }
 }

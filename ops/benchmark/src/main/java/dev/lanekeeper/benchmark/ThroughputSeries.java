@@ -159,7 +159,7 @@ record ThroughputSeries(
       for (int round = 1; round <= workload.rounds; round++) {
         for (Map.Entry<Row, DrainMeter> turn : turns) {
           Drain drain = turn.getValue().round(Duration.ofSeconds(workload.steadySeconds));
-          result.rounds.computeIfAbsent(turn.getKey(), row -> new ArrayList<>()).add(drain);
+          result.rounds.computeIfAbsent(turn.getKey(), _ -> new ArrayList<>()).add(drain);
           report("round " + round, turn.getKey(), drain);
         }
         Collections.reverse(turns); // A fixed order would bias the results.

@@ -30,8 +30,7 @@ final class Manual {
         Files.find(
             PROJECT.resolve("ops"),
             Integer.MAX_VALUE,
-            (path, attributes) ->
-                path.toString().endsWith(".md") && !path.toString().contains("target"));
+            (path, _) -> path.toString().endsWith(".md") && !path.toString().contains("target"));
     return Stream.concat(
         Stream.of("README.md", "worker/docs/own-servers.md").map(PROJECT::resolve), runbooks);
   }

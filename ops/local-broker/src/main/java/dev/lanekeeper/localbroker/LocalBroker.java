@@ -190,8 +190,8 @@ public final class LocalBroker implements Callable<Integer> {
         .registerConverter(TopicSpec.class, Converters.of(TopicSpec::parse))
         .registerConverter(DeadClientTimeout.class, Converters.of(DeadClientTimeout::parse))
         .registerConverter(GroupSpec.class, Converters.of(GroupSpec::parse))
-        .setParameterExceptionHandler((failure, arguments) -> Failures.reportUsage(failure))
-        .setExecutionExceptionHandler((failure, command, parsed) -> Failures.report(failure));
+        .setParameterExceptionHandler((failure, _) -> Failures.reportUsage(failure))
+        .setExecutionExceptionHandler((failure, _, _) -> Failures.report(failure));
   }
 
   @Override

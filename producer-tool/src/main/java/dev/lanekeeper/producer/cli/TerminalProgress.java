@@ -25,7 +25,8 @@ final class TerminalProgress implements Progress {
     if (!isTerminal()) {
       return NONE;
     }
-    // JLine would query the terminal, and consume what the user types while it waits for the answer.
+    // JLine would query the terminal, and consume what the user types while it waits for the
+    // answer.
     System.setProperty(TerminalBuilder.PROP_GRAPHEME_CLUSTER, "false");
     return new TerminalProgress(
         new ProgressBarBuilder()

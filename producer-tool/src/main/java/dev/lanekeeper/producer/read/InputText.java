@@ -14,6 +14,7 @@ import java.io.InputStreamReader;
 import java.io.Reader;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
+import java.util.Locale;
 import java.util.Optional;
 import org.apache.commons.io.input.BOMInputStream;
 import org.apache.commons.io.input.ProxyReader;
@@ -53,7 +54,7 @@ final class InputText extends ProxyReader {
     return new InputText(
         new InputStreamReader(bytes, encoding.newDecoder()),
         UnsupportedFormatDetector.problem(bytes, encoding),
-        problem.formatted(encoding));
+        String.format(Locale.ROOT, problem, encoding));
   }
 
   @Override

@@ -206,8 +206,7 @@ class GenericDataTest {
     assertThat(check.problems()).isEmpty();
     List<EventMessage> messages = new ArrayList<>();
     CheckedRecords.forEach(
-        check.files(),
-        (position, record, sequence) -> messages.add(RecordMessages.of(record, sequence)));
+        check.files(), (_, record, sequence) -> messages.add(RecordMessages.of(record, sequence)));
     return messages;
   }
 }

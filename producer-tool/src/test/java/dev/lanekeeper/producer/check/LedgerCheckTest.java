@@ -131,8 +131,7 @@ class LedgerCheckTest {
     CheckResult check = LedgerFiles.check(file);
     Files.writeString(file, "add,A,t2,2,1,EUR,,,\n", StandardOpenOption.APPEND);
 
-    assertThatThrownBy(
-            () -> CheckedRecords.forEach(check.files(), (position, record, sequence) -> true))
+    assertThatThrownBy(() -> CheckedRecords.forEach(check.files(), (_, _, _) -> true))
         .isInstanceOf(ProgramException.class)
         .hasMessageContaining("changed after it was checked");
   }

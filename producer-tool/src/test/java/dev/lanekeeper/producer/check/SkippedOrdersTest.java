@@ -129,7 +129,7 @@ class SkippedOrdersTest {
   /** The rows of each order keep their relative order. */
   private static List<Row> interleaved(List<Row> rows, Random random) {
     Map<String, List<Row>> byOrder = new TreeMap<>();
-    rows.forEach(row -> byOrder.computeIfAbsent(row.order(), key -> new ArrayList<>()).add(row));
+    rows.forEach(row -> byOrder.computeIfAbsent(row.order(), _ -> new ArrayList<>()).add(row));
     List<List<Row>> left = new ArrayList<>(byOrder.values());
     List<Row> all = new ArrayList<>();
     while (!left.isEmpty()) {
@@ -170,11 +170,10 @@ class SkippedOrdersTest {
     Map<String, List<Long>> sent = new TreeMap<>();
     CheckedRecords.forEach(
         check.without(check.skippedOrders().orElseThrow()).files(),
-        (position, record, sequence) -> {
+        (_, record, sequence) -> {
           assertThat(new String(RecordMessages.body(record, sequence), UTF_8))
               .containsAnyOf("\"txn_id\":\"t" + sequence + "\"", "\"txn_id\":\"t\"");
-          return sent.computeIfAbsent(record.messageGroup(), key -> new ArrayList<>())
-              .add(sequence);
+          return sent.computeIfAbsent(record.messageGroup(), _ -> new ArrayList<>()).add(sequence);
         });
     return sent;
   }

@@ -98,8 +98,7 @@ class DatabaseExportsTest {
 
     assertThat(keys(file, fields)).hasSize(3).startsWith("giro 000000000000004711");
     CheckedRecords.forEach(
-        FileReading.check(file, fields).files(),
-        (position, record, sequence) -> sequences.add(sequence));
+        FileReading.check(file, fields).files(), (_, _, sequence) -> sequences.add(sequence));
     assertThat(sequences).containsExactly(4711L, 4712L, 4713L);
   }
 

@@ -154,7 +154,7 @@ class MessageGroupTest {
     SendOptions sending = CommandLine.populateCommand(new SendOptions(), "--receipts=" + receipts);
     try (SendJournal journal =
         sending.journal("e:1", check, SendSettings.of(check.files(), false, "stop"))) {
-      var unused =
+      var _ =
           new ReplayRun(check, sending.policy(), journal, stop, System::nanoTime)
               .send(sender, Progress.NONE);
     }

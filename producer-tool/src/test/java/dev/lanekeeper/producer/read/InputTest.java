@@ -186,7 +186,7 @@ class InputTest {
     InputStream failing =
         new SequenceInputStream(
             new ByteArrayInputStream(gzip(CSV), 0, 20),
-            new BrokenInputStream(new IOException("Input/output error")));
+            new BrokenInputStream(() -> new IOException("Input/output error")));
 
     assertThatThrownBy(() -> Compression.decompress(failing).readAllBytes())
         .isNotInstanceOf(ZipException.class)

@@ -136,7 +136,7 @@ class ConcurrentSendTest {
       withheld.add(() -> answer(message, answer));
       if (mostUnderWay >= expectedUnderWay) {
         for (Runnable response : withheld) {
-          var unused = responses.schedule(response, random.nextInt(3), TimeUnit.MILLISECONDS);
+          var _ = responses.schedule(response, random.nextInt(3), TimeUnit.MILLISECONDS);
         }
         withheld.clear();
       }
@@ -158,8 +158,7 @@ class ConcurrentSendTest {
     }
 
     private boolean storeAndLoseResponse(EventMessage message) {
-      List<Long> sequences =
-          stored.computeIfAbsent(message.messageGroup(), name -> new ArrayList<>());
+      List<Long> sequences = stored.computeIfAbsent(message.messageGroup(), _ -> new ArrayList<>());
       sequences.add(message.sequence());
       return Collections.frequency(sequences, message.sequence()) <= MAX_LOST_PER_MESSAGE
           && random.nextDouble() < lost;

@@ -55,9 +55,9 @@ class GroupDispatcherTest {
     CompletableFuture<Boolean> answers = new CompletableFuture<>();
     GroupDispatcher<Pending> dispatcher =
         new GroupDispatcher<>(
-            message -> answers.thenCompose(begun -> broker.send(message)),
+            message -> answers.thenCompose(_ -> broker.send(message)),
             SendPolicies.withoutDelay(GROUPS),
-            (pending, stored) -> {},
+            (_, _) -> {},
             () -> false);
     for (int group = 0; group < GROUPS; group++) {
       CloudEvent event =

@@ -95,7 +95,7 @@ class LedgerSenderTest {
   @Test
   void confirmationThatCannotBeStoredEndsTheRun() {
     Confirmations full =
-        (message, stored) -> {
+        (_, _) -> {
           throw new IllegalStateException("disk full");
         };
 

@@ -31,7 +31,7 @@ class PacedSenderTest {
   private final List<Long> sentAt = new ArrayList<>();
   private final MessageSender sender =
       new PacedSender(
-          message -> {
+          _ -> {
             sentAt.add((now - begin) / MILLISECONDS.toNanos(1));
             return new CompletableFuture<>();
           },

@@ -39,7 +39,7 @@ class SentAttributesTest {
     Path file = LedgerFiles.write(folder, "l.csv", LedgerFiles.HEADER + LAST);
     EventMessage message = LedgerFiles.messages(file).get(0);
     InvocationHandler keepingTheMessage =
-        (producer, method, arguments) -> {
+        (_, _, arguments) -> {
           sent.complete((Message) arguments[0]);
           return new CompletableFuture<>();
         };
@@ -48,7 +48,7 @@ class SentAttributesTest {
             Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {Producer.class}, keepingTheMessage);
 
-    var unused =
+    var _ =
         new RocketMqSender(
                 ClientServiceProvider.loadService(), producer, "ledger", MessageSpans.OFF)
             .send(message);

@@ -159,7 +159,7 @@ class LedgerSplitterTest {
     List<EventMessage> expected = new ArrayList<>();
     CheckedRecords.forEach(
         LedgerFiles.check(file).files(),
-        (position, record, sequence) -> {
+        (_, record, sequence) -> {
           expected.add(RecordMessages.of(record, sequence));
           return batch.add(LedgerRecord.of(record), sequence);
         });

@@ -34,7 +34,7 @@ public final class StopSignal {
           Proxy.newProxyInstance(
               handler.getClassLoader(),
               new Class<?>[] {handler},
-              (proxy, method, arguments) -> {
+              (_, method, arguments) -> {
                 if (method.getDeclaringClass() == Object.class) {
                   return method.invoke(this, arguments);
                 }

@@ -32,7 +32,7 @@ public final class MariaDbDriver implements AutoCloseable {
   public DataSource dataSource(String url) {
     return Proxies.proxy(
         DataSource.class,
-        (proxy, method, arguments) ->
+        (_, method, arguments) ->
             switch (method.getName()) {
               case "getConnection" -> connect(url);
               case "isWrapperFor" -> false;

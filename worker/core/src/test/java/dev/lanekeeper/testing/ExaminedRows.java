@@ -90,7 +90,7 @@ public final class ExaminedRows implements SqlLogger, AutoCloseable {
 
   /** Returns the highest count of each statement since the last call. */
   public Map<String, Long> take() {
-    return database.jdbi().withHandle(handle -> takeMaxima());
+    return database.jdbi().withHandle(_ -> takeMaxima());
   }
 
   private synchronized Map<String, Long> takeMaxima() {

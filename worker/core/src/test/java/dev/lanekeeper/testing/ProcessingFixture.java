@@ -94,7 +94,7 @@ public final class ProcessingFixture implements AutoCloseable {
   private final List<Integer> attempts = new CopyOnWriteArrayList<>();
   private final List<String> resent = new CopyOnWriteArrayList<>();
   private volatile Optional<String> groupOfBodies = Optional.empty();
-  private volatile MessageHandler lastStep = (message, handle) -> Optional.empty();
+  private volatile MessageHandler lastStep = (_, _) -> Optional.empty();
 
   public ProcessingFixture(
       DatabaseProduct product, OnExhausted onExhausted, FirstSequence firstSequence) {
@@ -144,7 +144,7 @@ public final class ProcessingFixture implements AutoCloseable {
 
   /** Processes messages on an application's pool from now on. */
   public ApplicationPool borrowFrom(ApplicationPool.Kind kind) {
-    return borrowFrom(kind, (borrowed, pool) -> borrowed.jdbi());
+    return borrowFrom(kind, (borrowed, _) -> borrowed.jdbi());
   }
 
   /** Does the same with another source of the handlers' transactions. */
@@ -355,12 +355,12 @@ public final class ProcessingFixture implements AutoCloseable {
   }
 
   public void handlerSucceeds() {
-    lastStep = (message, handle) -> Optional.empty();
+    lastStep = (_, _) -> Optional.empty();
   }
 
   public void handlerFails() {
     lastStep =
-        (message, handle) -> {
+        (_, _) -> {
           throw new IllegalStateException("the handler is broken");
         };
   }

@@ -230,7 +230,7 @@ public class ModelHandler implements HandlerProvider, EffectHandler {
         new CompletableFuture<>()
             .completeOnTimeout(true, EXHAUSTED_TIME.toSeconds(), TimeUnit.SECONDS);
     for (int i = 0; i < 32; i++) {
-      new Thread(new FutureTask<>(() -> pool.withHandle(handle -> end.get()))).start();
+      new Thread(new FutureTask<>(() -> pool.withHandle(_ -> end.get()))).start();
     }
     TimeUnit.MILLISECONDS.sleep(500);
   }

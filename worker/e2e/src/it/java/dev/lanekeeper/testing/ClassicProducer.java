@@ -34,8 +34,7 @@ public final class ClassicProducer implements AutoCloseable {
 
   /** Sends to the queue that a number selects, as {@code syncSendOrderly} does. */
   public SendResult send(Message message, int hash) throws Exception {
-    return producer.send(
-        message, (queues, sent, argument) -> queues.get(hash % queues.size()), null);
+    return producer.send(message, (queues, _, _) -> queues.get(hash % queues.size()), null);
   }
 
   /**

@@ -73,7 +73,7 @@ public final class PlainStream implements AutoCloseable {
 
   public void send(String group, String tag, String steps) {
     String id = "event-" + sends.size();
-    sent.computeIfAbsent(group, added -> new ArrayList<>()).add(id);
+    sent.computeIfAbsent(group, _ -> new ArrayList<>()).add(id);
     sends.add(() -> sender.sendPlain(group, id, tag, steps));
     sends.getLast().run();
   }

@@ -14,7 +14,7 @@ final class ThreeNodes {
   static final int COUNT = 3;
 
   private final List<Integer> ports =
-      IntStream.range(0, COUNT).mapToObj(node -> Tool.freePort()).toList();
+      IntStream.range(0, COUNT).mapToObj(_ -> Tool.freePort()).toList();
   private @Nullable Handle backup;
 
   int port(int node) {

@@ -29,7 +29,7 @@ public final class TopicQueues {
             "order",
             "false");
     new Brokers(TestNameServers.at(broker.nameServer()), topic)
-        .request((master, queues, connection) ->
+        .request((_, _, connection) ->
             List.of(Brokers.requireSuccess(connection.request(UPDATE_TOPIC, fields))));
   }
 }

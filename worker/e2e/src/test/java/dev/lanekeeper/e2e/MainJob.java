@@ -44,7 +44,7 @@ public final class MainJob {
     assertThat(database.balances()).isEqualTo(ledger.balances());
     assertThat(database.commits())
         .hasSize(20)
-        .allSatisfy((order, sequences) ->
+        .allSatisfy((_, sequences) ->
             assertThat(sequences).isEqualTo(LongStream.rangeClosed(1, 12).boxed().toList()));
 
     programs.replay(ledger);

@@ -30,7 +30,7 @@ public final class FaultyWorker {
 
   /** Returns the worker's command line with the faulty handler. */
   static CommandLine commandLine() {
-    return WorkerCommand.commandLine(new FaultyHandler(), signal -> {});
+    return WorkerCommand.commandLine(new FaultyHandler(), _ -> {});
   }
 
   /** The ledger handler with the faults. */

@@ -31,7 +31,7 @@ public final class HealthWatch implements AutoCloseable {
   private HealthWatch(String url) {
     this.url = url;
     poll();
-    var unused = scheduler.scheduleWithFixedDelay(this::poll, 100, 100, TimeUnit.MILLISECONDS);
+    var _ = scheduler.scheduleWithFixedDelay(this::poll, 100, 100, TimeUnit.MILLISECONDS);
   }
 
   /** Waits until the worker is receiving and has logged its port, and starts polling. */

@@ -105,7 +105,7 @@ public final class LedgerDatabase {
         .forEach(row -> {
           int split = row.lastIndexOf('=');
           commits
-              .computeIfAbsent(row.substring(0, split), id -> new ArrayList<>())
+              .computeIfAbsent(row.substring(0, split), _ -> new ArrayList<>())
               .add(Long.valueOf(row.substring(split + 1)));
         });
     return commits;

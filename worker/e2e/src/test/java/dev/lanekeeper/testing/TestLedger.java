@@ -132,7 +132,7 @@ public final class TestLedger {
       if (!ignoredNote.isEmpty() && entry.note().equals(ignoredNote)) {
         continue;
       }
-      Map<String, Integer> order = amounts.computeIfAbsent(entry.order(), id -> new TreeMap<>());
+      Map<String, Integer> order = amounts.computeIfAbsent(entry.order(), _ -> new TreeMap<>());
       if (entry.operation().equals("delete")) {
         order.clear();
       } else {

@@ -65,13 +65,12 @@ public final class RequestWorker implements AutoCloseable {
             fixture.database().jdbi(),
             processing.redrives(),
             processing.processor().decoder(),
-            (message, handle) -> Optional.empty());
+            (_, _) -> Optional.empty());
   }
 
   /** Looks for requests from now on. */
   public RequestWorker polling() {
-    var unused =
-        timer.scheduleWithFixedDelay(() -> runner.poll(actions), 0, 50, TimeUnit.MILLISECONDS);
+    var _ = timer.scheduleWithFixedDelay(() -> runner.poll(actions), 0, 50, TimeUnit.MILLISECONDS);
     return this;
   }
 

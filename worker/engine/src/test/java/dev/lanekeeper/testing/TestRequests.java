@@ -21,7 +21,7 @@ public final class TestRequests {
 
   /** Returns actions for redrives and replays. */
   public static RequestActions actions(ProcessingFixture fixture) {
-    return actions(fixture, (message, handle) -> Optional.empty());
+    return actions(fixture, (_, _) -> Optional.empty());
   }
 
   /** Returns actions that reconcile effects with the given handler. */

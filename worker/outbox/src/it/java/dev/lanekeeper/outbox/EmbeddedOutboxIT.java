@@ -152,7 +152,7 @@ class EmbeddedOutboxIT {
         new EmbeddedRelay(
             tables.database(),
             Set.of(),
-            topic -> {
+            _ -> {
               throw new ProgramException(ErrorCategory.UNAVAILABLE, "no such topic");
             },
             () -> true,
@@ -167,7 +167,7 @@ class EmbeddedOutboxIT {
   }
 
   private Outbox withoutRelay() {
-    return new JdbcOutbox(tables.database(), topic -> {});
+    return new JdbcOutbox(tables.database(), _ -> {});
   }
 
   private long send(Outbox outbox) throws SQLException {

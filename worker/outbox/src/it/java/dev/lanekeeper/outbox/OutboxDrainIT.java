@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class OutboxDrainIT {
   @AutoClose private final TestOutbox tables = new TestOutbox(DatabaseProduct.H2);
   private final AtomicLong now = new AtomicLong();
-  private final OutboxDrain drain = new OutboxDrain(tables.jdbi(), topic -> false, now::get);
+  private final OutboxDrain drain = new OutboxDrain(tables.jdbi(), _ -> false, now::get);
 
   @Test
   void idleTimeStartsAfterTheLastRowWasSent() {

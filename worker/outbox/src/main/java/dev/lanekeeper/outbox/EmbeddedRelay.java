@@ -90,7 +90,7 @@ public final class EmbeddedRelay implements AutoCloseable {
           repeat(
               "reading the topics of the outbox",
               DISCOVERY_INTERVAL,
-              hasFailed -> {
+              _ -> {
                 discoverTopics();
                 return true;
               }));

@@ -83,7 +83,7 @@ final class OutboxDrain {
     List<OutboxBacklog> topics = OutboxBacklog.read(jdbi);
     progress.keySet().retainAll(topics.stream().map(OutboxBacklog::topic).toList());
     topics.forEach(
-        now -> progress.merge(now.topic(), new Progress(now, 0), (last, first) -> last.next(now)));
+        now -> progress.merge(now.topic(), new Progress(now, 0), (last, _) -> last.next(now)));
     return topics;
   }
 

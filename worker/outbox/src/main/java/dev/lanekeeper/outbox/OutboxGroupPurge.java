@@ -91,7 +91,7 @@ final class OutboxGroupPurge {
             .bind("topic", topic)
             .bind("after", position)
             .bind("batch", OutboxPurge.CHUNK_SIZE);
-    List<Group> page = IndexScans.call(handle, transaction -> Rows.of(query, Group.class).list());
+    List<Group> page = IndexScans.call(handle, _ -> Rows.of(query, Group.class).list());
     handle.useTransaction(transaction ->
         page.stream().filter(Group::isIdle).forEach(group -> purge(transaction, group)));
     boolean hasMore = page.size() == OutboxPurge.CHUNK_SIZE;

@@ -75,7 +75,7 @@ record OutboxPurge(String topic, Duration retention) {
         .bind("topic", topic)
         .bind("before", before)
         .bind("batch", CHUNK_SIZE)
-        .map((row, context) -> new Key(row.getString("message_group"), row.getLong("sequence")))
+        .map((row, _) -> new Key(row.getString("message_group"), row.getLong("sequence")))
         .list();
   }
 }

@@ -101,7 +101,7 @@ record OutboxRows(String topic) {
   static List<OutboxRow> readyRows(List<OutboxRow> page) {
     Map<String, List<OutboxRow>> groups = new LinkedHashMap<>();
     for (OutboxRow row : page) {
-      groups.computeIfAbsent(row.messageGroup(), name -> new ArrayList<>()).add(row);
+      groups.computeIfAbsent(row.messageGroup(), _ -> new ArrayList<>()).add(row);
     }
     List<OutboxRow> readyRows = new ArrayList<>();
     for (List<OutboxRow> group : groups.values()) {

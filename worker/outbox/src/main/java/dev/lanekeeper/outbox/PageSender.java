@@ -59,7 +59,7 @@ public record PageSender(
     Set<String> blocked = new HashSet<>();
     GroupDispatcher<PendingRow> dispatcher =
         new GroupDispatcher<>(
-            sender, policy, (pending, stored) -> confirmed.add(pending.row()), stopRequested);
+            sender, policy, (pending, _) -> confirmed.add(pending.row()), stopRequested);
     try {
       boolean proceed = true;
       for (int i = 0; proceed && i < readyRows.size(); i++) {

@@ -48,7 +48,7 @@ final class SequenceGaps {
         handle
             .createQuery(WAITING)
             .bind("topic", topic)
-            .map((row, context) ->
+            .map((row, _) ->
                 new GapCount(row.getLong("message_groups"), row.getLong("first_missing")))
             .one();
     if (before.groups() == 0 && latestCount.groups() > 0) {

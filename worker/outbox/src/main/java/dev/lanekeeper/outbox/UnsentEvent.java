@@ -91,7 +91,7 @@ public record UnsentEvent(
             .bindMap(group)
             .bind("last_sent", lastSent)
             .bind("max_rows", limit);
-    return IndexScans.call(handle, transaction -> Rows.of(query, Row.class).list());
+    return IndexScans.call(handle, _ -> Rows.of(query, Row.class).list());
   }
 
   /** Describes the event in one line, without its problem. */

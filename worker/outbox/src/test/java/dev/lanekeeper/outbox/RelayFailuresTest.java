@@ -204,7 +204,7 @@ class RelayFailuresTest {
     fixture
         .relayUntilIdle(idleTime)
         .run(
-            (time, unit) -> {
+            (_, _) -> {
               if (sender.sent().isEmpty()) {
                 fixture.write("A", 2);
               }
@@ -292,7 +292,7 @@ class RelayFailuresTest {
   @Test
   void groupWhoseBrokerNeverAnswersDoesNotStopTheOthers() {
     fixture.write("frozen", 1);
-    var unused =
+    var _ =
         fixture.start(
             fixture.relayThrough(
                 "r",

@@ -49,7 +49,7 @@ class RelayHandoverTest {
     startFailing("cut off");
     awaitEpoch(1);
 
-    var unused = fixture.start(fixture.relayThrough("peer", fixture.sender()));
+    var _ = fixture.start(fixture.relayThrough("peer", fixture.sender()));
 
     await().atMost(LESS_THAN_THE_CLAIM).until(() -> fixture.unsent().isEmpty());
     assertThat(fixture.sender().names()).containsExactly("A 1", "A 2", "A 3");
@@ -60,10 +60,10 @@ class RelayHandoverTest {
     log.start();
     logger.addAppender(log);
     RecordingSender silent = new RecordingSender().fails(1000, new TimeoutException());
-    var unusedFirst = fixture.start(fixture.relayThrough("cut off", silent));
+    var _ = fixture.start(fixture.relayThrough("cut off", silent));
     awaitEpoch(1);
 
-    var unusedPeer = fixture.start(fixture.relayThrough("peer", fixture.sender()));
+    var _ = fixture.start(fixture.relayThrough("peer", fixture.sender()));
 
     await().atMost(LESS_THAN_THE_CLAIM).until(() -> fixture.unsent().isEmpty());
     await().until(() -> List.copyOf(log.list).toString().contains("their replicas"));
@@ -76,7 +76,7 @@ class RelayHandoverTest {
     var job = fixture.start(fixture.relayUntilIdle(RelayFixture.QUIET));
     awaitEpoch(1);
 
-    var unused = fixture.start(fixture.relayThrough("standby", new RecordingSender()));
+    var _ = fixture.start(fixture.relayThrough("standby", new RecordingSender()));
     hasStandby.complete(true);
 
     assertThat(job).succeedsWithin(LESS_THAN_THE_CLAIM);
@@ -114,7 +114,7 @@ class RelayHandoverTest {
   }
 
   private void startFailing(String holder) {
-    var unused = fixture.start(fixture.relayThrough(holder, new RecordingSender().fails(1000)));
+    var _ = fixture.start(fixture.relayThrough(holder, new RecordingSender().fails(1000)));
   }
 
   private void awaitEpoch(int epoch) {

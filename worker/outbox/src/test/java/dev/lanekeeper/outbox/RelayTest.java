@@ -71,7 +71,7 @@ class RelayTest {
     List<Long> sequences = LongStream.rangeClosed(1, (long) writers * rows / 4).boxed().toList();
     assertThat(sender.sequences())
         .containsOnlyKeys("A", "B", "C", "D")
-        .allSatisfy((group, sent) -> assertThat(sent).isEqualTo(sequences));
+        .allSatisfy((_, sent) -> assertThat(sent).isEqualTo(sequences));
     assertThat(outbox.query("select number from outbox where sent_at is null")).isEmpty();
   }
 
@@ -206,7 +206,7 @@ class RelayTest {
     Executor later = CompletableFuture.delayedExecutor(5, TimeUnit.MILLISECONDS);
     MessageSender slow = message -> sender.send(message).thenApplyAsync(stored -> stored, later);
 
-    fixture.relayThrough("r", slow).run((time, unit) -> fail("polls"), () -> false);
+    fixture.relayThrough("r", slow).run((_, _) -> fail("polls"), () -> false);
 
     assertThat(sender.sequences())
         .isEqualTo(Map.of("A", LongStream.rangeClosed(1, 12).boxed().toList()));

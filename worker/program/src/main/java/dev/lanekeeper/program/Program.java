@@ -97,7 +97,7 @@ public final class Program {
    */
   public int run(Object command, String... given) {
     CommandLine line = command instanceof CommandLine ready ? ready : new CommandLine(command);
-    return run(arguments -> line, given);
+    return run(_ -> line, given);
   }
 
   /**
@@ -128,8 +128,8 @@ public final class Program {
               .setDefaultValueProvider(settings)
               .setParameterExceptionHandler(usageError)
               .setExecutionStrategy(parsed -> runUnlessSettingsAreWrong(settings, parsed))
-              .setExecutionExceptionHandler((failure, failed, parsed) ->
-                  report.print(failure, FailureReport.isVerbose(parsed)))
+              .setExecutionExceptionHandler(
+                  (failure, _, parsed) -> report.print(failure, FailureReport.isVerbose(parsed)))
               .execute(arguments);
     } catch (Throwable failure) { // Even an Error gets a message and an exit code.
       code = report.print(failure, FailureReport.isVerbose(arguments));

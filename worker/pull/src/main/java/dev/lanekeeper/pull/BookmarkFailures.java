@@ -36,6 +36,6 @@ final class BookmarkFailures {
   }
 
   synchronized Optional<String> problem() {
-    return last.filter(text -> nanoTime.getAsLong() - failedAt < FAILURE_TIME.toNanos());
+    return last.filter(_ -> nanoTime.getAsLong() - failedAt < FAILURE_TIME.toNanos());
   }
 }

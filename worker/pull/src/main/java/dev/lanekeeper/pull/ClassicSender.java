@@ -53,7 +53,7 @@ final class ClassicSender implements MessageSender {
     this.selector =
         switch (selector) {
           case PROXY ->
-              (queues, message, group) ->
+              (queues, _, group) ->
                   queues.get(Hashing.consistentHash(group.hashCode(), queues.size()));
           case ORDERLY -> new SelectMessageQueueByHash();
         };

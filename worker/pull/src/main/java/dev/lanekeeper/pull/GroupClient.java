@@ -91,8 +91,7 @@ final class GroupClient implements AutoCloseable {
     // A tool can ask for the direct consumption of a message, which would overtake its
     // predecessors.
     consumer.registerMessageListener(
-        (MessageListenerOrderly)
-            (messages, context) -> ConsumeOrderlyStatus.SUSPEND_CURRENT_QUEUE_A_MOMENT);
+        (MessageListenerOrderly) (_, _) -> ConsumeOrderlyStatus.SUSPEND_CURRENT_QUEUE_A_MOMENT);
   }
 
   private record NoQueues(Runnable onChange) implements AllocateMessageQueueStrategy {

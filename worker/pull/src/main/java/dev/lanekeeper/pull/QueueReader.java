@@ -137,7 +137,7 @@ final class QueueReader {
               ? Optional.of(read(requireNonNull(position)))
               : locate().map(start -> new QueueCursor.Page(List.of(), start, false));
       if (first.isPresent() && readFrom(first.get())) {
-        var unused =
+        var _ =
             queue
                 .beginPull(requireNonNull(position).offset(), receiveSize())
                 .thenAccept(

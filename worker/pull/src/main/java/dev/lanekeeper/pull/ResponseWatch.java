@@ -101,6 +101,6 @@ final class ResponseWatch implements RPCHook {
     return now - answeredAt > maxSilence.toNanos()
         ? Optional.of(
             "no broker has answered for " + Duration.ofNanos(now - answeredAt).toSeconds() + " s")
-        : refusal.filter(text -> now - refusedAt < REFUSAL_TIME.toNanos());
+        : refusal.filter(_ -> now - refusedAt < REFUSAL_TIME.toNanos());
   }
 }

@@ -188,9 +188,9 @@ class RoutingIT {
           MainListener.class,
           () -> {
             write("a");
-            on("main", () -> joining.executeWithoutResult(status -> writeWithMyBatis("b")));
+            on("main", () -> joining.executeWithoutResult(_ -> writeWithMyBatis("b")));
             on("replica", () -> write("c"));
-            on("report", () -> joining.executeWithoutResult(status -> {}));
+            on("report", () -> joining.executeWithoutResult(_ -> {}));
           });
 
       assertThat(failures).isEmpty();
@@ -220,7 +220,7 @@ class RoutingIT {
       deliver(
           MainListener.class,
           () -> {
-            on("report", () -> separate.executeWithoutResult(status -> writeWithMyBatis("b")));
+            on("report", () -> separate.executeWithoutResult(_ -> writeWithMyBatis("b")));
             writeWithMyBatis("a");
           });
 

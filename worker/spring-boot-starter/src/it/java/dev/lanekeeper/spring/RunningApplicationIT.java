@@ -125,7 +125,7 @@ class RunningApplicationIT {
         throw new RejectedMessageException("invalid");
       }
       maxRunning.accumulateAndGet(running.incrementAndGet(), Math::max);
-      separate.executeWithoutResult(status -> {});
+      separate.executeWithoutResult(_ -> {});
       transactions.add(handle.select("select txid_current()").mapTo(String.class).one());
       running.decrementAndGet();
       return Optional.empty();
@@ -164,7 +164,7 @@ class RunningApplicationIT {
     endpoints = "127.0.0.1:" + port;
     context =
         application(Points.class, Gifts.class, StateProbe.class)
-            .initializers(initialized -> log.attach())
+            .initializers(_ -> log.attach())
             .properties(
                 "spring.datasource.hikari.maximum-pool-size=4",
                 "lanekeeper.outage-threshold=2s",
@@ -274,7 +274,7 @@ class RunningApplicationIT {
       "--lanekeeper.relay-enabled=false"
     };
     application(WrongTopic.class)
-        .initializers(initialized -> log.attach())
+        .initializers(_ -> log.attach())
         .properties("spring.datasource.hikari.maximum-pool-size=3")
         .run(arguments)
         .close();
@@ -395,7 +395,7 @@ class RunningApplicationIT {
     OutboxTemplate outbox = context.getBean(OutboxTemplate.class);
     context
         .getBean(TransactionTemplate.class)
-        .executeWithoutResult(status ->
+        .executeWithoutResult(_ ->
             IntStream.range(0, count)
                 .forEach(index -> outbox.send(topic, type + index % 20, type, "{}")));
   }

@@ -73,7 +73,7 @@ class TransactionPitfallsIT {
 
   @Test
   void repeatedMessageIsNotAppliedAgain() {
-    application.deliver(call -> write("a"));
+    application.deliver(_ -> write("a"));
     application.deliverAgain();
 
     assertAppliedOnceAfterCalls(1);
@@ -94,7 +94,7 @@ class TransactionPitfallsIT {
   @Test
   void caughtSqlErrorOnPostgresFailsTheAttempt() {
     assumeTrue(application.isPostgres());
-    application.deliver(call -> {
+    application.deliver(_ -> {
       write("a");
       assertThatThrownBy(() -> jdbc.execute("select 1 / 0"))
           .isInstanceOf(DataAccessException.class);
@@ -133,7 +133,7 @@ class TransactionPitfallsIT {
 
   @Test
   void transactionThatABeforeCommitActionReplacesDoesNotCommit() {
-    application.deliver(call ->
+    application.deliver(_ ->
         beforeCommit(() -> {
           jdbc.execute("rollback");
           write("a");
@@ -146,11 +146,11 @@ class TransactionPitfallsIT {
   void entitiesAreFlushedWithinTheInterceptors() {
     assumeTrue(application.usesJpa());
     List<String> flushed = new ArrayList<>();
-    application.intercept((message, invocation) -> {
+    application.intercept((_, invocation) -> {
       invocation.proceed();
       flushed.addAll(jdbc.queryForList("select content from note", String.class));
     });
-    application.deliver(call -> application.entities().persist(new Note("a")));
+    application.deliver(_ -> application.entities().persist(new Note("a")));
 
     assertThat(flushed).containsExactly("a");
     assertAppliedOnceAfterCalls(1);
@@ -158,7 +158,7 @@ class TransactionPitfallsIT {
 
   @Test
   void handlerReadsCommittedRowsAlthoughThePoolHasRepeatableRead() {
-    application.deliver(call -> {
+    application.deliver(_ -> {
       assertThat(query("select count(*) from scratch")).isEqualTo("0");
       application.executeElsewhere("insert into scratch values (1)");
       assertThat(query("select count(*) from scratch")).isEqualTo("1");
@@ -171,7 +171,7 @@ class TransactionPitfallsIT {
   @Test
   void sessionKeepsItsZoneAndStoredTimesAreUtc() {
     assumeTrue(!application.isPostgres());
-    application.deliver(call -> {
+    application.deliver(_ -> {
       write(query("select @@time_zone"));
       send();
     });
@@ -202,7 +202,7 @@ class TransactionPitfallsIT {
         new TransactionTemplate(application.bean(PlatformTransactionManager.class));
     separate.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
     application.deliver(call -> {
-      separate.executeWithoutResult(status -> write("audit"));
+      separate.executeWithoutResult(_ -> write("audit"));
       write("a");
       failIf(call == 1);
     });
@@ -212,12 +212,10 @@ class TransactionPitfallsIT {
 
   @Test
   void caughtFailureOfAnInnerTransactionIsExplained() {
-    application.deliver(call -> {
+    application.deliver(_ -> {
       write("a");
       assertThatThrownBy(() ->
-              application
-                  .bean(TransactionTemplate.class)
-                  .executeWithoutResult(status -> failIf(true)))
+              application.bean(TransactionTemplate.class).executeWithoutResult(_ -> failIf(true)))
           .hasMessage("planned");
     });
 
@@ -227,7 +225,7 @@ class TransactionPitfallsIT {
   @Test
   void failedAfterCommitActionIsNoFailedAttempt() {
     List<String> actions = new ArrayList<>();
-    application.deliver(call -> {
+    application.deliver(_ -> {
       write("a");
       afterCommit(() -> failIf(true));
       application.handle().afterCommit(() -> actions.add("committed"));
@@ -240,7 +238,7 @@ class TransactionPitfallsIT {
   @Test
   void truncateThroughMyBatisParksAFailedMessageAsPartlyApplied() {
     assumeTrue(!application.isPostgres());
-    application.deliver(call -> {
+    application.deliver(_ -> {
       write("a");
       application.bean(SqlMapper.class).execute("truncate table scratch");
       failIf(true);
@@ -271,7 +269,7 @@ class TransactionPitfallsIT {
 
   @Test
   void transactionExceptionBeforeTheCommitRollsBack() {
-    application.deliver(call -> {
+    application.deliver(_ -> {
       write("a");
       beforeCommit(() -> {
         throw new TransactionSystemException("vetoed");
@@ -284,7 +282,7 @@ class TransactionPitfallsIT {
   @Test
   void sqlOfAHandlerIsNotTranslated() {
     application.deliver(
-        call -> application.handle().execute("insert into note values ('current_timestamp')"));
+        _ -> application.handle().execute("insert into note values ('current_timestamp')"));
 
     assertThat(application.notes()).containsExactly("current_timestamp");
   }
@@ -303,16 +301,16 @@ class TransactionPitfallsIT {
   void messagesSentAfterTheCommitAreStoredWithOneWarning() {
     TransactionTemplate transaction = application.bean(TransactionTemplate.class);
     try (RecordedLog log = new RecordedLog()) {
-      transaction.executeWithoutResult(status -> afterCommit(this::send));
-      application.deliver(call -> afterCommit(this::send));
+      transaction.executeWithoutResult(_ -> afterCommit(this::send));
+      application.deliver(_ -> afterCommit(this::send));
       // @TransactionalEventListener runs in afterCompletion.
-      transaction.executeWithoutResult(status -> afterCompletion(this::send));
+      transaction.executeWithoutResult(_ -> afterCompletion(this::send));
       transaction.executeWithoutResult(
-          status -> afterCompletion(() -> transaction.executeWithoutResult(inner -> send())));
+          _ -> afterCompletion(() -> transaction.executeWithoutResult(_ -> send())));
       TransactionTemplate readOnly =
           new TransactionTemplate(application.bean(PlatformTransactionManager.class));
       readOnly.setReadOnly(true);
-      readOnly.executeWithoutResult(status -> afterCommit(this::send));
+      readOnly.executeWithoutResult(_ -> afterCommit(this::send));
 
       assertThat(application.rows("select sequence from outbox")).hasSize(5);
       assertThat(log.linesWith("not atomic")).singleElement().asString().startsWith("WARN");
@@ -330,9 +328,9 @@ class TransactionPitfallsIT {
               send();
               status.setRollbackOnly();
             });
-    separate.executeWithoutResult(status -> afterCommit(sendAndRollBack));
-    application.deliver(call -> {
-      separate.executeWithoutResult(status -> write("audit"));
+    separate.executeWithoutResult(_ -> afterCommit(sendAndRollBack));
+    application.deliver(_ -> {
+      separate.executeWithoutResult(_ -> write("audit"));
       send();
       failIf(true);
     });
@@ -355,7 +353,7 @@ class TransactionPitfallsIT {
     OutboxTemplate template = application.bean(OutboxTemplate.class);
     Outbox outbox = application.bean(Lanekeeper.class).outbox();
     ScriptedApplication.Script script =
-        call -> {
+        _ -> {
           template.send("mail", "ada", "sent", "1");
           outbox.send(application.handle(), "mail", "ada", "sent", "1");
           TransactionSynchronizationManager.registerSynchronization(
@@ -387,7 +385,7 @@ class TransactionPitfallsIT {
     OutboxTemplate template = application.bean(OutboxTemplate.class);
 
     application.deliver(call -> {
-      own.executeWithoutResult(status -> {
+      own.executeWithoutResult(_ -> {
         template.send("mail", "bob", "same", "0");
         template.send("mail", "bob", "varying", Integer.toString(call));
       });

@@ -48,7 +48,7 @@ class ExistingListenersTest {
               DisabledStepTwo.class,
               StepTwo.class,
               Beans.class)
-          .initializers(initialized -> log.attach())
+          .initializers(_ -> log.attach())
           .properties(
               "lanekeeper.local-delivery=true",
               "lanekeeper.mode=pull",
@@ -128,7 +128,7 @@ class ExistingListenersTest {
 
     @Bean
     MessageInterceptor interceptor() {
-      return (message, invocation) -> {
+      return (_, invocation) -> {
         CALLS.add("intercepted");
         invocation.proceed();
       };

@@ -204,7 +204,7 @@ class ListenerTest {
             context.getBean(OutboxTemplate.class).send("shop", "ada", "purchase", new Purchase(5));
 
     assertThatThrownBy(send::run).isInstanceOf(IllegalTransactionStateException.class);
-    context.getBean(TransactionTemplate.class).executeWithoutResult(status -> send.run());
+    context.getBean(TransactionTemplate.class).executeWithoutResult(_ -> send.run());
 
     assertThat(points.sent("shop")).map(SentMessage::text).containsExactly("{\"total_cents\":5}");
   }

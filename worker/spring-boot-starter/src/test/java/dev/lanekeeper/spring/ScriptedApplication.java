@@ -80,7 +80,7 @@ final class ScriptedApplication implements AutoCloseable {
     Stream.of("note", "scratch", "outbox", "held_message")
         .forEach(table -> executeElsewhere("delete from " + table));
     listener.calls = 0;
-    intercept((intercepted, invocation) -> invocation.proceed());
+    intercept((_, invocation) -> invocation.proceed());
   }
 
   /** Delivers the first message of a new group, with all its attempts. */
@@ -173,8 +173,8 @@ final class ScriptedApplication implements AutoCloseable {
 
   @LaneListener(topic = "test", consumerGroup = "scripted")
   static class ScriptedListener implements MessageHandler, MessageInterceptor {
-    private Script script = call -> {};
-    private MessageInterceptor interceptor = (message, invocation) -> invocation.proceed();
+    private Script script = _ -> {};
+    private MessageInterceptor interceptor = (_, invocation) -> invocation.proceed();
     private @Nullable Handle handle;
     private int calls;
 

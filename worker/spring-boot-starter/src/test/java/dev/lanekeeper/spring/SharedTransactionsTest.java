@@ -60,7 +60,7 @@ class SharedTransactionsTest {
   record BeforeCommit(Runnable action) {}
 
   static class Script implements BatchInterceptor {
-    Consumer<String> handler = group -> {};
+    Consumer<String> handler = _ -> {};
     Runnable interceptor = () -> {};
     boolean surroundsAfterCommit;
 
@@ -130,7 +130,7 @@ class SharedTransactionsTest {
   void findSeesTheJpqlUpdateOfAnEarlierMessage(String listener) {
     deliver(
         listener,
-        group -> {
+        _ -> {
           if (entities.find(Stock.class, 1).amount > 0) {
             entities.createQuery("update Stock set amount = amount - 1").executeUpdate();
           }
@@ -143,7 +143,7 @@ class SharedTransactionsTest {
   void myBatisSeesTheJdbcUpdateOfAnEarlierMessage() {
     deliver(
         "sharing",
-        group -> {
+        _ -> {
           if (context.getBean(SqlMapper.class).number("select amount from stock") > 0) {
             jdbc.update("update stock set amount = amount - 1");
           }
@@ -156,7 +156,7 @@ class SharedTransactionsTest {
   void beforeCommitActionCanStillChangeItsEntity() {
     deliver(
         "sharing",
-        group -> {
+        _ -> {
           Stock stock = entities.find(Stock.class, 1);
           context.publishEvent(new BeforeCommit(() -> stock.amount++));
         });
@@ -196,7 +196,7 @@ class SharedTransactionsTest {
     List<String> calls = new ArrayList<>();
     script.surroundsAfterCommit = false;
     script.interceptor = () -> calls.add(TENANT.get());
-    deliver("sharing", group -> afterCommit(() -> calls.add("action")));
+    deliver("sharing", _ -> afterCommit(() -> calls.add("action")));
 
     assertThat(calls).containsExactly("a", "b", "c", "action", "action", "action");
   }

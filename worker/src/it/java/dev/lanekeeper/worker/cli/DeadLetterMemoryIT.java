@@ -36,8 +36,7 @@ class DeadLetterMemoryIT {
           Lanekeeper keeper =
               Lanekeeper.builder(database.dataSource())
                   .localDelivery(true)
-                  .consumer(
-                      "test", "tests", it -> it.handler((message, handle) -> Optional.empty()))
+                  .consumer("test", "tests", it -> it.handler((_, _) -> Optional.empty()))
                   .build()) {
         keeper.consumer("tests").operations("ada", "test").replayDeadLetters();
       }

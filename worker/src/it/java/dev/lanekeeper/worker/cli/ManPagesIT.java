@@ -20,8 +20,7 @@ import picocli.codegen.docgen.manpage.ManPageGenerator;
 class ManPagesIT {
   private static final Path FOLDER = Path.of("target", "man");
 
-  private final CommandLine worker =
-      WorkerCommand.commandLine((message, handle) -> Optional.empty());
+  private final CommandLine worker = WorkerCommand.commandLine((_, _) -> Optional.empty());
 
   @Test
   void everyCommandHasAPage() throws Exception {

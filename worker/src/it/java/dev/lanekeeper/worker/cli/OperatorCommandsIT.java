@@ -192,7 +192,7 @@ class OperatorCommandsIT {
   /** With --help a command is parsed and not run. */
   @Test
   void everySuggestedCommandParses() throws IOException {
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((_, _) -> {
       throw new RejectedMessageException("the amount is negative");
     });
     fixture.process(sequenced("rejected", 1));

@@ -78,7 +78,7 @@ class PackagingIT {
     int exitCode =
         new Program(localEnvironment, new PrintWriter(out), new PrintWriter(err))
             .run(
-                WorkerCommand.commandLine((message, handle) -> Optional.empty()),
+                WorkerCommand.commandLine((_, _) -> Optional.empty()),
                 "config",
                 "check",
                 "--config",

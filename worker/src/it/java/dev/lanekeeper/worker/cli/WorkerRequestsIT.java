@@ -49,7 +49,7 @@ class WorkerRequestsIT {
   private final AtomicInteger localRuns = new AtomicInteger();
   private final AtomicBoolean isPaused = new AtomicBoolean();
   private final MessageHandler localHandler =
-      (message, handle) -> {
+      (_, _) -> {
         localRuns.incrementAndGet();
         return Optional.empty();
       };
@@ -122,7 +122,7 @@ class WorkerRequestsIT {
     park("A");
     startWorker();
     List<String> bodies = new CopyOnWriteArrayList<>();
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((message, _) -> {
       bodies.add(new String(message.body(), StandardCharsets.UTF_8));
       return Optional.empty();
     });
@@ -161,7 +161,7 @@ class WorkerRequestsIT {
   void stoppedGroupHasNoUnknownEffectAndTheSameCommandContinuesIt() {
     parkForUnknownEffect("A");
     parkForUnknownEffect("B");
-    fixture.useEffectHandler((message, key) -> Optional.empty(), OnUnknownEffect.AGAIN);
+    fixture.useEffectHandler((_, _) -> Optional.empty(), OnUnknownEffect.AGAIN);
     startWorker();
     Future<CommandRun> slow = startSlowRedrive("--all-parked");
     assertThat(run(0, "status", "--output", "json").out())
@@ -235,7 +235,7 @@ class WorkerRequestsIT {
 
   private void parkForUnknownEffect(String group) {
     fixture.useEffectHandler(
-        (message, key) -> {
+        (_, _) -> {
           throw new UnknownOutcomeException("no answer", Duration.ZERO, null);
         },
         OnUnknownEffect.PARK);

@@ -150,7 +150,7 @@ class WorkerRulesIT {
   void commandUsesTheRecordedRulesUnlessAnOptionNamesOthers() {
     fixture.process(plain("k", "{}"));
     start("--dedup-key key");
-    MessageHandler handler = (message, handle) -> Optional.empty();
+    MessageHandler handler = (_, _) -> Optional.empty();
     String queue = QueueGroup.name("broker-a", 0);
 
     CommandRun.of(

@@ -82,7 +82,7 @@ class ConsoleAppearanceIT {
   void redrivePagesAreAccessible() {
     CountDownLatch isSeen = new CountDownLatch(1);
     shop.fixture()
-        .handlerDoes((message, handle) -> {
+        .handlerDoes((_, _) -> {
           isSeen.await();
           throw new RejectedMessageException("the currency is still missing");
         });

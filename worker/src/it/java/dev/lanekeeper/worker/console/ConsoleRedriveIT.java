@@ -46,7 +46,7 @@ class ConsoleRedriveIT {
                 Optional.of(Login.withToken(TOKEN))),
             fixture.database(),
             CommandHints.PLAIN,
-            Optional.of(name -> TestRequests.localClient(fixture)));
+            Optional.of(_ -> TestRequests.localClient(fixture)));
   }
 
   @BeforeEach
@@ -95,7 +95,7 @@ class ConsoleRedriveIT {
   @Test
   void redriveIsStoppedInTheMiddleAndSeenByOthers() {
     CountDownLatch isStopped = new CountDownLatch(1);
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((message, _) -> {
       if (message.messageGroup().equals("order-120")) {
         isStopped.await();
       }
@@ -129,7 +129,7 @@ class ConsoleRedriveIT {
   }
 
   private void handlerRejects(String group) {
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((message, _) -> {
       if (message.messageGroup().equals(group)) {
         throw new RejectedMessageException("order " + group + " has no currency");
       }

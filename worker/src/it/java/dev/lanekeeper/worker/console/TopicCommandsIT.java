@@ -62,7 +62,7 @@ class TopicCommandsIT {
           topic,
           "shop",
           consumer ->
-              consumer.handler((message, handle) -> {
+              consumer.handler((_, _) -> {
                 throw new RejectedMessageException("no currency");
               }));
     }

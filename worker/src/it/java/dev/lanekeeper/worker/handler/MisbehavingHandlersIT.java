@@ -100,7 +100,7 @@ class MisbehavingHandlersIT {
   @ParameterizedTest(name = "{0}, own schema: {1}")
   @CsvSource({"H2,false", "POSTGRESQL,false", "POSTGRESQL,true", "MARIADB,false", "MARIADB,true"})
   void eachMessageIsAppliedOnceOrHeld(DatabaseProduct product, boolean ownSchema) throws Exception {
-    check(product, ownSchema, worker -> {});
+    check(product, ownSchema, _ -> {});
   }
 
   /** Each pool has one connection, so a leak would stop the next message. */
@@ -151,8 +151,7 @@ class MisbehavingHandlersIT {
    */
   private static ProcessingFixture worker(DatabaseProduct product, String url, boolean ownSchema) {
     Duration timeout = Duration.ofSeconds(30);
-    Optional<SchemaName> schema =
-        Optional.of(new SchemaName("misbehaving")).filter(name -> ownSchema);
+    Optional<SchemaName> schema = Optional.of(new SchemaName("misbehaving")).filter(_ -> ownSchema);
     DatabaseSettings settings =
         new DatabaseSettings(
             url,

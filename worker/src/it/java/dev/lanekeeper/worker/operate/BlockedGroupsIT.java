@@ -199,7 +199,7 @@ class BlockedGroupsIT {
   }
 
   private void reject(String group, String error) {
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((_, _) -> {
       throw new RejectedMessageException(error);
     });
     fixture.process(sequenced(group, 1));

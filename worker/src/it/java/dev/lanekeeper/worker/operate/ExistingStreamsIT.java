@@ -117,9 +117,7 @@ class ExistingStreamsIT {
                 .filter(each -> each.dedupKey().id().equals(id))
                 .findFirst()
                 .orElseThrow();
-        dead.processing()
-            .redrives()
-            .replay(letter.key(), letter.row(), HandlerSlot.NONE, handle -> {});
+        dead.processing().redrives().replay(letter.key(), letter.row(), HandlerSlot.NONE, _ -> {});
       }
 
       assertThat(dead.query("select event_id from effect_log")).containsExactly("a b");

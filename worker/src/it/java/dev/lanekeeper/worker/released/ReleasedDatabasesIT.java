@@ -252,7 +252,7 @@ class ReleasedDatabasesIT {
 
   private String run(int exitCode, String... command) {
     MessageHandler handler =
-        (message, handle) -> {
+        (message, _) -> {
           applied.add(message.type() + " " + new String(message.body(), UTF_8));
           return Optional.empty();
         };

@@ -249,7 +249,7 @@ class StatementCostIT {
           .jdbi()
           .useTransaction(handle -> {
             examined.begin("Outbox.send");
-            new JdbcOutbox(database, topic -> {}).send(handle, "events", "kept1", "t", "{}");
+            new JdbcOutbox(database, _ -> {}).send(handle, "events", "kept1", "t", "{}");
           });
       purge(database);
       relay(database);
@@ -317,7 +317,7 @@ class StatementCostIT {
   private static void relay(Database database) throws InterruptedException {
     StopSignal stop = new StopSignal();
     MessageSender sender =
-        message -> {
+        _ -> {
           stop.stop();
           return CompletableFuture.completedFuture(new Receipt.Stored("id", 0, 0));
         };

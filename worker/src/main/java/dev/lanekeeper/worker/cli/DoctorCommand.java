@@ -106,7 +106,7 @@ final class DoctorCommand extends ProgramCommand {
       topic.settings().lanes(1);
       List<Finding> findings = examine(topic, names);
       findings.forEach(finding ->
-          topicsByFinding.computeIfAbsent(finding, first -> new ArrayList<>()).add(topic.topic()));
+          topicsByFinding.computeIfAbsent(finding, _ -> new ArrayList<>()).add(topic.topic()));
     }
     Diagnosis diagnosis =
         new Diagnosis(

@@ -107,7 +107,7 @@ public final class Console implements AutoCloseable {
     return settings
         .login()
         .flatMap(Login::token)
-        .map(token -> base.replaceFirst("/*$", "/") + SignInPage.ROUTE);
+        .map(_ -> base.replaceFirst("/*$", "/") + SignInPage.ROUTE);
   }
 
   private void configure(JavalinConfig config) {

@@ -96,7 +96,7 @@ final class QueryCache<T> {
   }
 
   void prepare() {
-    var unused = startRefresh();
+    var _ = startRefresh();
   }
 
   private synchronized CompletableFuture<T> startRefresh() {

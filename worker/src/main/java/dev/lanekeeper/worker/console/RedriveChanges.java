@@ -55,7 +55,7 @@ final class RedriveChanges {
             .orElseThrow(() ->
                 new NotPossibleException(
                     "The console no longer knows this list of groups. Select them again."));
-    var unused =
+    var _ =
         background.submit(
             new Request(id, Request.Kind.REDRIVE, form.operator(), limits),
             plan.groups().stream().map(RequestItem::of).toList());

@@ -46,6 +46,6 @@ public final class RedrivePlan {
         .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
         .collect(
             Collectors.toMap(
-                Map.Entry::getKey, Map.Entry::getValue, (one, other) -> one, LinkedHashMap::new));
+                Map.Entry::getKey, Map.Entry::getValue, (one, _) -> one, LinkedHashMap::new));
   }
 }

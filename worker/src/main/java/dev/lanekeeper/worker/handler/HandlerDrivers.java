@@ -44,7 +44,7 @@ final class HandlerDrivers implements AutoCloseable {
   /** Initializes the class of each driver, which then registers itself. */
   private boolean registerAll(ClassLoader loader) throws ClassNotFoundException, SQLException {
     // The first driver for a URL wins, and Jdbi must keep getting those of the worker.
-    ServiceLoader.load(Driver.class, HandlerDrivers.class.getClassLoader()).forEach(own -> {});
+    ServiceLoader.load(Driver.class, HandlerDrivers.class.getClassLoader()).forEach(_ -> {});
     Class.forName(org.postgresql.Driver.class.getName(), true, loader);
     for (Driver driver : ServiceLoader.load(Driver.class, loader)) {
       Driver forwarding = new ForwardingDriver(driver);

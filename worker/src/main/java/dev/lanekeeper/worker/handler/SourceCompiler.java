@@ -124,7 +124,7 @@ final class SourceCompiler {
     JavacTask task =
         (JavacTask)
             compiler.getTask(
-                null, files, reportedLater -> {}, OPTIONS, null, List.of(new SourceFile(file, "")));
+                null, files, _ -> {}, OPTIONS, null, List.of(new SourceFile(file, "")));
     CompilationUnitTree unit = task.parse().iterator().next();
     return Objects.toString(unit.getPackageName(), "");
   }

@@ -118,7 +118,7 @@ public final class HeadReplacements {
                 replacement.group(),
                 head -> new ReplaceHeadAction(head, replacement.payload()),
                 operator,
-                before -> "replaced"))
+                _ -> "replaced"))
         .toList();
   }
 }

@@ -37,7 +37,9 @@ public record MessageSearch(Jdbi jdbi) {
   private static final int MAX_COPIES = 20;
 
   private static final Comparator<FoundMessage> NEWEST_FIRST =
-      Comparator.comparing(FoundMessage::storedAt).thenComparingLong(FoundMessage::position).reversed();
+      Comparator.comparing(FoundMessage::storedAt)
+          .thenComparingLong(FoundMessage::position)
+          .reversed();
 
   /**
    * What to search for. Immutable.

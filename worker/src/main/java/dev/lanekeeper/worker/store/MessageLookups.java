@@ -226,7 +226,7 @@ public record MessageLookups(Handle handle, String consumerGroup, int maxRows) {
       narrowed =
           bind(query(NTH_NEWEST), narrowed, fate)
               .bind("skipped", messages)
-              .map((row, context) -> new TimeRange(row.getTimestamp(1).toInstant(), range.until()))
+              .map((row, _) -> new TimeRange(row.getTimestamp(1).toInstant(), range.until()))
               .findOne()
               .orElse(narrowed);
     }

@@ -71,7 +71,7 @@ class AllConsumersTest {
 
   @Test
   void findCoversAllConsumerGroupsUnlessOneIsNamed() {
-    fixture.handlerDoes((message, handle) -> Optional.of("booked"));
+    fixture.handlerDoes((_, _) -> Optional.of("booked"));
     fixture.process(unsequenced("C", "e-7"));
 
     assertThat(CommandRun.onDatabase(fixture, "find", "key-C", "--since", "1h").out())

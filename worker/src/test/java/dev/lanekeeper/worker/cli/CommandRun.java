@@ -44,7 +44,7 @@ public record CommandRun(int exitCode, String out, String err) {
   public static CommandRun onDatabase(ProcessingFixture fixture, String... arguments) {
     List<String> all = new ArrayList<>(List.of(arguments));
     all.addAll(List.of("--db", fixture.url()));
-    return run((message, handle) -> Optional.empty(), all);
+    return run((_, _) -> Optional.empty(), all);
   }
 
   static CommandRun run(MessageHandler handler, List<String> all) {

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class CompletionTest extends CompletionContract {
   CompletionTest() {
-    super(() -> WorkerCommand.commandLine((message, handle) -> Optional.empty()));
+    super(() -> WorkerCommand.commandLine((_, _) -> Optional.empty()));
   }
 
   @Test

@@ -500,7 +500,7 @@ class ConfigCommandTest {
     StringWriter err = new StringWriter();
     int exitCode =
         new Program(environment, new PrintWriter(out), new PrintWriter(err))
-            .run(WorkerCommand.commandLine((message, handle) -> Optional.empty()), all);
+            .run(WorkerCommand.commandLine((_, _) -> Optional.empty()), all);
     return new Result(exitCode, out.toString(), err.toString());
   }
 

@@ -55,7 +55,7 @@ class ConsoleCommandTest {
 
     new Program(Map.of(), broken, new PrintWriter(err))
         .run(
-            WorkerCommand.commandLine((message, handle) -> Optional.empty()),
+            WorkerCommand.commandLine((_, _) -> Optional.empty()),
             "console",
             "--http-port=0",
             "--db=" + fixture.url());

@@ -32,7 +32,7 @@ class DatabasePasswordTest {
         int code =
             new Program(settings, printed, printed)
                 .run(
-                    WorkerCommand.commandLine((message, handle) -> Optional.empty()),
+                    WorkerCommand.commandLine((_, _) -> Optional.empty()),
                     command,
                     "--verbose",
                     "--db",

@@ -30,7 +30,7 @@ class DatabaseShutdownTest {
     CountDownLatch never = new CountDownLatch(1);
     ProcessingFixture worker = new ProcessingFixture(product, url);
     assertThat(worker.process(sequenced("A", 1))).isInstanceOf(Outcome.Applied.class);
-    worker.handlerDoes((message, handle) -> {
+    worker.handlerDoes((_, _) -> {
       started.countDown();
       never.await();
       return Optional.empty();

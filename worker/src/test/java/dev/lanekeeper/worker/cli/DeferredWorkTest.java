@@ -42,7 +42,7 @@ class DeferredWorkTest {
   }
 
   private String run(String... arguments) {
-    CommandRun run = CommandRun.of(fixture, (message, handle) -> Optional.empty(), arguments);
+    CommandRun run = CommandRun.of(fixture, (_, _) -> Optional.empty(), arguments);
     assertThat(run.exitCode()).as(run.err()).isZero();
     return run.out();
   }

@@ -146,7 +146,7 @@ class EndlessRetriesTest {
 
   @Test
   void recordedErrorHasNoPassword() {
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((_, _) -> {
       throw new EnvironmentException("cannot reach https://shop:s3cret@tax.example/rates");
     });
 
@@ -326,7 +326,7 @@ class EndlessRetriesTest {
   }
 
   private void parkB(String error) {
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((_, _) -> {
       throw new RejectedMessageException(error);
     });
     fixture.process(unsequenced("B", "1"));
@@ -404,7 +404,7 @@ class EndlessRetriesTest {
   }
 
   private String run(String... arguments) {
-    CommandRun run = CommandRun.of(fixture, (message, handle) -> Optional.empty(), arguments);
+    CommandRun run = CommandRun.of(fixture, (_, _) -> Optional.empty(), arguments);
     assertThat(run.exitCode()).as(run.err()).isZero();
     return run.out();
   }

@@ -124,7 +124,7 @@ class ErasureTest {
         .database()
         .jdbi()
         .withHandle(handle ->
-            handle.createQuery("select * from " + table).map((row, context) -> text(row)).list())
+            handle.createQuery("select * from " + table).map((row, _) -> text(row)).list())
         .toString();
   }
 
@@ -146,6 +146,6 @@ class ErasureTest {
   }
 
   private CommandRun run(String... arguments) {
-    return CommandRun.of(fixture, (message, handle) -> Optional.of(NAME), arguments);
+    return CommandRun.of(fixture, (_, _) -> Optional.of(NAME), arguments);
   }
 }

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Commands change only the head that the operator has named. */
 class EventIdTest {
   private static final MessageHandler REJECTING =
-      (message, handle) -> {
+      (_, _) -> {
         throw new RejectedMessageException("negative");
       };
 

@@ -66,7 +66,7 @@ class ExportTest {
     int exitCode =
         new Program(Map.of(), reader, new PrintWriter(err))
             .run(
-                WorkerCommand.commandLine((message, handle) -> Optional.empty()),
+                WorkerCommand.commandLine((_, _) -> Optional.empty()),
                 "dead-letters",
                 "export",
                 "--group=" + ProcessingFixture.CONSUMER_GROUP,

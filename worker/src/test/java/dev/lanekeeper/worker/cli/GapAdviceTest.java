@@ -45,7 +45,7 @@ class GapAdviceTest {
     passGapTimeout();
     assertThat(explain().out()).contains("--first-sequence any");
     CommandRun skipped =
-        CommandRun.pasted((message, handle) -> Optional.empty(), explain().shownCommands().get(0));
+        CommandRun.pasted((_, _) -> Optional.empty(), explain().shownCommands().get(0));
 
     assertThat(skipped.exitCode()).as(skipped.err()).isZero();
     fixture.drain("A");
@@ -86,6 +86,6 @@ class GapAdviceTest {
   }
 
   private CommandRun run(String... arguments) {
-    return CommandRun.of(fixture, (message, handle) -> Optional.empty(), arguments);
+    return CommandRun.of(fixture, (_, _) -> Optional.empty(), arguments);
   }
 }

@@ -6,7 +6,7 @@ import java.util.Optional;
 class HelpTextsTest extends HelpTextsContract {
   HelpTextsTest() {
     super(
-        arguments -> WorkerCommand.commandLine((message, handle) -> Optional.empty(), arguments),
+        arguments -> WorkerCommand.commandLine((_, _) -> Optional.empty(), arguments),
         "--dedup-key|source");
   }
 }

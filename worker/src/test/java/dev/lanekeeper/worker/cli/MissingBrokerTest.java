@@ -115,7 +115,7 @@ class MissingBrokerTest {
   private static CommandRun follow(ProcessingFixture fixture, String command) throws IOException {
     return CommandRun.of(
         fixture,
-        (message, handle) -> Optional.empty(),
+        (_, _) -> Optional.empty(),
         Runbook.of("a-broker-is-missing").command(command, Map.of("BROKER", "b")));
   }
 }

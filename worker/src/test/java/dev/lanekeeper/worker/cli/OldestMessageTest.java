@@ -58,7 +58,7 @@ class OldestMessageTest {
     assertThat(json()).contains("\"paused_groups\":1");
 
     run("groups", "resume", "A");
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((_, _) -> {
       throw new EnvironmentException("the tax service is down");
     });
     RetriedMessage.held(fixture.processing(), "A").fails(5);
@@ -203,7 +203,7 @@ class OldestMessageTest {
   }
 
   private String run(String... arguments) {
-    CommandRun run = CommandRun.of(fixture, (message, handle) -> Optional.empty(), arguments);
+    CommandRun run = CommandRun.of(fixture, (_, _) -> Optional.empty(), arguments);
     assertThat(run.exitCode()).as(run.err()).isZero();
     return run.out();
   }

@@ -28,7 +28,7 @@ class OriginalErrorTest {
     park("A", "order 1 has no currency");
     park("B", "order 2 has no currency");
     park("C", "no such account");
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((_, _) -> {
       throw new EnvironmentException(OUTAGE);
     });
     List.of("A", "C").forEach(fixture::redrive);
@@ -86,7 +86,7 @@ class OriginalErrorTest {
   }
 
   private void park(String group, String error) {
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((_, _) -> {
       throw new RejectedMessageException(error);
     });
     fixture.process(unsequenced(group, group));
@@ -98,7 +98,7 @@ class OriginalErrorTest {
   }
 
   private String run(String... arguments) {
-    CommandRun run = CommandRun.of(fixture, (message, handle) -> Optional.empty(), arguments);
+    CommandRun run = CommandRun.of(fixture, (_, _) -> Optional.empty(), arguments);
     assertThat(run.exitCode()).as(run.err()).isZero();
     return run.out();
   }

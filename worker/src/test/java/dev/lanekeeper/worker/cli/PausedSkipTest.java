@@ -55,7 +55,7 @@ class PausedSkipTest {
         fixture,
         hasSequences ? sequenced("A", 1) : unsequenced("A", "1"),
         hasSequences ? sequenced("A", 2) : unsequenced("A", "2"));
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((_, _) -> {
       throw new EnvironmentException("the account is locked");
     });
     RetriedMessage first = RetriedMessage.deferred(fixture.processing(), "A").fails(5);
@@ -173,7 +173,7 @@ class PausedSkipTest {
 
   @Test
   void partlyAppliedMessageIsNotSkipped() {
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((_, handle) -> {
       try (Statement commit = handle.getConnection().unwrap(Connection.class).createStatement()) {
         commit.execute("commit");
       }
@@ -252,6 +252,6 @@ class PausedSkipTest {
   }
 
   private CommandRun run(String... arguments) {
-    return CommandRun.of(fixture, (message, handle) -> Optional.empty(), arguments);
+    return CommandRun.of(fixture, (_, _) -> Optional.empty(), arguments);
   }
 }

@@ -41,8 +41,7 @@ class ReferenceTest {
 
   @Test
   void pageIsUpToDate() throws Exception {
-    CommandSpec worker =
-        WorkerCommand.commandLine((message, handle) -> Optional.empty()).getCommandSpec();
+    CommandSpec worker = WorkerCommand.commandLine((_, _) -> Optional.empty()).getCommandSpec();
     CommandSpec run = requireNonNull(worker.subcommands().get("run")).getCommandSpec();
     Set<String> settings =
         run.options().stream()
@@ -68,7 +67,7 @@ class ReferenceTest {
   void namesAreKnownToAllPrograms() throws IOException {
     Path file = Path.of("program/src/main/resources/dev/lanekeeper/program/settings/names.txt");
     Set<String> names =
-        names(WorkerCommand.commandLine((message, handle) -> Optional.empty()).getCommandSpec());
+        names(WorkerCommand.commandLine((_, _) -> Optional.empty()).getCommandSpec());
     names.addAll(Files.readAllLines(file));
 
     GeneratedFile.check("worker", file, String.join("\n", names) + "\n");

@@ -129,7 +129,7 @@ class RestartedSequenceTest {
   private String command(String name, String... options) {
     String[] arguments =
         Stream.concat(Stream.of("groups", name, "cart"), Stream.of(options)).toArray(String[]::new);
-    return CommandRun.of(fixture, (message, handle) -> Optional.empty(), arguments).out();
+    return CommandRun.of(fixture, (_, _) -> Optional.empty(), arguments).out();
   }
 
   private static RawMessage old(int number) {

@@ -41,6 +41,6 @@ class RestrictedOperatorTest {
                 command,
                 ProcessingFixture.CONSUMER_GROUP,
                 fixture.url() + "&options=-c%20role=pg_monitor");
-    return CommandRun.run((message, handle) -> Optional.empty(), List.of(line.split(" ", -1)));
+    return CommandRun.run((_, _) -> Optional.empty(), List.of(line.split(" ", -1)));
   }
 }

@@ -90,6 +90,6 @@ class RunbookTest {
         Runbook.words(
             command,
             Map.of("MESSAGE_GROUP", "A", "NAME", "A/1", "ID", "1", "FILE", file.toString()));
-    return CommandRun.of(fixture, (message, handle) -> Optional.empty(), words);
+    return CommandRun.of(fixture, (_, _) -> Optional.empty(), words);
   }
 }

@@ -103,7 +103,7 @@ class SelectedCausesTest {
   private void park(String... errors) {
     for (int i = 0; i < errors.length; i++) {
       String error = errors[i];
-      fixture.handlerDoes((message, handle) -> {
+      fixture.handlerDoes((_, _) -> {
         throw new RejectedMessageException(error);
       });
       fixture.process(unsequenced("group-" + i, "1"));
@@ -111,6 +111,6 @@ class SelectedCausesTest {
   }
 
   private CommandRun run(String... arguments) {
-    return CommandRun.of(fixture, (message, handle) -> Optional.empty(), arguments);
+    return CommandRun.of(fixture, (_, _) -> Optional.empty(), arguments);
   }
 }

@@ -19,8 +19,7 @@ import picocli.CommandLine.Model.OptionSpec;
 
 /** Every option of a worker is described as a setting. */
 class SettingsTableTest {
-  private final CommandLine worker =
-      WorkerCommand.commandLine((message, handle) -> Optional.empty());
+  private final CommandLine worker = WorkerCommand.commandLine((_, _) -> Optional.empty());
   private final CommandSpec run =
       worker.getCommandSpec().subcommands().values().stream()
           .map(CommandLine::getCommandSpec)

@@ -125,7 +125,7 @@ class TwoSendersTest {
   private String run(String command) {
     return CommandRun.of(
             fixture,
-            (message, handle) -> {
+            (message, _) -> {
               redriven.add(message.dedupKey().id());
               return Optional.empty();
             },

@@ -70,6 +70,6 @@ class UnsentEventsTest {
   }
 
   private CommandRun run(String... arguments) {
-    return CommandRun.of(fixture, (message, handle) -> Optional.empty(), arguments);
+    return CommandRun.of(fixture, (_, _) -> Optional.empty(), arguments);
   }
 }

@@ -105,7 +105,7 @@ class VerifyCommandTest {
     StringWriter err = new StringWriter();
     int code =
         new Program(Map.of(), new PrintWriter(out), new PrintWriter(err))
-            .run(WorkerCommand.commandLine((message, handle) -> Optional.empty()), line);
+            .run(WorkerCommand.commandLine((_, _) -> Optional.empty()), line);
     return new Result(code, err.toString());
   }
 

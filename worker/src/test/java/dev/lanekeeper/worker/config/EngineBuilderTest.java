@@ -40,7 +40,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
 class EngineBuilderTest {
-  private static final MessageHandler HANDLER = (message, handle) -> Optional.empty();
+  private static final MessageHandler HANDLER = (_, _) -> Optional.empty();
 
   /** Has no URL, so every connection fails. */
   private final Lanekeeper.Builder builder = Lanekeeper.builder(new JdbcDataSource());
@@ -196,8 +196,7 @@ class EngineBuilderTest {
       pool.setMaxWait(50);
       SqlDatabase database =
           new ApplicationHost(pool).database(new ConsumerSettings(Map.of()), SessionMark.random());
-      Throwable failure =
-          database.jdbi().withHandle(handle -> catchThrowable(database.jdbi()::open));
+      Throwable failure = database.jdbi().withHandle(_ -> catchThrowable(database.jdbi()::open));
       assertThat(database.poolSize()).isOne();
       assertThat(new FailureClassifier().classify(failure))
           .isEqualTo(FailureClassifier.Kind.ENVIRONMENT);
@@ -207,7 +206,7 @@ class EngineBuilderTest {
 
   @Test
   void noOptionRepeatsTheDefaultOfASetting() {
-    CommandLine worker = WorkerCommand.commandLine((message, handle) -> Optional.empty(), "run");
+    CommandLine worker = WorkerCommand.commandLine((_, _) -> Optional.empty(), "run");
     CommandSpec run = Objects.requireNonNull(worker.getSubcommands().get("run")).getCommandSpec();
 
     assertThat(run.options())

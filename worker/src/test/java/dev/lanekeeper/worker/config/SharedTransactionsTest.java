@@ -11,12 +11,12 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class SharedTransactionsTest {
-  private static final MessageHandler DEFAULT_HANDLER = (message, handle) -> Optional.empty();
+  private static final MessageHandler DEFAULT_HANDLER = (_, _) -> Optional.empty();
 
   @Test
   void handlerDecidesWhetherMessagesShareTransactions() {
     assertThat(messagesPerTransaction(new LedgerHandler())).isEqualTo(new BatchLimits(32, 256));
-    assertThat(messagesPerTransaction((BatchHandler) (messages, handle) -> {}))
+    assertThat(messagesPerTransaction((BatchHandler) (_, _) -> {}))
         .isEqualTo(BatchLimits.fixed(256));
     assertThat(messagesPerTransaction(DEFAULT_HANDLER)).isEqualTo(BatchLimits.fixed(1));
   }

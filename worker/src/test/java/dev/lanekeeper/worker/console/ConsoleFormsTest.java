@@ -174,7 +174,7 @@ class ConsoleFormsTest {
         new ConsoleSettings(CONSUMER_GROUP, false, "127.0.0.1", 0, publicUrl, false, login),
         shop.fixture().database(),
         CommandHints.PLAIN,
-        login.map(allowed -> name -> TestRequests.localClient(shop.fixture())));
+        login.map(_ -> _ -> TestRequests.localClient(shop.fixture())));
   }
 
   private static void assertRefused(

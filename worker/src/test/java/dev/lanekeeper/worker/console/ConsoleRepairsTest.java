@@ -64,7 +64,7 @@ class ConsoleRepairsTest {
   @Test
   void correctionIsComparedCorrectedAgainAndReverted() throws Exception {
     String original = "{\"amount\":  -1}";
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((_, _) -> {
       throw new RejectedMessageException("negative");
     });
     fixture.process(sequenced("A", 1, original));
@@ -151,7 +151,7 @@ class ConsoleRepairsTest {
   @Test
   void hiddenBodiesIncludeResultsAndResponses() throws Exception {
     fixture.useEffectHandler(
-        (message, key) -> {
+        (message, _) -> {
           if (message.messageGroup().equals("B")) {
             return Optional.of("secret result");
           }
@@ -229,7 +229,7 @@ class ConsoleRepairsTest {
                 Optional.of(Login.withToken(TOKEN))),
             fixture.database(),
             CommandHints.PLAIN,
-            Optional.of(name -> TestRequests.localClient(fixture)));
+            Optional.of(_ -> TestRequests.localClient(fixture)));
     FormClient client = new FormClient(console.url());
     client.signIn(TOKEN);
     return client;

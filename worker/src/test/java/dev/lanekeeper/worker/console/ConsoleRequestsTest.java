@@ -73,7 +73,7 @@ class ConsoleRequestsTest {
   void errorTextSelectsTheSameGroupsAsInCommands() throws Exception {
     Map<String, String> errors =
         Map.of("g1", "timeout", "g2", "timeout after 5 s", "g3", "timeout after 7 s in billing");
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((message, _) -> {
       throw new RejectedMessageException(errors.getOrDefault(message.messageGroup(), ""));
     });
     errors.keySet().forEach(group -> fixture.process(sequenced(group, 1)));
@@ -134,6 +134,6 @@ class ConsoleRequestsTest {
             Optional.of(Login.withToken(TOKEN))),
         fixture.database(),
         CommandHints.PLAIN,
-        Optional.of(name -> client));
+        Optional.of(_ -> client));
   }
 }

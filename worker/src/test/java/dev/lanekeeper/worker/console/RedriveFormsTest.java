@@ -49,7 +49,7 @@ class RedriveFormsTest {
                 "error", "order * has no currency"));
     assertThat(client.get(page)).contains("<h1>Redrive 12 groups</h1>");
     shop.fixture()
-        .handlerDoes((message, handle) -> {
+        .handlerDoes((message, _) -> {
           if (message.messageGroup().equals("order-107")) {
             throw new RejectedMessageException("order-107 has no currency");
           }
@@ -71,7 +71,7 @@ class RedriveFormsTest {
   void remainingGroupsAreRedrivenAfterAStop() throws Exception {
     CountDownLatch isStopped = new CountDownLatch(1);
     shop.fixture()
-        .handlerDoes((message, handle) -> {
+        .handlerDoes((message, _) -> {
           if (message.messageGroup().equals("order-104")) {
             isStopped.await();
           }

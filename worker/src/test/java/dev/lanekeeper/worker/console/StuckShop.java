@@ -67,7 +67,7 @@ final class StuckShop implements AutoCloseable {
                 CONSUMER_GROUP, false, "127.0.0.1", 0, Optional.empty(), false, login),
             fixture.database(),
             CommandHints.PLAIN,
-            login.map(allowed -> name -> TestRequests.localClient(fixture)));
+            login.map(_ -> _ -> TestRequests.localClient(fixture)));
   }
 
   /** Adds a healthy worker, whose heartbeat stays recent during the test. */
@@ -104,7 +104,7 @@ final class StuckShop implements AutoCloseable {
   }
 
   private void reject(String group, String error) {
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((_, _) -> {
       throw new RejectedMessageException(error);
     });
     fixture.process(sequenced(group, 1, "{\"amount\": 12.50, \"note\": \"" + escaped() + "\"}"));
@@ -118,7 +118,7 @@ final class StuckShop implements AutoCloseable {
   /** Parks the group with an external call whose outcome is unknown. */
   void parkWithUnknownEffect(String group) {
     fixture.useEffectHandler(
-        (message, key) -> {
+        (_, _) -> {
           throw new UnknownOutcomeException("no answer from the bank", Duration.ZERO, null);
         },
         OnUnknownEffect.PARK);

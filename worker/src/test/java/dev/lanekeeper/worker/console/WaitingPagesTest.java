@@ -26,7 +26,7 @@ class WaitingPagesTest {
 
   @Test
   void errorOfARetriedMessageIsShownAsText() throws Exception {
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((_, _) -> {
       throw new EnvironmentException("answered 429: <b>slow down</b>");
     });
     RetriedMessage.deferred(fixture.processing(), "busy").fails(5);
@@ -42,7 +42,7 @@ class WaitingPagesTest {
       DeferredRows.add(fixture, unsequenced("hot" + i, "1"), unsequenced("hot" + i, "2"));
     }
     DeferredRows.add(fixture, unsequenced("refused", "1"));
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((_, _) -> {
       throw new EnvironmentException("answered 409: <b>closed</b>");
     });
     RetriedMessage.deferred(fixture.processing(), "refused").fails(5);

@@ -121,7 +121,7 @@ class HandlersWithEffectsTest {
 
     @Override
     public MessageHandler create() {
-      return (message, handle) -> Optional.of("plain");
+      return (_, _) -> Optional.of("plain");
     }
   }
 }

@@ -37,7 +37,7 @@ class HandlerMetersTest {
 
   @Test
   void failingMeterLeavesOursAlone() {
-    FunctionCounter.builder("negative", this, unused -> -1).register(meters.registry());
+    FunctionCounter.builder("negative", this, _ -> -1).register(meters.registry());
 
     assertThat(meters.appendTo(OURS)).isEqualTo(OURS);
   }

@@ -167,7 +167,7 @@ class ChangeEventsTest {
 
   private static Map<Integer, Integer> copyRows(ProcessingFixture fixture) {
     Map<Integer, Integer> table = new TreeMap<>();
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((message, _) -> {
       JsonNode row = JsonMapper.shared().readTree(message.body()).path("after");
       table.put(row.path("id").asInt(), row.path("qty").asInt());
       return Optional.empty();

@@ -210,7 +210,7 @@ class GroupOperationsTest {
 
   @Test
   void replacedHeadIsAppliedUnderTheSameKeyAndTheOriginalIsKept() {
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((message, _) -> {
       if (!new String(message.body(), UTF_8).contains("corrected")) {
         throw new RejectedMessageException("not corrected");
       }
@@ -332,7 +332,7 @@ class GroupOperationsTest {
   }
 
   private void badContentIsRejected() {
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((message, _) -> {
       if (new String(message.body(), UTF_8).contains("bad")) {
         throw new RejectedMessageException("bad");
       }
@@ -415,15 +415,12 @@ class GroupOperationsTest {
             .find(ProcessingFixture.CONSUMER_GROUP, "test", "A/1")
             .orElseThrow();
     List<String> committedAttempts = new ArrayList<>();
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((_, _) -> {
       committedAttempts.addAll(fixture.query("select attempts from held_message"));
       return Optional.empty();
     });
 
-    fixture
-        .processing()
-        .redrives()
-        .replay(letter.key(), letter.row(), HandlerSlot.NONE, handle -> {});
+    fixture.processing().redrives().replay(letter.key(), letter.row(), HandlerSlot.NONE, _ -> {});
 
     assertThat(committedAttempts).containsExactly("4");
     assertThat(fixture.attempts()).endsWith(4);
@@ -441,7 +438,7 @@ class GroupOperationsTest {
             fixture
                 .processing()
                 .redrives()
-                .replay(letter.key(), letter.row(), HandlerSlot.NONE, handle -> {}))
+                .replay(letter.key(), letter.row(), HandlerSlot.NONE, _ -> {}))
         .hasMessageContaining("the handler is broken");
     assertThat(letters.list(ProcessingFixture.CONSUMER_GROUP)).hasSize(1);
 
@@ -450,13 +447,13 @@ class GroupOperationsTest {
             fixture
                 .processing()
                 .redrives()
-                .replay(letter.key(), letter.row(), HandlerSlot.NONE, handle -> {}))
+                .replay(letter.key(), letter.row(), HandlerSlot.NONE, _ -> {}))
         .isTrue();
     assertThat(
             fixture
                 .processing()
                 .redrives()
-                .replay(letter.key(), letter.row(), HandlerSlot.NONE, handle -> {}))
+                .replay(letter.key(), letter.row(), HandlerSlot.NONE, _ -> {}))
         .isFalse();
     assertThat(fixture.effects("A")).containsExactly("1");
     assertThat(letters.list(ProcessingFixture.CONSUMER_GROUP)).isEmpty();

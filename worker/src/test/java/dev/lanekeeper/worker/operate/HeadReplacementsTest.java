@@ -185,7 +185,7 @@ class HeadReplacementsTest {
 
   /** Parks a record with a negative amount, in the form that the producer-tool sends. */
   private void park(String group, long sequence) {
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((_, _) -> {
       throw new RejectedMessageException("the amount is negative");
     });
     fixture.process(

@@ -53,7 +53,7 @@ class HistoryReportTest {
   @Test
   void timeOfReceiptIsNotDelayedByASlowAttempt() {
     AtomicReference<Duration> sinceDelivery = new AtomicReference<>(Duration.ZERO);
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((_, _) -> {
       sinceDelivery.set(Duration.ofHours(1));
       throw new RejectedMessageException("refused after an hour");
     });

@@ -42,7 +42,7 @@ class MessageSearchTest {
 
   @Test
   void appliedHeldAndDeadMessagesAreFoundByEachId() {
-    fixture.handlerDoes((message, handle) -> Optional.of("booked"));
+    fixture.handlerDoes((_, _) -> Optional.of("booked"));
     fixture.process(message("applied"));
     fixture.handlerFails();
     fixture.processWithRetries(message("dead"));
@@ -85,7 +85,7 @@ class MessageSearchTest {
                            attempts, received_at, settled_at, message_id, delivery_attempt)
         select 'tests', 's', concat('e', x), 'test', 'B', 'f', 'applied',
                1, current_timestamp, current_timestamp, 'm', 1
-          from\s\
+          from
         """
             + TestDatabase.of(product).numbersTo(MessageSearch.DEFAULT_SCANNED_ROWS));
 

@@ -149,10 +149,7 @@ class VerificationTest {
         new DeadLetters(fixture.database().jdbi())
             .find(ProcessingFixture.CONSUMER_GROUP, "test", "A/1")
             .orElseThrow();
-    fixture
-        .processing()
-        .redrives()
-        .replay(letter.key(), letter.row(), HandlerSlot.NONE, handle -> {});
+    fixture.processing().redrives().replay(letter.key(), letter.row(), HandlerSlot.NONE, _ -> {});
     findings.clear();
     assertThat(verify(sequenced("A", 1), sequenced("A", 2), sequenced("A", 3)))
         .isEqualTo(new VerificationTotals(3, 3, 2, Map.of(Kind.OUT_OF_ORDER, 1L)));

@@ -92,7 +92,7 @@ class TestConsumerIT {
   void batchHandlerGetsListsThatAreNarrowedDownToTheMessageAtFault() {
     List<List<Long>> batches = new ArrayList<>();
     BatchHandler handler =
-        (messages, handle) -> {
+        (messages, _) -> {
           batches.add(messages.stream().map(message -> message.sequence().getAsLong()).toList());
           if (batches.getLast().contains(4L)) {
             throw new RejectedMessageException("no");
@@ -112,7 +112,7 @@ class TestConsumerIT {
   @Test
   void interceptorOfSingleMessagesSeesEachMessageOfABatchHandler() {
     List<Integer> sizes = new ArrayList<>();
-    BatchHandler handler = (messages, handle) -> sizes.add(messages.size());
+    BatchHandler handler = (messages, _) -> sizes.add(messages.size());
     MessageInterceptor interceptor =
         (message, invocation) -> {
           calls.add(message.messageGroup());
@@ -133,7 +133,7 @@ class TestConsumerIT {
   @Test
   void lastingOutageFailsTheTest() {
     failure = Optional.of(new EnvironmentException("down", Duration.ofHours(1), null));
-    assertThatThrownBy(() -> consumer(builder -> {}).deliver(step(1))).hasRootCauseMessage("down");
+    assertThatThrownBy(() -> consumer(_ -> {}).deliver(step(1))).hasRootCauseMessage("down");
   }
 
   @Test
@@ -158,8 +158,8 @@ class TestConsumerIT {
     failure = Optional.of(new IOException("broken"));
     TestConsumer consumer =
         consumer(builder ->
-            builder.interceptor((message, invocation) ->
-                assertThatThrownBy(invocation::proceed).hasMessage("broken")));
+            builder.interceptor(
+                (_, invocation) -> assertThatThrownBy(invocation::proceed).hasMessage("broken")));
     assertThat(consumer.deliver(step(1))).isEqualTo(PARKED);
     assertThat(consumer.sent("out")).isEmpty();
   }
@@ -169,7 +169,7 @@ class TestConsumerIT {
   void interceptorMustProceedOnce(int times) {
     TestConsumer consumer =
         consumer(builder ->
-            builder.interceptor((message, invocation) -> {
+            builder.interceptor((_, invocation) -> {
               for (int i = 0; i < times; i++) {
                 invocation.proceed();
               }
@@ -179,7 +179,7 @@ class TestConsumerIT {
   }
 
   private MessageInterceptor recording(String name) {
-    return (message, invocation) -> {
+    return (_, invocation) -> {
       calls.add(name);
       invocation.proceed();
       calls.add(name);

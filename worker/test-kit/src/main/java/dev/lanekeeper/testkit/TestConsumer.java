@@ -81,7 +81,7 @@ public final class TestConsumer {
    * group are {@code test}.
    */
   public static TestConsumer of(DataSource dataSource, MessageHandler handler) {
-    return withOutbox(dataSource, outbox -> handler);
+    return withOutbox(dataSource, _ -> handler);
   }
 
   /**
@@ -194,8 +194,7 @@ public final class TestConsumer {
     GroupKey key = new GroupKey(consumer.storedName(), consumer.topic(), messageGroup);
     Outcome outcome;
     do {
-      outcome =
-          retry(last -> processing.redrives().redriveNext(key, DEFAULT_NAME, HandlerSlot.NONE));
+      outcome = retry(_ -> processing.redrives().redriveNext(key, DEFAULT_NAME, HandlerSlot.NONE));
     } while (outcome instanceof Outcome.Settled settled && settled.moreMayFollow());
     return !parkedGroups().contains(messageGroup);
   }
@@ -241,7 +240,7 @@ public final class TestConsumer {
             handle
                 .createQuery(SENT)
                 .bind("topic", topic)
-                .map((row, context) ->
+                .map((row, _) ->
                     new SentMessage(
                         row.getString("message_group"),
                         row.getLong("sequence"),
@@ -310,7 +309,7 @@ public final class TestConsumer {
             Stream.of(EffectHandler.class, BatchHandler.class, NonTransactionalHandler.class)
                 .filter(type -> type.isInstance(handler))
                 .toArray(Class<?>[]::new),
-            (proxy, method, arguments) -> {
+            (_, method, arguments) -> {
               Object result = Proxies.call(handler, method, arguments);
               if (failsBeforeCommit && TRANSACTIONAL_METHODS.contains(method.getName())) {
                 failsBeforeCommit = false;

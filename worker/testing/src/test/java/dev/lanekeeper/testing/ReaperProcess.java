@@ -104,7 +104,7 @@ final class ReaperProcess {
 
   private static void delete(File file) {
     filesIn(file).forEach(ReaperProcess::delete);
-    var unused = file.delete(); // JUnit has deleted most folders already.
+    var _ = file.delete(); // JUnit has deleted most folders already.
   }
 
   private static List<File> filesIn(File folder) {

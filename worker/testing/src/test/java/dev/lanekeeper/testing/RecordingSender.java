@@ -82,7 +82,7 @@ public final class RecordingSender implements MessageSender {
     Map<String, List<Long>> sequences = new HashMap<>();
     sent.forEach(message ->
         sequences
-            .computeIfAbsent(message.messageGroup(), name -> new ArrayList<>())
+            .computeIfAbsent(message.messageGroup(), _ -> new ArrayList<>())
             .add(message.sequence()));
     return sequences;
   }

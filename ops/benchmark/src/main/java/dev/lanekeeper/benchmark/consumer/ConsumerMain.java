@@ -13,7 +13,7 @@ public final class ConsumerMain {
 
   public static void main(String[] arguments) throws Exception {
     ProcessHandle benchmark = ProcessHandle.current().parent().orElseThrow();
-    var unused = benchmark.onExit().thenRun(() -> Runtime.getRuntime().halt(1));
+    var _ = benchmark.onExit().thenRun(() -> Runtime.getRuntime().halt(1));
     ConsumerSettings settings = ConsumerSettings.ofArgument(arguments[0]);
     CommitLog commits = CommitLog.open(settings.commitLog());
     MessageHandler handler = new PlainEventHandler(commits, settings.delaySwitch());

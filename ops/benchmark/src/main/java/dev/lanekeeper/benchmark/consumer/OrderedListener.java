@@ -33,7 +33,7 @@ public final class OrderedListener {
     consumer.setConsumeThreadMin(threads);
     consumer.setConsumeThreadMax(threads);
     consumer.subscribe(topic, "*");
-    MessageListenerOrderly listener = (messages, context) -> consume(messages.getFirst(), handler);
+    MessageListenerOrderly listener = (messages, _) -> consume(messages.getFirst(), handler);
     consumer.registerMessageListener(listener);
     consumer.start();
   }

@@ -54,7 +54,7 @@ final class PlainEventHandler implements MessageHandler {
 
   private void failAtFirst(PlainEvent event) {
     long now = System.nanoTime();
-    if (now - firstAttemptNanos.computeIfAbsent(event.number(), number -> now)
+    if (now - firstAttemptNanos.computeIfAbsent(event.number(), _ -> now)
         < FAILURE_PERIOD.toNanos()) {
       throw new IllegalStateException("this event fails for a second");
     }

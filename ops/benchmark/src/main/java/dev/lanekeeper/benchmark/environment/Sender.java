@@ -54,10 +54,10 @@ public final class Sender implements AutoCloseable {
       CompletableFuture<SendReceipt> sent =
           before == null
               ? producer.sendAsync(message(topic, event))
-              : before.thenCompose(receipt -> producer.sendAsync(message(topic, event)));
+              : before.thenCompose(_ -> producer.sendAsync(message(topic, event)));
       lastOfGroup.put(event.messageGroup(), sent);
-      var unused =
-          sent.whenComplete((receipt, failure) -> {
+      var _ =
+          sent.whenComplete((_, failure) -> {
             if (failure == null) {
               // A failed send stays in lastOfGroup, so that waiting for the remaining sends
               // throws

@@ -50,7 +50,7 @@ public final class HandlerTable implements AutoCloseable {
   public List<Topic.Entry> entriesFrom(int number) {
     return database
         .select("select message_group, number from done where number >= ?", number)
-        .map((row, context) -> new Topic.Entry(row.getString(1), row.getInt(2)))
+        .map((row, _) -> new Topic.Entry(row.getString(1), row.getInt(2)))
         .list();
   }
 
@@ -60,7 +60,7 @@ public final class HandlerTable implements AutoCloseable {
         .select(
             "select message_group, number, pg_xact_commit_timestamp(xmin) from done where id > ?",
             id)
-        .map((row, context) ->
+        .map((row, _) ->
             Map.entry(
                 new Topic.Entry(row.getString(1), row.getInt(2)), row.getTimestamp(3).toInstant()))
         .list();

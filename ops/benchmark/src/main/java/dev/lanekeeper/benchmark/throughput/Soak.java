@@ -138,7 +138,7 @@ public final class Soak implements AutoCloseable {
     List<Long> repeatedAfter =
         database
             .select(REPEATS)
-            .map((row, context) ->
+            .map((row, _) ->
                 Duration.between(row.getTimestamp(1).toInstant(), row.getTimestamp(2).toInstant())
                     .toSeconds())
             .list();

@@ -72,7 +72,7 @@ public final class Topic {
       for (MessageQueue queue : queues) {
         backlog.send(
             traffic == Traffic.DUPLICATES
-                ? cycle.computeIfAbsent(size % cycleLength(), position -> batch(queue))
+                ? cycle.computeIfAbsent(size % cycleLength(), _ -> batch(queue))
                 : batch(queue),
             queue);
         size += BATCH_SIZE;

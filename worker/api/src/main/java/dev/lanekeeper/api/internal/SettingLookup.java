@@ -128,8 +128,10 @@ public final class SettingLookup implements HandlerSettings {
     } catch (IOException | InvalidPathException unreadable) {
       throw invalid(
           name + FILE_SUFFIX,
-          "(from %s) names a file that cannot be used: %s"
-              .formatted(origin(name + FILE_SUFFIX), TextFiles.describe(unreadable)));
+          "(from "
+              + origin(name + FILE_SUFFIX)
+              + ") names a file that cannot be used: "
+              + TextFiles.describe(unreadable));
     }
   }
 

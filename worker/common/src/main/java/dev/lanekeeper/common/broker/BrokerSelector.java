@@ -35,7 +35,7 @@ public final class BrokerSelector<Q> {
   public synchronized void update(Map<String, List<Q>> route) {
     brokers.keySet().retainAll(route.keySet());
     route.forEach(
-        (name, queues) -> brokers.computeIfAbsent(name, added -> new Broker()).queues = queues);
+        (name, queues) -> brokers.computeIfAbsent(name, _ -> new Broker()).queues = queues);
   }
 
   public synchronized int brokerCount() {

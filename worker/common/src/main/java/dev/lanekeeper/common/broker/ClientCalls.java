@@ -44,7 +44,7 @@ public final class ClientCalls {
    */
   public static <T> T await(CompletableFuture<T> call, Duration limit)
       throws ClientException, InterruptedException {
-    return await(call, limit, result -> {});
+    return await(call, limit, _ -> {});
   }
 
   /**
@@ -68,10 +68,10 @@ public final class ClientCalls {
       }
       throw new ClientException(failure);
     } catch (TimeoutException unanswered) {
-      var unused = call.thenAccept(late);
+      var _ = call.thenAccept(late);
       throw new CallTimeoutException(limit, unanswered);
     } catch (InterruptedException interrupted) {
-      var unused = call.thenAccept(late);
+      var _ = call.thenAccept(late);
       throw interrupted;
     }
   }

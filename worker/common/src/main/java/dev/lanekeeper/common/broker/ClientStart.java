@@ -101,7 +101,7 @@ public record ClientStart(
     try {
       return client.get(limit.toMillis(), TimeUnit.MILLISECONDS);
     } catch (TimeoutException | InterruptedException abandoned) {
-      var unused = client.thenAccept(ClientStart::closeLate);
+      var _ = client.thenAccept(ClientStart::closeLate);
       throw abandoned;
     }
   }

@@ -99,7 +99,7 @@ public final class Lease {
     if (ended) {
       return false;
     }
-    var unused = release();
+    var _ = release();
     ended = true;
     endsAt = nanoTime.getAsLong();
     return true;
@@ -112,7 +112,7 @@ public final class Lease {
     long requestedAt = nanoTime.getAsLong();
     extending =
         call.changeInvisibleTime(view, length)
-            .handle((done, failure) -> {
+            .handle((_, failure) -> {
               recordExtension(requestedAt, failure == null);
               listener.extended(failure == null);
               return null;

@@ -71,7 +71,7 @@ public final class ProxyChannels {
       throw announced.explain(client, failure);
     }
     // The task ends with the client's scheduler.
-    var unused =
+    var _ =
         client
             .getScheduler()
             .scheduleWithFixedDelay(

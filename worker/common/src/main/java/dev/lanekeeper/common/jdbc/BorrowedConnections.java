@@ -62,7 +62,7 @@ final class BorrowedConnections implements ConnectionFactory {
       throws SQLException {
     return prepareWith(
         connection,
-        setup.isPresent() ? setup.get()::borrow : (unchanged, changes) -> unchanged,
+        setup.isPresent() ? setup.get()::borrow : (unchanged, _) -> unchanged,
         socketTimeout);
   }
 
@@ -96,7 +96,7 @@ final class BorrowedConnections implements ConnectionFactory {
   private static Connection restoringOnClose(Connection connection, ConnectionChanges changes) {
     return proxy(
         Connection.class,
-        (proxy, method, arguments) -> {
+        (_, method, arguments) -> {
           if (method.getName().equals("close")) {
             changes.close();
           }

@@ -108,7 +108,7 @@ final class ConnectionGuard implements InvocationHandler {
     Object statement = requireNonNull(callWithSql(connection, factory, factoryArguments));
     return proxy(
         factory.getReturnType(),
-        (proxy, method, arguments) -> {
+        (_, method, arguments) -> {
           String name = method.getName();
           if (name.equals("getConnection")) {
             return connectionProxy;

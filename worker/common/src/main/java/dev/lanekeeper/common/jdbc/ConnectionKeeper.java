@@ -62,7 +62,7 @@ public final class ConnectionKeeper implements AutoCloseable {
     AtomicBoolean isReturned = new AtomicBoolean();
     return Proxies.proxy(
         Connection.class,
-        (proxy, method, arguments) -> {
+        (_, method, arguments) -> {
           if (method.getName().equals("close")) {
             if (!isReturned.getAndSet(true)) {
               takeBack(connection);

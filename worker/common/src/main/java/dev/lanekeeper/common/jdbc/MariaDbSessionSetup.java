@@ -61,7 +61,7 @@ final class MariaDbSessionSetup implements SessionSetup {
         set(
             variables,
             (name, value) -> saved(name) + " = " + own(name) + ", " + assign(name, value));
-    String restore = set(variables, (name, value) -> own(name) + " = " + saved(name));
+    String restore = set(variables, (name, _) -> own(name) + " = " + saved(name));
     return BorrowedMariaDbSession.wrap(
         connection, settings.mark(), saveAndAssign, restore, changes);
   }

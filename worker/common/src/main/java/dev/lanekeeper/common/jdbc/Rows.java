@@ -59,11 +59,11 @@ public final class Rows {
    */
   private static Optional<ColumnMapper<?>> columnMapper(Type type, ConfigRegistry config) {
     if (type == Instant.class) {
-      return Optional.of((row, column, context) ->
+      return Optional.of((row, column, _) ->
           Optional.ofNullable(row.getTimestamp(column)).map(Timestamp::toInstant).orElse(null));
     }
     return type instanceof Class<?> constants && constants.isEnum()
-        ? Optional.of((row, column, context) ->
+        ? Optional.of((row, column, _) ->
             Optional.ofNullable(row.getString(column))
                 .map(label -> constant(constants, label))
                 .orElse(null))

@@ -143,7 +143,7 @@ public class SqlDatabase {
     }
     if (product == DatabaseProduct.MARIADB) {
       created.registerArgument(new TimeArguments());
-      created.setStatementBuilderFactory(connection -> new UtcStatementBuilder());
+      created.setStatementBuilderFactory(_ -> new UtcStatementBuilder());
     }
     return created;
   }

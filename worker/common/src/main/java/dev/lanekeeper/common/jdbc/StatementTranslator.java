@@ -48,7 +48,7 @@ final class StatementTranslator implements TemplateEngine.Parsing {
     // copy even a constant string on each execution.
     return TEMPLATE_SYNTAX.matcher(sql).find()
         ? JDBI_DEFAULT.parse(translated, config)
-        : Optional.of(context -> translated);
+        : Optional.of(_ -> translated);
   }
 
   String translate(String sql) {

@@ -30,7 +30,7 @@ final class TimeArguments implements ArgumentFactory.Preparable {
 
   private static Function<Object, Argument> binder(Function<Object, Instant> instant) {
     return time ->
-        (position, statement, context) ->
+        (position, statement, _) ->
             statement.setTimestamp(
                 position, time == null ? null : Timestamp.from(instant.apply(time)));
   }

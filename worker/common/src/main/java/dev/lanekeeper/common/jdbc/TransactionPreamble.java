@@ -56,7 +56,7 @@ final class TransactionPreamble implements InvocationHandler {
   private Object intercept(Class<?> type, Statement statement) {
     return proxy(
         type,
-        (proxy, method, arguments) ->
+        (_, method, arguments) ->
             method.getName().startsWith("execute")
                 ? execute(statement, method, arguments)
                 : call(statement, method, arguments));

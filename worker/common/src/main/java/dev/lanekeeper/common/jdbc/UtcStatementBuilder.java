@@ -48,7 +48,7 @@ final class UtcStatementBuilder extends DefaultStatementBuilder {
   private PreparedStatement inUtc(PreparedStatement statement) {
     return proxy(
         PreparedStatement.class,
-        (proxy, method, arguments) -> {
+        (_, method, arguments) -> {
           if (method.getName().equals("setTimestamp") && arguments[1] instanceof Timestamp time) {
             statement.setString((int) arguments[0], TEXT.format(time.toInstant()));
             return null;
@@ -61,7 +61,7 @@ final class UtcStatementBuilder extends DefaultStatementBuilder {
   private ResultSet inUtc(ResultSet rows) {
     return proxy(
         ResultSet.class,
-        (proxy, method, arguments) -> {
+        (_, method, arguments) -> {
           if (method.getName().equals("getTimestamp")) {
             return timestamp(rows, arguments[0]);
           }

@@ -113,7 +113,7 @@ public final class GroupDispatcher<T extends Dispatchable> {
 
   private void send(T pending, int attempt) {
     try {
-      var unused =
+      var _ =
           sender
               .send(pending.message())
               .whenComplete((stored, failure) ->

@@ -19,7 +19,7 @@ final class GroupQueues<T extends Dispatchable> {
 
   void add(T pending) {
     Deque<T> group =
-        groups.computeIfAbsent(pending.message().messageGroup(), name -> new ArrayDeque<>(2));
+        groups.computeIfAbsent(pending.message().messageGroup(), _ -> new ArrayDeque<>(2));
     group.add(pending);
     if (group.size() == 1) {
       ready.add(pending);

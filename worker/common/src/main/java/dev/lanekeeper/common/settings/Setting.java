@@ -142,7 +142,7 @@ public final class Setting<T> {
     private Optional<String> programDefault = Optional.empty();
     private Optional<String> defaultInWords = Optional.empty();
     private Optional<String> applicationHelp = Optional.empty();
-    private Range<T> range = new Range<>("anything", value -> true);
+    private Range<T> range = new Range<>("anything", _ -> true);
 
     private Builder(String key, ValueType<T> type) {
       this.key = key;

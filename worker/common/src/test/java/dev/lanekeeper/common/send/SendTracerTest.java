@@ -82,7 +82,7 @@ class SendTracerTest {
   @Test
   void withoutTracingTheMessageIsSentAsItIs() {
     EventMessage message = message();
-    var unused = new SendTracer(MessageSpans.OFF, "ledger").trace(message, this::stored);
+    var _ = new SendTracer(MessageSpans.OFF, "ledger").trace(message, this::stored);
     assertThat(sent).containsExactly(message);
     assertThat(exporter.getFinishedSpanItems()).isEmpty();
   }
@@ -95,7 +95,7 @@ class SendTracerTest {
         message.withProperties(
             IntStream.range(0, room)
                 .boxed()
-                .collect(Collectors.toMap(number -> "p" + number, number -> "x")));
+                .collect(Collectors.toMap(number -> "p" + number, _ -> "x")));
     send(full);
     assertThat(sent).containsExactly(full);
     assertThat(exporter.getFinishedSpanItems()).hasSize(1);
@@ -103,10 +103,9 @@ class SendTracerTest {
 
   @Test
   void failureIsRecordedInTheSpan() {
-    var unused =
+    var _ =
         traced.trace(
-            message(),
-            refused -> CompletableFuture.failedFuture(new IllegalStateException("away")));
+            message(), _ -> CompletableFuture.failedFuture(new IllegalStateException("away")));
     assertThat(only().getStatus().getStatusCode()).isEqualTo(StatusCode.ERROR);
     assertThat(attribute(only(), "error.type")).isEqualTo("java.lang.IllegalStateException");
   }

@@ -97,7 +97,7 @@ class SmallPoolIT {
   @Test
   void allMessagesSettleDuringMaintenanceWithoutAConnectionTimeout() throws Exception {
     CountDownLatch never = new CountDownLatch(1);
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((_, _) -> {
       assertThat(never.await(HANDLER.toMillis(), TimeUnit.MILLISECONDS)).isFalse();
       return Optional.empty();
     });

@@ -66,7 +66,7 @@ class KeptConnectionsIT {
                       : "set lock_timeout = 77"));
       List<String> before = inEachSession(fixture, pool, handle -> state(product, handle));
       Set<Integer> active = ConcurrentHashMap.newKeySet();
-      fixture.handlerDoes((message, handle) -> {
+      fixture.handlerDoes((_, _) -> {
         active.add(pool.activeConnections().getAsInt());
         return Optional.empty();
       });
@@ -105,7 +105,7 @@ class KeptConnectionsIT {
         new ProcessingFixture(product, TestDatabases.newUrl(product))) {
       ApplicationPool pool = fixture.borrowFrom(ApplicationPool.Kind.HIKARI);
       AtomicInteger calls = new AtomicInteger();
-      fixture.handlerDoes((message, handle) -> {
+      fixture.handlerDoes((_, handle) -> {
         switch (calls.incrementAndGet()) {
           case 50 -> handle.execute("delete from no_such_table");
           case 100 -> Wrappers.physical(handle.getConnection()).close();

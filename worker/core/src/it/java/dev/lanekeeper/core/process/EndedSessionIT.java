@@ -53,14 +53,14 @@ class EndedSessionIT {
 
   @Test
   void beforeTheCommit() {
-    assertReportedPlainly(handle -> {});
+    assertReportedPlainly(_ -> {});
   }
 
   @Test
   void beforeTheCommitWithDruid() {
     fixture.borrowFrom(ApplicationPool.Kind.DRUID);
 
-    assertReportedPlainly(handle -> {});
+    assertReportedPlainly(_ -> {});
   }
 
   @Test
@@ -75,7 +75,7 @@ class EndedSessionIT {
   }
 
   private void assertReportedPlainly(Consumer<Handle> rest) {
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((_, handle) -> {
       endSessionOf(handle);
       rest.accept(handle);
       return Optional.empty();

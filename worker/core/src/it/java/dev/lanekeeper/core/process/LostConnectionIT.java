@@ -32,7 +32,7 @@ class LostConnectionIT {
 
   @Test
   void handlerAboveTheIdleTimeoutUsesItsAttempts() {
-    assertParkedWithoutOutage((message, handle) -> {
+    assertParkedWithoutOutage((_, handle) -> {
       long session = handle.select("select connection_id()").mapTo(Long.class).one();
       // Druid's firewall would refuse the comment.
       PlainStatements.execute(
@@ -50,7 +50,7 @@ class LostConnectionIT {
   /** MySQL does not limit updates, so the driver's socket timeout ends them. */
   @Test
   void updateAboveTheSocketTimeoutUsesItsAttempts() {
-    assertParkedWithoutOutage((message, handle) -> {
+    assertParkedWithoutOutage((_, handle) -> {
       handle.getConnection().setNetworkTimeout(Runnable::run, 20);
       handle.execute("update message_group set held_count = sleep(0.3) where name = 'A'");
       return Optional.empty();

@@ -127,7 +127,7 @@ class ReconnectingDriverIT {
   }
 
   private void processWithFailover(ProcessingFixture fixture) {
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((_, handle) -> {
       sessions.add(session(handle));
       if (sessions.size() == 1) {
         cutOnly(handle);

@@ -51,7 +51,7 @@ class StatementVarietyIT {
         };
     jdbi.setSqlLogger(recorder);
     fixture.setSqlLogger(recorder); // On an application's pool, messages use another Jdbi.
-    fixture.useBatchHandler((messages, handle) -> {});
+    fixture.useBatchHandler((_, _) -> {});
     Purge purge =
         new Purge(
             jdbi,

@@ -172,7 +172,7 @@ class ReadOnlyServerIT {
   }
 
   private void assertOutage(Jdbi jdbi) {
-    Throwable failure = catchThrowable(() -> MessageTransaction.run(jdbi, handle -> {}));
+    Throwable failure = catchThrowable(() -> MessageTransaction.run(jdbi, _ -> {}));
 
     assertThat(guard.loss()).isEmpty();
     assertThat(failure)

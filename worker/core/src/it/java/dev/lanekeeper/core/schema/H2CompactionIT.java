@@ -47,7 +47,7 @@ class H2CompactionIT {
         .useHandle(handle -> {
           handle.execute("create table note (id int primary key, body varchar)");
           handle.execute("create table total as select 0 as notes");
-          IntStream.range(0, 500).forEach(i -> addNote(handle));
+          IntStream.range(0, 500).forEach(_ -> addNote(handle));
         });
     long bloated = Files.size(file);
     SoftAssertions copies = new SoftAssertions();
@@ -55,9 +55,9 @@ class H2CompactionIT {
 
     try (Database database =
         Database.open(TestDatabases.settings("jdbc:h2:rec:" + folder.resolve("orders")))) {
-      FilePathRec.setRecorder((operation, name, data, position) ->
+      FilePathRec.setRecorder((_, _, _, _) ->
           copies.assertThatCode(() -> assertComplete(file)).doesNotThrowAnyException());
-      IntStream.range(0, 140).forEach(i -> database.jdbi().useHandle(this::addNote));
+      IntStream.range(0, 140).forEach(_ -> database.jdbi().useHandle(this::addNote));
 
       assertThat(Files.size(file)).isLessThan(bloated / 3);
     } finally {

@@ -88,7 +88,7 @@ class SharedDatabaseIT {
           java.lang.reflect.Proxy.newProxyInstance(
               getClass().getClassLoader(),
               new Class<?>[] {DataSource.class},
-              (proxy, method, arguments) ->
+              (_, method, _) ->
                   method.getName().equals("getConnection")
                       ? pool.dataSource().getConnection()
                       : false);

@@ -85,7 +85,7 @@ public final class BacklogReader implements Backlog {
 
   private QueueState withTimes(QueueState state, RemotingConnection connection) throws IOException {
     if (state.backlog() == 0) {
-      return state.withTimes(Optional.empty(), tags.map(known -> Duration.ZERO));
+      return state.withTimes(Optional.empty(), tags.map(_ -> Duration.ZERO));
     }
     IndexEntry first = offsets.entry(connection, state.queue(), state.consumerOffset());
     Instant bornAt = times.get(state.broker(), connection, first, state.endOffset()).bornAt();

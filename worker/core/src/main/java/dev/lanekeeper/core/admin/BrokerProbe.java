@@ -104,7 +104,7 @@ public final class BrokerProbe {
     stream.onNext(TelemetryCommand.newBuilder().setSettings(subscription(topic, group)).build());
     Settings settings = observer.settings.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
     stream.onCompleted();
-    var unused =
+    var _ =
         client.notifyClientTermination(
             Signature.sign(configuration, clientId),
             NotifyClientTerminationRequest.newBuilder().setGroup(resource(group)).build(),

@@ -78,8 +78,8 @@ public final class ClusterReader {
   public SortedMap<String, BrokerConfig> configByBroker() throws IOException {
     SortedMap<String, BrokerConfig> byBroker = new TreeMap<>();
     brokers
-        .request((broker, queues, connection) ->
-            List.of(Map.entry(broker, BrokerConfig.read(connection))))
+        .request(
+            (broker, _, connection) -> List.of(Map.entry(broker, BrokerConfig.read(connection))))
         .forEach(found -> byBroker.put(found.getKey(), found.getValue()));
     return byBroker;
   }
@@ -106,8 +106,8 @@ public final class ClusterReader {
                             "expressionType",
                             "SQL92"))));
     return brokers
-        .request((broker, queues, connection) ->
-            List.of(connection.request(CHECK_CLIENT_CONFIG, Map.of(), body)))
+        .request(
+            (_, _, connection) -> List.of(connection.request(CHECK_CLIENT_CONFIG, Map.of(), body)))
         .stream()
         .filter(response -> response.code() == SUBSCRIPTION_PARSE_FAILED)
         .map(response -> response.remark().lines().findFirst().orElse(""))

@@ -67,7 +67,7 @@ public final class DeadLetterWatch implements Runnable {
 
   private void update() throws IOException {
     brokers.requireMasters(); // Otherwise the count would drop during a failover.
-    List<Letters> found = brokers.request((broker, queues, connection) -> read(broker, connection));
+    List<Letters> found = brokers.request((broker, _, connection) -> read(broker, connection));
     long now = found.stream().mapToLong(Letters::count).sum();
     count = OptionalLong.of(now);
     if (now > lastCount) {
@@ -94,7 +94,7 @@ public final class DeadLetterWatch implements Runnable {
   public Map<String, Long> endOffsets() {
     try {
       return brokers
-          .request((broker, queues, connection) ->
+          .request((broker, _, connection) ->
               List.of(Map.entry(broker, Math.max(0, offsets.end(connection, QUEUE)))))
           .stream()
           .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
@@ -108,7 +108,7 @@ public final class DeadLetterWatch implements Runnable {
   public Optional<Instant> sentAt(Map<String, Long> letters) {
     try {
       return brokers
-          .request((broker, queues, connection) -> {
+          .request((broker, _, connection) -> {
             Long offset = letters.get(broker);
             return offset == null
                 ? List.<Instant>of()

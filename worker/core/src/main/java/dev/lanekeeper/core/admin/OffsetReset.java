@@ -51,7 +51,7 @@ public final class OffsetReset {
    * @throws IOException if one of them is unreachable
    */
   public Set<String> brokers() throws IOException {
-    return Set.copyOf(brokers.request((broker, queues, connection) -> List.of(broker)));
+    return Set.copyOf(brokers.request((broker, _, _) -> List.of(broker)));
   }
 
   /**

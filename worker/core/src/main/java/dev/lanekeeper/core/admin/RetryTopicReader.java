@@ -48,7 +48,7 @@ public final class RetryTopicReader {
    * @throws IOException if a broker is unreachable or refuses the request
    */
   public List<RetryQueue> read(int maxInspected) throws IOException {
-    return brokers.request((broker, queues, connection) -> {
+    return brokers.request((_, queues, connection) -> {
       List<RetryQueue> found = new ArrayList<>();
       for (Offsets offsets : retryTopics) {
         found.addAll(read(connection, offsets, queues, maxInspected));

@@ -72,9 +72,7 @@ public final class StartOffsets {
    */
   long store(StartFrom start) throws IOException {
     brokers.requireMasters();
-    return brokers
-        .request((broker, queues, connection) -> store(start, queues, connection))
-        .stream()
+    return brokers.request((_, queues, connection) -> store(start, queues, connection)).stream()
         .mapToLong(Long::longValue)
         .sum();
   }

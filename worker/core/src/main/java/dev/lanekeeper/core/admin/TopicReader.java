@@ -26,7 +26,7 @@ public final class TopicReader {
    * @throws IOException if a broker is unreachable or refuses the request
    */
   public List<BrokerRetention> retentionTimes() throws IOException {
-    return brokers.request((broker, queues, connection) ->
+    return brokers.request((broker, _, connection) ->
         List.of(new BrokerRetention(broker, BrokerConfig.read(connection).retention())));
   }
 

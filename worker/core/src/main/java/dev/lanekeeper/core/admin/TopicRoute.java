@@ -57,8 +57,8 @@ public record TopicRoute(
     queues.stream()
         .map(MessageQueue::getBroker)
         .distinct()
-        .forEach(broker ->
-            instanceCounts.computeIfPresent(broker.getName(), (name, count) -> count + 1));
+        .forEach(
+            broker -> instanceCounts.computeIfPresent(broker.getName(), (_, count) -> count + 1));
     Set<String> types = new TreeSet<>();
     queues.forEach(
         queue -> queue.getAcceptMessageTypesList().forEach(type -> types.add(type.name())));

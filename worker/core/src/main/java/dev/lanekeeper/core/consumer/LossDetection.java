@@ -92,7 +92,7 @@ final class LossDetection {
     this.deadLetters =
         consumer
             .nameServers()
-            .filter(servers -> settings.mode().countsDeliveries())
+            .filter(_ -> settings.mode().countsDeliveries())
             .map(servers ->
                 new DeadLetterWatch(servers, consumer.topic(), group, brokerEvents::deadLetters));
     this.deadLetterGaps =
@@ -109,7 +109,7 @@ final class LossDetection {
   void start() {
     watch.start();
     try {
-      deadLetterGaps.filter(gaps -> isFiltered).ifPresent(Runnable::run);
+      deadLetterGaps.filter(_ -> isFiltered).ifPresent(Runnable::run);
     } catch (RuntimeException unavailable) {
       log.debug("cannot look for dead letters yet", unavailable);
     }

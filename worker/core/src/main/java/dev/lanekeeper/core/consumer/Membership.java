@@ -110,7 +110,7 @@ final class Membership {
       pause.run(); // A pause that began before the row existed has not waited for this worker.
     }
     shared.join(member);
-    peers.check(worker -> false);
+    peers.check(_ -> false);
   }
 
   List<Task> tasks(

@@ -30,7 +30,7 @@ public final class NewDatabaseWarning implements Consumer<QueueOffset> {
   public static Consumer<QueueOffset> of(SqlDatabase database, String consumerGroup, String topic) {
     if (!database.isEmbedded()
         || new GroupQueries(database.reading(), consumerGroup).hasTopic(topic)) {
-      return next -> {};
+      return _ -> {};
     }
     return new NewDatabaseWarning(database.embeddedFile().orElse("in memory"), topic);
   }

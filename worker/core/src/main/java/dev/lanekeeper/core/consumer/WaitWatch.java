@@ -182,7 +182,7 @@ final class WaitWatch {
             Stream.of(inDatabase, inLanes, Optional.of(inBroker))
                 .flatMap(Optional::stream)
                 .filter(message -> isNoticeable(message.age())));
-    report = new WaitReport(oldest, oldest.map(message -> now), backlog.view());
+    report = new WaitReport(oldest, oldest.map(_ -> now), backlog.view());
   }
 
   /** Returns how old the last received messages were; zero if the worker receives no more. */

@@ -436,7 +436,7 @@ public final class WorkerRuntime {
       stopDeadline = Deadline.after(drainTime.total(), time::nanoTime);
       gate.set(Hindrance.STOPPING, true);
       handover
-          .filter(unused -> started && !fatalError.isDone() && !lanes.isHalted())
+          .filter(_ -> started && !fatalError.isDone() && !lanes.isHalted())
           .ifPresentOrElse(this::haltAfter, this::halt);
     }
     return stopDeadline;
@@ -453,7 +453,7 @@ public final class WorkerRuntime {
         CompletableFuture.runAsync(
                 () -> handover.finishDeferred(deadline), threads.onDemand("handover"))
             .orTimeout(deadline.remaining().toNanos(), TimeUnit.NANOSECONDS)
-            .handle((finished, failure) -> {
+            .handle((_, _) -> {
               halt();
               return true;
             });

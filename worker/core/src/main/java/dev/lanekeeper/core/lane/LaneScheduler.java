@@ -198,7 +198,7 @@ public final class LaneScheduler {
 
   /** Runs other work on the database in the place of a handler, as soon as one is free. */
   public void runAsHandler(Runnable work) {
-    workerPool.execute(slot -> work.run());
+    workerPool.execute(_ -> work.run());
   }
 
   /** Returns the executor for redrives and replays. */

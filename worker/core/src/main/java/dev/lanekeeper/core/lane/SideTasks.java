@@ -47,7 +47,7 @@ public final class SideTasks {
 
   private void run(SideTask task, WorkerPool.Slot slot) {
     slot.onAbandon(ending ->
-        pool.execute(other -> {
+        pool.execute(_ -> {
           task.timedOut(ending.get());
           ended();
         }));

@@ -133,7 +133,7 @@ public final class Submission {
 
   /** Runs an action that does not throw, as soon as every message has an outcome. */
   void whenEnded(Runnable action) {
-    var unused = ended.thenRun(action);
+    var _ = ended.thenRun(action);
   }
 
   private Duration timeUntilDeferral() {

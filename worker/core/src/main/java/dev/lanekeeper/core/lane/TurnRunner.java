@@ -72,7 +72,7 @@ final class TurnRunner {
     this.listenerTurns =
         processing
             .listenerCalls()
-            .filter(calls -> !throttle.isEnabled())
+            .filter(_ -> !throttle.isEnabled())
             .map(calls ->
                 new ListenerTurns(
                     calls,
@@ -95,7 +95,7 @@ final class TurnRunner {
 
   private void run(Lanes.Turn.Messages messages, WorkerPool.Slot slot) {
     slot.onAbandon(
-        ending -> pool.execute(other -> end(messages, HandlerClock.Usage.NONE, ending.get())));
+        ending -> pool.execute(_ -> end(messages, HandlerClock.Usage.NONE, ending.get())));
     if (messages.tasks().size() > 1) {
       slot.clock().limit(lanes::isHalted);
     }
@@ -135,7 +135,7 @@ final class TurnRunner {
 
   private void loadDeferred(List<GroupKey> taken) {
     List<GroupKey> keys = new ArrayList<>();
-    taken.forEach(key -> ifLoadable(key, request -> keys.add(key)));
+    taken.forEach(key -> ifLoadable(key, _ -> keys.add(key)));
     if (keys.isEmpty()) {
       return;
     }
@@ -152,7 +152,7 @@ final class TurnRunner {
         lanes.loaded(key, List.of());
       } else {
         // A load can wait for a claim that a frozen worker has locked, so each is a separate task.
-        pool.execute(slot -> load(key));
+        pool.execute(_ -> load(key));
       }
     }
   }

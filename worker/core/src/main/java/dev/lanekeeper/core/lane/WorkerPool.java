@@ -110,7 +110,7 @@ final class WorkerPool {
     private boolean hasConnection = true;
     private boolean abandoned;
 
-    private Consumer<Supplier<Outcome>> takeOver = ending -> {};
+    private Consumer<Supplier<Outcome>> takeOver = _ -> {};
 
     /** Sets the action that passes the task's work to another thread if the attempt times out. */
     void onAbandon(Consumer<Supplier<Outcome>> action) {

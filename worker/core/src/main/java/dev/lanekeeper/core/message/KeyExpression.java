@@ -60,7 +60,7 @@ public final class KeyExpression {
   /** Returns a copy that reads the given RocketMQ keys instead of a message's own. */
   KeyExpression assumingKeys(String keys) {
     String value = readsKeysAsSent() ? keys : MessageKeys.sorted(keys);
-    MessageField assumed = new MessageField(MessageField.KEYS.name(), raw -> value);
+    MessageField assumed = new MessageField(MessageField.KEYS.name(), _ -> value);
     return new KeyExpression(
         option, fields.stream().map(field -> field.isKeys() ? assumed : field).toList());
   }

@@ -60,7 +60,7 @@ record AttemptRecorder(ProcessingScope scope, RetryPolicy retryPolicy, SuspectSl
             envelope
                 .failures()
                 .lastError()
-                .or(() -> known.lastError().filter(last -> !wasInterrupted))
+                .or(() -> known.lastError().filter(_ -> !wasInterrupted))
                 .orElseGet(() -> unfinished(known));
         return new StepResult.End(
             next.giveUp(Reason.ATTEMPTS, before, error, /* mayRecover= */ true));

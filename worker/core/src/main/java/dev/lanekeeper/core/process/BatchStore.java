@@ -153,7 +153,7 @@ record BatchStore(BatchInbox batchInbox, GroupRules rules, GroupStore store, Inb
     Map<Kind, List<IncomingMessage>> alike = new LinkedHashMap<>();
     duplicates.forEach((attempt, it) -> {
       Kind kind = new Kind(it.decision().note(), it.decision().difference());
-      alike.computeIfAbsent(kind, unused -> new ArrayList<>()).add(attempt.incoming());
+      alike.computeIfAbsent(kind, _ -> new ArrayList<>()).add(attempt.incoming());
     });
     alike.forEach((kind, messages) ->
         store.recordDuplicates(handle, messages, kind.note(), kind.difference()));

@@ -157,8 +157,7 @@ record EffectCalls(
   private void watchCall(Attempt attempt, Claim claim, HandlerThread thread) throws Exception {
     Duration duration = claimDuration(attempt.forHandler());
     attempt.markHandlerStarted();
-    HandlerWatchdog.Call call =
-        new HandlerWatchdog.Call(thread, Optional.of(duration), failure -> {});
+    HandlerWatchdog.Call call = new HandlerWatchdog.Call(thread, Optional.of(duration), _ -> {});
     if (handler instanceof ListenerHandler) {
       // A listener that returns after its timeout has committed too, so it must not be called
       // again.
@@ -245,7 +244,7 @@ record EffectCalls(
             scope.jdbi(),
             transaction -> {
               Handle handle = transaction.handle();
-              if (order.ifNext(handle, attempt, next -> StepResult.PROCEED)
+              if (order.ifNext(handle, attempt, _ -> StepResult.PROCEED)
                   instanceof StepResult.End) {
                 // Throwing rolls this transaction back; the next attempt decides the message's
                 // fate.

@@ -92,7 +92,7 @@ final class FailureHandler {
    */
   Outcome outcome(List<Attempt> batch, Set<Attempt> culprits, Exception thrown) {
     Attempt first = batch.getFirst();
-    first.effect().ifPresent(effect -> pendingWrites.add(first.key(), () -> effects.record(first)));
+    first.effect().ifPresent(_ -> pendingWrites.add(first.key(), () -> effects.record(first)));
     Exception failure = thrown;
     if (first.number() > 0) {
       try {

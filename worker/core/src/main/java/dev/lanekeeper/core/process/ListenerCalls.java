@@ -157,7 +157,7 @@ public final class ListenerCalls {
    */
   public Optional<Outcome> call(Call call, HandlerSlot slot) {
     List<Attempt> alone = List.of(call.attempt);
-    Outcome outcome = processor.spans().around(alone, false, spans -> invoke(call, slot));
+    Outcome outcome = processor.spans().around(alone, false, _ -> invoke(call, slot));
     if (!(outcome instanceof Outcome.Applied)) {
       return Optional.of(processor.end(alone, outcome));
     }

@@ -24,7 +24,7 @@ public final class PendingWrites {
   void add(GroupKey key, Runnable write) {
     writes.compute(
         key,
-        (same, earlier) -> {
+        (_, earlier) -> {
           Queue<Runnable> queue = earlier == null ? new ConcurrentLinkedQueue<>() : earlier;
           queue.add(write);
           return queue;
@@ -62,7 +62,7 @@ public final class PendingWrites {
           queue.element().run();
         }
       }
-      writes.computeIfPresent(key, (same, left) -> left.isEmpty() ? null : left);
+      writes.computeIfPresent(key, (_, left) -> left.isEmpty() ? null : left);
     }
   }
 }

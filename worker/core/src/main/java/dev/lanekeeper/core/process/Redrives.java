@@ -32,7 +32,7 @@ public record Redrives(Jdbi jdbi, Decoder decoder, WaitingMessages waiting, Proc
    *     longer parked, or {@link Outcome.TryAgain} after a failure such as a database outage
    */
   public Outcome redriveNext(GroupKey key, String author, HandlerSlot slot) {
-    return redriveNext(key, author, slot, group -> true);
+    return redriveNext(key, author, slot, _ -> true);
   }
 
   /** Does the same, but leaves a group unprocessed unless it matches the condition. */

@@ -145,7 +145,7 @@ final class Dispatcher {
     for (MessageView view : admitted) {
       RawMessage raw = MessageViews.raw(view);
       queues
-          .computeIfAbsent(MessageViews.queue(view), queue -> new ArrayList<>())
+          .computeIfAbsent(MessageViews.queue(view), _ -> new ArrayList<>())
           .add(new Delivery(view, raw, leases.apply(view), traces.received(raw, requestedAt)));
     }
     Map<Optional<QueueKey>, QueueShipment> shipments = new LinkedHashMap<>();

@@ -135,7 +135,7 @@ public final class OrderFilter implements DeliveryFilter {
       accepted = awaitAll(shipment.stream().map(calls::acknowledgeAsync).toList());
     }
     Acknowledgement result = accepted ? Acknowledgement.ACCEPTED : Acknowledgement.REFUSED;
-    shipment.forEach(message -> events.acknowledged(result));
+    shipment.forEach(_ -> events.acknowledged(result));
   }
 
   private static boolean awaitAll(List<? extends CompletableFuture<?>> calls)

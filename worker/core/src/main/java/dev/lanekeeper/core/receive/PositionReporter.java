@@ -40,7 +40,7 @@ public record PositionReporter(DeliveryFilter filter, LossGuard guard, RecentDel
     for (MessageView message : admitted) {
       MessageViews.queueOffset(message)
           .filter(offset -> queues.add(offset.queue()))
-          .filter(offset -> MessageViews.queue(message).filter(overtaking::contains).isEmpty())
+          .filter(_ -> MessageViews.queue(message).filter(overtaking::contains).isEmpty())
           .ifPresent(
               first -> guard.delivered(first, Instant.ofEpochMilli(message.getBornTimestamp())));
     }

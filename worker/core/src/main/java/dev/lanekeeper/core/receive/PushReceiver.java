@@ -61,7 +61,7 @@ public final class PushReceiver implements Receiver {
       }
       events.receiveStarted();
       ReceiveSize size =
-          sizes.computeIfAbsent(queue, added -> ReceiveSize.startingLarge(settings.receiveSize()));
+          sizes.computeIfAbsent(queue, _ -> ReceiveSize.startingLarge(settings.receiveSize()));
       return Optional.of(new Call(size));
     }
 

@@ -76,7 +76,7 @@ final class ReceiveSwitch {
       return;
     }
     AtomicBoolean isOver = new AtomicBoolean();
-    var unused = timer.schedule(() -> wake(isOver), limit.toNanos(), TimeUnit.NANOSECONDS);
+    var _ = timer.schedule(() -> wake(isOver), limit.toNanos(), TimeUnit.NANOSECONDS);
     while (!isOver.get() && !isStopped()) {
       wait();
     }

@@ -41,7 +41,7 @@ public final class RecentDeliveries {
   /** Records the last message of a queue in an ordered shipment. */
   public synchronized void delivered(QueueOffset position, Instant bornAt) {
     Mark mark = new Mark(position, bornAt, nanoTime.getAsLong());
-    Deque<Mark> marks = queues.computeIfAbsent(position.queue(), queue -> new ArrayDeque<>());
+    Deque<Mark> marks = queues.computeIfAbsent(position.queue(), _ -> new ArrayDeque<>());
     if (!marks.isEmpty() && (continues(marks.getLast(), mark) || marks.size() == MAX_PER_QUEUE)) {
       marks.removeLast();
     }
@@ -63,7 +63,7 @@ public final class RecentDeliveries {
   synchronized void forget(Mark mark) {
     queues.computeIfPresent(
         mark.position().queue(),
-        (queue, marks) -> {
+        (_, marks) -> {
           marks.remove(mark);
           return marks.isEmpty() ? null : marks;
         });

@@ -107,7 +107,7 @@ final class Returns {
     List<Delivery> leased = shipment.leased();
     if (leased.stream().noneMatch(message -> budget().isSpent(message.number()))) {
       for (Delivery message : leased) {
-        var unused = send(message, AFTER_OPEN_CALLS);
+        var _ = send(message, AFTER_OPEN_CALLS);
       }
     }
   }
@@ -221,11 +221,11 @@ final class Returns {
     return message
         .lease()
         .release()
-        .thenApply(released -> true)
+        .thenApply(_ -> true)
         .completeOnTimeout(false, limit / 2, TimeUnit.MILLISECONDS)
-        .thenCompose(released -> calls.handBack(message.view(), delay))
+        .thenCompose(_ -> calls.handBack(message.view(), delay))
         .orTimeout(limit, TimeUnit.MILLISECONDS)
-        .whenComplete((done, failure) -> {
+        .whenComplete((_, failure) -> {
           events.idleTimer().handBackEnded(failure == null);
           DeliveryTrace.endSettleSpan(
               span, failure == null ? HANDED_BACK : Acknowledgement.REFUSED.label());

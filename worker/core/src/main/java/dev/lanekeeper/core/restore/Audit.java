@@ -274,8 +274,7 @@ final class Audit {
     if (!starts.isEmpty()) {
       Consumer<QueueOffset> lower =
           found ->
-              starts.computeIfPresent(
-                  found.queue(), (queue, start) -> Math.min(start, found.offset()));
+              starts.computeIfPresent(found.queue(), (_, start) -> Math.min(start, found.offset()));
       offsetsAfterGap.forEach(lower);
       scan(scanStart().minus(NEW_QUEUE_SCAN_PERIOD), scanStart(), lower);
     }

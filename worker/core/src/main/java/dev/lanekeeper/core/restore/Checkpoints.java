@@ -242,7 +242,7 @@ public record Checkpoints(String consumerGroup, String topic) {
   public Map<String, Long> recoveryPoint(Handle handle) {
     Map<String, Long> offsets = new TreeMap<>();
     bind(handle.createQuery(SELECT_PROGRESS))
-        .map((row, context) ->
+        .map((row, _) ->
             new QueueOffset(
                 row.getString("broker") + "/" + row.getInt("queue"), row.getLong("next_offset")))
         .forEach(progress -> offsets.put(progress.queue(), progress.offset()));

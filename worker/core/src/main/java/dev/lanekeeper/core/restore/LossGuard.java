@@ -79,7 +79,7 @@ public final class LossGuard implements CommitGuard {
    * @param nanoTime a monotonic clock, in nanoseconds
    */
   public LossGuard(LossSettings settings, LongSupplier nanoTime) {
-    this(settings, new Gate(), nanoTime, next -> {});
+    this(settings, new Gate(), nanoTime, _ -> {});
   }
 
   /** Creates a guard that passes each offset of the consumer group on to an observer. */

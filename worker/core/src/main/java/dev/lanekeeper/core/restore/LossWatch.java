@@ -150,14 +150,14 @@ public final class LossWatch implements Runnable {
     long changes = guard.expectations().changes();
     Audit first = jdbi.inTransaction(handle -> auditAndRecord(handle, last, Optional.empty()));
     // The broker is asked between two transactions, because it may not answer.
-    Optional<Map<String, Long>> offsets = first.gap().map(gap -> firstOffsets.get());
+    Optional<Map<String, Long>> offsets = first.gap().map(_ -> firstOffsets.get());
     Audit audit =
         offsets.isEmpty()
             ? first
             : jdbi.inTransaction(handle -> auditAndRecord(handle, last, offsets));
     auditedChanges = changes;
     Optional<CommitLoss> loss =
-        audit.gap().map(gap -> audit.diagnose(offsets.orElse(Map.of()))).or(guard::loss);
+        audit.gap().map(_ -> audit.diagnose(offsets.orElse(Map.of()))).or(guard::loss);
     if (loss.isPresent() != reported) {
       reported = loss.isPresent();
       loss.ifPresentOrElse(listener::commitsLost, listener::lossResolved);

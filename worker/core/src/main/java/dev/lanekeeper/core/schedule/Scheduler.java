@@ -34,7 +34,7 @@ public final class Scheduler implements AutoCloseable {
     Threads factory = new Threads(prefix);
     this.threads = factory.onDemand("job");
     this.timer = time.newTimer(factory.named("timer"));
-    var unused = timer.scheduleWithFixedDelay(this::tick, 0, TICK.toNanos(), TimeUnit.NANOSECONDS);
+    var _ = timer.scheduleWithFixedDelay(this::tick, 0, TICK.toNanos(), TimeUnit.NANOSECONDS);
   }
 
   public TimeSource time() {

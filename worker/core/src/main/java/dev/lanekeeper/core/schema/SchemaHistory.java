@@ -91,7 +91,7 @@ record SchemaHistory(boolean exists, List<Applied> applied, boolean hasFailures,
   Optional<Applied> lastAfter(SchemaVersion version) {
     return applied.stream()
         .filter(row -> row.version().isAfter(version))
-        .reduce((older, newer) -> newer);
+        .reduce((_, newer) -> newer);
   }
 
   /**

@@ -70,7 +70,7 @@ record SchemaParts(Set<SchemaPart> parts, Set<String> names, Set<String> migrati
     List<SchemaPart> missing = new ArrayList<>();
     Map<String, Set<SchemaPart>> expected = new TreeMap<>();
     parts.forEach(
-        part -> expected.computeIfAbsent(part.table(), t -> new LinkedHashSet<>()).add(part));
+        part -> expected.computeIfAbsent(part.table(), _ -> new LinkedHashSet<>()).add(part));
     for (Map.Entry<String, Set<SchemaPart>> table : expected.entrySet()) {
       Set<SchemaPart> found = read(connection, schema, table.getKey());
       if (found.isEmpty()) {
@@ -114,7 +114,7 @@ record SchemaParts(Set<SchemaPart> parts, Set<String> names, Set<String> migrati
         if (indexes.getString("INDEX_NAME") != null) {
           String index = name(indexes, "INDEX_NAME");
           columnsOf
-              .computeIfAbsent(index, name -> new ArrayList<>())
+              .computeIfAbsent(index, _ -> new ArrayList<>())
               .add(name(indexes, "COLUMN_NAME"));
           if (!indexes.getBoolean("NON_UNIQUE")) {
             unique.add(index);

@@ -411,7 +411,7 @@ public record ConsumerSettings(Map<Setting<?>, String> values) {
     new Problems()
         .collect(() -> requireHorizon(CoreSettings.INBOX_RETENTION))
         .collect(() -> requireHorizon(CoreSettings.GROUP_RETENTION))
-        .collect(() -> sequences.ifPresent(time -> requireHorizon(CoreSettings.SEQUENCE_RETENTION)))
+        .collect(() -> sequences.ifPresent(_ -> requireHorizon(CoreSettings.SEQUENCE_RETENTION)))
         .throwIfAny();
     return Optional.of(
         new Retention(

@@ -63,7 +63,7 @@ public final class SharedRuntime {
   public synchronized SharedDatabase database(Host host, SqlDatabase own) {
     return databases.computeIfAbsent(
         new Location(host, own.schema()),
-        location -> {
+        _ -> {
           SharedDatabase shared = new SharedDatabase(own, host.isDedicated(), time::nanoTime);
           jobs.addAll(shared.schedule(scheduler()));
           return shared;

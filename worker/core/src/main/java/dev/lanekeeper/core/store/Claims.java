@@ -124,7 +124,7 @@ public record Claims(String consumerGroup, String owner) {
   }
 
   private Optional<Status> status(Handle handle, Kind kind, List<?> key) {
-    return bind(handle.createQuery(kind.select), key).map((row, context) -> status(row)).findOne();
+    return bind(handle.createQuery(kind.select), key).map((row, _) -> status(row)).findOne();
   }
 
   /** Returns all claims of a kind, by the key that the mapper reads from their key columns. */

@@ -123,8 +123,7 @@ public record MessageQueries(Jdbi jdbi, String consumerGroup) {
   public static Optional<DeadRow> deadLetter(Handle handle, GroupKey key, long position) {
     return Columns.bindGroup(handle.createQuery(DEAD_LETTER), key)
         .bind("position", position)
-        .map((row, context) ->
-            new DeadRow(HeldRow.read(row), Columns.optionalLong(row, "discarded_by")))
+        .map((row, _) -> new DeadRow(HeldRow.read(row), Columns.optionalLong(row, "discarded_by")))
         .findOne();
   }
 
@@ -144,7 +143,7 @@ public record MessageQueries(Jdbi jdbi, String consumerGroup) {
             .bind("position_" + place, key.position());
       }
       return query
-          .map((row, context) -> Map.entry(row.getInt("place"), HeldRow.read(row)))
+          .map((row, _) -> Map.entry(row.getInt("place"), HeldRow.read(row)))
           .collectToMap(Map.Entry::getKey, Map.Entry::getValue);
     });
   }

@@ -37,7 +37,7 @@ class BacklogWatchTest {
   BacklogWatchTest() {
     BrokerEvents events = TestEvents.broker(registry, () -> now);
     var queues = new BlockedQueues(Duration.ZERO, () -> now, events);
-    watch = new BacklogWatch(new Answers(), queues, () -> isOutage, (states, start) -> {});
+    watch = new BacklogWatch(new Answers(), queues, () -> isOutage, (_, _) -> {});
     events.registerBacklogGauges(
         () -> hasHiddenQueues ? watch.figures().withHiddenQueues() : watch.figures(), "group");
   }

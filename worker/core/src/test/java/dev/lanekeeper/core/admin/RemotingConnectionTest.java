@@ -109,7 +109,7 @@ class RemotingConnectionTest {
         new Endpoints.Address(server.getInetAddress().getHostAddress(), server.getLocalPort()),
         Duration.ofSeconds(30),
         Tls.OFF,
-        (fields, body) -> fields);
+        (fields, _) -> fields);
   }
 
   private static byte[] frame(Map<String, Object> fields, byte[] body) {

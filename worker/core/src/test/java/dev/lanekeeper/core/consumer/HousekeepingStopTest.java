@@ -40,7 +40,7 @@ class HousekeepingStopTest {
           new Gate(),
           new CircuitBreaker(
               CircuitBreaker.Side.SETTLING, new Gate(), LONG, System::nanoTime, new OutageLog()),
-          error -> {});
+          _ -> {});
   private final CountDownLatch running = new CountDownLatch(1);
   private final CountDownLatch goOn = new CountDownLatch(1);
   private final AtomicBoolean interrupted = new AtomicBoolean();
@@ -121,7 +121,7 @@ class HousekeepingStopTest {
   /** A message is handed back whose attempt could not be taken off the record. */
   private void oweAnAttempt() {
     TestDelivery run = TestDelivery.repeated();
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((_, _) -> {
       fixture.database().reading().useHandle(other -> other.execute(TAKE_AWAY));
       throw new SQLTransientConnectionException("no connection");
     });

@@ -57,7 +57,7 @@ class MembershipTest {
             shared,
             new ScriptedConsumer(),
             new ConsumerSettings(Map.of()).withDefault(CoreSettings.CONCURRENCY, 2),
-            (message, handle) -> Optional.empty(),
+            (_, _) -> Optional.empty(),
             fatal::add);
     steps = new ManualWorker(worker);
   }

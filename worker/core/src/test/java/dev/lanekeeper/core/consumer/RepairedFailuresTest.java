@@ -167,7 +167,7 @@ class RepairedFailuresTest {
   }
 
   private static void parkAll(ProcessingFixture worker) {
-    worker.handlerDoes((message, handle) -> {
+    worker.handlerDoes((_, _) -> {
       throw new RejectedMessageException("wrong token");
     });
     GROUPS.forEach(group -> worker.process(sequenced(group, 1)));

@@ -126,7 +126,7 @@ class BatchHandlerTest {
   void batchesGrowToTheirLargestSizeDuringABacklog() throws Exception {
     fixture.setBatchLimits(new BatchLimits(2, 4));
     List<Integer> sizes = new CopyOnWriteArrayList<>();
-    fixture.useBatchHandler((messages, handle) -> sizes.add(messages.size()));
+    fixture.useBatchHandler((messages, _) -> sizes.add(messages.size()));
 
     try (LaneWorker growing = new LaneWorker(fixture, 1)) {
       growing.receive(messages(1, 40).toArray(RawMessage[]::new));
@@ -142,7 +142,7 @@ class BatchHandlerTest {
     CompletableFuture<Void> submitted = new CompletableFuture<>();
     CompletableFuture<Integer> callsBefore = new CompletableFuture<>();
     fixture.setMessagesPerTransaction(4);
-    fixture.useBatchHandler((messages, handle) -> {
+    fixture.useBatchHandler((_, _) -> {
       submitted.join();
       calls.incrementAndGet();
     });
@@ -160,7 +160,7 @@ class BatchHandlerTest {
 
   @Test
   void largeBatchNeedsHardlyMoreStatementsThanASmallOne() {
-    fixture.useBatchHandler((messages, handle) -> {});
+    fixture.useBatchHandler((_, _) -> {});
     AtomicInteger statements = new AtomicInteger();
     fixture.setSqlLogger(
         new SqlLogger() {

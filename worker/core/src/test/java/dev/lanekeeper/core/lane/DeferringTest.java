@@ -181,7 +181,7 @@ class DeferringTest {
   void attemptsAndTheTimeOfTheRetrySurviveAChangeOfWorker() throws Exception {
     Duration delay = Duration.ofSeconds(3);
     List<Long> starts = new CopyOnWriteArrayList<>();
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((_, _) -> {
       starts.add(System.nanoTime());
       if (starts.size() == 1) {
         throw new TryAgainException("later", delay);
@@ -205,7 +205,7 @@ class DeferringTest {
 
   @Test
   void deferredMessagesOfAParkedGroupAreHeldInOrder() throws Exception {
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((_, _) -> {
       throw new TryAgainException("broken", Duration.ofMillis(200));
     });
     first.receive(unsequenced("A", "1"), unsequenced("A", "2"));
@@ -304,7 +304,7 @@ class DeferringTest {
 
   @Test
   void nothingIsDeferredWhileAServiceFailsForAllGroups() throws Exception {
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((_, _) -> {
       throw new EnvironmentException("overloaded", Duration.ofSeconds(5), null);
     });
     assertNotDeferred(first.submit(unsequenced("A", "1"), unsequenced("B", "1")));
@@ -336,7 +336,7 @@ class DeferringTest {
 
   @Test
   void totalLimitKeepsFurtherGroupsInTheBroker() throws Exception {
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((_, _) -> {
       throw new TryAgainException("later", ProcessingFixture.MAX_RETRY_AFTER);
     });
     first.receive(
@@ -409,7 +409,7 @@ class DeferringTest {
 
   private void blockOnSlow() {
     assumeThat(product).as("H2 runs one transaction at a time").isNotEqualTo(DatabaseProduct.H2);
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((message, _) -> {
       if (message.dedupKey().id().equals("retried") && message.attempt() == 1) {
         throw new TryAgainException("later", Duration.ofMillis(500));
       }

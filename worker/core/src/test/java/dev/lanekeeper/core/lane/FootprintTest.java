@@ -56,7 +56,7 @@ class FootprintTest {
           threads,
           timer,
           System::nanoTime,
-          failure -> {});
+          _ -> {});
 
   @AfterEach
   void close() {

@@ -62,7 +62,7 @@ class LaneSchedulerTest {
 
   @Test
   void retryingLaneReportsItsAttemptRetryTimeAndQueueLength() {
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((_, _) -> {
       throw new TryAgainException("later", Duration.ofMinutes(1));
     });
     lanes.submit(
@@ -89,7 +89,7 @@ class LaneSchedulerTest {
     AtomicInteger active = new AtomicInteger();
     AtomicInteger maxActive = new AtomicInteger();
     CountDownLatch threeStarted = new CountDownLatch(3);
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((message, _) -> {
       maxActive.accumulateAndGet(active.incrementAndGet(), Math::max);
       if (message.sequence().orElse(0) == 1) {
         threeStarted.countDown();
@@ -116,7 +116,7 @@ class LaneSchedulerTest {
   @Test
   void errorOfTheJvmStopsTheWorker() {
     OutOfMemoryError failure = new OutOfMemoryError("in a handler");
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((_, _) -> {
       throw failure;
     });
 
@@ -134,7 +134,7 @@ class LaneSchedulerTest {
     AtomicInteger active = new AtomicInteger();
     AtomicInteger maxActive = new AtomicInteger();
     CountDownLatch allStarted = new CountDownLatch(THREADS);
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((_, _) -> {
       maxActive.accumulateAndGet(active.incrementAndGet(), Math::max);
       allStarted.countDown();
       assertThat(allStarted.await(30, TimeUnit.SECONDS)).isTrue();
@@ -162,7 +162,7 @@ class LaneSchedulerTest {
 
   @Test
   void failingGroupDoesNotBlockOthers() throws Exception {
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((message, _) -> {
       if (message.messageGroup().equals("P")) {
         throw new IllegalStateException("always");
       }
@@ -228,7 +228,7 @@ class LaneSchedulerTest {
   void pauseThatEndsAtOnceAppliesNothingOutOfOrder() throws Exception {
     CountDownLatch started = new CountDownLatch(1);
     CountDownLatch release = new CountDownLatch(1);
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((_, _) -> {
       started.countDown();
       release.await();
       return Optional.empty();
@@ -268,7 +268,7 @@ class LaneSchedulerTest {
   void stopFinishesRunningMessagesAndReleasesWaitingOnes() throws Exception {
     CountDownLatch started = new CountDownLatch(1);
     CountDownLatch release = new CountDownLatch(1);
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((_, _) -> {
       started.countDown();
       release.await();
       return Optional.empty();

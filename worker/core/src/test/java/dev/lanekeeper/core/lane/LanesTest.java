@@ -247,7 +247,7 @@ class LanesTest {
   private List<MessageTask> receive(String group, int count) {
     List<MessageTask> tasks =
         IntStream.rangeClosed(1, count)
-            .mapToObj(n -> task("test", group, MessageLease.unlimited(), false))
+            .mapToObj(_ -> task("test", group, MessageLease.unlimited(), false))
             .toList();
     lanes.add(tasks);
     return tasks;

@@ -82,7 +82,7 @@ class SharedLanesTest {
 
   @Test
   void messagesOfOneGroupShareTransactionsUntilOneFails() throws Exception {
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((message, _) -> {
       if (message.sequence().getAsLong() == 7) {
         throw new IllegalStateException("always");
       }
@@ -99,7 +99,7 @@ class SharedLanesTest {
 
   @Test
   void failingGroupIsRetriedSeparatelyWithAllItsAttempts() throws Exception {
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((message, _) -> {
       if (message.messageGroup().equals("P")) {
         throw new IllegalStateException("always");
       }
@@ -173,7 +173,7 @@ class SharedLanesTest {
   @CsvSource({"4, 200, 2", "4, 300, 1", "64, 30, 2", "64, 40, 1"})
   void sharingStopsAfterHandlersThatAreSlowForTheSizeOfTheirBatch(
       int size, long millisPerMessage, int sharedTransactions) {
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((_, _) -> {
       nanoTime.addAndGet(TimeUnit.MILLISECONDS.toNanos(millisPerMessage));
       return Optional.empty();
     });
@@ -190,7 +190,7 @@ class SharedLanesTest {
   /** On a busy database, single messages would be slower still. */
   @Test
   void slowCommitDoesNotStopSharing() {
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((_, handle) -> {
       handle.afterCommit(() -> nanoTime.addAndGet(TimeUnit.SECONDS.toNanos(1)));
       return Optional.empty();
     });
@@ -207,7 +207,7 @@ class SharedLanesTest {
   @Test
   void transactionEndsWhenItsTimeIsUsedUpAndLaterOnesFit() {
     fixture.setMessagesPerTransaction(256);
-    handlerTakes(sequence -> 200);
+    handlerTakes(_ -> 200);
 
     assertThat(submit(scheduler(false), backlog(256)))
         .allSatisfy(outcome -> assertThat(isApplied(outcome)).isTrue());
@@ -235,7 +235,7 @@ class SharedLanesTest {
       throws Exception {
     fixture.setMessagesPerTransaction(256);
     LaneScheduler lanes = scheduler(false);
-    handlerTakes(sequence -> {
+    handlerTakes(_ -> {
       lanes.stop();
       return millis;
     });
@@ -261,7 +261,7 @@ class SharedLanesTest {
   }
 
   private void handlerTakes(LongUnaryOperator millisOfSequence) {
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((message, _) -> {
       long millis = millisOfSequence.applyAsLong(message.sequence().getAsLong());
       nanoTime.addAndGet(TimeUnit.MILLISECONDS.toNanos(millis));
       return Optional.empty();

@@ -71,7 +71,7 @@ class KeyExpressionTest {
 
       String key = expression.key(raw, KeyLimit.ID);
 
-      assertThat(valuesOfKeys.computeIfAbsent(key, unknown -> values)).as(key).isEqualTo(values);
+      assertThat(valuesOfKeys.computeIfAbsent(key, _ -> values)).as(key).isEqualTo(values);
       assertThat(key.getBytes(UTF_8)).hasSizeLessThanOrEqualTo(250).asString(UTF_8).isEqualTo(key);
     }
   }

@@ -98,7 +98,7 @@ class RandomMessagesTest {
     }
     String body =
         Stream.concat(names.stream(), Stream.of(texts.oneOf(List.of("data", "data_base64"))))
-            .filter(name -> !isOdd())
+            .filter(_ -> !isOdd())
             .map(name -> "\"" + name + "\":" + jsonValue(name))
             .collect(Collectors.joining(",", "{", isOdd() ? "" : "}"));
     return new RawMessage(

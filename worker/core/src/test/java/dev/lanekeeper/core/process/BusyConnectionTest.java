@@ -77,7 +77,7 @@ class BusyConnectionTest {
   @Test
   void waitingRollbackEndsAtTheTimeoutWithTheHandlersOwnError() throws Exception {
     assumeThat(fixture.url()).doesNotStartWith(MYSQL_DRIVER);
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((_, handle) -> {
       keepBusy(handle);
       throw new IllegalStateException("no currency");
     });
@@ -90,7 +90,7 @@ class BusyConnectionTest {
   @Test
   void waitingStatementEndsAtTheTimeoutLikeALostConnection() throws Exception {
     assumeThat(fixture.url()).doesNotStartWith(MYSQL_DRIVER);
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((_, handle) -> {
       keepBusy(handle);
       return Optional.of("a result");
     });
@@ -105,7 +105,7 @@ class BusyConnectionTest {
   void resultThatMySqlsDriverStreamsFailsOnlyItsAttempt(boolean returns) throws SQLException {
     assumeThat(fixture.url()).startsWith(MYSQL_DRIVER);
     List<Connection> physical = new CopyOnWriteArrayList<>();
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((_, handle) -> {
       physical.add(Wrappers.physical(handle.getConnection()));
       Statement statement = handle.getConnection().createStatement();
       statement.setFetchSize(Integer.MIN_VALUE);
@@ -129,7 +129,7 @@ class BusyConnectionTest {
 
   @Test
   void streamedResultThatEndsIsNoObstacle() {
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((_, handle) -> {
       stream(handle, "select 1 union all select 2 union all select 3");
       return Optional.empty();
     });

@@ -60,7 +60,7 @@ class ConcurrentChangesTest {
   void onlyOneOfTwoRedrivesMakesAnAttempt() {
     fixture.handlerFails();
     fixture.processWithRetries(sequenced("A", 1));
-    HeldRow head = fixture.processing().waiting().nextHeld(key("A"), group -> true).orElseThrow();
+    HeldRow head = fixture.processing().waiting().nextHeld(key("A"), _ -> true).orElseThrow();
     fixture.redrive("A");
 
     assertThat(process(Envelope.of(key("A"), new Source.Redrive(head))))
@@ -78,7 +78,7 @@ class ConcurrentChangesTest {
             .withHandle(handle ->
                 handle
                     .select("select * from held_message")
-                    .map((row, context) -> HeldRow.read(row))
+                    .map((row, _) -> HeldRow.read(row))
                     .one());
 
     fixture.execute("update held_message set status = 'discarded'");
@@ -144,6 +144,6 @@ class ConcurrentChangesTest {
     return fixture
         .processing()
         .redrives()
-        .replay(key("A"), letter, HandlerSlot.NONE, handle -> closedLetters.incrementAndGet());
+        .replay(key("A"), letter, HandlerSlot.NONE, _ -> closedLetters.incrementAndGet());
   }
 }

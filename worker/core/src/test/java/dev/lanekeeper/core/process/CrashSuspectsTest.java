@@ -42,7 +42,7 @@ class CrashSuspectsTest {
     List<Outcome> besideA = new ArrayList<>();
     startedBySomebodyWhoDied("A", "B");
     TestDelivery runOfB = TestDelivery.repeated();
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((message, _) -> {
       if (message.messageGroup().equals("A")) {
         besideA.add(processInAnotherThread(sequenced("B", 1), runOfB));
         besideA.add(processInAnotherThread(sequenced("C", 1), TestDelivery.repeated()));
@@ -92,7 +92,7 @@ class CrashSuspectsTest {
     fixture.processing().gapTimeout().parkOverdue();
     fixture.process(sequenced("A", 1));
     fixture.processing().gapTimeout().resumeClosedGaps();
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((_, _) -> {
       throw new Death();
     });
 
@@ -110,7 +110,7 @@ class CrashSuspectsTest {
 
   private void startedBySomebodyWhoDied(String... groups) {
     for (String group : groups) {
-      fixture.handlerDoes((message, handle) -> {
+      fixture.handlerDoes((_, _) -> {
         throw new Death();
       });
       assertThatThrownBy(() -> fixture.process(sequenced(group, 1), TestDelivery.repeated()))

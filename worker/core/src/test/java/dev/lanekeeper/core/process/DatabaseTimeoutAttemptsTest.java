@@ -72,7 +72,7 @@ class DatabaseTimeoutAttemptsTest {
 
   @Test
   void messageThatExceedsTheLimitOfTemporaryFilesIsParkedWithoutAnOutage() {
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((_, handle) -> {
       handle.execute("set local temp_file_limit = 0");
       handle.execute("set local work_mem = '64kB'");
       handle.execute("select count(*) from generate_series(1, 100000)");
@@ -94,7 +94,7 @@ class DatabaseTimeoutAttemptsTest {
       processWithTimeout(state, LONG_STATEMENT);
       processWithTimeout(state, LONG_STATEMENT);
       fixture.process(sequenced("B", 2 + i));
-      fixture.handlerDoes((message, handle) -> {
+      fixture.handlerDoes((_, _) -> {
         throw new SQLTransientConnectionException("no connection");
       });
       fixture.process(sequenced("A", 1), state);
@@ -107,7 +107,7 @@ class DatabaseTimeoutAttemptsTest {
   }
 
   private Outcome processWithTimeout(TestDelivery state, String timeoutSql) {
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((_, handle) -> {
       handle.execute(timeoutSql);
       if (timeoutSql.equals(LONG_STATEMENT)) {
         handle.execute("select pg_sleep(9)");

@@ -46,7 +46,7 @@ class FailedStatementTest {
 
   @Test
   void handlerThatSwallowsAFailureCommitsNothing() {
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((_, handle) -> {
       handle.execute(WRITE);
       assertThatThrownBy(() -> handle.execute(WRONG)).isNotNull();
       return Optional.empty();
@@ -57,7 +57,7 @@ class FailedStatementTest {
   /** MyBatis closes the connection with its session. */
   @Test
   void statementAfterTheHandlerHasClosedItsConnectionGetsTheExplanation() {
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((_, handle) -> {
       handle.getConnection().close();
       handle.execute(WRITE);
       return Optional.empty();
@@ -75,7 +75,7 @@ class FailedStatementTest {
   /** Third-party libraries use the JDBC connection directly. */
   @Test
   void handlerThatSwallowsAPlainJdbcFailureCommitsNothing() {
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((_, handle) -> {
       Connection connection = handle.getConnection();
       try (Statement statement = connection.createStatement()) {
         statement.execute(WRITE);
@@ -88,7 +88,7 @@ class FailedStatementTest {
 
   @Test
   void caughtDuplicateKeyIsLegalUnlessTheDatabaseAbortsTheTransaction() {
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((_, handle) -> {
       assertThatThrownBy(
               () -> handle.execute("insert into message_group select * from message_group"))
           .isNotNull();
@@ -116,9 +116,9 @@ class FailedStatementTest {
         "update message_group set held_count = 0 where consumer_group = 'tests' and topic = 'test' and name = ";
     try (Handle other = fixture.database().jdbi().open()) {
       other.begin();
-      IntStream.range(0, 20).forEach(i -> other.execute(WRITE)); // The smaller transaction loses.
+      IntStream.range(0, 20).forEach(_ -> other.execute(WRITE)); // The smaller transaction loses.
       other.execute(lock + "'B'");
-      fixture.handlerDoes((message, handle) -> {
+      fixture.handlerDoes((_, handle) -> {
         CompletableFuture<Integer> blocked =
             CompletableFuture.supplyAsync(() -> other.execute(lock + "'A'"));
         try (Statement statement =
@@ -143,7 +143,7 @@ class FailedStatementTest {
   void addedColumnCostsNoAttempt() {
     assumeThat(fixture.database().product()).isEqualTo(DatabaseProduct.POSTGRESQL);
     assumeThat(Boolean.getBoolean("session.shared")).as("the server keeps no plans").isFalse();
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((_, handle) -> {
       handle.select("select * from effect_log").mapToMap().list();
       return Optional.empty();
     });
@@ -167,7 +167,7 @@ class FailedStatementTest {
 
   @Test
   void rollbackToASavepointRecoversTheTransaction() {
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((_, handle) -> {
       handle.execute(WRITE);
       handle.savepoint("before");
       assertThatThrownBy(() -> handle.execute(WRONG)).isNotNull();
@@ -184,7 +184,7 @@ class FailedStatementTest {
   void swallowedLockTimeoutCostsNoAttempt() {
     assumeThat(fixture.database().product()).isEqualTo(DatabaseProduct.MARIADB);
     fixture.process(sequenced("B", 1));
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((_, handle) -> {
       handle.execute("set innodb_lock_wait_timeout = 1");
       assertThatThrownBy(() -> handle.execute("delete from effect_log")).isNotNull();
       return Optional.empty();
@@ -203,7 +203,7 @@ class FailedStatementTest {
   @Test
   void ddlIsRefusedWhereItCommitsImplicitly() {
     assumeThat(fixture.database().product()).isEqualTo(DatabaseProduct.MARIADB);
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((_, handle) -> {
       handle.execute("create temporary table if not exists allowed (n int)");
       handle.execute("/* by a library */ create table t (n int)");
       return Optional.empty();
@@ -212,7 +212,7 @@ class FailedStatementTest {
     assertThat(fixture.query("select last_error from held_message").get(0))
         .contains("would commit the transaction", "create table t");
 
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((_, handle) -> {
       handle.createBatch().add("create table t (n int)").execute();
       return Optional.empty();
     });

@@ -89,7 +89,7 @@ class FailureRulesTest {
             Stream.<Source.Stored>of(
                     new Source.Held(row),
                     new Source.Redrive(row),
-                    new Source.DeadLetter(row, handle -> {}))
+                    new Source.DeadLetter(row, _ -> {}))
                 .map(source -> Envelope.of(ProcessingFixture.key("A"), source))
                 .map(envelope -> rules.decide(envelope, 1, failure(failure), 0).action()))
         .containsExactly(held, redriven, replayed);

@@ -93,7 +93,7 @@ class FastPathAgreementTest {
     switch (random.nextInt(25)) {
       case 0 -> fixture.processing().deferrals().store(List.of(TestDelivery.toDefer(message)), 10);
       case 1 -> {
-        fixture.handlerDoes((rejected, handle) -> {
+        fixture.handlerDoes((_, _) -> {
           throw new RejectedMessageException("as drawn");
         });
         fixture.process(message);
@@ -108,7 +108,7 @@ class FastPathAgreementTest {
     Processor processor = fixture.processing().processor();
     Attempt attempt = new Attempt(TestDelivery.toDefer(message).envelope(), processor.decoder());
     attempt.begin();
-    Optional<MessageGroup> before = rowAfter(attempt, handle -> true);
+    Optional<MessageGroup> before = rowAfter(attempt, _ -> true);
     Optional<MessageGroup> byStatement =
         rowAfter(attempt, handle -> processor.store().enterIfNext(handle, attempt));
     Optional<MessageGroup> byRules = rowAfter(attempt, handle -> appliesByRules(handle, attempt));
@@ -135,7 +135,7 @@ class FastPathAgreementTest {
           .filter(group -> group.state() == GroupState.OPEN)
           .map(group -> order.decide(handle, new Source.Broker(), attempt.incoming(), group))
           .filter(decision -> decision.runsHandler() && decision.overtaking().isEmpty())
-          .map(decision -> order.settle(handle, attempt, GroupOrder.NextMessage::apply))
+          .map(_ -> order.settle(handle, attempt, GroupOrder.NextMessage::apply))
           .isPresent();
     } catch (GroupFullException held) {
       return false;

@@ -170,7 +170,7 @@ class GroupConditionsTest {
     assumeFalse(fixture.database().isEmbedded(), "H2 runs one transaction at a time");
     fixture.processing().deferrals().refresh();
     List<Outcome> outcomes = new ArrayList<>();
-    fixture.handlerDoes((running, handle) -> {
+    fixture.handlerDoes((_, _) -> {
       outcomes.add(CompletableFuture.supplyAsync(() -> fixture.process(sequenced("A", 3))).join());
       return Optional.empty();
     });

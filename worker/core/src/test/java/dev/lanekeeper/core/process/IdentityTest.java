@@ -173,7 +173,7 @@ class IdentityTest {
   @Test
   void messageWithoutAGroupIsProcessedByItselfAndBlocksNoOther() {
     fixture.uses(ConsumerRules.DEFAULT.with(Rule.GROUP_KEY, "message"));
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((message, _) -> {
       if (message.dedupKey().id().equals("bad")) {
         throw new RejectedMessageException("no such article");
       }

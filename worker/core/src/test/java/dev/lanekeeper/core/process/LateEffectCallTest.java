@@ -29,7 +29,7 @@ class LateEffectCallTest {
   void callThatCouldOutliveItsClaimIsNotMade(boolean mayHaveHappened, String state) {
     try (ProcessingFixture fixture =
         new ProcessingFixture(DatabaseProduct.H2, OnExhausted.PARK, FirstSequence.ONE)) {
-      fixture.useEffectHandler((message, key) -> Optional.of("called"), OnUnknownEffect.AUTO);
+      fixture.useEffectHandler((_, _) -> Optional.of("called"), OnUnknownEffect.AUTO);
       Message message = new MessageBuilder("A", new DedupKey("/test/A", "1"), "test.v1").build();
       fixture
           .database()

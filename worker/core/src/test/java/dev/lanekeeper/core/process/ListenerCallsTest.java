@@ -293,7 +293,7 @@ class ListenerCallsTest implements ListenerHandler {
   public Optional<String> messageGroupOf(Message message) {
     return switch (message.dedupKey().id()) {
       case "misrouted" -> Optional.of("other");
-      case "misrouted by its original" -> message.original().map(original -> "other");
+      case "misrouted by its original" -> message.original().map(_ -> "other");
       case "broken" -> throw new IllegalStateException("unreadable");
       default -> Optional.of(message.messageGroup());
     };

@@ -22,7 +22,7 @@ class LockWaitsTest {
         Handle rival = Jdbi.open(fixture.url())) {
       rival.execute("create table stock as select 1 as amount");
       rival.begin().execute("update stock set amount = 2");
-      fixture.handlerDoes((message, handle) -> {
+      fixture.handlerDoes((_, handle) -> {
         if (fixture.runs() == 4) {
           rival.rollback();
         }

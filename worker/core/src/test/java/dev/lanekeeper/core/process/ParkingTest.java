@@ -93,7 +93,7 @@ class ParkingTest {
     park("A");
     fixture.process(sequenced("A", 2));
     fixture.process(sequenced("A", 3));
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((message, _) -> {
       if (message.dedupKey().id().equals("2")) {
         throw new RejectedMessageException("still wrong");
       }
@@ -140,7 +140,7 @@ class ParkingTest {
 
   @Test
   void databaseErrorOfTheHandlerParksToo() {
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((_, handle) -> {
       handle.execute("select * from no_such_table");
       return Optional.empty();
     });
@@ -223,7 +223,7 @@ class ParkingTest {
   @Test
   @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
   void failureWhoseCausesFormACycleParksTheGroup() {
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((_, _) -> {
       Exception inner = new Exception("inner");
       Exception outer = new Exception("outer", inner);
       inner.initCause(outer);
@@ -239,7 +239,7 @@ class ParkingTest {
   @ParameterizedTest
   @EnumSource(names = {"REJECTED", "ATTEMPTS"})
   void messageIsNotAcknowledgedIfTheDatabaseFailsToParkIt(Reason reason) {
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((_, _) -> {
       throw reason == Reason.REJECTED
           ? new RejectedMessageException("wrong")
           : new IllegalStateException("broken");

@@ -52,7 +52,7 @@ class ProcessorTest {
 
   @Test
   void messageIsAppliedOnceAndDuplicatesReturnItsResult() {
-    fixture.handlerDoes((message, handle) -> Optional.of("result of " + message.dedupKey().id()));
+    fixture.handlerDoes((message, _) -> Optional.of("result of " + message.dedupKey().id()));
 
     assertThat(fixture.process(sequenced("A", 1))).isEqualTo(new Outcome.Applied(false));
     assertThat(fixture.process(sequenced("A", 1)))
@@ -125,7 +125,7 @@ class ProcessorTest {
 
   @Test
   void handlerThatFailsTwiceSucceedsInItsThirdAttempt() {
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((message, _) -> {
       if (message.attempt() < 3) {
         throw new IllegalStateException("attempt " + message.attempt());
       }
@@ -167,7 +167,7 @@ class ProcessorTest {
     for (int crash = 0; crash <= ProcessingFixture.MAX_ATTEMPTS; crash++) {
       int counted = crash; // The first crash may have been caused by a neighbour.
 
-      fixture.handlerDoes((message, handle) -> {
+      fixture.handlerDoes((_, _) -> {
         // What another connection sees now is what would be left if the process died here.
         assertThat(fixture.query("select started from attempt"))
             .containsExactly(String.valueOf(counted));
@@ -188,7 +188,7 @@ class ProcessorTest {
   void neighbourOfACrashKeepsItsAttemptsAndWaitsForTheSuspectOfAnotherConsumer() {
     RawMessage fatal = redelivered(sequenced("A", 1), 2);
     RawMessage neighbour = redelivered(sequenced("B", 1), 2);
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((_, _) -> {
       throw new SimulatedCrash();
     });
     for (RawMessage running : List.of(fatal, neighbour)) {
@@ -300,7 +300,7 @@ class ProcessorTest {
   void environmentFailureIsNotCountedByTheNextProcess() {
     RawMessage message = redelivered(sequenced("A", 1), 2);
     for (int i = 0; i < 2 * ProcessingFixture.MAX_ATTEMPTS; i++) {
-      fixture.handlerDoes((handled, handle) -> {
+      fixture.handlerDoes((_, _) -> {
         throw new SQLTransientConnectionException("pool is empty");
       });
       assertThat(fixture.process(message, TestDelivery.repeated()))
@@ -315,7 +315,7 @@ class ProcessorTest {
   @Test
   void environmentFailureCostsNoAttempt() {
     TestDelivery state = TestDelivery.repeated();
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((_, _) -> {
       throw new SQLTransientConnectionException("pool is empty");
     });
     for (int i = 0; i < 10; i++) {
@@ -331,7 +331,7 @@ class ProcessorTest {
   /** The rollback also removes the inbox row, so acknowledging the message would lose it. */
   @Test
   void rollbackByTheHandlerIsAFailure() {
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((_, handle) -> {
       handle.rollback();
       return Optional.empty();
     });
@@ -344,7 +344,7 @@ class ProcessorTest {
   @Test
   void tryAgainExceptionSetsTheDelayAndCostsAnAttempt() {
     TestDelivery state = TestDelivery.first();
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((message, _) -> {
       Duration delay = message.attempt() == 1 ? Duration.ofSeconds(3) : Duration.ofHours(1);
       throw new TryAgainException("not yet", delay);
     });
@@ -360,7 +360,7 @@ class ProcessorTest {
   @Test
   void environmentExceptionSetsTheDelayAndCostsNoAttempt() {
     TestDelivery state = TestDelivery.repeated();
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((_, _) -> {
       throw new EnvironmentException("too many requests", Duration.ofSeconds(3), null);
     });
     for (int i = 0; i < 2 * ProcessingFixture.MAX_ATTEMPTS; i++) {
@@ -380,7 +380,7 @@ class ProcessorTest {
 
   @Test
   void rejectedMessageIsNotTriedAgain() {
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((_, _) -> {
       throw new RejectedMessageException("no such order");
     });
 

@@ -35,7 +35,7 @@ class RecoverableGroupsTest {
 
   @Test
   void onlyADeliberateRejectionInARedriveEndsTheRecovery() {
-    fixture.handlerDoes((message, handle) -> Optional.of(message.json().text("/misspelled")));
+    fixture.handlerDoes((message, _) -> Optional.of(message.json().text("/misspelled")));
     fixture.process(sequenced("A", 1));
     assertThat(recoverableGroups()).containsExactly("A");
     fixture.redrive("A");
@@ -48,7 +48,7 @@ class RecoverableGroupsTest {
   }
 
   private void handlerRejects() {
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((_, _) -> {
       throw new RejectedMessageException("no");
     });
   }

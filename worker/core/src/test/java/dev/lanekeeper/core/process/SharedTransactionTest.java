@@ -200,7 +200,7 @@ class SharedTransactionTest {
 
   @Test
   void duplicateGetsTheResultOfItsOriginalInTheSameBatch() {
-    fixture.handlerDoes((message, handle) -> Optional.of("booked"));
+    fixture.handlerDoes((_, _) -> Optional.of("booked"));
 
     assertThat(fixture.processTogether(List.of(sequenced("A", 1), sequenced("A", 1))))
         .isInstanceOfSatisfying(
@@ -212,7 +212,7 @@ class SharedTransactionTest {
 
   @Test
   void failedAfterCommitActionLeavesTheMessagesApplied() {
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((_, handle) -> {
       handle.afterCommit(() -> {
         throw new IllegalStateException("the action failed");
       });
@@ -324,7 +324,7 @@ class SharedTransactionTest {
 
   @Test
   void batchThatHasTimedOutIsNotHalved() {
-    fixture.useBatchHandler((messages, handle) -> {
+    fixture.useBatchHandler((_, _) -> {
       throw new HandlerTimeoutException("too slow", new StackTraceElement[0]);
     });
 
@@ -341,7 +341,7 @@ class SharedTransactionTest {
 
   @Test
   void batchHandlerGetsNoMessageWithoutALease() {
-    fixture.useBatchHandler((messages, handle) -> {});
+    fixture.useBatchHandler((_, _) -> {});
     List<Envelope> batch =
         List.of(
             TestDelivery.first().envelope(sequenced("A", 1)),
@@ -376,7 +376,7 @@ class SharedTransactionTest {
   }
 
   private static MessageHandler failing(String group) {
-    return (message, handle) -> {
+    return (message, _) -> {
       if (message.messageGroup().equals(group)) {
         throw new IllegalStateException("always");
       }

@@ -131,7 +131,7 @@ class WaitingMessagesTest {
             .jdbi()
             .withHandle(handle ->
                 new DeferredMessages().first(handle, ProcessingFixture.key("A"), 2, 1000));
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((_, _) -> {
       throw new RejectedMessageException("no");
     });
 
@@ -154,7 +154,7 @@ class WaitingMessagesTest {
       skipping.process(Messages.last("A", 3));
       skipping.process(sequenced("A", 4));
       skipping.process(sequenced("A", 1));
-      skipping.handlerDoes((message, handle) -> {
+      skipping.handlerDoes((_, _) -> {
         throw new RejectedMessageException("no");
       });
       skipping.drain("A");

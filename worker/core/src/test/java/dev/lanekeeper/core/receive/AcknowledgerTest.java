@@ -28,7 +28,7 @@ class AcknowledgerTest {
   private final List<Duration> slept = new ArrayList<>();
   private final MessageViewImpl view = TestViews.view(sequenced("A", 1));
   private final BrokerCalls calls =
-      BrokerCalls.of(consumer, (shipment, unused) -> shipment, Duration.ofSeconds(3));
+      BrokerCalls.of(consumer, (shipment, _) -> shipment, Duration.ofSeconds(3));
   private final Lease lease =
       new Lease(
           calls::changeInvisibleTime,

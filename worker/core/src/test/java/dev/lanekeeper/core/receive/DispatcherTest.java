@@ -106,7 +106,7 @@ class DispatcherTest implements DeliveryCalls, DeliveryFilter {
 
   @BeforeEach
   void start() {
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((message, _) -> {
       bodies.add(message.text());
       if (message.dedupKey().id().equals(slowId)) {
         handlerWaits.complete(true);
@@ -317,7 +317,7 @@ class DispatcherTest implements DeliveryCalls, DeliveryFilter {
   }
 
   private void dispatch(int delivery, String... ids) {
-    var unused = dispatcher.dispatchAsync(receive(delivery, ids));
+    var _ = dispatcher.dispatchAsync(receive(delivery, ids));
   }
 
   private List<MessageView> receive(int delivery, String... ids) {

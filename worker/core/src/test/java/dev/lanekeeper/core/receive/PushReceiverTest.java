@@ -216,7 +216,7 @@ class PushReceiverTest {
 
   /** Returns the size of the call. */
   private int receiveFullShipment(int responseSeconds, int handlerSeconds) {
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((_, _) -> {
       timer.advanceWithoutRunningTasks(Duration.ofSeconds(handlerSeconds));
       return Optional.empty();
     });
@@ -229,12 +229,12 @@ class PushReceiverTest {
 
   private void receiveAndBlock() throws InterruptedException {
     CountDownLatch started = new CountDownLatch(1);
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((_, _) -> {
       started.countDown();
       releaseHandler.await();
       return Optional.empty();
     });
-    var unused = nextCall().received(messages(1));
+    var _ = nextCall().received(messages(1));
     assertThat(started.await(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();
   }
 

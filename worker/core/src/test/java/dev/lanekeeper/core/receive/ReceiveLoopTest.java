@@ -155,7 +155,7 @@ class ReceiveLoopTest {
 
   @Test
   void loopDoesNotReceiveWhileAllHandlersAreBusy() throws Exception {
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((_, _) -> {
       handlerStarted.countDown();
       releaseHandler.await();
       return Optional.empty();
@@ -342,7 +342,7 @@ class ReceiveLoopTest {
   }
 
   private void handlerOfGroupAWaits() {
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((message, _) -> {
       if (message.messageGroup().equals("A")) {
         handlerStarted.countDown();
         releaseHandler.await();

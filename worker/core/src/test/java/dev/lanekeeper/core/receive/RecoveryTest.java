@@ -64,7 +64,7 @@ class RecoveryTest {
           settling,
           () -> lanes.busy() > 0 || awaitsRedelivery,
           this::probe,
-          time -> anotherWorkerApplies,
+          _ -> anotherWorkerApplies,
           () -> now);
   private final GateKeeper keeper = new GateKeeper(gate, receiver, lanes, fatal::add, () -> now);
 
@@ -234,7 +234,7 @@ class RecoveryTest {
   void trialEndsWhileTheOnlyHandlerTakesVeryLong() throws Exception {
     CountDownLatch handlerStarted = new CountDownLatch(1);
     CountDownLatch releaseHandler = new CountDownLatch(1);
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((_, _) -> {
       handlerStarted.countDown();
       releaseHandler.await();
       return Optional.empty();

@@ -58,8 +58,7 @@ class ReturnsTest {
   private final HurriedTimer retryTimer = new HurriedTimer();
 
   private final ScriptedConsumer consumer = new ScriptedConsumer();
-  private final BrokerCalls calls =
-      BrokerCalls.of(consumer, (shipment, unused) -> shipment, TIMEOUT);
+  private final BrokerCalls calls = BrokerCalls.of(consumer, (shipment, _) -> shipment, TIMEOUT);
   private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
   private final Gate gate = new Gate();
   private final ReceiveSwitch receiving =
@@ -73,14 +72,14 @@ class ReturnsTest {
           threads,
           timer,
           timer::nanoTime,
-          failure -> {});
+          _ -> {});
   private final ReceiveEvents events =
       ScriptedReceiver.events(Listeners.of(TestEvents.broker(registry, timer::nanoTime)));
   private int limit = DeliveryBudget.STOCK_LIMIT;
   private final Returns returns =
       new Returns(
           calls,
-          new Acknowledger(calls, time -> {}, events),
+          new Acknowledger(calls, _ -> {}, events),
           () -> limit,
           receiving,
           lanes,
@@ -258,7 +257,7 @@ class ReturnsTest {
   private QueueShipment shipment(int delivery) {
     MessageView view = TestViews.view(Messages.redelivered(Messages.sequenced("A", 2), delivery));
     Lease lease =
-        new Lease(calls::changeInvisibleTime, view, LEASE, timer::nanoTime, timer, accepted -> {});
+        new Lease(calls::changeInvisibleTime, view, LEASE, timer::nanoTime, timer, _ -> {});
     return new QueueShipment(
         List.of(new Delivery(view, MessageViews.raw(view), lease, DeliveryTrace.NONE)),
         ReceiveBudget.unlimited());

@@ -43,7 +43,7 @@ final class ScriptedReceiver {
       Consumer<Throwable> onFatal) {
     ReceiveEvents events = events(listeners);
     return new SimpleReceiver(
-        budget -> {
+        _ -> {
           throw new AssertionError("the test supplies the client");
         },
         ReceiveBudget.unlimited(),
@@ -62,7 +62,7 @@ final class ScriptedReceiver {
       Consumer<Throwable> onFatal) {
     ReceiveEvents events = events(Listeners.of());
     return new PushReceiver(
-        (budget, listener) -> client.apply(listener),
+        (_, listener) -> client.apply(listener),
         timer,
         new ClientStart(
             Endpoints.parse("127.0.0.1:1"), false, false, "test", Optional.empty(), LEASE),
@@ -94,7 +94,7 @@ final class ScriptedReceiver {
         Duration.ZERO,
         LEASE,
         timer,
-        (shipment, unused) -> shipment,
+        (shipment, _) -> shipment,
         lanes,
         new Gate(),
         events,

@@ -84,7 +84,7 @@ public final class ScriptedWorkers {
 
     @Override
     public Receiver receiver(ReceiverFactory receivers) {
-      return receivers.simple(budget -> client.connection(() -> 1), ReceiveBudget.unlimited());
+      return receivers.simple(_ -> client.connection(() -> 1), ReceiveBudget.unlimited());
     }
   }
 

@@ -142,7 +142,7 @@ class TraceTest {
   @Test
   void eachMessageOfASharedTransactionKeepsItsSpan() {
     List<String> handlerTraces = new ArrayList<>();
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((_, _) -> {
       handlerTraces.add(Span.current().getSpanContext().getTraceId());
       return Optional.empty();
     });
@@ -159,7 +159,7 @@ class TraceTest {
   @Test
   void batchHandlerGetsOneSpanWithLinks() {
     fixture.useBatchHandler(
-        (messages, handle) -> handlerSpanId.set(Span.current().getSpanContext().getSpanId()));
+        (_, _) -> handlerSpanId.set(Span.current().getSpanContext().getSpanId()));
 
     List<SpanData> spans = receiveTogether();
 
@@ -220,7 +220,7 @@ class TraceTest {
   private void receive(RawMessage message, MessageTraces messageTraces)
       throws InterruptedException {
     fixture.traced(messageTraces);
-    fixture.handlerDoes((handled, handle) -> {
+    fixture.handlerDoes((_, _) -> {
       handlerSpanId.set(Span.current().getSpanContext().getSpanId());
       return Optional.empty();
     });

@@ -59,7 +59,7 @@ class FailureReportTest {
     written.start();
     logger.addAppender(written);
     try (var fixture = new ProcessingFixture(DatabaseProduct.H2, policy, FirstSequence.ONE)) {
-      fixture.handlerDoes((message, handle) -> {
+      fixture.handlerDoes((_, _) -> {
         throw new RejectedMessageException("https://shop.example/ answered 401: bad token");
       });
       IntStream.range(0, rejectedGroups).forEach(i -> fixture.process(sequenced("R" + i, 1)));

@@ -104,8 +104,7 @@ class BacklogIT {
 
       List<Instant> starts = new ArrayList<>();
       // The watch reads in an outage, too.
-      var watch =
-          new BacklogWatch(reader, queues, () -> true, (states, start) -> starts.add(start));
+      var watch = new BacklogWatch(reader, queues, () -> true, (_, start) -> starts.add(start));
       watch.run();
       assertThat(starts).singleElement().matches(updatedAt::isAfter, "precedes the reading");
       assertThat(watch.figures().backlog()).hasValue(3);
@@ -151,8 +150,7 @@ class BacklogIT {
     Brokers brokers = new Brokers(nameServer, name);
     Offsets offsets = new Offsets(name, name);
     Brokers.BrokerQuery<OptionalLong> stored =
-        (at, queues, connection) ->
-            List.of(offsets.stored(connection, 0), offsets.stored(connection, 1));
+        (_, _, connection) -> List.of(offsets.stored(connection, 0), offsets.stored(connection, 1));
 
     assertThat(brokers.request(stored))
         .as("creating a group stores no offset")
@@ -285,7 +283,7 @@ class BacklogIT {
     String name = "unknown-dead-letters";
     broker.createTopic(name, 1);
     try (FaultProxy way = FaultProxy.forwardingTo(broker.nameServer())) {
-      var watch = new DeadLetterWatch(TestNameServers.at(way.endpoints()), name, name, found -> {});
+      var watch = new DeadLetterWatch(TestNameServers.at(way.endpoints()), name, name, _ -> {});
       watch.run();
       assertThat(watch.count()).hasValue(0);
 

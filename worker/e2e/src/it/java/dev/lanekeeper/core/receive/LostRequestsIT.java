@@ -107,7 +107,7 @@ class LostRequestsIT {
         Sender sender = new Sender(broker.endpoints(), "lost-acknowledgement")) {
       fixture
           .processing()
-          .handlerDoes((message, handle) -> {
+          .handlerDoes((_, _) -> {
             fixture.proxy().set(Fault.CUTTING);
             return Optional.empty();
           });
@@ -135,7 +135,7 @@ class LostRequestsIT {
         Sender sender = new Sender(broker.endpoints(), "lost-hand-back")) {
       fixture
           .processing()
-          .handlerDoes((message, handle) -> {
+          .handlerDoes((_, _) -> {
             fixture.proxy().set(Fault.CUTTING);
             fixture.lanes().pause();
             throw new IllegalStateException("the paused lane returns this message");

@@ -23,7 +23,7 @@ class PushReceiverIT {
         Sender sender = new Sender(broker.endpoints(), "push-waits")) {
       fixture
           .processing()
-          .handlerDoes((message, handle) -> {
+          .handlerDoes((_, _) -> {
             release.await();
             return Optional.empty();
           });

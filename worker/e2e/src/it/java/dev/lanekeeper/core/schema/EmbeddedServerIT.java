@@ -120,8 +120,8 @@ class EmbeddedServerIT {
     try (Database client = Database.openShared(settings)) {
       owner
           .jdbi()
-          .useHandle(handle -> {
-            assertThatThrownBy(() -> client.jdbi().useHandle(second -> {}))
+          .useHandle(_ -> {
+            assertThatThrownBy(() -> client.jdbi().useHandle(_ -> {}))
                 .isInstanceOf(JdbiException.class)
                 .hasRootCauseMessage(
                     "the embedded database runs one transaction at a time, and the earlier"

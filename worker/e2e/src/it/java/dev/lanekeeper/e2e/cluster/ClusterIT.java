@@ -147,7 +147,7 @@ class ClusterIT {
 
     orders.incident(
         "controller failover",
-        load -> {
+        _ -> {
           cluster.admin("getSyncStateSet -a 127.0.0.1:9878 -b broker-a", "SyncStateSetNums\\s+2");
           await()
               .atMost(TIMEOUT)
@@ -168,7 +168,7 @@ class ClusterIT {
 
     orders.incident(
         "ACL, late start and rewind",
-        load -> {
+        _ -> {
           orders.workers().forEach(worker -> worker.start(ADMIN));
           orders.simple.awaitLog("is new: it starts at the first of");
           orders.operate("pause", REASON);
@@ -224,7 +224,7 @@ class ClusterIT {
 
     orders.incident(
         "rewind on 5.1.4",
-        load -> {
+        _ -> {
           orders.operate("pause", REASON);
           orders
               .simple

@@ -138,7 +138,7 @@ final class ClusterWorker implements AutoCloseable {
         jdbi.useHandle(handle ->
             handle
                 .select("select id, applied_at from arrival order by number offset ?", warmUp)
-                .map((row, context) ->
+                .map((row, _) ->
                     Duration.between(
                         load.sentAt(row.getString(1)), row.getTimestamp(2).toInstant()))
                 .forEach(delays::add)));

@@ -50,7 +50,7 @@ final class Load implements AutoCloseable {
     long millis = interval.toMillis();
     for (Group group : groups) {
       confirmed.put(group, 0);
-      var unused =
+      var _ =
           threads.scheduleWithFixedDelay(
               () -> sendNext(group),
               millis * confirmed.size() / groups.size(),

@@ -149,7 +149,7 @@ class FailoverIT {
             default -> "sleep 1";
           };
       sender.sendPlain(group, id, steps);
-      sent.computeIfAbsent(group, key -> new ArrayList<>()).add(id);
+      sent.computeIfAbsent(group, _ -> new ArrayList<>()).add(id);
     }
   }
 

@@ -71,7 +71,7 @@ class MySqlIT {
   }
 
   private static void failedStatementRollsBack(ProcessingFixture fixture) {
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((_, handle) -> {
       handle.execute("insert into effect_log (message_group) values ('lost')");
       assertThatThrownBy(() -> handle.execute("insert into no_such_table values (1)")).isNotNull();
       return Optional.empty();
@@ -82,7 +82,7 @@ class MySqlIT {
 
   private static void procedureThatCommitsParksItsGroup(ProcessingFixture fixture) {
     StepsJar.createTables(DatabaseProduct.MARIADB, fixture.database().jdbi());
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((_, handle) -> {
       handle.execute("call commits()");
       return Optional.empty();
     });
@@ -95,7 +95,7 @@ class MySqlIT {
         .database()
         .jdbi()
         .useHandle(handle -> handle.execute("create table stock (n int check (n >= 0))"));
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((_, handle) -> {
       assertThatThrownBy(() -> handle.execute("insert into stock values (-1)"))
           .hasMessageContaining("violated");
       return Optional.empty();

@@ -136,7 +136,7 @@ class BusyPoolIT {
           @Override
           public void handle(Message message) {
             Jdbi.create(pool.dataSource())
-                .useHandle(handle -> {
+                .useHandle(_ -> {
                   calls.add(message.messageGroup());
                   latch.join();
                 });

@@ -100,7 +100,7 @@ class ManyConsumersIT {
 
   private Lanekeeper engine(ApplicationPool pool, TestBroker broker, List<String> groups) {
     NonTransactionalHandler handler =
-        message -> {
+        _ -> {
           throw new IllegalStateException("the message is broken");
         };
     Lanekeeper.Builder builder =
@@ -120,7 +120,7 @@ class ManyConsumersIT {
     listener.setNamesrvAddr(broker.nameServer());
     listener.subscribe(name, "*");
     listener.registerMessageListener(
-        (MessageListenerOrderly) (messages, context) -> ConsumeOrderlyStatus.SUCCESS);
+        (MessageListenerOrderly) (_, _) -> ConsumeOrderlyStatus.SUCCESS);
     return listener;
   }
 
@@ -141,7 +141,7 @@ class ManyConsumersIT {
           jdbi.withHandle(handle ->
               handle
                   .select("show global status like 'Questions'")
-                  .map((row, context) -> row.getLong(2))
+                  .map((row, _) -> row.getLong(2))
                   .one());
     }
     jdbi.useHandle(handle -> {

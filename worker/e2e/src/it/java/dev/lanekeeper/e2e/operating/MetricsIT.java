@@ -66,7 +66,7 @@ class MetricsIT {
       if (series.matches()) {
         Matcher label = LABEL.matcher(Optional.ofNullable(series.group(2)).orElse(""));
         TreeSet<String> names =
-            labels.computeIfAbsent(family(series.group(1)), name -> new TreeSet<>());
+            labels.computeIfAbsent(family(series.group(1)), _ -> new TreeSet<>());
         while (label.find()) {
           names.add(label.group(1));
         }

@@ -228,7 +228,7 @@ class MissingRightsIT {
 
   private BrokerScan scan(RestrictedBroker broker, Instant since) throws IOException {
     return new TopicScanner(TestNameServers.at(broker.nameServer()), name)
-        .scan(since, Instant.now(), message -> {})
+        .scan(since, Instant.now(), _ -> {})
         .get(0);
   }
 

@@ -124,7 +124,7 @@ class OutageIT {
     assertThat(database.balances()).isEqualTo(ledger.balances());
     assertThat(database.commits())
         .hasSize(200)
-        .allSatisfy((order, sequences) ->
+        .allSatisfy((_, sequences) ->
             assertThat(sequences)
                 .isEqualTo(LongStream.rangeClosed(1, OPERATIONS).boxed().toList()));
     assertThat(database.query("select event_id from held_message")).isEmpty();

@@ -85,7 +85,7 @@ class PauseIT {
       assertThat(database.balances()).isEqualTo(ledger.balances());
       assertThat(database.commits())
           .hasSize(2 * ORDERS)
-          .allSatisfy((order, sequences) ->
+          .allSatisfy((_, sequences) ->
               assertThat(sequences)
                   .isEqualTo(LongStream.rangeClosed(1, OPERATIONS).boxed().toList()));
       assertThat(database.query("select distinct attempts from inbox")).containsExactly("1");

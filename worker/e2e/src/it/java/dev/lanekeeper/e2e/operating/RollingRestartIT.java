@@ -91,7 +91,7 @@ class RollingRestartIT {
       assertThat(database.commits())
           .hasSize(ORDERS)
           .allSatisfy(
-              (order, sequences) -> assertThat(sequences).isEqualTo(expectedSequences(sequences)));
+              (_, sequences) -> assertThat(sequences).isEqualTo(expectedSequences(sequences)));
     }
   }
 

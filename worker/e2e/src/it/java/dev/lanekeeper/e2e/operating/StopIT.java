@@ -115,7 +115,7 @@ class StopIT {
     assertThat(database.balances()).isEqualTo(ledger.balances());
     assertThat(database.commits())
         .hasSize(ORDERS)
-        .allSatisfy((order, sequences) ->
+        .allSatisfy((_, sequences) ->
             assertThat(sequences)
                 .isEqualTo(LongStream.rangeClosed(1, OPERATIONS).boxed().toList()));
   }

@@ -67,7 +67,7 @@ class HttpWalkthroughIT {
     reader.follow(steps.subList(0, 3));
     URI sample =
         URI.create("http://" + reader.lastPrinted("listening on (\\S+)").orElseThrow() + "/events");
-    Endpoint.Behaviour forwarding = (server, exchange) -> forward(exchange, sample);
+    Endpoint.Behaviour forwarding = (_, exchange) -> forward(exchange, sample);
     Stream.generate(() -> forwarding).limit(50).forEach(gateway::answers);
 
     reader.follow(steps.subList(3, 10));

@@ -139,7 +139,7 @@ final class Walkthrough implements AutoCloseable {
     return terminals.stream()
         .flatMap(terminal -> Pattern.compile(regex).matcher(terminal.output()).results())
         .map(match -> match.group(1))
-        .reduce((earlier, later) -> later);
+        .reduce((_, later) -> later);
   }
 
   @Override

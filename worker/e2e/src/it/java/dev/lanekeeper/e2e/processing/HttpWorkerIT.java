@@ -179,7 +179,7 @@ class HttpWorkerIT {
 
   /** Responds in the encoding at this position of the request's offers, which repeat. */
   private static Endpoint.Behaviour compressedWithOffer(int position) {
-    return (server, exchange) -> {
+    return (_, exchange) -> {
       String[] offers =
           String.valueOf(exchange.getRequestHeaders().getFirst("Accept-Encoding")).split(", ", -1);
       String encoding = offers[position % offers.length];

@@ -128,7 +128,7 @@ class LargeBatchesIT {
 
   private Message message(String topic, String order, String body) {
     String id = Integer.toString(count++);
-    sent.computeIfAbsent(topic + "/" + order, added -> new ArrayList<>()).add(id);
+    sent.computeIfAbsent(topic + "/" + order, _ -> new ArrayList<>()).add(id);
     Message message = new Message(topic, "plain", id, body.getBytes(UTF_8));
     message.putUserProperty("order", order);
     return message;

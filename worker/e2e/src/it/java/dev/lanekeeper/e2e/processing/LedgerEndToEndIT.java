@@ -51,7 +51,7 @@ class LedgerEndToEndIT {
 
     assertThat(database.balances()).isEqualTo(ledger.balances());
     assertThat(database.commits())
-        .allSatisfy((order, sequences) -> assertThat(sequences).isEqualTo(oneTo(12)));
+        .allSatisfy((_, sequences) -> assertThat(sequences).isEqualTo(oneTo(12)));
   }
 
   @ParameterizedTest

@@ -94,7 +94,7 @@ class SuspendedWorkerIT {
     assertThat(database.balances()).isEqualTo(ledger.balances());
     assertThat(database.commits())
         .hasSize(ORDERS)
-        .allSatisfy((order, sequences) ->
+        .allSatisfy((_, sequences) ->
             assertThat(sequences).isEqualTo(LongStream.rangeClosed(1, LAST).boxed().toList()));
     assertThat(
             database.query("select event_id from inbox where attempts <> 1 or fate <> 'applied'"))

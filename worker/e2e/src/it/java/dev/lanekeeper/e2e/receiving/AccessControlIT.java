@@ -256,7 +256,7 @@ class AccessControlIT {
         await()
             .atMost(TIMEOUT)
             .ignoreException(UncheckedIOException.class)
-            .until(() -> filesWith(secret, folder), files -> true);
+            .until(() -> filesWith(secret, folder), _ -> true);
     assertThat(leaks).isEmpty();
   }
 

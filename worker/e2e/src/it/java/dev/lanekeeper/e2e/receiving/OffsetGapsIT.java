@@ -66,7 +66,7 @@ class OffsetGapsIT {
         first.terminate();
         first.await(TIMEOUT);
       }
-      IntStream.range(0, 10).forEach(i -> stream.send("lost", "finish"));
+      IntStream.range(0, 10).forEach(_ -> stream.send("lost", "finish"));
       Sender.fillOneFileOfTheLog(broker);
       stream.send("B", "finish");
       broker.expireMessages();
@@ -108,7 +108,7 @@ class OffsetGapsIT {
         first.terminate();
         first.await(TIMEOUT);
       }
-      IntStream.range(0, 10).forEach(i -> stream.sendUnexpected("A", "plain", "finish"));
+      IntStream.range(0, 10).forEach(_ -> stream.sendUnexpected("A", "plain", "finish"));
       Sender.fillOneFileOfTheLog(broker);
       stream.send("A", "finish");
       broker.expireMessages();
@@ -143,7 +143,7 @@ class OffsetGapsIT {
 
   private static void sendAndAwaitCheckpoint(
       PlainStream stream, LedgerDatabase database, int messages, int checkpoint) {
-    IntStream.range(0, messages).forEach(i -> stream.send("A", "finish"));
+    IntStream.range(0, messages).forEach(_ -> stream.send("A", "finish"));
     await().atMost(TIMEOUT).until(() -> stream.pending() == 0);
     await()
         .atMost(TIMEOUT)

@@ -80,7 +80,7 @@ class OldListenerIT {
       sendToAllQueues();
       listener.registerMessageListener(
           (MessageListenerConcurrently)
-              (messages, context) -> apply(messages, ConsumeConcurrentlyStatus.CONSUME_SUCCESS));
+              (messages, _) -> apply(messages, ConsumeConcurrentlyStatus.CONSUME_SUCCESS));
       listener.start();
       worker.awaitLog(TIMEOUT, "is a concurrent listener");
 
@@ -97,8 +97,7 @@ class OldListenerIT {
   void doctorAdvisesNoRewindForTheRetriesOfAListener() throws Exception {
     String retryTopic = "%RETRY%" + name;
     listener.registerMessageListener(
-        (MessageListenerConcurrently)
-            (messages, context) -> ConsumeConcurrentlyStatus.CONSUME_SUCCESS);
+        (MessageListenerConcurrently) (_, _) -> ConsumeConcurrentlyStatus.CONSUME_SUCCESS);
     listener.setPollNameServerInterval(1000);
     listener.start();
     await()
@@ -201,7 +200,7 @@ class OldListenerIT {
 
   private void deferBehind(String step) {
     stream.send("slow", step);
-    IntStream.range(0, 20).forEach(i -> stream.send("slow", "sleep 20"));
+    IntStream.range(0, 20).forEach(_ -> stream.send("slow", "sleep 20"));
     await().atMost(TIMEOUT).until(() -> stream.deferred() == stream.pending());
   }
 
@@ -213,8 +212,7 @@ class OldListenerIT {
 
   private void startOrderedListener() throws MQClientException {
     listener.registerMessageListener(
-        (MessageListenerOrderly)
-            (messages, context) -> apply(messages, ConsumeOrderlyStatus.SUCCESS));
+        (MessageListenerOrderly) (messages, _) -> apply(messages, ConsumeOrderlyStatus.SUCCESS));
     listener.start();
   }
 

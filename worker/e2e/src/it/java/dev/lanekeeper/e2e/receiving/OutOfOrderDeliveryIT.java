@@ -110,7 +110,7 @@ class OutOfOrderDeliveryIT {
     assertThat(database.balances()).isEqualTo(ledger.balances());
     assertThat(database.commits())
         .hasSize(ORDERS)
-        .allSatisfy((order, sequences) ->
+        .allSatisfy((_, sequences) ->
             assertThat(sequences)
                 .isEqualTo(LongStream.rangeClosed(1, OPERATIONS).boxed().toList()));
     assertThat(database.query("select event_id from held_message")).isEmpty();

@@ -198,7 +198,7 @@ class PullModeIT {
               consumer
                   .set("mode", mode)
                   .set("dedup-key", "message-id")
-                  .handler((message, handle) -> {
+                  .handler((message, _) -> {
                     messages.add(RecordedMessage.of(message));
                     return Optional.empty();
                   }));
@@ -249,7 +249,7 @@ class PullModeIT {
     other.subscribe(name, "*");
     other.registerMessageListener(
         (MessageListenerOrderly)
-            (messages, context) -> {
+            (messages, _) -> {
               applied.add(messages.get(0).getKeys());
               return ConsumeOrderlyStatus.SUCCESS;
             });
@@ -307,8 +307,7 @@ class PullModeIT {
     try (Lanekeeper keeper =
         library()
             .set("mode", "pull")
-            .consumer(
-                name, name, consumer -> consumer.handler((message, handle) -> Optional.empty()))
+            .consumer(name, name, consumer -> consumer.handler((_, _) -> Optional.empty()))
             .build()) {
       keeper.start();
       await()
@@ -330,7 +329,7 @@ class PullModeIT {
     broker.createTopic(name, 1);
     broker.createGroup(name, 1);
     AtomicInteger failedReads = new AtomicInteger();
-    MessageHandler nothing = (message, handle) -> Optional.empty();
+    MessageHandler nothing = (_, _) -> Optional.empty();
     try (ClassicProducer producer = new ClassicProducer(broker.nameServer(), name);
         Lanekeeper keeper =
             library(
@@ -373,8 +372,7 @@ class PullModeIT {
             library()
                 .set("mode", "pull")
                 .relay()
-                .consumer(
-                    name, name, consumer -> consumer.handler((message, handle) -> Optional.empty()))
+                .consumer(name, name, consumer -> consumer.handler((_, _) -> Optional.empty()))
                 .build();
         Sender proxy = new Sender(broker.endpoints(), name)) {
       keeper.start();
@@ -422,9 +420,9 @@ class PullModeIT {
 
     Map<String, List<Long>> applied = new ConcurrentHashMap<>();
     MessageHandler handler =
-        (message, handle) -> {
+        (message, _) -> {
           applied
-              .computeIfAbsent(message.messageGroup(), group -> new CopyOnWriteArrayList<>())
+              .computeIfAbsent(message.messageGroup(), _ -> new CopyOnWriteArrayList<>())
               .add(message.sequence().orElseThrow());
           return Optional.empty();
         };

@@ -88,7 +88,7 @@ class RealBrokerContractIT extends BrokerContract {
 
   private long storedMessages() throws IOException {
     return new Brokers(nameServers, name)
-        .request((broker, queues, connection) -> {
+        .request((_, _, connection) -> {
           long count = 0;
           for (int queue = 0; queue < QUEUES; queue++) {
             count += new Offsets(name, name).end(connection, queue);
@@ -155,7 +155,7 @@ class RealBrokerContractIT extends BrokerContract {
 
   @Override
   protected void assertDeadLetters(int count) {
-    DeadLetterWatch watch = new DeadLetterWatch(nameServers, name, name, found -> {});
+    DeadLetterWatch watch = new DeadLetterWatch(nameServers, name, name, _ -> {});
     await()
         .atMost(TIMEOUT)
         .untilAsserted(() -> {

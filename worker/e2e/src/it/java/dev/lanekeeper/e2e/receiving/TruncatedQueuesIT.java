@@ -71,7 +71,7 @@ class TruncatedQueuesIT {
     Path snapshot = broker.snapshot();
     List.of(grown, stopped, simple, push).forEach(each -> each.send(30));
     // The lost end of this queue has no message that its worker has seen.
-    IntStream.range(0, 30).forEach(i -> filtered.stream.sendUnexpected("A", "other", "finish"));
+    IntStream.range(0, 30).forEach(_ -> filtered.stream.sendUnexpected("A", "other", "finish"));
     cases.forEach(Case::awaitStored);
     stopped.stop();
     grown.process().suspend();
@@ -237,7 +237,7 @@ class TruncatedQueuesIT {
 
     /** Sends messages, and stores the offset after them as a listener would. */
     private void leaveToListener(int count, long offset) {
-      IntStream.range(0, count).forEach(i -> stream.sendUnexpected("old", "plain", "finish"));
+      IntStream.range(0, count).forEach(_ -> stream.sendUnexpected("old", "plain", "finish"));
       broker.storeOffset(name, name, offset);
     }
 

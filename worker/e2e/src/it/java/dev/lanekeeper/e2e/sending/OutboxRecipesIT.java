@@ -118,7 +118,7 @@ class OutboxRecipesIT {
   }
 
   private void send(String topic, String order, String... types) throws SQLException {
-    JdbcOutbox outbox = new JdbcOutbox(database, woken -> {});
+    JdbcOutbox outbox = new JdbcOutbox(database, _ -> {});
     for (String type : types) {
       database.jdbi().useTransaction(handle -> outbox.send(handle, topic, order, type, "{}"));
     }

@@ -172,7 +172,7 @@ class TakeoverIT {
               .formatted(customer, steps, customer, steps);
       producer.send(
           new Message(topic, "step", body.getBytes(UTF_8)),
-          (queues, message, argument) -> queues.get(queue),
+          (queues, _, _) -> queues.get(queue),
           null);
     }
     return steps;

@@ -120,7 +120,7 @@ final class ParallelLogins {
   @SuppressWarnings("CollectionUndefinedEquality") // The queue is searched for this very future.
   private void discard(CompletableFuture<Optional<Connection>> spare) {
     if (spares.remove(spare)) {
-      var unused = spare.thenAccept(opened -> opened.ifPresent(ParallelLogins::close));
+      var _ = spare.thenAccept(opened -> opened.ifPresent(ParallelLogins::close));
     }
   }
 

@@ -32,7 +32,7 @@ class LocalDeliveryIT {
   private final ShopService service =
       new ShopService(
           ShopService.application()
-              .initializers(initialized -> log.attach())
+              .initializers(_ -> log.attach())
               .properties(
                   "spring.datasource.url=" + TestApplications.newPostgresUrl(),
                   "lanekeeper.migrate=true",
@@ -68,7 +68,7 @@ class LocalDeliveryIT {
     awaitSent("ada");
     service
         .bean(TransactionTemplate.class)
-        .executeWithoutResult(status -> {
+        .executeWithoutResult(_ -> {
           JdbcTemplate jdbc = service.bean(JdbcTemplate.class);
           jdbc.update("update outbox set sent_at = null where message_group = 'ada'");
           jdbc.update("delete from outbox_sent where message_group = 'ada'");

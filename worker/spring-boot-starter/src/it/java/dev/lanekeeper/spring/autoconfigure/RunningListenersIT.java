@@ -44,7 +44,7 @@ class RunningListenersIT {
       new ShopService(
           TestApplications.withoutJpa(
                   StepOne.class, StepTwo.class, BadRelease.class, StrictOne.class, StrictTwo.class)
-              .initializers(initialized -> log.attach())
+              .initializers(_ -> log.attach())
               .properties(
                   "spring.datasource.url=" + TestApplications.newPostgresUrl(),
                   "lanekeeper.migrate=true",
@@ -56,7 +56,7 @@ class RunningListenersIT {
   private final JdbcTemplate jdbc = service.bean(JdbcTemplate.class);
 
   static class Scripted {
-    volatile ThrowingConsumer<MessageExt> script = message -> {};
+    volatile ThrowingConsumer<MessageExt> script = _ -> {};
 
     @LaneHandler
     void on(MessageExt message) {
@@ -86,7 +86,7 @@ class RunningListenersIT {
     CountDownLatch mayEnd = new CountDownLatch(1);
     List<String> events = new CopyOnWriteArrayList<>();
     service.bean(listener).script =
-        message -> {
+        _ -> {
           events.add("begin");
           mayEnd.await();
           events.add("end");
@@ -107,7 +107,7 @@ class RunningListenersIT {
   @Test
   void listenerThatOnlyFailsLeavesTheServiceReady() {
     service.bean(BadRelease.class).script =
-        message -> {
+        _ -> {
           throw new IOException("no column discount");
         };
 
@@ -178,10 +178,10 @@ class RunningListenersIT {
         new TransactionTemplate(service.bean(PlatformTransactionManager.class));
     separate.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
     service.bean(StepTwo.class).script =
-        message -> {
+        _ -> {
           if (log.linesWith("lock wait").isEmpty()) {
             jdbc.update("update stock set amount = 2");
-            separate.executeWithoutResult(status -> jdbc.update("update stock set amount = 3"));
+            separate.executeWithoutResult(_ -> jdbc.update("update stock set amount = 3"));
           }
         };
 

@@ -31,6 +31,7 @@ final class PayloadValidation {
   }
 
   /** Is loaded only if Bean Validation is on the class path. */
+  @SuppressWarnings("ReferenceEquality") // An equal object is not the payload.
   private static final class Jakarta {
     static boolean rejects(Throwable failure, Object payload) {
       return failure instanceof ConstraintViolationException invalid
@@ -40,7 +41,6 @@ final class PayloadValidation {
               .anyMatch(validated -> validated == payload || isIn(payload, validated));
     }
 
-    @SuppressWarnings("ReferenceEquality") // An equal object is not the payload.
     private static boolean isIn(Object payloads, Object validated) {
       return payloads instanceof List<?> list && list.stream().anyMatch(it -> it == validated);
     }

@@ -38,10 +38,7 @@ class LanekeeperLifecycleTest {
     Lanekeeper engine =
         Lanekeeper.builder(gone)
             .localDelivery(true)
-            .consumer(
-                "orders",
-                "billing",
-                consumer -> consumer.handler((message, handle) -> Optional.empty()))
+            .consumer("orders", "billing", consumer -> consumer.handler((_, _) -> Optional.empty()))
             .build();
     GenericApplicationContext context = new GenericApplicationContext();
     LanekeeperLifecycle lifecycle = new LanekeeperLifecycle(engine, context, true, true);

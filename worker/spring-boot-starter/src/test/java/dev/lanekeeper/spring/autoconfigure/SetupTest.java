@@ -219,7 +219,7 @@ class SetupTest {
       Map.of(
               new Object(),
               "has no handler",
-              (MessageListener) view -> ConsumeResult.SUCCESS,
+              (MessageListener) _ -> ConsumeResult.SUCCESS,
               "does not call consume(MessageView)",
               new SeparateTransaction(),
               "outside the message's transaction",
@@ -366,7 +366,7 @@ class SetupTest {
     Throwable failure = catchThrowable(() -> application.run().close());
     FailureAnalysis analysis =
         SpringFactoriesLoader.forDefaultResourceLocation()
-            .load(FailureAnalyzer.class, (type, name, needsArguments) -> {})
+            .load(FailureAnalyzer.class, (_, _, _) -> {})
             .stream()
             .filter(LanekeeperFailureAnalyzer.class::isInstance)
             .findFirst()

@@ -86,7 +86,7 @@ final class ShopService implements AutoCloseable {
   /** Sends one message for each type. Its body is {@code {"secret":"TYPE"}}. */
   void send(String topic, String customer, String... types) {
     bean(TransactionTemplate.class)
-        .executeWithoutResult(status -> {
+        .executeWithoutResult(_ -> {
           for (String type : types) {
             bean(OutboxTemplate.class).send(topic, customer, type, Map.of("secret", type));
           }

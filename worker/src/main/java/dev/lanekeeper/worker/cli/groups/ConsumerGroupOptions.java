@@ -85,7 +85,7 @@ public final class ConsumerGroupOptions {
   private TopicConsumer named(String name, List<TopicConsumer> known) {
     // A topic that has left the group's own name has its current rows under its further name.
     Optional<TopicConsumer> found =
-        known.stream().filter(each -> each.topic().equals(name)).reduce((earlier, later) -> later);
+        known.stream().filter(each -> each.topic().equals(name)).reduce((_, later) -> later);
     NotPossibleException.unless(
         found.isPresent() || hasOneName(known),
         "consumer group "
@@ -131,7 +131,7 @@ public final class ConsumerGroupOptions {
    * @throws NotPossibleException if there are several
    */
   public TopicConsumer onlyTopic(Jdbi jdbi) {
-    return topicWith(jdbi, "the consumer group " + consumerGroup, any -> true);
+    return topicWith(jdbi, "the consumer group " + consumerGroup, _ -> true);
   }
 
   /** Returns whether the consumer group was set explicitly. */

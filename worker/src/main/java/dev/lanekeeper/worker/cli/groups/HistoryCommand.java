@@ -81,7 +81,7 @@ public final class HistoryCommand extends ConsumerGroupCommand {
           // Without --topic, the report also finds a group in a topic that the consumer group
           // has left.
           Optional<String> topic =
-              Optional.of(key.topic()).filter(found -> groupOptions.hasExplicitTopic());
+              Optional.of(key.topic()).filter(_ -> groupOptions.hasExplicitTopic());
           return new HistoryReport(jdbi).of(key.consumerGroup(), topic, group, limit);
         });
     if (!history.isComplete()) {

@@ -120,7 +120,7 @@ public final class LocalHandler implements AutoCloseable {
         .forEach(warning -> command.commandLine().getErr().println("warning: " + warning.text()));
     announce(loaded.build(), workers.currentHandlers());
     confirmation.run();
-    handlers.sendThrough(new JdbcOutbox(database, leftToTheWorkers -> {}));
+    handlers.sendThrough(new JdbcOutbox(database, _ -> {}));
     MessageHandler handler = loaded.handler();
     ConsumerSettings settings = HttpProvider.withDefaults(topic.settings(), topic.handlerNames());
     ConsumerRules consumerRules =

@@ -29,6 +29,6 @@ final class PauseGroup extends ProgramCommand {
         StateAction.PAUSE::expecting,
         Optional.empty(),
         operator.operatorWithReason(),
-        (key, state) -> key + " is paused; new messages are held");
+        (key, _) -> key + " is paused; new messages are held");
   }
 }

@@ -17,6 +17,6 @@ final class ReopenGroup extends MessageGroupCommand {
 
   @Override
   public Integer call() throws Exception {
-    return execute(StateAction.REOPEN, operator.operator(), (key, state) -> key + " is open again");
+    return execute(StateAction.REOPEN, operator.operator(), (key, _) -> key + " is open again");
   }
 }

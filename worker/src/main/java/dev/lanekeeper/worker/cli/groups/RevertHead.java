@@ -25,6 +25,6 @@ final class RevertHead extends MessageGroupCommand {
     return execute(
         new RevertHeadAction(head.expected()),
         operator.operatorWithReason(),
-        (key, before) -> "the head of " + key + " has its original payload again");
+        (key, _) -> "the head of " + key + " has its original payload again");
   }
 }

@@ -78,7 +78,7 @@ final class EventRequest {
   /** Returns the trace headers of the current span, or else those of the message. */
   private static Map<String, String> trace(Message message) {
     Map<String, String> trace = new TreeMap<>(TraceContext.properties(Context.current()));
-    trace.computeIfPresent("tracestate", (name, state) -> isValidTraceState(state) ? state : null);
+    trace.computeIfPresent("tracestate", (_, state) -> isValidTraceState(state) ? state : null);
     return trace.isEmpty() ? messageTraceHeaders(message) : trace;
   }
 

@@ -64,7 +64,7 @@ final class HttpTransport implements AutoCloseable {
                             .setVersionPolicy(HttpVersionPolicy.FORCE_HTTP_1)
                             .build())
                     .build())
-            .setConnectionReuseStrategy((request, response, context) -> false)
+            .setConnectionReuseStrategy((_, _, _) -> false)
             .addExecInterceptorBefore(
                 ChainElement.MAIN_TRANSPORT.name(), "begin", HttpTransport::begin)
             .setContentDecoderMap(decoders())
@@ -107,7 +107,7 @@ final class HttpTransport implements AutoCloseable {
     request.addHeader("Connection", "close");
     HttpClientContext context = HttpClientContext.create();
     context.setAttribute(EXCHANGE, exchange);
-    var unused =
+    var _ =
         client.execute(
             new BasicRequestProducer(request, new BasicAsyncEntityProducer(body, null)),
             exchange,

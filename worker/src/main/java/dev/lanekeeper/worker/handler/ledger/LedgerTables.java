@@ -79,7 +79,7 @@ final class LedgerTables {
 
   Optional<LedgerOrder> findOrder(Handle handle, Message message, LedgerEntry entry) {
     return bind(handle.createQuery(FIND_ORDER), message, entry)
-        .map((row, context) ->
+        .map((row, _) ->
             new LedgerOrder(row.getString("status").equals("deleted"), row.getString("currency")))
         .findOne();
   }

@@ -103,7 +103,7 @@ public final class OutboxResync {
   }
 
   private static GroupComparison groupOf(OutboxEvent event, Map<String, GroupComparison> groups) {
-    return groups.computeIfAbsent(event.messageGroup(), name -> new GroupComparison());
+    return groups.computeIfAbsent(event.messageGroup(), _ -> new GroupComparison());
   }
 
   private Map<String, Long> counters(Handle handle) {

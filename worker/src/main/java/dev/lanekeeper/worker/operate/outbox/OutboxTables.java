@@ -130,7 +130,7 @@ public record OutboxTables(String topic) {
         .setFetchSize(FETCH_SIZE)
         .bind("topic", topic)
         .bind("since", Timestamp.from(since))
-        .map((row, context) ->
+        .map((row, _) ->
             Map.entry(
                 new OutboxEvent(
                     row.getString("message_group"),

@@ -55,8 +55,8 @@ class AddressPolicyTest {
 
   @Test
   void hostThatResolvesToAnyPrivateAddressIsRefused() {
-    assertRefusedAtStart("http://shop.example/", host -> addresses(PUBLIC, LOOPBACK));
-    assertRefusedAtStart("http://shop.example/", host -> addresses("10.1.2.3"));
+    assertRefusedAtStart("http://shop.example/", _ -> addresses(PUBLIC, LOOPBACK));
+    assertRefusedAtStart("http://shop.example/", _ -> addresses("10.1.2.3"));
   }
 
   private static void assertRefusedAtStart(String url, AddressPolicy.Resolver resolver) {
@@ -132,7 +132,7 @@ class AddressPolicyTest {
 
   private static AddressPolicy.Resolver resolvingInSequence(String... addresses) {
     Queue<String> left = new ConcurrentLinkedQueue<>(List.of(addresses));
-    return host -> addresses(left.remove());
+    return _ -> addresses(left.remove());
   }
 
   private static InetAddress[] addresses(String... addresses) throws UnknownHostException {

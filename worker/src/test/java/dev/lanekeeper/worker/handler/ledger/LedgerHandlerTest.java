@@ -104,7 +104,7 @@ class LedgerHandlerTest {
         .withHandle(handle ->
             handle
                 .createQuery("select status, balance, operations from ledger_order")
-                .map((row, context) ->
+                .map((row, _) ->
                     "%s %s, %d operations"
                         .formatted(row.getString(1), plain(row.getBigDecimal(2)), row.getInt(3)))
                 .one());

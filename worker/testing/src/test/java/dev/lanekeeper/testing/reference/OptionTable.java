@@ -34,8 +34,8 @@ public final class OptionTable {
         if (!option.hidden()
             && !COMMON_OPTIONS.contains(option.longestName())
             && !except.contains(option.longestName())) {
-          rows.computeIfAbsent(option.longestName(), name -> new LinkedHashMap<>())
-              .computeIfAbsent(row(option), row -> new ArrayList<>())
+          rows.computeIfAbsent(option.longestName(), _ -> new LinkedHashMap<>())
+              .computeIfAbsent(row(option), _ -> new ArrayList<>())
               .add(CommandTable.name(command));
         }
       }

@@ -103,7 +103,7 @@ class ExpiredMessagesIT {
   private static long counted(Handle handle, String pattern) {
     return handle
         .createQuery("show session status like '" + pattern + "'")
-        .map((row, context) -> row.getLong("Value"))
+        .map((row, _) -> row.getLong("Value"))
         .reduce(0L, Long::sum);
   }
 }

@@ -293,7 +293,7 @@ public final class MessageTransaction {
     try {
       // Throws if the connection is lost. After a failed commit, Druid passes neither of the next
       // two calls on to the driver.
-      var unused = connection.getAutoCommit();
+      var _ = connection.getAutoCommit();
       // A handler may have enabled auto-commit, in which mode JDBC does not allow a rollback.
       connection.setAutoCommit(false);
       handle.rollback();

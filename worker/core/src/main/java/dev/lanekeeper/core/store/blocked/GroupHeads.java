@@ -134,7 +134,7 @@ public final class GroupHeads {
   public Optional<HeldRow> head(Handle handle, GroupKey key, String reason) {
     return Columns.bindGroup(handle.createQuery(HEAD), key)
         .bind("why", reason)
-        .map((row, context) -> HeldRow.read(row))
+        .map((row, _) -> HeldRow.read(row))
         .findOne();
   }
 

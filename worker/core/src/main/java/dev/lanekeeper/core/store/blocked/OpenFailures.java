@@ -40,7 +40,7 @@ public record OpenFailures(OnExhausted onExhausted) {
   public boolean isOpen(Handle handle, GroupKey group, DedupKey message) {
     Query query = Columns.bindGroup(handle.createQuery(SELECT), group);
     return Columns.bindKey(query, group.consumerGroup(), message)
-        .map((row, context) -> {
+        .map((row, _) -> {
           GroupState state = GroupState.ofLabel(row.getString("state"));
           return state == GroupState.PARKED
               || (state != GroupState.PAUSED

@@ -45,7 +45,7 @@ public record CommitLosses(String consumerGroup) {
     return handle
         .createQuery(SELECT)
         .bind("consumer_group", consumerGroup)
-        .map((row, context) ->
+        .map((row, _) ->
             new CommitLoss(
                 row.getString("topic"),
                 LossCause.ofLabel(row.getString("cause")),

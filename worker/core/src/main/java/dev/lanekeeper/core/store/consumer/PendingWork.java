@@ -94,7 +94,7 @@ public final class PendingWork {
         .bindList("consumer_groups", consumerGroups)
         .bindList("ids", ids)
         .bind("limit", ids.size())
-        .map((row, context) -> Map.entry(row.getString("id"), read(row)))
+        .map((row, _) -> Map.entry(row.getString("id"), read(row)))
         .collectToMap(Map.Entry::getKey, Map.Entry::getValue);
   }
 

@@ -159,7 +159,7 @@ public final class WorkerRows {
     return handle
         .createQuery(LAST_HANDLERS)
         .bind("consumer_group", consumerGroup)
-        .map((row, context) -> readHandlers(consumerGroup, row))
+        .map((row, _) -> readHandlers(consumerGroup, row))
         .findOne()
         .orElse(HandlerBuild.named(List.of()));
   }
@@ -209,7 +209,7 @@ public final class WorkerRows {
         .createQuery(LIST)
         .bind("id", id)
         .bind("consumer_group", consumerGroup)
-        .map((row, context) -> read(consumerGroup, row))
+        .map((row, _) -> read(consumerGroup, row))
         .list();
   }
 

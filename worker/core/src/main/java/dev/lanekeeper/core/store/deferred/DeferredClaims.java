@@ -46,7 +46,7 @@ public record DeferredClaims(String consumerGroup, String owner) {
         .list(
             handle,
             DEFERRED_GROUP,
-            (row, context) ->
+            (row, _) ->
                 new GroupKey(
                     consumerGroup, row.getString("topic"), row.getString("message_group")));
   }

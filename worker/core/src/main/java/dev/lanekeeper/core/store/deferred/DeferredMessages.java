@@ -164,7 +164,7 @@ public final class DeferredMessages {
     List<Size> sizes =
         Columns.bindGroup(handle.createQuery(FIRST_SIZES), key)
             .define("limit", maxMessages)
-            .map((row, context) -> new Size(row.getLong("position"), row.getInt("body_size")))
+            .map((row, _) -> new Size(row.getLong("position"), row.getInt("body_size")))
             .list();
     int count = 0;
     for (long bytes = 0; count < sizes.size() && bytes < maxBytes; count++) {
@@ -174,7 +174,7 @@ public final class DeferredMessages {
         ? List.of()
         : Columns.bindGroup(handle.createQuery(READ_UP_TO), key)
             .bind("position", sizes.get(count - 1).position())
-            .map((row, context) -> read(row))
+            .map((row, _) -> read(row))
             .list();
   }
 
@@ -192,7 +192,7 @@ public final class DeferredMessages {
   public Map<String, Extent> extents(Handle handle, List<GroupKey> keys) {
     return EXTENTS
         .ofGroups(handle, keys)
-        .map((row, context) ->
+        .map((row, _) ->
             Map.entry(
                 row.getString("message_group"),
                 new Extent(
@@ -244,7 +244,7 @@ public final class DeferredMessages {
     return handle
         .createQuery(GROUPS)
         .bind("consumer_group", consumerGroup)
-        .map((row, context) ->
+        .map((row, _) ->
             new DeferredGroup(
                 new GroupKey(consumerGroup, row.getString("topic"), row.getString("message_group")),
                 row.getInt("messages"),

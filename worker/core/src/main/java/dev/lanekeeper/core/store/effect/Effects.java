@@ -268,7 +268,7 @@ public final class Effects {
   }
 
   private static Optional<Effect> query(Handle handle, String sql, EffectKey key) {
-    return bind(handle.createQuery(sql), key).map((row, context) -> Effect.read(row)).findOne();
+    return bind(handle.createQuery(sql), key).map((row, _) -> Effect.read(row)).findOne();
   }
 
   private static <S extends SqlStatement<S>> S bind(S statement, EffectKey key) {

@@ -182,7 +182,7 @@ public final class GroupHistory {
     List<Newest> found =
         NEWEST
             .ofGroups(handle, entries.stream().map(Entry::group).toList())
-            .map((row, context) -> {
+            .map((row, _) -> {
               Entry entry = requireNonNull(added.get(row.getString("message_group")));
               return new Newest(
                   entry, row.getLong("number"), row.getInt("row_count"), entry.repeats(row));

@@ -200,7 +200,7 @@ public final class MessageGroups {
 
     return LOCK_ALL
         .ofGroups(handle, keys)
-        .map((row, context) -> Map.entry(row.getString("name"), group(row)))
+        .map((row, _) -> Map.entry(row.getString("name"), group(row)))
         .collectToMap(Map.Entry::getKey, Map.Entry::getValue);
   }
 
@@ -250,8 +250,7 @@ public final class MessageGroups {
    * database's clock.
    */
   public List<GroupKey> waitingLongerThan(Handle handle, String consumerGroup, Duration time) {
-    Instant now =
-        handle.createQuery(NOW).map((row, context) -> row.getTimestamp(1).toInstant()).one();
+    Instant now = handle.createQuery(NOW).map((row, _) -> row.getTimestamp(1).toInstant()).one();
     return groups(
         handle.createQuery(WAITING_SINCE).bind("since", Timestamp.from(now.minus(time))),
         consumerGroup);
@@ -261,12 +260,12 @@ public final class MessageGroups {
   public static List<GroupKey> groups(Query query, String consumerGroup) {
     return query
         .bind("consumer_group", consumerGroup)
-        .map((row, context) -> new GroupKey(consumerGroup, row.getString(1), row.getString(2)))
+        .map((row, _) -> new GroupKey(consumerGroup, row.getString(1), row.getString(2)))
         .list();
   }
 
   private static Optional<MessageGroup> query(Query query, GroupKey key) {
-    return Columns.bindGroup(query, key).map((row, context) -> group(row)).findOne();
+    return Columns.bindGroup(query, key).map((row, _) -> group(row)).findOne();
   }
 
   private static MessageGroup group(ResultSet row) throws SQLException {

@@ -75,7 +75,7 @@ public record RestartedSequence(Handle handle, GroupKey key) {
         .execute();
     return Columns.bindGroup(handle.createQuery(LOWEST_REUSED), key)
         .bind("last_sequence", lastSequence)
-        .map((row, context) -> Columns.optionalLong(row, "lowest"))
+        .map((row, _) -> Columns.optionalLong(row, "lowest"))
         .one();
   }
 }

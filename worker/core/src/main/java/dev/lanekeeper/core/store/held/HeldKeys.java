@@ -129,7 +129,7 @@ public final class HeldKeys {
   public Optional<HeldRow> find(Handle handle, GroupKey key, long position) {
     return Columns.bindGroup(handle.createQuery(FIND), key)
         .bind("position", position)
-        .map((row, context) -> HeldRow.read(row))
+        .map((row, _) -> HeldRow.read(row))
         .findOne();
   }
 

@@ -202,7 +202,7 @@ public final class HeldMessages {
     return Columns.bindGroup(handle.createQuery(FIND), key)
         .bind("source", dedupKey.source())
         .bind("event_id", dedupKey.id())
-        .map((row, context) -> HeldRow.message(row))
+        .map((row, _) -> HeldRow.message(row))
         .list();
   }
 
@@ -229,7 +229,7 @@ public final class HeldMessages {
   public Optional<HeldRow> next(Handle handle, GroupKey key, long lastSequence) {
     return Columns.bindGroup(handle.createQuery(NEXT), key)
         .bind("next_sequence", lastSequence + 1)
-        .map((row, context) -> HeldRow.read(row))
+        .map((row, _) -> HeldRow.read(row))
         .findOne();
   }
 

@@ -141,7 +141,7 @@ public record Attempts(IncomingMessage message) {
 
   public Recorded read(Handle handle) {
     return bind(handle.createQuery(message.isHeld() ? READ_HELD : READ))
-        .map((row, context) ->
+        .map((row, _) ->
             new Recorded(
                 row.getInt("started"),
                 Optional.ofNullable(row.getString("last_error")),

@@ -134,7 +134,7 @@ public final class Inbox {
 
   public Optional<KnownMessage> find(Handle handle, String consumerGroup, DedupKey dedupKey) {
     return Columns.bindKey(handle.createQuery(FIND), consumerGroup, dedupKey)
-        .map((row, context) -> KnownMessage.settled(row))
+        .map((row, _) -> KnownMessage.settled(row))
         .findOne();
   }
 
@@ -148,7 +148,7 @@ public final class Inbox {
   public Optional<KnownMessage> findBySequence(Handle handle, GroupKey key, long sequence) {
     return Columns.bindGroup(handle.createQuery(FIND_BY_SEQUENCE), key)
         .bind("sequence", sequence)
-        .map((row, context) -> KnownMessage.settled(row))
+        .map((row, _) -> KnownMessage.settled(row))
         .findOne();
   }
 
@@ -192,7 +192,7 @@ public final class Inbox {
                 .bind("source", source)
                 .reduceResultSet(
                     known,
-                    (found, row, context) -> {
+                    (found, row, _) -> {
                       DedupKey key = new DedupKey(source, row.getString("event_id"));
                       Long attemptId = attemptIds.get(key);
                       if (attemptId != null && attemptId != row.getLong("attempt_id")) {

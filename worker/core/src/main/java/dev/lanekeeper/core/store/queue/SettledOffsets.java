@@ -140,8 +140,7 @@ public record SettledOffsets(String consumerGroup, String topic) {
         .createQuery(SELECT)
         .bind("consumer_group", consumerGroup)
         .bind("topic", topic)
-        .map((row, context) ->
-            new QueueOffset(row.getString("queue_name"), row.getLong("queue_offset")))
+        .map((row, _) -> new QueueOffset(row.getString("queue_name"), row.getLong("queue_offset")))
         .set();
   }
 

@@ -84,7 +84,7 @@ public record UnorderedMessages(String consumerGroup, String topic) {
   public List<Entry> first(Handle handle, QueueKey queue) {
     return queue
         .bind(handle.createQuery(FIRST), consumerGroup, topic)
-        .map((row, context) ->
+        .map((row, _) ->
             new Entry(
                 queue,
                 row.getLong("queue_offset"),

@@ -146,8 +146,7 @@ record ExpiredRows(String consumerGroup, Retention retention, Instant now) {
   /** Returns how long ago the oldest row has expired, or zero. */
   Duration lag(Handle handle, Kind kind) {
     return query(handle, kind, 1)
-        .map(
-            (row, context) -> Duration.between(row.getTimestamp("since").toInstant(), cutoff(kind)))
+        .map((row, _) -> Duration.between(row.getTimestamp("since").toInstant(), cutoff(kind)))
         .findOne()
         .orElse(Duration.ZERO);
   }

@@ -58,7 +58,7 @@ public record Column<T>(String name, Kind kind, Function<T, @Nullable Object> va
 
   /** Returns the value of one row. It is computed only if the statement has the parameter. */
   public Argument argument(T row) {
-    return (position, statement, context) -> set(statement, position, row);
+    return (position, statement, _) -> set(statement, position, row);
   }
 
   /** Sets a parameter. For {@code setObject}, MariaDB's driver would search all its codecs. */
@@ -87,7 +87,7 @@ public record Column<T>(String name, Kind kind, Function<T, @Nullable Object> va
 
   /** Returns the values of all rows as one PostgreSQL array. */
   Argument array(List<T> rows) {
-    return (position, statement, context) -> setArray(statement, position, rows);
+    return (position, statement, _) -> setArray(statement, position, rows);
   }
 
   void setArray(PreparedStatement statement, int position, List<T> rows) throws SQLException {

@@ -147,7 +147,7 @@ final class MariaDbDialect implements Dialect {
   public ServerState serverState(Handle handle) {
     return handle
         .createQuery("select " + clock() + ", @@global.read_only")
-        .map((row, context) ->
+        .map((row, _) ->
             new ServerState(row.getTimestamp(1).toInstant(), isReadOnly(row.getString(2))))
         .one();
   }
@@ -373,8 +373,7 @@ final class MariaDbDialect implements Dialect {
 
   @Override
   public List<Problem> connectionProblems(Handle handle, int poolSize) {
-    long used =
-        handle.createQuery(USED_CONNECTIONS).map((row, context) -> row.getLong("Value")).one();
+    long used = handle.createQuery(USED_CONNECTIONS).map((row, _) -> row.getLong("Value")).one();
     long free =
         // Count the current connection as free, because the required poolSize already includes it.
         Long.parseLong(text(handle, "@@max_connections")) - used + 1;

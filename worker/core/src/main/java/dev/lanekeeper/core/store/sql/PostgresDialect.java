@@ -180,7 +180,7 @@ final class PostgresDialect implements Dialect {
   public ServerState serverState(Handle handle) {
     return handle
         .createQuery("select " + clock() + ", pg_is_in_recovery()")
-        .map((row, context) -> new ServerState(row.getTimestamp(1).toInstant(), row.getBoolean(2)))
+        .map((row, _) -> new ServerState(row.getTimestamp(1).toInstant(), row.getBoolean(2)))
         .one();
   }
 

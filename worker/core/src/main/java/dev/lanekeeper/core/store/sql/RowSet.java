@@ -86,7 +86,7 @@ public final class RowSet<T> {
     if (rows.isEmpty()) {
       return 0;
     }
-    String sql = withArrays.computeIfAbsent(template, missing -> sql(template, unnest(dialect)));
+    String sql = withArrays.computeIfAbsent(template, _ -> sql(template, unnest(dialect)));
     return DirectBinding.execute(
         handle.createUpdate(sql),
         statement -> {
@@ -112,7 +112,7 @@ public final class RowSet<T> {
         update
             .getConfig(SqlStatements.class)
             .getTemplateEngine()
-            .render("(" + values(dialect, column -> "?") + ")", update.getContext());
+            .render("(" + values(dialect, _ -> "?") + ")", update.getContext());
     update.define("rows", String.join(", ", Collections.nCopies(rows.size(), oneRow)));
     return DirectBinding.execute(
         update,

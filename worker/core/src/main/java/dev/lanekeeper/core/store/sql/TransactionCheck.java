@@ -35,7 +35,7 @@ public enum TransactionCheck {
       return () ->
           (isMarked && PostgresStatus.isInMarkedTransaction(handle.getConnection()))
               || Columns.bindAttempt(handle.createQuery(WRITTEN_BY_THIS_TRANSACTION), message)
-                  .map((row, context) -> row.getBoolean(1))
+                  .map((row, _) -> row.getBoolean(1))
                   .findOne()
                   .orElse(false);
     }

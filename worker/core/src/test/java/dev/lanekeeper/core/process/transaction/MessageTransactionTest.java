@@ -90,7 +90,7 @@ class MessageTransactionTest {
       Connection provided =
           Proxies.proxy(
               Connection.class,
-              (proxy, method, arguments) ->
+              (_, method, arguments) ->
                   switch (method.getName()) {
                     case "isWrapperFor" -> arguments[0] == LateVerification.class;
                     case "unwrap" -> framework;
@@ -106,7 +106,7 @@ class MessageTransactionTest {
           Jdbi.create(provided),
           transaction -> {
             transaction.runHandlers(
-                TransactionCheck.SAVEPOINT, message, handle -> hasRun.set(true), failure -> {});
+                TransactionCheck.SAVEPOINT, message, _ -> hasRun.set(true), _ -> {});
             return true;
           });
 
@@ -127,7 +127,7 @@ class MessageTransactionTest {
           catchThrowable(() ->
               MessageTransaction.call(
                   Jdbi.create(connection),
-                  transaction -> {
+                  _ -> {
                     throw new SQLException(error, "XX000");
                   }));
 

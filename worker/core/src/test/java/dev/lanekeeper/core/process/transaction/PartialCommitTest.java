@@ -30,7 +30,7 @@ class PartialCommitTest {
 
   PartialCommitTest(DatabaseProduct product) {
     fixture = new ProcessingFixture(product, OnExhausted.SKIP, FirstSequence.ONE);
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((_, handle) -> {
       handle.getConnection().unwrap(Connection.class).commit();
       throw new IllegalStateException("the second half failed");
     });
@@ -73,7 +73,7 @@ class PartialCommitTest {
     RawMessage raw = unsequenced("A", "x");
     try (ProcessingFixture other =
         new ProcessingFixture(product, TestDatabases.settings(fixture.url()))) {
-      fixture.handlerDoes((message, handle) -> {
+      fixture.handlerDoes((_, handle) -> {
         handle.execute("rollback");
         other.process(raw);
         return Optional.empty();

@@ -37,7 +37,7 @@ class RefusedRollbackTest {
   private static Connection pooledWithoutRollback(Connection physical) {
     return Proxies.proxy(
         Connection.class,
-        (proxy, method, arguments) ->
+        (_, method, arguments) ->
             switch (method.getName()) {
               case "rollback" -> throw new SQLException("a result is still active");
               case "close" -> null;

@@ -162,7 +162,7 @@ class UnorderedReplayTest {
   void slowGroupDoesNotDelayLaterUnorderedDeliveriesOfOtherGroups() throws Exception {
     CountDownLatch release = new CountDownLatch(1);
     try (Workers workers = new Workers(DatabaseProduct.POSTGRESQL)) {
-      workers.fixture.handlerDoes((message, handle) -> {
+      workers.fixture.handlerDoes((message, _) -> {
         if (message.messageGroup().equals("slow")) {
           release.await();
         }

@@ -28,7 +28,7 @@ class OldEffectsTest {
 
   OldEffectsTest(DatabaseProduct product) {
     fixture = new ProcessingFixture(product, OnExhausted.PARK, FirstSequence.ONE);
-    EffectHandler handler = (message, key) -> Optional.of("called");
+    EffectHandler handler = (_, _) -> Optional.of("called");
     fixture.useEffectHandler(handler, OnUnknownEffect.PARK);
   }
 

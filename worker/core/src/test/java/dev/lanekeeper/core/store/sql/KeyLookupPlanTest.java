@@ -91,7 +91,7 @@ class KeyLookupPlanTest {
   private static Map<String, Long> countScans(Handle handle) {
     return handle
         .createQuery(COUNT_SCANS)
-        .map((row, context) -> Map.entry(row.getString(1), row.getLong(2)))
+        .map((row, _) -> Map.entry(row.getString(1), row.getLong(2)))
         .collectToMap(Map.Entry::getKey, Map.Entry::getValue);
   }
 }

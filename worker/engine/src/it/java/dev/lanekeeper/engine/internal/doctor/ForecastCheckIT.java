@@ -83,7 +83,7 @@ class ForecastCheckIT {
 
   private void applyOrders(BiFunction<String, Integer, RawMessage> message) throws SQLException {
     assertThat(finding(Map.of())).contains("0 messages a day").doesNotContain("saves");
-    fixture.useBatchHandler((messages, handle) -> {});
+    fixture.useBatchHandler((_, _) -> {});
     for (int step : List.of(1, 2, 3, 4)) {
       fixture.applyTogether(
           IntStream.range(0, 500)
@@ -94,7 +94,7 @@ class ForecastCheckIT {
         .database()
         .jdbi()
         .useTransaction(handle -> {
-          new JdbcOutbox(fixture.database(), topic -> {}).send(handle, "events", "A", "t", "{}");
+          new JdbcOutbox(fixture.database(), _ -> {}).send(handle, "events", "A", "t", "{}");
           handle.execute("update outbox set sent_at = current_timestamp");
           handle.execute("update inbox set settled_at = settled_at - interval '12' hour");
         });

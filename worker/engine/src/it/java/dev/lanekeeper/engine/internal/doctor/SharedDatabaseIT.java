@@ -51,7 +51,7 @@ class SharedDatabaseIT {
     int applied =
         IntStream.range(0, 4)
             .parallel()
-            .map(process -> {
+            .map(_ -> {
               try (Database database = open(url, "own")) {
                 return new Schema(database).migrate();
               }

@@ -53,10 +53,10 @@ class EngineStopIT {
           engine(
               Proxies.proxy(
                   DataSource.class,
-                  (proxy, method, arguments) -> {
+                  (_, method, arguments) -> {
                     if (method.getName().equals("getConnection")) {
                       hanging.complete(true);
-                      var unused = isInterruptible ? released.get() : released.join();
+                      var _ = isInterruptible ? released.get() : released.join();
                     }
                     return Proxies.call(database.dataSource(), method, arguments);
                   }));
@@ -80,7 +80,7 @@ class EngineStopIT {
         .localDelivery(true)
         .set("db-pool-size", 8)
         .set("drain-timeout", DRAIN_TIMEOUT)
-        .consumer("orders", "billing", consumer -> consumer.handler((message, handle) -> hang()))
+        .consumer("orders", "billing", consumer -> consumer.handler((_, _) -> hang()))
         .build();
   }
 
@@ -96,7 +96,7 @@ class EngineStopIT {
         Proxy.newProxyInstance(
             getClass().getClassLoader(),
             new Class<?>[] {DataSource.class},
-            (proxy, method, arguments) -> {
+            (_, method, arguments) -> {
               if (hanging.isDone()
                   && Thread.currentThread().getName().matches(".*(-job-|relay).*")) {
                 released.join();

@@ -41,8 +41,7 @@ class OtherClientVersionIT {
     public static void build() {
       Lanekeeper.builder(new JdbcDataSource())
           .broker(ClientConfiguration.newBuilder().setEndpoints("proxy.invalid:8081").build())
-          .consumer(
-              "shop", "points", consumer -> consumer.handler((message, handle) -> Optional.empty()))
+          .consumer("shop", "points", consumer -> consumer.handler((_, _) -> Optional.empty()))
           .build()
           .close();
     }

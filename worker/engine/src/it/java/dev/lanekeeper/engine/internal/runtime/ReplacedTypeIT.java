@@ -80,7 +80,7 @@ class ReplacedTypeIT {
   private void assertSurvivesMigration(HandleConsumer<SQLException> insert) {
     Jdbi owner = Jdbi.create(fixture.url());
     owner.useHandle(handle -> handle.execute(SET_UP));
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((_, handle) -> {
       insert.useHandle(handle);
       return Optional.empty();
     });

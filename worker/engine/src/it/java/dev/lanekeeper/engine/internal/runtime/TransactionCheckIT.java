@@ -75,7 +75,7 @@ class TransactionCheckIT {
     DatabaseMetaData driver =
         Proxies.proxy(
             DatabaseMetaData.class,
-            (proxy, method, arguments) ->
+            (_, method, arguments) ->
                 switch (method.getName()) {
                   case "getDriverName" -> "MySQL Connector/J";
                   case "getDriverMajorVersion" -> 8;
@@ -84,7 +84,7 @@ class TransactionCheckIT {
                 });
     return Proxies.proxy(
         Connection.class,
-        (proxy, method, arguments) ->
+        (_, method, arguments) ->
             switch (method.getName()) {
               case "getMetaData" -> driver;
               case "releaseSavepoint" -> null;

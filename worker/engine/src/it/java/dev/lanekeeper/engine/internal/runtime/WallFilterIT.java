@@ -222,7 +222,7 @@ class WallFilterIT {
         .transactions(new PoolTransactions(pool.dataSource()))
         .set("schema", "wall_" + UUID.randomUUID().toString().substring(0, 8))
         .set("session-time-zone", "+08:00")
-        .consumer("shop", "points", points -> points.handler((message, handle) -> Optional.empty()))
+        .consumer("shop", "points", points -> points.handler((_, _) -> Optional.empty()))
         .build();
   }
 

@@ -191,7 +191,7 @@ public abstract class BrokerContract {
     private final AtomicInteger calls = new AtomicInteger();
 
     CompletableFuture<MessageView> delivery(int number) {
-      return deliveries.computeIfAbsent(number, added -> new CompletableFuture<>());
+      return deliveries.computeIfAbsent(number, _ -> new CompletableFuture<>());
     }
 
     @Override

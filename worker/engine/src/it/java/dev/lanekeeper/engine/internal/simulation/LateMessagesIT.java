@@ -48,7 +48,7 @@ class LateMessagesIT {
           simulation.hasNameServer = hasNameServer;
           simulation.producerClockError = Duration.ofHours(1);
           simulation.start(false);
-          IntStream.range(0, 38).forEach(i -> simulation.send("slow", 0, 10));
+          IntStream.range(0, 38).forEach(_ -> simulation.send("slow", 0, 10));
 
           simulation.pass(PAST_THE_LIMIT);
 
@@ -90,7 +90,7 @@ class LateMessagesIT {
         simulation -> {
           simulation.hasNameServer = hasNameServer;
           simulation.producerClockError = Duration.ofHours(1);
-          IntStream.range(0, 12).forEach(i -> simulation.send("slow", 0, 10));
+          IntStream.range(0, 12).forEach(_ -> simulation.send("slow", 0, 10));
           simulation.pass(Duration.ofSeconds(270));
           simulation.start(false);
 
@@ -136,7 +136,7 @@ class LateMessagesIT {
         folder,
         setup(Mode.SIMPLE, 1, Map.of()),
         simulation -> {
-          IntStream.range(0, 12).forEach(i -> simulation.send("slow", 0, 10));
+          IntStream.range(0, 12).forEach(_ -> simulation.send("slow", 0, 10));
           simulation.pass(Duration.ofSeconds(270));
           SimulatedWorker worker = simulation.start(false);
           worker.client.isNameServerDown = true;
@@ -157,7 +157,7 @@ class LateMessagesIT {
           simulation.producerClockError = Duration.ofHours(-1);
           simulation.send("early");
           simulation.pass(Duration.ofSeconds(210));
-          IntStream.range(0, 11).forEach(i -> simulation.send("slow", 0, 10));
+          IntStream.range(0, 11).forEach(_ -> simulation.send("slow", 0, 10));
           simulation.start(false);
 
           simulation.pass(Duration.ofSeconds(105));
@@ -207,7 +207,7 @@ class LateMessagesIT {
           IntStream.range(0, 16).forEach(i -> simulation.send(SimulatedWorker.BROKEN + i));
           simulation.pass(Duration.ofSeconds(20));
           simulation.start(false);
-          IntStream.range(0, 4).forEach(i -> simulation.send("slow", 0, 5));
+          IntStream.range(0, 4).forEach(_ -> simulation.send("slow", 0, 5));
           simulation.pass(Duration.ofSeconds(40));
           simulation.broker.send("slow", "last", MemoryBroker.UNWANTED, "{}", Instant.EPOCH);
 

@@ -42,7 +42,7 @@ class MemoryBrokerIT extends BrokerContract {
 
   @Override
   protected <T> T resultOf(CompletableFuture<T> call) {
-    var unused = call.orTimeout(1, TimeUnit.MINUTES);
+    var _ = call.orTimeout(1, TimeUnit.MINUTES);
     while (!call.isDone()) {
       now.addAndGet(TimeUnit.SECONDS.toNanos(1));
       client.openPolls().forEach(MemoryClient.Poll::answer);

@@ -45,7 +45,7 @@ final class MemoryClient implements Backlog {
     SimpleConsumer consumer =
         Proxies.proxy(
             SimpleConsumer.class,
-            (proxy, method, arguments) ->
+            (_, method, arguments) ->
                 switch (method.getName()) {
                   case "receiveAsync" ->
                       receive(budget, (Integer) arguments[0], (Duration) arguments[1]);
@@ -134,8 +134,7 @@ final class MemoryClient implements Backlog {
       this.endsAt = nanoTime.getAsLong() + ReceiveSettings.LONG_POLL.toNanos();
       this.reservation = budget.reserve(max);
       // A step outlasts the reservation, which the budget would end in real time.
-      var unused =
-          reservation.thenAccept(granted -> granted.ifPresent(ReceiveBudget.Reservation::end));
+      var _ = reservation.thenAccept(granted -> granted.ifPresent(ReceiveBudget.Reservation::end));
     }
 
     /** Ends the call if there are messages, if its time is over, or if it got no memory. */

@@ -44,16 +44,16 @@ final class MemoryPushClient implements PushClient {
 
   private void receive(Integer queue, Call call) {
     idleQueues.remove(queue);
-    var unused =
+    var _ =
         connection
             .receive(budget, call.size(), BrokerContract.LEASE)
-            .whenComplete((shipment, failure) -> {
+            .whenComplete((_, failure) -> {
               if (failure != null) {
                 call.failed(failure);
               }
             })
             .thenCompose(call::received)
-            .whenComplete((done, failure) -> idleQueues.add(queue));
+            .whenComplete((_, _) -> idleQueues.add(queue));
   }
 
   @Override
@@ -77,7 +77,7 @@ final class MemoryPushClient implements PushClient {
       isClosing = true;
     }
     for (int i = 0; i < broker.queues(); i++) {
-      var unused = Uninterruptibles.takeUninterruptibly(idleQueues);
+      var _ = Uninterruptibles.takeUninterruptibly(idleQueues);
     }
     listener.awaitAnswers();
   }

@@ -138,7 +138,7 @@ final class ShiftedDatabase implements AutoCloseable {
       AtomicBoolean isReturned = new AtomicBoolean();
       return Proxies.proxy(
           Connection.class,
-          (proxy, method, arguments) -> {
+          (_, method, arguments) -> {
             if (method.getName().equals("close")) {
               if (!isReturned.getAndSet(true) && !physical.isClosed()) {
                 idle.push(physical);

@@ -69,7 +69,7 @@ final class SimulatedWorker {
                     Setup.RECEIVE_BYTES,
                     client::simple,
                     client::push,
-                    Optional.<Backlog>of(client).filter(backlog -> simulation.hasNameServer)))
+                    Optional.<Backlog>of(client).filter(_ -> simulation.hasNameServer)))
             .meterRegistry(registry)
             .set("mode", mode.label())
             .broker(ClientConfiguration.newBuilder().setEndpoints("127.0.0.1:1").build())

@@ -168,7 +168,7 @@ final class Simulation implements AutoCloseable {
 
   /** Sends an event with a body of about this size, for which the handler needs this time. */
   String send(String group, int bytes, int seconds) {
-    List<String> ids = sent.computeIfAbsent(group, added -> new ArrayList<>());
+    List<String> ids = sent.computeIfAbsent(group, _ -> new ArrayList<>());
     String id = group + "#" + ids.size();
     ids.add(id);
     bodies.put(id, "{\"seconds\": " + seconds + " ".repeat(bytes) + "}");

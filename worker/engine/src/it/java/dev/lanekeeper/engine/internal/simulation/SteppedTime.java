@@ -54,7 +54,7 @@ final class SteppedTime implements TimeSource {
     SteppedTimer() {
       super(
           1,
-          task -> {
+          _ -> {
             throw new UnsupportedOperationException("this task would run in real time");
           });
     }

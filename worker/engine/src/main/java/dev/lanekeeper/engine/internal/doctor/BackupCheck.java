@@ -26,7 +26,7 @@ record BackupCheck(SqlDatabase database) implements Check {
   public List<Finding> examine() {
     return database
         .schema()
-        .filter(schema -> database.product() == DatabaseProduct.MARIADB)
+        .filter(_ -> database.product() == DatabaseProduct.MARIADB)
         .flatMap(schema -> database.reading().withHandle(handle -> examine(handle, schema)))
         .stream()
         .toList();

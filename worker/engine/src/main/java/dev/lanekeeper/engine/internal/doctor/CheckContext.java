@@ -77,7 +77,7 @@ public record CheckContext(
 
   /** Returns how late the broker may redeliver a message; empty if old rows are never deleted. */
   Optional<Duration> redeliveryHorizon() {
-    return retention.map(checked -> settings.get(CoreSettings.REDELIVERY_HORIZON));
+    return retention.map(_ -> settings.get(CoreSettings.REDELIVERY_HORIZON));
   }
 
   /** Returns the consumer group, as RocketMQ knows it. */

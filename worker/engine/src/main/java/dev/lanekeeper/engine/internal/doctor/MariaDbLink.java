@@ -37,7 +37,7 @@ record MariaDbLink(Handle handle) {
   boolean usesTls() {
     return handle
         .select("show session status like 'Ssl_cipher'")
-        .map((row, context) -> row.getString("Value"))
+        .map((row, _) -> row.getString("Value"))
         .findOne()
         .filter(cipher -> !cipher.isEmpty())
         .isPresent();

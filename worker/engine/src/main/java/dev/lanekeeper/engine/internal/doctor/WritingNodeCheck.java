@@ -78,7 +78,7 @@ record WritingNodeCheck(SqlDatabase database) implements Check {
     List<Map.Entry<String, String>> variables =
         handle
             .select(CLUSTER_VARIABLES)
-            .map((row, context) -> Map.entry(row.getString(1), row.getString(2)))
+            .map((row, _) -> Map.entry(row.getString(1), row.getString(2)))
             .list();
     if (variables.contains(Map.entry("wsrep_on", "ON"))) {
       return Optional.of("a Galera cluster");

@@ -92,7 +92,7 @@ public record ConsumerStatus(
 
   /** Returns the groups with the most deferred messages, in descending order. */
   public List<DeferredGroup> hotGroups() {
-    return hotGroups(group -> false);
+    return hotGroups(_ -> false);
   }
 
   /** Like {@link #hotGroups()}, but failing groups come first, however few messages they have. */
@@ -126,8 +126,8 @@ public record ConsumerStatus(
             parkedGroups().stream(),
             RunningHandlers.of(workersWithRecentHeartbeat()).condition().stream(),
             stuckOutbox(outbox).stream(),
-            pause.map(current -> paused()).stream(),
-            longestWait.condition().filter(late -> pause.isEmpty()).stream())
+            pause.map(_ -> paused()).stream(),
+            longestWait.condition().filter(_ -> pause.isEmpty()).stream())
         .flatMap(Function.identity())
         .forEach(condition -> byKind.putIfAbsent(condition.kind(), condition));
     return byKind.isEmpty() ? List.of(withoutFindings()) : List.copyOf(byKind.values());

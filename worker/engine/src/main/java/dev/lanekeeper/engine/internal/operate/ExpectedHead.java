@@ -16,7 +16,7 @@ import java.util.Locale;
 @FunctionalInterface
 public interface ExpectedHead {
   /** Accepts any head, or none. */
-  ExpectedHead ANY = (group, action) -> {};
+  ExpectedHead ANY = (_, _) -> {};
 
   /** Throws a {@link NotPossibleException} if the group has another head. */
   void check(LockedGroup group, Action action);
@@ -39,7 +39,7 @@ public interface ExpectedHead {
 
   /** Expects the event and the payload that a page has shown, given as their {@link #identity}. */
   static ExpectedHead shown(String identity) {
-    return (group, action) ->
+    return (group, _) ->
         NotPossibleException.unless(
             identity(group.head().message()).equals(identity),
             "the first message of "
@@ -51,7 +51,7 @@ public interface ExpectedHead {
    * Expects the head of a selected group, without a further attempt that could change its error.
    */
   static ExpectedHead selected(BlockedGroup selected) {
-    return (group, action) ->
+    return (group, _) ->
         NotPossibleException.unless(
             new GroupHeads()
                 .blocked(group.handle(), group.key())

@@ -51,7 +51,7 @@ public sealed interface OperatorAction<R>
    */
   record AllowedStates(Predicate<GroupState> states, String refusal) {
 
-    static final AllowedStates ANY = new AllowedStates(state -> true, "");
+    static final AllowedStates ANY = new AllowedStates(_ -> true, "");
     static final AllowedStates PARKED =
         new AllowedStates(
             GroupAction.UNPARK::isPossibleIn, ", not parked; it has no head to act on");

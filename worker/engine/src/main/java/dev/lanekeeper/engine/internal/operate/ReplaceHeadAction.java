@@ -21,7 +21,7 @@ public record ReplaceHeadAction(
   private static final HeldMessages HELD = new HeldMessages();
 
   public ReplaceHeadAction(ExpectedHead expectedHead, Payload payload) {
-    this(expectedHead, head -> payload);
+    this(expectedHead, _ -> payload);
   }
 
   @Override

@@ -167,7 +167,7 @@ public final class Rewind {
         positions.stream()
             .map(position -> step(position, known.getOrDefault(position.name(), position.first())))
             .toList(),
-        retentionStart.filter(start -> exceedsRetention).map(Rewind::retentionWarning));
+        retentionStart.filter(_ -> exceedsRetention).map(Rewind::retentionWarning));
   }
 
   private static Step step(OffsetReset.Position position, long offset) {
@@ -233,7 +233,7 @@ public final class Rewind {
    *     repeated
    */
   public void run(Plan plan, Operator operator, boolean force) throws IOException {
-    run(plan, operator, force, handle -> {});
+    run(plan, operator, force, _ -> {});
   }
 
   /** Resets the offsets, and runs further statements in the transaction that records the reset. */

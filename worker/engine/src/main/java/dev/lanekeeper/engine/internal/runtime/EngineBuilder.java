@@ -169,7 +169,7 @@ public final class EngineBuilder extends ConfigurationScope<Lanekeeper.Builder>
   /** Replaces the time and the broker, for a simulation. */
   public EngineBuilder simulating(TimeSource simulatedTime, Transport transport) {
     time = simulatedTime;
-    transports = settings -> transport;
+    transports = _ -> transport;
     return this;
   }
 
@@ -245,7 +245,7 @@ public final class EngineBuilder extends ConfigurationScope<Lanekeeper.Builder>
     return consumer
         .transactions
         .or(() -> hostOf(consumer).equals(host) ? transactions : Optional.empty())
-        .filter(provider -> consumer.kind() != HandlerKind.LISTENER);
+        .filter(_ -> consumer.kind() != HandlerKind.LISTENER);
   }
 
   private SharedPool pool(Host place) {

@@ -127,8 +127,7 @@ record EngineOperations(EngineConsumer consumer, Operator operator, Spelling spe
         groups.parked(key).orElseThrow(() -> new NotPossibleException(key + " is not parked"));
     List<ItemResult> results =
         request(database, Request.Kind.REDRIVE, List.of(RequestItem.of(group)));
-    return new Redriven(
-        processed(results), groups.parked(key).map(stillParked -> firstProblem(results)));
+    return new Redriven(processed(results), groups.parked(key).map(_ -> firstProblem(results)));
   }
 
   @Override

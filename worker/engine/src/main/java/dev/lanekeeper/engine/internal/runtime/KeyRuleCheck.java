@@ -7,6 +7,7 @@ import dev.lanekeeper.core.settings.ConsumerSettings;
 import dev.lanekeeper.core.store.consumer.ConsumerRules;
 import dev.lanekeeper.core.store.consumer.Rule;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
@@ -38,14 +39,18 @@ record KeyRuleCheck(ConsumerRules given, BinaryOperator<String> line) {
     if (!missing.isEmpty()) {
       throw new ProgramException(
           ErrorCategory.CONFIGURATION,
-          """
-          consumer group %s has recorded key rules that are no longer set. Other rules can apply \
-          messages twice or out of order. To keep the recorded rules, set:
-          %s
-          To change them on purpose, read worker/docs/keys.md#changing-the-rules, and set:
-          %s\
-          """
-              .formatted(consumer.label(), lines(missing, recorded), lines(missing, rules)));
+          String.format(
+              Locale.ROOT,
+              """
+              consumer group %s has recorded key rules that are no longer set. Other rules can apply \
+              messages twice or out of order. To keep the recorded rules, set:
+              %s
+              To change them on purpose, read worker/docs/keys.md#changing-the-rules, and set:
+              %s\
+              """,
+              consumer.label(),
+              lines(missing, recorded),
+              lines(missing, rules)));
     }
   }
 

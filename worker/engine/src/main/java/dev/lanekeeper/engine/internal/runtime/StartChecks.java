@@ -70,8 +70,7 @@ final class StartChecks implements Feature {
     checkContext
         .nameServers()
         // Pull mode starts at the first message by itself.
-        .filter(
-            nameServers -> !settings.mode().ownsQueues() || settings.startFrom() == StartFrom.END)
+        .filter(_ -> !settings.mode().ownsQueues() || settings.startFrom() == StartFrom.END)
         .ifPresent(nameServers -> storeStartOffsets(nameServers, checkContext));
     if (!settings.mode().countsDeliveries() && settings.get(CoreSettings.CAUTIOUS_START).isZero()) {
       log.warn(

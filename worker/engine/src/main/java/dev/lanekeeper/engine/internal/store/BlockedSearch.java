@@ -142,12 +142,12 @@ public final class BlockedSearch {
     String groups =
         GROUPS
             + (BLOCKED_STATES.containsAll(filter.states()) ? BLOCKED : "")
-            + topic.map(name -> TOPIC).orElse("")
-            + filter.name().map(name -> NAMED).orElse("")
-            + filter.reason().map(reason -> REASON).orElse("")
-            + filter.longerThan().map(age -> OLDER).orElse("")
-            + filter.period().map(time -> PERIOD).orElse("")
-            + filter.error().map(error -> HOLDS_MESSAGES).orElse("")
+            + topic.map(_ -> TOPIC).orElse("")
+            + filter.name().map(_ -> NAMED).orElse("")
+            + filter.reason().map(_ -> REASON).orElse("")
+            + filter.longerThan().map(_ -> OLDER).orElse("")
+            + filter.period().map(_ -> PERIOD).orElse("")
+            + filter.error().map(_ -> HOLDS_MESSAGES).orElse("")
             + order
             + LIMIT;
     Query query =

@@ -48,7 +48,7 @@ public record HeldConflicts(Handle handle, GroupKey key) {
   /** Returns the group's own held messages in the order of their arrival. */
   public List<Entry> list() {
     return Columns.bindGroup(handle.createQuery(HELD), key)
-        .map((row, context) ->
+        .map((row, _) ->
             new Entry(
                 row.getLong("position"),
                 new DedupKey(row.getString("source"), row.getString("event_id")),

@@ -50,7 +50,7 @@ public final class WaitingPeriods {
             .bind("consumer_group", consumerGroup)
             .bind("after", Timestamp.from(after))
             .bind("max_rows", limit)
-            .map((row, context) -> row.getTimestamp(1).toInstant())
+            .map((row, _) -> row.getTimestamp(1).toInstant())
             .findOne());
   }
 }

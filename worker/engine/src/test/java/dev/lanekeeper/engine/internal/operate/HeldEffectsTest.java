@@ -260,7 +260,7 @@ class HeldEffectsTest {
   }
 
   private boolean replay(HeldRow letter) throws Exception {
-    return fixture.processing().redrives().replay(key("A"), letter, HandlerSlot.NONE, handle -> {});
+    return fixture.processing().redrives().replay(key("A"), letter, HandlerSlot.NONE, _ -> {});
   }
 
   private HeldRow deadLetter() {

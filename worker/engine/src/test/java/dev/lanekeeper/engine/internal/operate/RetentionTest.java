@@ -154,7 +154,7 @@ class RetentionTest {
     fixture.processWithRetries(sequenced("A", 1));
     fixture.process(sequenced("A", 2));
     fixture.process(sequenced("C", 1));
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((_, _) -> {
       throw new RejectedMessageException("never");
     });
     fixture.processWithRetries(sequenced("B", 1));

@@ -85,7 +85,7 @@ class TwoProcessesTest {
     List<String> applied = new ArrayList<>();
     first.handlerFails();
     first.processWithRetries(sequenced("A", 1));
-    first.handlerDoes((message, handle) -> {
+    first.handlerDoes((message, _) -> {
       applied.add(new String(message.body(), UTF_8));
       return Optional.empty();
     });

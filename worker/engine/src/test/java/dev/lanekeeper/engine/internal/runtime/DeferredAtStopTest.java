@@ -68,7 +68,7 @@ class DeferredAtStopTest {
 
   private List<String> linesOfARun(Runnable beforeTheStop) {
     MessageHandler waiting =
-        (message, handle) -> {
+        (_, _) -> {
           throw new EnvironmentException("busy", Duration.ofMinutes(1), null);
         };
     try (Lanekeeper keeper =

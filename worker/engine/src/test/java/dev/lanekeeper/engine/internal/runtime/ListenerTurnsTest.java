@@ -46,7 +46,7 @@ class ListenerTurnsTest {
 
   @AutoClose private final ProcessingFixture fixture;
   private final List<String> calls = new CopyOnWriteArrayList<>();
-  private volatile NonTransactionalHandler lastStep = message -> {};
+  private volatile NonTransactionalHandler lastStep = _ -> {};
 
   ListenerTurnsTest(DatabaseProduct product) {
     fixture = new ProcessingFixture(product, OnExhausted.PARK, FirstSequence.ONE);
@@ -171,7 +171,7 @@ class ListenerTurnsTest {
   void stopRecordsTheReturnedCallsAndReleasesTheOtherClaims() {
     try (LaneWorker worker = new LaneWorker(fixture, 4)) {
       lastStep =
-          message -> {
+          _ -> {
             if (calls.size() >= 30) {
               worker.lanes.stop();
             }
@@ -189,7 +189,7 @@ class ListenerTurnsTest {
   @Test
   void transactionalHandlerWaitsForTheCallOfAListener() throws Exception {
     CompletableFuture<Boolean> thawed = new CompletableFuture<>();
-    lastStep = message -> thawed.join();
+    lastStep = _ -> thawed.join();
     try (LaneWorker frozen = new LaneWorker(fixture, 2)) {
       frozen.submit(unsequenced("A", "1"));
       await().until(() -> calls.size() == 1);
@@ -206,7 +206,7 @@ class ListenerTurnsTest {
   @Test
   void transactionalHandlerSkipsNoClaimOnADeferredMessage() throws Exception {
     CompletableFuture<Boolean> thawed = new CompletableFuture<>();
-    lastStep = message -> thawed.join();
+    lastStep = _ -> thawed.join();
     try (LaneWorker frozen = new LaneWorker(fixture, 2)) {
       frozen.receive(unsequenced("A", "1"), unsequenced("A", "2"));
       await().until(() -> calls.size() == 1);

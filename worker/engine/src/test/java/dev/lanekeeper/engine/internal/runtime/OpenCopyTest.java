@@ -45,7 +45,7 @@ class OpenCopyTest {
 
   @Test
   void handlerThatThrowsDuringACopyParksItsGroupWithItsOwnError() {
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((_, handle) -> {
       beginCopy(handle);
       throw new NumberFormatException("not an amount: x");
     });
@@ -55,7 +55,7 @@ class OpenCopyTest {
 
   @Test
   void handlerThatReturnsDuringACopyParksItsGroup() {
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((_, handle) -> {
       beginCopy(handle);
       return Optional.empty();
     });
@@ -65,7 +65,7 @@ class OpenCopyTest {
 
   @Test
   void handlerThatLeavesRowsOfACopyUnreadParksItsGroup() {
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((_, handle) -> {
       copies(handle).copyOut("copy (select generate_series(1, 3)) to stdout").readFromCopy();
       return Optional.of("a result");
     });
@@ -99,7 +99,7 @@ class OpenCopyTest {
   /** After its first failure, a batch handler is called again between savepoints. */
   @Test
   void searchForTheCulpritOfABatchDoesNotWaitForItsCopy() {
-    fixture.useBatchHandler((messages, handle) -> {
+    fixture.useBatchHandler((_, handle) -> {
       beginCopy(handle);
       throw new NumberFormatException("not an amount: x");
     });
@@ -112,7 +112,7 @@ class OpenCopyTest {
 
   @Test
   void copyOfAnAfterCommitActionLeavesTheMessageApplied() {
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((_, handle) -> {
       handle.afterCommit(() -> {
         try {
           beginCopy(handle);

@@ -37,7 +37,7 @@ class ProvidedRollbackTest {
   @Test
   void rollbackEndsAtTheTimeoutWithTheHandlersOwnError() throws Exception {
     PoolTransactions.borrow(fixture, ApplicationPool.Kind.HIKARI, true);
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((_, handle) -> {
       waitForTheLockInAnotherThread(handle);
       throw new IllegalStateException("no currency");
     });

@@ -33,7 +33,7 @@ class ReturnedConnectionTest {
   @Test
   void failedRollbackSparesAConnectionThatTheHandlerHasReturned() throws SQLException {
     fixture.borrowFrom(ApplicationPool.Kind.DRUID);
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((_, handle) -> {
       try (Connection connection = handle.getConnection()) {
         used.add(Wrappers.physical(connection));
       }
@@ -52,7 +52,7 @@ class ReturnedConnectionTest {
                 database,
                 callbacks ->
                     new AfterRollback(new PoolTransactions(pool).begin(callbacks), this::timeOut)));
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((_, handle) -> {
       used.add(Wrappers.physical(handle.getConnection()));
       throw new IllegalStateException("no currency");
     });
@@ -72,7 +72,7 @@ class ReturnedConnectionTest {
                   used.add(transaction.connection());
                   return transaction;
                 }));
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((_, handle) -> {
       used.getLast().close();
       handle.getConnection().unwrap(Connection.class).clearWarnings();
       return Optional.empty();

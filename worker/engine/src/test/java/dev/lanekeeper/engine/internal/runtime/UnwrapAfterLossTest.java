@@ -28,8 +28,8 @@ class UnwrapAfterLossTest {
     unpooled.setUrl(fixture.url());
     fixture.borrowFrom(
         ApplicationPool.Kind.HIKARI,
-        (database, pool) -> ProvidedTransaction.jdbi(database, new PoolTransactions(unpooled)));
-    fixture.handlerDoes((message, handle) -> {
+        (database, _) -> ProvidedTransaction.jdbi(database, new PoolTransactions(unpooled)));
+    fixture.handlerDoes((_, handle) -> {
       try {
         handle.execute("select pg_terminate_backend(pg_backend_pid())");
       } finally {

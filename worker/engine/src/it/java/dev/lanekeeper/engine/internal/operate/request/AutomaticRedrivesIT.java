@@ -104,7 +104,7 @@ class AutomaticRedrivesIT {
     fixture.process(sequenced("A", 3));
     timePasses();
     run(first);
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((message, _) -> {
       if (message.dedupKey().id().equals("3")) {
         throw new IllegalStateException("down");
       }
@@ -126,7 +126,7 @@ class AutomaticRedrivesIT {
   void permanentFailuresAreLeftToAnOperator() throws Exception {
     fixture.process(sequenced("conflict", 1));
     fixture.process(sequenced("conflict", 1, "{\"other\":true}"));
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((_, _) -> {
       throw new RejectedMessageException("never");
     });
     fixture.process(sequenced("rejected", 1));
@@ -191,7 +191,7 @@ class AutomaticRedrivesIT {
   void environmentFailuresUseUpNoRedrive() {
     park("A");
     int runs = fixture.runs();
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((_, _) -> {
       throw new EnvironmentException("down");
     });
 

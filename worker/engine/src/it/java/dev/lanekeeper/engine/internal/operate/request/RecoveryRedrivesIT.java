@@ -46,11 +46,11 @@ import org.junit.jupiter.params.provider.EnumSource;
 class RecoveryRedrivesIT {
   private static final int GROUPS = FailureRun.MIN_GROUPS + 2;
   private static final MessageHandler FAILS =
-      (message, handle) -> {
+      (_, _) -> {
         throw new IllegalStateException("a bug");
       };
   private static final MessageHandler REJECTS =
-      (message, handle) -> {
+      (_, _) -> {
         throw new RejectedMessageException("the amount is negative");
       };
 
@@ -171,7 +171,7 @@ class RecoveryRedrivesIT {
 
   @Test
   void groupsContinueAfterAReleaseWithAWrongPointer() {
-    runRelease((message, handle) -> Optional.of(message.json().text("/total")));
+    runRelease((message, _) -> Optional.of(message.json().text("/total")));
     fixture.handlerSucceeds();
     repeat(2, newWorker());
     assertThat(parked()).isEmpty();

@@ -54,7 +54,7 @@ class SharedRedriveIT {
     this.product = product;
     fixture = new ProcessingFixture(product, OnExhausted.PARK, FirstSequence.ONE);
     requests = new Requests(fixture.database(), CONSUMER_GROUP);
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((_, _) -> {
       throw new RejectedMessageException("not yet");
     });
     for (int i = 0; i < GROUPS; i++) {
@@ -226,7 +226,7 @@ class SharedRedriveIT {
 
   private void handlerBlocks(String prefix) {
     assumeFalse(product == DatabaseProduct.H2, "H2 runs one transaction at a time");
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((message, _) -> {
       if (message.messageGroup().startsWith(prefix)) {
         blocked.add(message.messageGroup());
         latch.await();
@@ -236,7 +236,7 @@ class SharedRedriveIT {
   }
 
   private void handlerThrows(String group, Runnable failure) {
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((message, _) -> {
       if (message.messageGroup().equals(group)) {
         failure.run();
       }

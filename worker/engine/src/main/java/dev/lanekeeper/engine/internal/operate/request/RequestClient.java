@@ -89,7 +89,7 @@ public final class RequestClient implements AutoCloseable {
             consumerGroup,
             UUID.randomUUID().toString(),
             RequestHandlers.oneAtATime(worker.orElse(handlers)),
-            thrownByAwait -> {},
+            _ -> {},
             TimeSource.SYSTEM::nanoTime);
   }
 

@@ -69,7 +69,7 @@ public final class RequestFeature implements Feature {
                 REDRIVE_INTERVAL,
                 () ->
                     knownTypes
-                        .filter(types -> mayRedrive(worker))
+                        .filter(_ -> mayRedrive(worker))
                         .ifPresent(redrives::redriveKnownTypes))
             .onlyIf(hasParkedNews(worker)),
         Task.background("parked groups", REDRIVE_INTERVAL, () -> redriveDueGroups(worker, redrives))

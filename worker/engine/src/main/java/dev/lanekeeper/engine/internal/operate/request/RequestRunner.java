@@ -85,10 +85,10 @@ public final class RequestRunner {
   /** Like {@link #start}, for a request whose failure no command reports. */
   RequestExecution startUnattended(Request request, RequestActions actions, boolean isShared) {
     RequestExecution execution = start(request, actions, isShared);
-    var unused =
+    var _ =
         execution
             .end()
-            .whenComplete((ended, failure) -> {
+            .whenComplete((_, failure) -> {
               if (failure instanceof Error) {
                 shutdown();
                 onFatal.accept(failure);

@@ -113,7 +113,7 @@ class BulkRedriveTest {
   @Test
   void stopLetsTheCurrentMessageEnd() throws InterruptedException {
 
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((message, _) -> {
       if (message.messageGroup().equals("B")) {
         assertThat(requests.find(ID).orElseThrow().processed()).isEqualTo(2);
         assertThat(requests.find(ID).orElseThrow().state())
@@ -135,7 +135,7 @@ class BulkRedriveTest {
   @Test
   void nothingMoreIsTriedWhenAServiceIsDown() throws InterruptedException {
 
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((_, _) -> {
       throw new EnvironmentException("the billing service refuses connections");
     });
 
@@ -185,7 +185,7 @@ class BulkRedriveTest {
   }
 
   private void handlerRejects(String... groups) {
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((message, _) -> {
       if (List.of(groups).contains(message.messageGroup())) {
         throw new RejectedMessageException(message.messageGroup() + " has no currency");
       }

@@ -68,7 +68,7 @@ class ErrorEncodingTest {
             new Request.Limits(Optional.empty(), Optional.empty()));
 
     try (RequestClient client = TestRequests.localClient(fixture)) {
-      client.submit(request, items).await(result -> {});
+      client.submit(request, items).await(_ -> {});
     }
 
     assertThat(errorOfHeld("C")).startsWith("no bank in ?ask\n");
@@ -97,7 +97,7 @@ class ErrorEncodingTest {
   }
 
   private void handlerThrows(String error) {
-    fixture.handlerDoes((message, handle) -> {
+    fixture.handlerDoes((_, _) -> {
       throw new IllegalStateException(error);
     });
   }

@@ -50,7 +50,7 @@ final class BoundedReceive {
       ReceiveMessageRequest request, MessageQueueImpl queue, Duration longPoll) {
     return Futures.transformAsync(
         FutureConverter.toListenableFuture(
-            pacer.nextStart(queue).thenCompose(start -> budget.reserve(request.getBatchSize()))),
+            pacer.nextStart(queue).thenCompose(_ -> budget.reserve(request.getBatchSize()))),
         reservation -> {
           if (reservation.isEmpty()) {
             return Futures.immediateFuture(

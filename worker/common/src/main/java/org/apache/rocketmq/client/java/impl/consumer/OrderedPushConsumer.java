@@ -86,7 +86,7 @@ public final class OrderedPushConsumer extends PushConsumerImpl implements PushC
         configuration,
         group,
         Map.of(topic, filter),
-        unreachable -> ConsumeResult.FAILURE,
+        _ -> ConsumeResult.FAILURE,
         MAX_CACHED_MESSAGES,
         MAX_CACHED_BYTES,
         /* consumptionThreadCount= */ 1,
@@ -196,7 +196,7 @@ public final class OrderedPushConsumer extends PushConsumerImpl implements PushC
       shipmentCounts.merge(queue, 1L, Long::sum);
     }
     return call.received(result.getMessageViews())
-        .thenApply(taken -> new ReceiveMessageResult(result.getEndpoints(), List.of()));
+        .thenApply(_ -> new ReceiveMessageResult(result.getEndpoints(), List.of()));
   }
 
   @Override

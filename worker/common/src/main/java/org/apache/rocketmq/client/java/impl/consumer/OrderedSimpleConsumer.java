@@ -134,7 +134,7 @@ public final class OrderedSimpleConsumer extends SimpleConsumerImpl {
         request.toBuilder().setMessageQueue(queue.toProtobuf()).build();
     ListenableFuture<ReceiveMessageResult> result = receive.receive(redirected, queue, longPoll);
     FutureConverter.toCompletableFuture(result)
-        .whenComplete((messages, failure) -> call.finish(failure != null));
+        .whenComplete((_, failure) -> call.finish(failure != null));
     return result;
   }
 }

@@ -48,7 +48,7 @@ final class ReceivePacer {
   private ReceiveLinger linger(MessageQueueImpl queue) {
     return lingers.computeIfAbsent(
         queue.getBroker().getName(),
-        broker ->
+        _ ->
             new ReceiveLinger(
                 intervals,
                 nanoTime,

@@ -163,7 +163,7 @@ class OrderedPushConsumerTest implements PushClient.Listener, PushClient.Call {
     RpcClient connection =
         Proxies.proxy(
             RpcClient.class,
-            (proxy, method, arguments) -> {
+            (_, _, arguments) -> {
               requests.add(arguments[1]);
               return Futures.immediateFuture(response);
             });
