@@ -115,7 +115,11 @@ record MigrationScript(
             switch (product) {
               case H2 -> List.of();
               case POSTGRESQL -> List.of("begin", "set local statement_timeout = 0");
-              case MARIADB -> List.of("set names utf8mb4");
+              // At a higher level, a migration of data locks each row that it reads.
+              case MARIADB ->
+                  List.of(
+                      "set names utf8mb4",
+                      "set session transaction isolation level read committed");
             });
     start.add(limitLockWaits());
     start.addAll(prepare(history));
