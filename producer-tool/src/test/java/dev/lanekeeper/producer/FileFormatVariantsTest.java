@@ -63,7 +63,7 @@ class FileFormatVariantsTest {
       delimiter = '|',
       textBlock =
           """
-          cp1252.csv        | the file is not in UTF-8; save it as UTF-8, or name its encoding with --encoding
+          cp1252.csv        | the file is not in UTF-8; save it as UTF-8, or name the encoding of all files with --encoding
           decimal-comma.csv | line 2: amount "1200,50": decimal comma; use --number-format comma, which fits all amounts of the file
           total-row.csv     | line 7: looks like a total, not like a record; delete it
           units-row.csv     | line 2: looks like a row of units or types below the header, not like a record; delete it

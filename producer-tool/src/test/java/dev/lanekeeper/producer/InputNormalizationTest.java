@@ -50,7 +50,7 @@ class InputNormalizationTest {
 
     assertThat(LedgerFiles.problems(file))
         .containsExactly(
-            "the file is not in UTF-8; save it as UTF-8, or name its encoding with --encoding");
+            "the file is not in UTF-8; save it as UTF-8, or name the encoding of all files with --encoding");
     assertThat(receipts("--encoding", "windows-1250", file)).contains("\"group\":\"Łódź\"");
   }
 

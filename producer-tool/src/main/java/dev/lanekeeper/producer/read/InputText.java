@@ -49,7 +49,7 @@ final class InputText extends ProxyReader {
     String problem =
         marked.hasBOM()
             ? "the file has the byte order mark of %1$s, but also bytes that are not %1$s; copy or export it again"
-            : "the file is not in %s; save it as UTF-8, or name its encoding with --encoding";
+            : "the file is not in %s; save it as UTF-8, or name the encoding of all files with --encoding";
     BufferedInputStream bytes = new BufferedInputStream(marked);
     return new InputText(
         new InputStreamReader(bytes, encoding.newDecoder()),
