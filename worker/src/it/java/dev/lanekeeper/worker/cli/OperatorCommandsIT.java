@@ -79,6 +79,15 @@ class OperatorCommandsIT {
     assertThat(run("groups", "list", "--state", "paused").out().lines()).hasSize(1);
   }
 
+  /** A database from before migration 18 has the names of handlers only in its workers' rows. */
+  @Test
+  void redriveWithADifferentHandlerIsRefusedForOldDataToo() {
+    addStoppedWorker("http");
+    fixture.database().jdbi().useHandle(handle -> handle.execute("delete from consumer_handler"));
+
+    assertThat(run("groups", "redrive", "A", "--handler", "ledger").exitCode()).isEqualTo(78);
+  }
+
   /**
    * Otherwise the ledger handler would apply messages that the workers send to an HTTP endpoint.
    */

@@ -212,10 +212,9 @@ public final class LocalHandler implements AutoCloseable {
     // is checked more strictly, against the current workers if there are any, because the operator
     // may have forgotten the option.
     List<String> current = workers.currentHandlers().names();
-    List<String> allowed =
-        ConsumerGroupOptions.isSet(command, "--handler") || current.isEmpty()
-            ? workers.allHandlers()
-            : current;
+    List<String> all = workers.allHandlers();
+    boolean allowsAll = ConsumerGroupOptions.isSet(command, "--handler") || current.isEmpty();
+    List<String> allowed = allowsAll && !all.isEmpty() ? all : current;
     if (!allowed.isEmpty() && !allowed.containsAll(names)) {
       throw new ProgramException(
           ErrorCategory.CONFIGURATION,
