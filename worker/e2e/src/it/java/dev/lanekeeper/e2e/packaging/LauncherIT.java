@@ -11,10 +11,9 @@ import dev.lanekeeper.testing.Tool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.jar.JarFile;
@@ -35,7 +34,7 @@ class LauncherIT {
     Path installed = Files.createDirectory(folder.resolve("with a space"));
     String launcher = installed.resolve("lanekeeper").toString();
     Files.copy(Checkout.ROOT.resolve("ops/lanekeeper"), Path.of(launcher));
-    Files.createLink(installed.resolve("worker.jar"), Jars.worker());
+    Files.copy(Jars.worker(), installed.resolve("worker.jar"));
     String database = "LANEKEEPER_DB=jdbc:h2:" + folder.resolve("worker");
     String[] migrate = {database, "JAVA_OPTS=-Xlog:class+load", "sh", launcher, "migrate"};
 
@@ -64,12 +63,16 @@ class LauncherIT {
 
   /** {@code mv} and package managers keep the time of a jar, which can precede the cache. */
   @Test
-  void cacheOfAReplacedJarIsNotUsed() throws Exception {
+  void cacheIsNotUsedIfTheJarWasReplacedDuringTheTraining() throws Exception {
     installWithJava("25");
+    Path next = Files.createFile(folder.resolve("next.jar"));
+    env("mkfifo", "gate");
     launch("status");
-    awaitCache(folder);
 
-    Files.setLastModifiedTime(folder.resolve("worker.jar"), FileTime.from(Instant.EPOCH));
+    try (var _ = Files.newOutputStream(folder.resolve("gate"))) {
+      Files.move(next, folder.resolve("worker.jar"), StandardCopyOption.REPLACE_EXISTING);
+    }
+    awaitCache(folder);
 
     assertThat(launch("run")).doesNotContain(".aot");
   }
@@ -175,9 +178,6 @@ class LauncherIT {
   private static void awaitCache(Path installed) {
     await()
         .atMost(Duration.ofMinutes(5))
-        .untilAsserted(() ->
-            assertThat(installed)
-                .isDirectoryContaining("glob:**.aot")
-                .isDirectoryNotContaining("glob:**.started"));
+        .untilAsserted(() -> assertThat(installed).isDirectoryContaining("glob:**.aot"));
   }
 }
