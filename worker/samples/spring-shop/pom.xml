@@ -74,7 +74,6 @@
         </property>
       </activation>
       <properties>
-    <java.version>25</java.version>
         <maven.test.skip>true</maven.test.skip>
       </properties>
     </profile>

@@ -12,7 +12,6 @@ import dev.lanekeeper.testing.ProgramResult;
 import dev.lanekeeper.testing.Programs;
 import dev.lanekeeper.testing.Sender;
 import dev.lanekeeper.testing.TestBroker;
-import java.io.File;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -82,24 +81,17 @@ class EmbeddedIT {
         Optional.ofNullable(System.getProperty("embedded.project"))
             .map(project -> Path.of(project, "target").toAbsolutePath())
             .orElseGet(() -> Jars.embeddedSample().getParent());
-    String classPath =
-        target.resolve("embedded.jar") + File.pathSeparator + target + "/dependency/*";
-    String main = "com.example.embedded.Steps";
+    String jar = target.resolve("embedded.jar").toString();
 
     try (JavaProcess killed =
-        start(
-            classPath,
-            "-Dlanekeeper.fault=committed:8",
-            main,
-            database.url(),
-            broker.endpoints())) {
+        start("-Dlanekeeper.fault=committed:8", "-jar", jar, database.url(), broker.endpoints())) {
       assertThat(killed.await(TIMEOUT).exitCode()).as(killed::stderr).isEqualTo(137);
     }
     assertThat(database.query("select name from step")).hasSizeBetween(1, 29);
-    try (JavaProcess next = start(classPath, main, database.url(), broker.endpoints())) {
+    try (JavaProcess next = start("-jar", jar, database.url(), broker.endpoints())) {
       await().atMost(TIMEOUT).until(() -> database.query("select name from step").size() >= 30);
       next.terminate();
-      next.await(TIMEOUT);
+      assertThat(next.await(TIMEOUT).stderr()).doesNotContain("restricted method");
     }
 
     for (String owner : owners) {
@@ -109,12 +101,10 @@ class EmbeddedIT {
     }
   }
 
-  private JavaProcess start(String classPath, String... arguments) {
+  private JavaProcess start(String... arguments) {
     return JavaProcess.start(
         folder,
         Map.of(),
-        Stream.concat(
-                Stream.of("-Drocketmq.log.root=" + folder, "-cp", classPath), Stream.of(arguments))
-            .toList());
+        Stream.concat(Stream.of("-Drocketmq.log.root=" + folder), Stream.of(arguments)).toList());
   }
 }

@@ -10,7 +10,6 @@ import dev.lanekeeper.testing.LedgerDatabase;
 import dev.lanekeeper.testing.LocalTestBroker;
 import dev.lanekeeper.testing.Sender;
 import dev.lanekeeper.testing.Tool;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -111,12 +110,9 @@ class ReleaseIT {
       try (Sender sender = new Sender(broker.endpoints(), "steps")) {
         Stream.of("1", "1", "2").forEach(step -> sender.sendPlain("order", step, step));
       }
-      String classPath =
-          target.resolve("embedded.jar") + File.pathSeparator + target + "/dependency/*";
+      String jar = target.resolve("embedded.jar").toString();
 
-      try (JavaProcess steps =
-          java(
-              "-cp", classPath, "com.example.embedded.Steps", database.url(), broker.endpoints())) {
+      try (JavaProcess steps = java("-jar", jar, database.url(), broker.endpoints())) {
         await()
             .atMost(TIMEOUT)
             .untilAsserted(() ->
