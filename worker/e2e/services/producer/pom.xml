@@ -1,7 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <!-- Only tests use this module. It has no parent, so that the starter gets its own library versions. -->
+  <!-- Only tests use this module. -->
   <groupId>com.example</groupId>
   <artifactId>spring-test-producer</artifactId>
   <version>1.0.0-SNAPSHOT</version>
@@ -11,9 +11,17 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-30T00:00:00Z</project.build.outputTimestamp>
   </properties>
-  <!-- The version that the classic client gets anyway. For its range, Maven would query a repository of snapshots. -->
   <dependencyManagement>
     <dependencies>
+      <!-- The starter would bring Spring Boot 2.7, which cannot read classes of Java 25. -->
+      <dependency>
+        <groupId>org.springframework.boot</groupId>
+        <artifactId>spring-boot-dependencies</artifactId>
+        <version>3.5.16</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <!-- The version that the classic client gets anyway. For its range, Maven would query a repository of snapshots. -->
       <dependency>
         <groupId>io.grpc</groupId>
         <artifactId>grpc-bom</artifactId>
