@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests how the JVM is started: by {@code ops/lanekeeper}, the images and the jars' manifests. */
 class LauncherIT {
-  private static final String FROM_THE_CACHE = "picocli.CommandLine source: shared objects file";
+  private static final String FROM_THE_CACHE = "core.Jdbi source: shared objects file";
 
   @TempDir private Path folder = Path.of("");
 

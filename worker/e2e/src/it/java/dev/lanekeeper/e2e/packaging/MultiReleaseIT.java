@@ -9,16 +9,16 @@ import java.util.List;
 import java.util.jar.JarFile;
 import org.junit.jupiter.api.Test;
 
-/** MariaDB's driver sets its keep-alive options only in its classes for Java 11 and later. */
+/** Libraries, such as PostgreSQL's driver, have better classes for newer versions of Java. */
 class MultiReleaseIT {
-  private static final String SOCKET_OPTIONS = "org/mariadb/jdbc/client/SocketHelper.class";
+  private static final String VERSIONED_CLASS = "org/postgresql/util/LazyCleanerImpl.class";
 
   @Test
   void programsUseTheDriversClassesForThisJava() throws IOException {
     for (Path program : List.of(Jars.worker(), Jars.producerTool())) {
       try (JarFile jar =
           new JarFile(program.toFile(), false, JarFile.OPEN_READ, Runtime.version())) {
-        assertThat(jar.getJarEntry(SOCKET_OPTIONS).getRealName())
+        assertThat(jar.getJarEntry(VERSIONED_CLASS).getRealName())
             .as("%s", program)
             .startsWith("META-INF/versions/");
       }
