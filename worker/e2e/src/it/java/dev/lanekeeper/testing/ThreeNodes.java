@@ -27,7 +27,7 @@ final class ThreeNodes {
 
   /** Returns the URL that the manual advises, for a user without administrative rights. */
   String url(int... nodes) {
-    return "jdbc:mariadb:sequential://" + addresses(nodes) + "/orders?user=lanekeeper";
+    return "jdbc:mariadb:sequential://" + addresses(nodes) + "/orders?user=lanekeeper&useSsl=false";
   }
 
   Jdbi asRoot(int node) {

@@ -44,6 +44,7 @@ class EmbeddedIT {
 
     try (JavaProcess application =
         start(
+            "-cp",
             System.getProperty("java.class.path"),
             GuestApplication.class.getName(),
             database.url(),
