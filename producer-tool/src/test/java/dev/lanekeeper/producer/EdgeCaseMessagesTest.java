@@ -7,6 +7,9 @@ import dev.lanekeeper.api.internal.CanonicalJson;
 import dev.lanekeeper.common.send.EventMessage;
 import dev.lanekeeper.producer.balance.Balances;
 import dev.lanekeeper.producer.check.CheckResult;
+import dev.lanekeeper.producer.check.LedgerCheck;
+import dev.lanekeeper.producer.read.LedgerFile;
+import dev.lanekeeper.producer.read.ReadingRules;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -61,7 +64,22 @@ class EdgeCaseMessagesTest {
 
   @Test
   void idsAreTextByteForByte() {
-    List<EventMessage> messages = messages("ids/look-alike.csv");
+    ReadingRules usual = ReadingRules.DEFAULT;
+    ReadingRules withRoundedIds =
+        new ReadingRules(
+            usual.encoding(),
+            usual.format(),
+            usual.quoting(),
+            usual.values(),
+            usual.genericData(),
+            usual.newestFirst(),
+            usual.keepsFileOrder(),
+            usual.strict(),
+            /* acceptsSuspect= */ true,
+            usual.earlier());
+    LedgerFile file = new LedgerFile(LedgerFiles.ofCase("ids/look-alike.csv"), withRoundedIds);
+
+    List<EventMessage> messages = LedgerFiles.messages(LedgerCheck.of(List.of(file)));
 
     assertThat(messages).extracting(EventMessage::dedupKey).doesNotHaveDuplicates().hasSize(16);
     assertThat(messages)

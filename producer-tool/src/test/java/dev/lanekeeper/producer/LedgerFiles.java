@@ -58,7 +58,10 @@ public final class LedgerFiles {
 
   /** The messages of files in which no problem is. */
   public static List<EventMessage> messages(Path... files) {
-    CheckResult check = check(files);
+    return messages(check(files));
+  }
+
+  public static List<EventMessage> messages(CheckResult check) {
     if (!check.isClean()) {
       throw new AssertionError(String.join("\n", check.problems()));
     }

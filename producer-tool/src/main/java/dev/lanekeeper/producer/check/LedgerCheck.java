@@ -106,6 +106,7 @@ public final class LedgerCheck {
           check.orders.values(),
           overlap -> check.reportUnattributed(overlap.position() + ": " + overlap.text()));
     }
+    check.notes.suspicions().forEach(check::reportSuspicion);
     check.reportNonstandardNotations();
     return new CheckResult(
         checked,
@@ -139,10 +140,16 @@ public final class LedgerCheck {
     }
     if (ledgers.isEmpty()) {
       unreadFiles.forEach(file -> reportUnattributed(file.toString()));
-    } else if (rules.strict()) {
-      unreadFiles.forEach(file -> reportUnattributed(file + "; --strict leaves out no file"));
+    } else {
+      unreadFiles.forEach(file -> reportSuspicion(file + "; or move it out of the folder"));
     }
     return ledgers;
+  }
+
+  private void reportSuspicion(String suspicion) {
+    if (!rules.acceptsSuspect()) {
+      reportUnattributed(suspicion + ". If the input is right, add --accept-suspect");
+    }
   }
 
   private void reportNonstandardNotations() {

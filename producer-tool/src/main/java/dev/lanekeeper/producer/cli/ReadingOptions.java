@@ -48,7 +48,7 @@ final class ReadingOptions {
       negatable = true,
       fallbackValue = "true",
       description =
-          "Double quotes enclose CSV fields. With --no-quoting, they are ordinary characters, as in many tab-separated reports. Default: on, with a warning if a field seems to contain whole rows.")
+          "Double quotes enclose CSV fields. With --no-quoting, they are ordinary characters, as in many tab-separated reports. Default: on, but a field that seems to contain whole rows is refused.")
   private @Nullable Boolean quoting;
 
   @Option(
@@ -139,6 +139,13 @@ final class ReadingOptions {
           "Refuse everything that a clean file does not contain, even if its meaning is clear. Default: off.")
   private boolean strict;
 
+  @Option(
+      names = "--accept-suspect",
+      fallbackValue = "true",
+      description =
+          "Accept input that seems to be broken: a quoted field that joins rows, a rounded ID, a row of totals, or a folder with data that is not read. Without this option, such input is refused.")
+  private boolean acceptSuspect;
+
   List<Path> earlierReceipts() {
     return earlierReceipts;
   }
@@ -158,6 +165,11 @@ final class ReadingOptions {
           ErrorCategory.USAGE,
           "--repeated-hour file-order needs the oldest record first; with --newest-first, write earlier or later");
     }
+    if (strict && acceptSuspect) {
+      throw new ProgramException(
+          ErrorCategory.USAGE,
+          "--strict and --accept-suspect contradict each other; leave one out");
+    }
     return new ReadingRules(
         encoding,
         Optional.ofNullable(format),
@@ -175,6 +187,7 @@ final class ReadingOptions {
         Optional.ofNullable(newestFirst),
         keepFileOrder,
         strict,
+        acceptSuspect,
         EarlierReceipts.read(earlierReceipts, destination, Optional.ofNullable(possibleRepeats)));
   }
 

@@ -116,7 +116,7 @@ final class CsvRecordReader implements RecordReader {
     if (row.firstFilledColumn() < 0) {
       return new ParsedRecord.Blank(line);
     }
-    warnAboutSwallowedRows(table, row, line);
+    noteSwallowedRows(table, row, line);
     if (repeatsHeader(row, table.header())) {
       notes.addSpelling(line, "header", () -> "the header again, skipped");
       return new ParsedRecord.HeaderOrFooter(line);
@@ -135,16 +135,16 @@ final class CsvRecordReader implements RecordReader {
   }
 
   /**
-   * Warns if a row consists of lines that look like rows themselves. In a file without quoting, a
-   * value that starts with a quote swallows all rows up to the next quote.
+   * Adds a suspicion if a row consists of lines that look like rows themselves. In a file without
+   * quoting, a value that starts with a quote swallows all rows up to the next quote.
    */
-  private void warnAboutSwallowedRows(Table table, CsvRow row, Position position) {
+  private void noteSwallowedRows(Table table, CsvRow row, Position position) {
     if (quoting.isPresent() || !row.spansLines()) {
       return;
     }
     long rows = table.dialect().countLinesOfWidth(row, table.width());
     if (rows > 1) {
-      notes.addWarning(
+      notes.addSuspicion(
           position,
           "quoting",
           () ->
@@ -179,8 +179,8 @@ final class CsvRecordReader implements RecordReader {
       if (table.footer().beginsInNumericColumn(row)) {
         return new ParsedRecord.Invalid(position, TOTAL_PROBLEM);
       }
-      notes.addWarning(
-          position, "total", () -> "read as a record; delete the line if it is a total");
+      notes.addSuspicion(
+          position, "total", () -> "may be a total, not a record; delete the line if it is one");
     }
     table.footer().addRecord(row);
     return record;

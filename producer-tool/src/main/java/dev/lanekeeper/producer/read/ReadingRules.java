@@ -12,7 +12,7 @@ import java.util.Optional;
  *
  * @param encoding the encoding of files without a byte order mark
  * @param format the format of all files; empty to use their extensions
- * @param quoting whether double quotes enclose CSV fields; empty to assume so, and to warn about
+ * @param quoting whether double quotes enclose CSV fields; empty to assume so, and to suspect
  *     fields that seem to contain whole rows
  * @param values the rules for ambiguous values
  * @param genericData the field mapping for generic (non-ledger) data; empty for ledgers
@@ -20,6 +20,7 @@ import java.util.Optional;
  *     newest record
  * @param keepsFileOrder whether a file may be older than the files before it
  * @param strict whether input in a nonstandard notation is refused
+ * @param acceptsSuspect whether input that seems to be broken is read
  * @param earlier what earlier runs have sent
  */
 public record ReadingRules(
@@ -31,6 +32,7 @@ public record ReadingRules(
     Optional<Boolean> newestFirst,
     boolean keepsFileOrder,
     boolean strict,
+    boolean acceptsSuspect,
     EarlierRuns earlier) {
   public static final ReadingRules DEFAULT =
       new ReadingRules(StandardCharsets.UTF_8, Optional.empty(), NumberFormat.DOT);
@@ -55,6 +57,7 @@ public record ReadingRules(
         Optional.empty(),
         false,
         false,
+        false,
         EarlierRuns.NONE);
   }
 
@@ -69,6 +72,7 @@ public record ReadingRules(
         newestFirst,
         keepsFileOrder,
         strict,
+        acceptsSuspect,
         earlier);
   }
 }

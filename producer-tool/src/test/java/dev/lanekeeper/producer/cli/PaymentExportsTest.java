@@ -119,9 +119,10 @@ class PaymentExportsTest {
   }
 
   @Test
-  void recordOfACompanyNamedTotalIsSentWithAWarning() throws IOException {
+  void rowThatMayBeATotalIsRefusedUnlessItIsAccepted() throws IOException {
     Path file = write("a.csv", "g,id\nShell,e1\nEsso,e2\nTotal,e3\n");
-    assertThat(accepted(file, FIELDS)).contains("3 records", "line 4: read as a record");
+    assertThat(refused(file, FIELDS)).contains("line 4: may be a total", "--accept-suspect");
+    assertThat(accepted(file, FIELDS + " --accept-suspect")).contains("3 records", "line 4");
   }
 
   @Test

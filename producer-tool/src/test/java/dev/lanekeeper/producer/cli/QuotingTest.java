@@ -33,9 +33,10 @@ class QuotingTest {
   }
 
   @Test
-  void swallowedRowsCauseAWarningUntilAnOptionDecides() {
-    assertThat(accepted(REPORT, ORDERS))
+  void swallowedRowsAreRefusedUntilAnOptionDecides() {
+    assertThat(refused(REPORT, ORDERS))
         .contains("line 2: a quoted field joins 4 lines", "--no-quoting");
+    assertThat(accepted(REPORT, ORDERS + " --accept-suspect")).contains("2 records", "joins");
     assertThat(accepted(REPORT, ORDERS + " --quoting"))
         .contains("2 records")
         .doesNotContain("joins");

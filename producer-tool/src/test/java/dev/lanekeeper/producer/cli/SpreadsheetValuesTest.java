@@ -31,18 +31,26 @@ class SpreadsheetValuesTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"2.02603E+17,t1", "A,4.2e+17", "\"2,02603E+17\",t1", "2E+17,t1", "A,2.02603E17"})
-  void roundedIdIsReportedAndRefusedByStrict(String ids) throws IOException {
+  void roundedIdIsRefusedUnlessItIsAccepted(String ids) throws IOException {
     Path file = ledger("create," + ids + ",1.00,EUR,1,\n");
     List<String> otherData =
         List.of("--group-field=order_id", "--id-field=op,txn_id", "--type=t", "--no-sequence");
 
     for (List<String> options : List.of(List.<String>of(), otherData)) {
-      ToolRun run = ToolRun.run("replay", "--dry-run", options, file);
+      ToolRun refused = ToolRun.run("replay", "--dry-run", "--on-error=skip-order", options, file);
+      assertThat(refused.exitCode()).isEqualTo(65);
+      assertThat(refused.err()).contains("line 2", "a spreadsheet has rounded");
+      ToolRun run = ToolRun.run("replay", "--dry-run", "--accept-suspect", options, file);
       assertThat(run.exitCode()).as(run.err()).isZero();
       assertThat(run.out()).contains("line 2", "a spreadsheet has rounded");
-      assertThat(ToolRun.run("replay", "--dry-run", "--strict", options, file).exitCode())
-          .isEqualTo(65);
     }
+  }
+
+  @Test
+  void strictAcceptsNothingSuspect() throws IOException {
+    Path file = ledger("create,A,t1,1.00,EUR,1,\n");
+    assertThat(ToolRun.run("validate", "--strict", "--accept-suspect", file).exitCode())
+        .isEqualTo(64);
   }
 
   @Test

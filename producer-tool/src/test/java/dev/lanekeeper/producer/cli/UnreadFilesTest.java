@@ -34,17 +34,19 @@ class UnreadFilesTest {
     "part-00000, --input-format",
     "customers.csv, not a ledger"
   })
-  void fileIsNamedInBothSummariesAndRefusedByStrict(String name, String advice) throws IOException {
+  void fileIsNamedInBothSummariesAndRefusedUnlessAccepted(String name, String advice)
+      throws IOException {
     write("june.csv", LEDGER);
     Path unread = write(name, "name,city\nA,B\n");
 
-    assertThat(ToolRun.run("replay", "--dry-run", folder).out())
+    assertThat(ToolRun.run("replay", "--dry-run", "--accept-suspect", folder).out())
         .contains(unread + ": not read", advice);
-    for (boolean strict : List.of(false, true)) {
+    for (boolean accepts : List.of(false, true)) {
       ToolRun run =
-          ToolRun.run("replay", "--dry-run", "--output=json", "--strict=" + strict, folder);
+          ToolRun.run(
+              "replay", "--dry-run", "--output=json", "--accept-suspect=" + accepts, folder);
       JsonNode entry = CanonicalJson.read(run.out().getBytes(UTF_8)).at("/unread_files/0");
-      assertThat(run.exitCode()).isEqualTo(strict ? 65 : 0);
+      assertThat(run.exitCode()).isEqualTo(accepts ? 0 : 65);
       assertThat(entry.path("file").asString()).isEqualTo(unread.toString());
       assertThat(entry.path("reason").asString()).contains(advice);
     }
@@ -55,7 +57,7 @@ class UnreadFilesTest {
     write("june.csv", LEDGER);
     Files.createDirectory(folder.resolve("later"));
     write("later/july.csv", LEDGER);
-    assertThat(accepted(folder, "")).contains("later: not read: a subfolder");
+    assertThat(refused(folder, "")).contains("later: not read: a subfolder");
   }
 
   @Test

@@ -40,13 +40,12 @@ class FolderTest {
   }
 
   @Test
-  void nonLedgerFileIsSkippedAndMentioned() throws IOException {
+  void nonLedgerFileIsNotReadAndIsAProblem() throws IOException {
     write("ledger.csv");
     Path other = Files.writeString(folder.resolve("customers.csv"), "name,city\nA,B\n");
 
-    assertThat(check().problems()).isEmpty();
     assertThat(names(check())).containsExactly("ledger.csv");
-    assertThat(check().notes())
+    assertThat(check().problems())
         .singleElement()
         .asString()
         .startsWith(other + ": not read: not a ledger");

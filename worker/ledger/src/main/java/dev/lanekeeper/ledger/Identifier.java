@@ -17,10 +17,10 @@ final class Identifier {
 
   private Identifier() {}
 
-  /** Adds a note, which {@code --strict} refuses, if an id seems to have lost digits. */
+  /** Adds a suspicion if an id seems to have lost digits. */
   static void noteIfRounded(String field, @Nullable String id, Position position, Notes notes) {
     if (id != null && ROUNDED.matcher(id).matches()) {
-      notes.addSpelling(
+      notes.addSuspicion(
           position,
           "rounded " + field,
           () ->

@@ -21,7 +21,8 @@ public final class Notes {
   private enum Category {
     SPELLING,
     WARNING,
-    URGENT_WARNING
+    URGENT_WARNING,
+    SUSPICION
   }
 
   private static final class Note {
@@ -91,6 +92,14 @@ public final class Notes {
     add(position, kind, text, Category.URGENT_WARNING);
   }
 
+  /**
+   * Adds a sign that the input is broken although its records are valid. Such input is refused,
+   * unless the user accepts it.
+   */
+  public void addSuspicion(Position position, String kind, Supplier<String> text) {
+    add(position, kind, text, Category.SUSPICION);
+  }
+
   private void add(Position position, String kind, Supplier<String> text, Category category) {
     notesByKind.computeIfAbsent(kind, _ -> new Note(position, text.get(), category)).count++;
   }
@@ -107,6 +116,11 @@ public final class Notes {
   /** Returns only the warnings that a command shows before it sends. */
   public List<String> urgentWarnings() {
     return linesOf(Category.URGENT_WARNING);
+  }
+
+  /** Returns only the signs that the input is broken. */
+  public List<String> suspicions() {
+    return linesOf(Category.SUSPICION);
   }
 
   /** Returns only the notes about unusual spellings. */

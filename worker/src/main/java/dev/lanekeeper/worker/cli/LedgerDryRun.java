@@ -46,6 +46,7 @@ final class LedgerDryRun implements AutoCloseable {
           "CONTINUE_FROM",
           "POSSIBLE_REPEATS",
           "STRICT",
+          "ACCEPT_SUSPECT",
           "WHOLE_ORDERS",
           "ON_ERROR",
           "GROUP_FIELD",

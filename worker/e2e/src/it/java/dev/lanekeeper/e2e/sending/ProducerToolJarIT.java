@@ -73,7 +73,7 @@ class ProducerToolJarIT {
   /** The shell names the file, since this JVM may not be able to, either. */
   @Test
   void argumentThatTheLocaleGarblesIsRefusedWithTheLocaleThatReadsIt() throws Exception {
-    ProcessBuilder java = new JarProcess(folder).builder(List.of(), "balances");
+    ProcessBuilder java = new JarProcess(folder).builder(List.of(), "balances", "--accept-suspect");
     String script =
         """
         f="$0/$(printf 'caf\\303\\251 \\344\\270\\255.csv')" && cp "$1" "$f" && shift && exec "$@" "$f"\
@@ -98,7 +98,8 @@ class ProducerToolJarIT {
   @Test
   void textIsUtf8WhateverTheLocale() throws Exception {
     JarProcess.Result run =
-        new JarProcess(folder).run("balances", CASES.resolve("ids/look-alike.csv").toString());
+        new JarProcess(folder)
+            .run("balances", "--accept-suspect", CASES.resolve("ids/look-alike.csv").toString());
     assertThat(run.err()).hasLineCount(1).contains("a spreadsheet has rounded");
     assertThat(run.out()).contains("caf\u00e9-7", "\ud83e\uddfe-1");
   }
