@@ -32,17 +32,21 @@ public final class EventTime {
       String fraction = time.group(7);
       String offset = time.group(8);
       return OffsetDateTime.of(
-          Integer.parseInt(time.group(1)),
-          Integer.parseInt(time.group(2)),
-          Integer.parseInt(time.group(3)),
-          Integer.parseInt(time.group(4)),
-          Integer.parseInt(time.group(5)),
-          Integer.parseInt(time.group(6)),
+          number(text, time, 1),
+          number(text, time, 2),
+          number(text, time, 3),
+          number(text, time, 4),
+          number(text, time, 5),
+          number(text, time, 6),
           fraction == null ? 0 : Integer.parseInt(fraction + "0".repeat(9 - fraction.length())),
           offset == null ? ZoneOffset.UTC : ZoneOffset.of(offset));
     } catch (DateTimeException _) {
       throw problem(text, "there is no such date or time");
     }
+  }
+
+  private static int number(String text, Matcher time, int group) {
+    return Integer.parseInt(text, time.start(group), time.end(group), 10);
   }
 
   /** Returns the time in the canonical format that messages use. */
