@@ -89,18 +89,10 @@ class MySqlUrlIT {
   }
 
   @Test
-  void ignoredRequireSslGetsAWarning() {
-    DoctorReport report = doctor(url + "&allowPublicKeyRetrieval=true&requireSSL=true");
-
-    report.assertFinding("warning", TLS, "no TLS", "requireSSL", "sslMode=");
-    assertThat(report.text()).doesNotContain(LOGIN, "s3cret");
-  }
-
-  @Test
   void loginsWithTlsOrWithoutAPasswordGetNoWarning() {
     for (String other :
         List.of(
-            url + "&sslMode=trust&requireSSL=true",
+            url + "&requireSSL=true",
             url.replace("jdbc:mariadb:", "jdbc:mysql:"),
             server.url("mariadb", "urls"))) {
       assertThat(doctor(other).text())

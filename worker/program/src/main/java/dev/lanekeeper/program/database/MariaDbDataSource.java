@@ -2,6 +2,7 @@ package dev.lanekeeper.program.database;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.common.jdbc.LazyAutoCommit;
+import dev.lanekeeper.common.jdbc.MySqlTls;
 import dev.lanekeeper.common.jdbc.PlainStatements;
 import java.sql.Connection;
 import java.sql.Driver;
@@ -40,7 +41,7 @@ final class MariaDbDataSource extends SettingsDataSource {
   }
 
   private Connection connectWithDriver() throws SQLException {
-    String url = settings.url();
+    String url = MySqlTls.enforce(settings.url());
     if (url.startsWith(MYSQL)) {
       // DriverManager searches for drivers only once, which may be with a handler's class loader.
       for (Driver driver : ServiceLoader.load(Driver.class, getClass().getClassLoader())) {

@@ -1,6 +1,7 @@
 package dev.lanekeeper.spring.autoconfigure;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.lanekeeper.common.jdbc.MySqlTls;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.Optional;
@@ -54,7 +55,7 @@ record OwnPool(Optional<DataSource> dataSource) implements Closeable {
     static DataSource pool(String url, LanekeeperProperties properties) {
       HikariDataSource pool = new HikariDataSource();
       pool.setPoolName("lanekeeper");
-      pool.setJdbcUrl(url);
+      pool.setJdbcUrl(MySqlTls.enforce(url));
       pool.setMinimumIdle(1);
       pool.setMaximumPoolSize(
           properties.find("datasource.maximum-pool-size", Integer.class).orElse(DEFAULT_SIZE));

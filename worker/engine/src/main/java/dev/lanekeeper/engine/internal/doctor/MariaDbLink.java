@@ -15,10 +15,14 @@ record MariaDbLink(Handle handle) {
    * @param option a regular expression for {@code NAME=VALUE}, or for its start
    */
   boolean hasOption(String option) {
+    return Pattern.compile("[?&](?:" + option + ")", Pattern.CASE_INSENSITIVE)
+        .matcher(url())
+        .find();
+  }
+
+  String url() {
     try {
-      return Pattern.compile("[?&](?:" + option + ")", Pattern.CASE_INSENSITIVE)
-          .matcher(handle.getConnection().getMetaData().getURL())
-          .find();
+      return handle.getConnection().getMetaData().getURL();
     } catch (SQLException failure) {
       throw new ConnectionException(failure);
     }

@@ -1,12 +1,13 @@
 package dev.lanekeeper.engine.internal.doctor;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.common.jdbc.MySqlTls;
 import dev.lanekeeper.common.jdbc.SqlDatabase;
 import dev.lanekeeper.core.message.ErrorText;
 import java.util.List;
 import org.jdbi.v3.core.JdbiException;
 
-/** Warns if a URL asks for TLS with an option that only MySQL's own driver knows. */
+/** Refuses an application's pool whose driver has ignored the URL's request for TLS. */
 record RequireSslCheck(SqlDatabase database) implements Check {
 
   @Override
@@ -27,12 +28,12 @@ record RequireSslCheck(SqlDatabase database) implements Check {
   }
 
   private List<Finding> examine(MariaDbLink link) {
-    if (!link.hasOption("requireSSL=true") || link.usesTls()) {
+    if (MySqlTls.requestedBy(link.url()).isEmpty() || link.usesTls()) {
       return List.of();
     }
     return List.of(
-        warning(
-            "the connection has no TLS, although its URL has requireSSL=true",
+        error(
+            "the connection has no TLS, although its URL asks for it",
             "the driver ignores that option, so messages and rows travel unencrypted",
             "write "
                 + link.driver().tlsOptions()
