@@ -4,7 +4,7 @@ updates:
     directory: /
     schedule:
       interval: weekly
-    # These poms have the versions of the oldest supported Spring Boot, and of a stock broker.
+    # These poms have the versions of the oldest supported Spring Boot, and of a stock broker. Raise them by hand.
     exclude-paths:
       - worker/e2e/services/**
       - worker/spring-boot-starter/pom.xml

@@ -12,7 +12,7 @@ FROM eclipse-temurin:25-jre-noble
 RUN mkdir -m 0755 /opt/lanekeeper
 COPY --chmod=0444 producer-tool.jar /opt/lanekeeper/producer-tool.jar
 COPY --from=zstd --chmod=0555 /build/libzstd-jni.so /opt/lanekeeper/libzstd-jni.so
-# An AOT cache, as in worker.Dockerfile. Sending one record loads most of them, then fails: port 1 is closed.
+# An AOT cache, as in worker.Dockerfile. Sending one record loads most classes, then fails: port 1 is closed.
 RUN --mount=type=tmpfs,target=/tmp \
     java -jar /opt/lanekeeper/producer-tool.jar generate --orders 1 --operations 1 --seed 1 | \
     java --sun-misc-unsafe-memory-access=allow -XX:AOTCacheOutput=/opt/lanekeeper/producer-tool.aot \

@@ -221,7 +221,9 @@ class PackagingIT {
     assertThat(lineStartingWith(lines, "RUN --mount"))
         .contains("-XX:AOTCacheOutput=" + archive + " ");
     assertThat(lineStartingWith(lines, "ENTRYPOINT "))
-        .contains("\"-XX:SharedArchiveFile=" + archive + "\"");
+        .contains("\"-XX:SharedArchiveFile=" + archive + "\"")
+        .as("without this, the JVM warns at each start")
+        .contains("--sun-misc-unsafe-memory-access=allow");
   }
 
   @Test

@@ -26,17 +26,11 @@ class SqlConventionsTest {
 
   @ParameterizedTest
   @EachDatabase
-  void breakingMigrationRaisesTheOldestVersion(DatabaseProduct product) {
+  void eachMigrationIsAnAddition(DatabaseProduct product) {
     for (Migration migration : MigrationFiles.read(product)) {
-      List<String> statements = migration.statements(Map.of());
-      if (statements.stream().anyMatch(BREAKING.asPredicate())) {
-        assertThat(statements.get(0))
-            .as(
-                "older workers cannot run after %s, so it must first keep them from starting",
-                migration.file())
-            .isEqualTo(
-                "update schema_compatibility set oldest_version = '%s'", migration.version());
-      }
+      assertThat(migration.statements(Map.of()))
+          .as("workers of the last release must still run after %s", migration.file())
+          .noneMatch(BREAKING.asPredicate());
     }
   }
 

@@ -96,6 +96,18 @@ class LossDetectionIT {
   }
 
   @Test
+  void inboxRowsOfEarlyVersionsHaveNoQueue() {
+    Worker worker = new Worker();
+    worker.receive(0, 1);
+    worker.tick();
+    execute("update inbox set queue_name = null, queue_offset = null");
+
+    new Worker().receive(2);
+
+    assertThat(database.effects("A")).containsExactly("0", "1", "2");
+  }
+
+  @Test
   void startAfterARestorePausesAndKeepsTheRecoveryPoint() {
     Worker worker = startAfterLosingOffsets2And3();
     worker.tick();
