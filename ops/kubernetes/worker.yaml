@@ -11,6 +11,8 @@ data:
   worker.properties: |
     endpoints = rocketmq-proxy.rocketmq:8081
     name-server = rocketmq-nameserver.rocketmq:9876
+    # RocketMQ generates a certificate that nobody can verify. Give it your own, and replace this line with tls-ca.
+    tls-verify = false
     topic = ledger
     group = ledger-worker
     db = jdbc:postgresql://postgres.databases/orders

@@ -46,6 +46,7 @@ record LedgerPrograms(BenchmarkEnvironment environment, Workload workload, Path 
         "-jar",
         jar.toString(),
         "run",
+        "--handler=ledger",
         "--http-port=0",
         "--endpoints=" + environment.endpoints(),
         "--topic=" + topic,

@@ -98,6 +98,7 @@ final class RelayCommand extends ProgramCommand {
     if (options.nameServer().isEmpty()) {
       return TracedSender.start(broker, start);
     }
+    broker.requireTlsDecision(start.endpoints());
     ClientConfiguration client = broker.clientConfiguration();
     NameServers nameServers =
         new NameServers(

@@ -99,7 +99,7 @@ final class RelayOptions {
   private @Nullable Duration untilIdle;
 
   Optional<Endpoints> nameServer() {
-    return Optional.ofNullable(nameServer);
+    return Optional.ofNullable(nameServer).flatMap(Endpoints::unlessNone);
   }
 
   QueueSelector selector() {

@@ -38,6 +38,7 @@ final class TracedSender implements MessageSender {
    * @throws ProgramException if the client cannot start
    */
   static MessageSender start(BrokerOptions broker, ClientStart start) {
+    broker.requireTlsDecision(start.endpoints());
     return start(spans -> RocketMqSender.start(broker.clientConfiguration(), start, spans));
   }
 

@@ -37,7 +37,7 @@ class ClassicTlsIT {
   }
 
   private static int countQueues(TestBroker broker, Path trusted) throws MQClientException {
-    Tls tls = new Tls(true, Optional.of(trusted));
+    Tls tls = new Tls(true, Optional.of(trusted), Optional.empty(), Endpoints.NONE);
     NameServers nameServers =
         new NameServers(Endpoints.parseHosts(broker.nameServer()), Optional.empty(), tls, "");
     RequestSigner signer = new RequestSigner(nameServers);

@@ -17,6 +17,7 @@ public record DoctorReport(int exitCode, String text) {
   /** Runs {@code doctor} in this JVM. */
   public static DoctorReport of(String... arguments) {
     List<String> all = new ArrayList<>(List.of("doctor", "--output", "json"));
+    all.addAll(Answers.forOptions(arguments));
     all.addAll(List.of(arguments));
     ProgramResult result = InProcessCommands.worker(all);
     return new DoctorReport(result.exitCode(), result.stdout() + result.stderr());

@@ -312,6 +312,7 @@ public final class Programs {
     all.addAll(List.of("--topic", topic, "--group", group));
     all.addAll(List.of("--db", database.url(), "--migrate", "--http-port", "0"));
     all.addAll(List.of("--output", "json"));
+    all.addAll(Answers.forOptions(arguments));
     all.addAll(List.of(arguments));
     return all;
   }

@@ -3,6 +3,7 @@ package dev.lanekeeper.program;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.settings.Problems;
 import dev.lanekeeper.program.settings.GivenSetting;
+import dev.lanekeeper.program.settings.SettingSource;
 import dev.lanekeeper.program.settings.Settings;
 import dev.lanekeeper.program.settings.ValidatingCommand;
 import java.util.ArrayList;
@@ -12,7 +13,6 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
-import picocli.CommandLine.IDefaultValueProvider;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
@@ -86,7 +86,7 @@ record CommandLineProblems(
   }
 
   /** Provides the settings, except those that are known to be invalid. */
-  private static final class RemainingSettings implements IDefaultValueProvider {
+  private static final class RemainingSettings implements SettingSource {
     private final Settings settings;
     private final Set<String> excluded = new HashSet<>();
 
@@ -96,12 +96,13 @@ record CommandLineProblems(
 
     @Override
     public @Nullable String defaultValue(ArgSpec argument) {
-      return argument instanceof OptionSpec option && settingFor(option).isEmpty()
+      return argument instanceof OptionSpec option && find(option).isEmpty()
           ? null
           : settings.defaultValue(argument);
     }
 
-    private Optional<GivenSetting> settingFor(OptionSpec option) {
+    @Override
+    public Optional<GivenSetting> find(OptionSpec option) {
       return settings.find(option).filter(setting -> !excluded.contains(setting.name()));
     }
 
@@ -116,9 +117,7 @@ record CommandLineProblems(
           return found;
         } catch (ParameterException failure) {
           Optional<GivenSetting> invalid =
-              failure.getArgSpec() instanceof OptionSpec option
-                  ? settingFor(option)
-                  : Optional.empty();
+              failure.getArgSpec() instanceof OptionSpec option ? find(option) : Optional.empty();
           if (invalid.isEmpty()) {
             return found;
           }

@@ -23,10 +23,7 @@ final class FailureReport {
   int print(Throwable failure, boolean verbose) {
     ExitCode exitCode;
     if (failure instanceof ProgramException expected) {
-      expected
-          .getMessage()
-          .lines()
-          .forEach(problem -> err.println("error: " + Passwords.masked(problem)));
+      expected.getMessage().lines().forEach(problem -> printLine(err, problem));
       exitCode = ExitCode.of(expected.category());
     } else if (SqlFailures.isUnavailable(failure)) {
       err.println(
@@ -51,6 +48,11 @@ final class FailureReport {
       err.print(Passwords.masked(trace.toString()));
     }
     return exitCode.code();
+  }
+
+  /** Prints a line of an error. An indented one continues a problem, and stays ready to paste. */
+  static void printLine(PrintWriter err, String line) {
+    err.println((line.startsWith("  ") ? "" : "error: ") + Passwords.masked(line));
   }
 
   /** Returns whether {@code --verbose} is set on the command or one of its parents. */

@@ -1,6 +1,5 @@
 package dev.lanekeeper.program;
 
-import dev.lanekeeper.common.settings.Passwords;
 import dev.lanekeeper.program.settings.GivenSetting;
 import dev.lanekeeper.program.settings.Settings;
 import java.io.PrintWriter;
@@ -30,21 +29,17 @@ final class UsageError implements IParameterExceptionHandler {
       argumentProblems.addAll(FailureText.of(failure));
     }
     PrintWriter err = failure.getCommandLine().getErr();
-    settings.problems().forEach(problem -> print(err, problem));
+    settings.problems().forEach(problem -> FailureReport.printLine(err, problem));
     for (CommandLineProblems.SettingProblem problem : all.settingProblems()) {
-      print(err, problem.text() + origin(problem.setting()));
+      FailureReport.printLine(err, problem.text() + origin(problem.setting()));
     }
-    argumentProblems.forEach(problem -> print(err, problem));
-    all.validationProblems().lines().forEach(problem -> print(err, problem));
+    argumentProblems.forEach(problem -> FailureReport.printLine(err, problem));
+    all.validationProblems().lines().forEach(problem -> FailureReport.printLine(err, problem));
     if (all.isEmpty() && argumentProblems.isEmpty()) {
       return ExitCode.CONFIGURATION.code();
     }
     err.println("Try '" + failure.getCommandLine().getCommandSpec().qualifiedName() + " --help'.");
     return (argumentProblems.isEmpty() ? ExitCode.CONFIGURATION : ExitCode.USAGE).code();
-  }
-
-  private static void print(PrintWriter err, String problem) {
-    err.println("error: " + Passwords.masked(problem));
   }
 
   private static String origin(GivenSetting setting) {

@@ -119,13 +119,14 @@ public final class ClassicClient implements PullClient, ClassicSenders {
   }
 
   /**
-   * Makes a configured client verify certificates, if some are trusted. Call this right before its
-   * start. RocketMQ's own settings for that would apply to all clients of the application.
+   * Makes a configured client verify certificates, if the settings require it. Call this right
+   * before its start. RocketMQ's own settings for that would apply to all clients of the
+   * application.
    *
    * @param hook the hook with which the client was created
    */
   static void verifyServers(ClientConfig client, RPCHook hook, Tls tls) {
-    if (tls.caFile().isEmpty()) {
+    if (!tls.verifies()) {
       return;
     }
     try {

@@ -17,7 +17,11 @@ import dev.lanekeeper.core.consumer.WorkerRules;
 import dev.lanekeeper.core.message.QueueGroup;
 import dev.lanekeeper.core.store.consumer.ConsumerRules;
 import dev.lanekeeper.core.store.consumer.Rule;
+import dev.lanekeeper.core.store.consumer.WorkerRow;
+import dev.lanekeeper.core.store.consumer.WorkerRows;
+import dev.lanekeeper.core.store.consumer.WorkerState;
 import dev.lanekeeper.core.store.group.FirstSequence;
+import dev.lanekeeper.testing.ClosedPort;
 import dev.lanekeeper.testing.EachDatabase;
 import dev.lanekeeper.testing.ProcessingFixture;
 import java.io.IOException;
@@ -25,6 +29,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jdbi.v3.core.Jdbi;
@@ -117,12 +122,49 @@ class WorkerRulesIT {
     assertThat(refusedStart("--topic=test,zebra")).contains("topics.test.dedup-key=key");
   }
 
+  @Test
+  void doctorPredictsTheRefusedStart() throws IOException {
+    start("--dedup-key key");
+
+    assertThat(doctor("--handler=ledger")).containsSubsequence("key rules", "--dedup-key key");
+    assertThat(doctor("--handler=ledger", "--dedup-key=key")).doesNotContain("key rules");
+  }
+
+  @Test
+  void doctorAsksNothingAboutTheHandlerOfAnApplication() throws IOException {
+    start("--dedup-key key");
+    var application =
+        new WorkerRow.Identity(
+            CONSUMER_GROUP, "test", "host", 1, "1", "simple", List.of("application"));
+    fixture
+        .database()
+        .jdbi()
+        .useHandle(it -> new WorkerRows().insert(it, "id", application, WorkerState.RECEIVING));
+
+    assertThat(doctor()).doesNotContain("key rules", "decision");
+  }
+
+  private String doctor(String... options) throws IOException {
+    try (ClosedPort proxy = new ClosedPort()) {
+      Stream<String> command =
+          Stream.of(
+              "doctor",
+              "--topic=test",
+              "--group=" + CONSUMER_GROUP,
+              "--endpoints=" + proxy.address());
+      return CommandRun.onDatabase(
+              fixture, Stream.concat(command, Stream.of(options)).toArray(String[]::new))
+          .out();
+    }
+  }
+
   /** Runs a worker that must stop before it asks the broker, and returns its error. */
   private String refusedStart(String... options) throws IOException {
     try (ServerSocket silentBroker = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       Stream<String> command =
           Stream.of(
               "run",
+              "--handler=ledger",
               "--http-port=0",
               "--group=" + CONSUMER_GROUP,
               "--endpoints=127.0.0.1:" + silentBroker.getLocalPort());

@@ -3,9 +3,15 @@ package dev.lanekeeper.worker.cli;
 import dev.lanekeeper.api.HandlerProvider;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.output.OutputFormat;
+import dev.lanekeeper.common.settings.OpenDecisions;
 import dev.lanekeeper.common.settings.Phrase;
 import dev.lanekeeper.core.config.CoreSettings;
+import dev.lanekeeper.core.consumer.HandlerKind;
+import dev.lanekeeper.core.consumer.WorkerSettings;
 import dev.lanekeeper.core.store.consumer.ConsumerNames;
+import dev.lanekeeper.core.store.consumer.ConsumerRules;
+import dev.lanekeeper.core.store.consumer.HandlerBuild;
+import dev.lanekeeper.core.store.consumer.RecordedRules;
 import dev.lanekeeper.core.store.consumer.RunningHandlers;
 import dev.lanekeeper.core.store.consumer.WorkerRow;
 import dev.lanekeeper.core.store.consumer.WorkerRows;
@@ -14,6 +20,7 @@ import dev.lanekeeper.engine.internal.doctor.Diagnosis;
 import dev.lanekeeper.engine.internal.doctor.Doctor;
 import dev.lanekeeper.engine.internal.doctor.Finding;
 import dev.lanekeeper.engine.internal.doctor.Severity;
+import dev.lanekeeper.engine.internal.runtime.KeyRuleCheck;
 import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.ProgramCommand;
 import dev.lanekeeper.program.broker.BrokerOptions;
@@ -37,6 +44,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import org.jdbi.v3.core.JdbiException;
 import picocli.CommandLine.Command;
@@ -100,14 +108,21 @@ final class DoctorCommand extends ProgramCommand {
         receive.topics(TopicSettings.common(spec), handling, TopicSettings.sourceOf(spec));
     List<String> names = topics.stream().map(TopicSettings::topic).toList();
     Map<Finding, List<String>> topicsByFinding = new LinkedHashMap<>();
+    List<TopicSettings> ownTopics = new ArrayList<>();
     for (TopicSettings topic : topics) {
       topic.settings().checkTypes();
       topic.settings().checkProcessing();
       topic.settings().lanes(1);
-      List<Finding> findings = examine(topic, names);
-      findings.forEach(finding ->
-          topicsByFinding.computeIfAbsent(finding, _ -> new ArrayList<>()).add(topic.topic()));
+      Examination examination = examine(topic, names);
+      if (!examination.isOfApplication()) {
+        ownTopics.add(topic);
+      }
+      examination
+          .findings()
+          .forEach(finding ->
+              topicsByFinding.computeIfAbsent(finding, _ -> new ArrayList<>()).add(topic.topic()));
     }
+    openDecisions(ownTopics).ifPresent(finding -> topicsByFinding.put(finding, names));
     Diagnosis diagnosis =
         new Diagnosis(
             topicsByFinding.entrySet().stream()
@@ -140,7 +155,35 @@ final class DoctorCommand extends ProgramCommand {
         finding.basis());
   }
 
-  private List<Finding> examine(TopicSettings topic, List<String> allTopics) {
+  private Optional<Finding> openDecisions(List<TopicSettings> topics) {
+    OpenDecisions open;
+    try {
+      open =
+          new WorkerDecisions(spec, TopicSettings.sourceOf(spec), topics, broker, database)
+              .withServers();
+    } catch (ProgramException _) {
+      return Optional.empty(); // The check of the database reports the reason.
+    }
+    return open.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new Finding(
+                "decisions",
+                Severity.ERROR,
+                open.summary(),
+                "a worker does not start before you have decided",
+                open.instructions()));
+  }
+
+  /**
+   * The findings of one topic.
+   *
+   * @param isOfApplication whether an application consumes it, and the options name no handler.
+   *     They then say nothing about its handler and key rules
+   */
+  private record Examination(List<Finding> findings, boolean isOfApplication) {}
+
+  private Examination examine(TopicSettings topic, List<String> allTopics) {
     Function<String, CheckContext> contextOf =
         name ->
             CheckContext.of(
@@ -152,14 +195,56 @@ final class DoctorCommand extends ProgramCommand {
                 database.flags());
     CheckContext withoutDatabase = contextOf.apply(receive.group());
     if (Database.isMissingEmbeddedFile(database.url())) {
-      return withHandlers(Doctor.examineWithoutDatabase(broker, withoutDatabase), topic, List.of());
+      return new Examination(
+          withHandlers(Doctor.examineWithoutDatabase(broker, withoutDatabase), topic, List.of()),
+          false);
     }
     try (Database open = Database.openShared(database.settings(CONNECTIONS, System.getenv()))) {
       String name = storedName(open, topic.topic(), allTopics);
-      return withHandlers(
-          Doctor.examine(broker, open, contextOf.apply(name)), topic, workers(open, name));
+      List<Finding> findings =
+          withHandlers(
+              Doctor.examine(broker, open, contextOf.apply(name)), topic, workers(open, name));
+      boolean isOfApplication = isOfApplication(open, name, topic);
+      if (!isOfApplication) {
+        missingKeyRules(open, name, topic, allTopics.size() > 1).ifPresent(findings::add);
+      }
+      return new Examination(findings, isOfApplication);
     } catch (ProgramException failure) {
-      return withHandlers(Doctor.examine(broker, failure, withoutDatabase), topic, List.of());
+      return new Examination(
+          withHandlers(Doctor.examine(broker, failure, withoutDatabase), topic, List.of()), false);
+    }
+  }
+
+  /** Only {@code worker.jar} records a digest of its handlers' settings. */
+  private boolean isOfApplication(Database open, String name, TopicSettings topic) {
+    try {
+      HandlerBuild last = new WorkerSettings(open.reading(), name).currentHandlers();
+      return !last.names().isEmpty()
+          && last.settings().isEmpty()
+          && !WorkerDecisions.namesHandler(spec, TopicSettings.sourceOf(spec), topic);
+    } catch (JdbiException unreadable) {
+      return false; // The check of the schema reports the reason.
+    }
+  }
+
+  private Optional<Finding> missingKeyRules(
+      Database open, String name, TopicSettings topic, boolean isOneOfSeveral) {
+    ConsumerRules given = topic.settings().keyRules();
+    try {
+      return new KeyRuleCheck(given, KeyRuleCheck.workerLine(topic.topic(), isOneOfSeveral))
+          .remedy(
+              HandlerKind.TRANSACTIONAL,
+              given,
+              open.reading().withHandle(handle -> new RecordedRules().read(handle, name)))
+          .map(remedy ->
+              new Finding(
+                  "key rules",
+                  Severity.ERROR,
+                  KeyRuleCheck.problem(receive.group()),
+                  "a worker does not start, because other rules can apply messages twice or out of order",
+                  remedy));
+    } catch (JdbiException unreadable) {
+      return Optional.empty(); // The check of the schema reports the reason.
     }
   }
 

@@ -3,6 +3,7 @@ package dev.lanekeeper.worker.cli;
 import dev.lanekeeper.api.HandlerProvider;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.StopSignal;
+import dev.lanekeeper.common.settings.OpenDecisions;
 import dev.lanekeeper.common.settings.Problems;
 import dev.lanekeeper.core.config.CoreSettings;
 import dev.lanekeeper.core.settings.ConsumerSettings;
@@ -123,6 +124,7 @@ final class RunCommand extends ProgramCommand implements ValidatingCommand {
               ? Map.of("topic", topics.getFirst().topic(), "consumer_group", receive.group())
               : Map.of("consumer_group", receive.group()));
     }
+    decisions(source).withServers().requireNone();
     try (Tracing tracing = Tracing.open("lanekeeper-worker", SPAN_EXPORT_TIMEOUT, System.getenv());
         HandlerMeters meters = new HandlerMeters();
         TopicHandlers handlers = handling.loader(builtIn, source, meters.registry())) {
@@ -156,6 +158,17 @@ final class RunCommand extends ProgramCommand implements ValidatingCommand {
   @Override
   public void check(Problems problems, Settings settings) {
     check(problems, settings.environment(), Optional.of(settings));
+    OpenDecisions open;
+    try {
+      open = decisions(Optional.of(settings)).withoutServers();
+    } catch (ProgramException _) {
+      return; // The invalid topics are among the problems.
+    }
+    problems.collect(open::requireNone);
+  }
+
+  private WorkerDecisions decisions(Optional<Settings> source) {
+    return new WorkerDecisions(spec, source, topics(source), broker, database);
   }
 
   private void check(
@@ -163,6 +176,7 @@ final class RunCommand extends ProgramCommand implements ValidatingCommand {
     problems
         .collect(() -> checkTopics(topics(source)))
         .collect(() -> database.settings(1, environment))
+        .collect(broker::protection)
         .collect(() -> BrokerOptions.checkCredentials(environment));
   }
 
@@ -175,6 +189,15 @@ final class RunCommand extends ProgramCommand implements ValidatingCommand {
             .toList();
     try (TopicHandlers handlers = handling.loader(builtIn, Optional.of(settings))) {
       return handlers.check(names, problems);
+    }
+  }
+
+  @Override
+  public List<String> warnings(Settings settings) {
+    try {
+      return decisions(Optional.of(settings)).tlsWarning().stream().toList();
+    } catch (ProgramException _) {
+      return List.of(); // The check reports the invalid setting.
     }
   }
 

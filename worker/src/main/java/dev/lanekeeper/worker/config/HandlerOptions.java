@@ -26,7 +26,7 @@ public final class HandlerOptions {
       split = ",",
       defaultValue = "ledger",
       description =
-          "The handler: a source file such as Shop.java, a class in --handlers-path, or the name of a provider. Separate several providers with commas. Each of them gets the message types that it declares. Default: ${DEFAULT-VALUE}.")
+          "The handler: a source file such as Shop.java, a class in --handlers-path, or the name of a provider. Separate several providers with commas. Each of them gets the message types that it declares. Required for any other topic than ledger. Default: ${DEFAULT-VALUE}.")
   private List<String> names = new ArrayList<>();
 
   @Option(

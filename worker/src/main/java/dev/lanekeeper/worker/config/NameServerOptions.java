@@ -37,11 +37,18 @@ public final class NameServerOptions {
       negatable = true,
       fallbackValue = "true",
       description =
-          "Encrypt the connections to NameServers and brokers. Default: on with --tls-ca, otherwise off.")
+          "Encrypt the connections to NameServers and brokers. Default: on with --tls-ca or --tls-verify, otherwise off.")
   private @Nullable Boolean tls;
 
   @Option(names = "--tls-ca", paramLabel = "FILE", description = BrokerOptions.TLS_CA_DESCRIPTION)
   private @Nullable Path tlsCa;
+
+  @Option(
+      names = "--tls-verify",
+      negatable = true,
+      fallbackValue = "true",
+      description = BrokerOptions.TLS_VERIFY_DESCRIPTION)
+  private @Nullable Boolean tlsVerify;
 
   /**
    * Returns the NameServers, with the credentials from the environment.
@@ -49,11 +56,16 @@ public final class NameServerOptions {
    * @throws ProgramException if no NameServer is set
    */
   public NameServers nameServers() {
-    if (nameServer == null) {
+    if (nameServer == null || nameServer.equals(Endpoints.NONE)) {
       throw new ProgramException(
           ErrorCategory.USAGE, "--name-server is missing; write the HOST:PORT of a NameServer");
     }
-    Tls protection = new Tls(tls == null ? tlsCa != null : tls, Optional.ofNullable(tlsCa));
+    Tls protection =
+        new Tls(
+            tls == null ? tlsCa != null || Boolean.TRUE.equals(tlsVerify) : tls,
+            Optional.ofNullable(tlsCa),
+            Optional.ofNullable(tlsVerify),
+            nameServer);
     return BrokerOptions.nameServers(nameServer, protection, System.getenv())
         .withNamespace(namespace == null ? "" : namespace);
   }

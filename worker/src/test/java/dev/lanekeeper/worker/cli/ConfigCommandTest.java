@@ -190,7 +190,11 @@ class ConfigCommandTest {
   void warningOfAPlainSigningSecretHasACommandThatMakesAGoodOne() throws Exception {
     Path secret = Files.writeString(folder.resolve("FILE"), PASSWORD.repeat(3));
     String[] check = {
-      "check", "--handler=http", "--http-url=https://shop.example/", "--http-secret-file=" + secret
+      "check",
+      "--handler=http",
+      "--on-unknown-effect=park",
+      "--http-url=https://shop.example/",
+      "--http-secret-file=" + secret
     };
 
     Result plain = run(Map.of(), check);

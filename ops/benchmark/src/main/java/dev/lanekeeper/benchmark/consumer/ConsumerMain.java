@@ -55,6 +55,7 @@ public final class ConsumerMain {
         new ArrayList<>(
             List.of(
                 "run",
+                "--handler=ledger",
                 "--http-port=0",
                 (settings.subject().pulls() ? "--name-server=" : "--endpoints=")
                     + settings.endpoints(),

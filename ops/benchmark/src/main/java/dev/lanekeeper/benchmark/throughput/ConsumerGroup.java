@@ -61,6 +61,7 @@ public final class ConsumerGroup implements AutoCloseable {
           "--group=" + group,
           "--db=" + url,
           "--dedup-key=key",
+          "--session-time-zone=UTC",
           "--handlers-path="
               + Path.of(getClass().getProtectionDomain().getCodeSource().getLocation().toURI()));
       arguments.addAll(workerOptions);

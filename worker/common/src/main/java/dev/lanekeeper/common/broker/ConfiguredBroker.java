@@ -29,11 +29,12 @@ record ConfiguredBroker(Endpoints endpoints, ClientConfiguration clientConfigura
   }
 
   static ConfiguredBroker of(ClientConfiguration configuration) {
+    Tls tls = tlsOf(configuration).validated();
     ClientConfigurationBuilder copy =
         ClientConfiguration.newBuilder()
             .setEndpoints(configuration.getEndpoints())
             .setNamespace(configuration.getNamespace())
-            .enableSsl(Tls.of(configuration).validated().isEnabled())
+            .enableSsl(tls.isEnabled())
             .setRequestTimeout(configuration.getRequestTimeout())
             .enableVirtualThreads(configuration.isVirtualThreadsEnabled())
             .setClientProperties(configuration.getClientProperties())
@@ -41,10 +42,12 @@ record ConfiguredBroker(Endpoints endpoints, ClientConfiguration clientConfigura
             // (rocketmq-clients#1133).
             .setMaxStartupAttempts(1);
     configuration.getCredentialsProvider().ifPresent(copy::setCredentialProvider);
+    return new ConfiguredBroker(tls.servers(), copy.build());
+  }
+
+  private static Tls tlsOf(ClientConfiguration configuration) {
     try {
-      return new ConfiguredBroker(
-          Endpoints.parse(configuration.getEndpoints().replaceFirst("^https?://", "")),
-          copy.build());
+      return Tls.of(configuration);
     } catch (IllegalArgumentException invalid) {
       throw new ProgramException(
           ErrorCategory.CONFIGURATION,

@@ -9,11 +9,17 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The addresses of one or more proxies or NameServers. Immutable. */
 public record Endpoints(List<Address> addresses) {
+  /** The user's statement that no NameServer can be reached. */
+  public static final Endpoints NONE = new Endpoints(List.of());
+
+  private static final String NONE_TEXT = "none";
+
   private static final Pattern ADDRESS =
       Pattern.compile("(\\[[0-9a-fA-F:.]+]|[^:\\[\\]]+):(\\d{1,5})");
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
@@ -54,6 +60,16 @@ public record Endpoints(List<Address> addresses) {
             .toList());
   }
 
+  /** Parses like {@link #parseHosts}, and {@code none} as {@link #NONE}. */
+  public static Endpoints parseHostsOrNone(String text) {
+    return text.strip().equalsIgnoreCase(NONE_TEXT) ? NONE : parseHosts(text);
+  }
+
+  /** Returns these addresses, or empty for {@link #NONE}. */
+  public Optional<Endpoints> unlessNone() {
+    return addresses.isEmpty() ? Optional.empty() : Optional.of(this);
+  }
+
   private static Address address(String text) {
     Matcher matcher = ADDRESS.matcher(text);
     if (text.contains("://")) {
@@ -83,7 +99,9 @@ public record Endpoints(List<Address> addresses) {
   /** Returns the addresses in the format of the RocketMQ client. */
   @Override
   public String toString() {
-    return String.join(";", addresses.stream().map(Address::toString).toList());
+    return addresses.isEmpty()
+        ? NONE_TEXT
+        : String.join(";", addresses.stream().map(Address::toString).toList());
   }
 
   /** One host and port. */

@@ -31,6 +31,10 @@ public record NameServers(
 
   private static final String SIGNATURE_ALGORITHM = "HmacSHA1";
 
+  public NameServers {
+    tls = tls.to(endpoints);
+  }
+
   public NameServers(
       Endpoints endpoints,
       Optional<SessionCredentialsProvider> credentials,

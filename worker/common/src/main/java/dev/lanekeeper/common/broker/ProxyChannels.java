@@ -181,7 +181,7 @@ public final class ProxyChannels {
 
   /** Throws if certificates must be verified, which the client's own channels never do. */
   private static void acceptOwnChannels(Tls tls, Throwable otherVersion) {
-    if (tls.caFile().isPresent()) {
+    if (tls.verifies()) {
       throw new ClassifiedException(
           ClientFailure.REFUSED,
           ConnectionAdvice.AUTHORITY_UNSUPPORTED + "rocketmq-client-java; use version 5.2.2",

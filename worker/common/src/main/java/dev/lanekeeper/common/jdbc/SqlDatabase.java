@@ -256,6 +256,14 @@ public class SqlDatabase {
     return false;
   }
 
+  /**
+   * Returns the server's default time zone, if the driver replaces it at each login. Needs a
+   * further login, so it is empty for an application's pool.
+   */
+  public Optional<String> hiddenTimeZone() {
+    return Optional.empty();
+  }
+
   /** Returns the maximum number of connections. */
   public int poolSize() {
     return PoolSizeProbe.of(dataSource);

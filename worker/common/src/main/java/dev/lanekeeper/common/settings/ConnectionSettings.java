@@ -14,10 +14,10 @@ public final class ConnectionSettings {
   public static final Setting<Endpoints> NAME_SERVER =
       Setting.of("name-server", ValueType.HOSTS)
           .applicationHelp(
-              "The address of a RocketMQ NameServer, or several as HOST:PORT;HOST:PORT. Pull mode needs it, and takes rocketmq.name-server by default. With it, the worker reports the backlog, and queues without an acknowledgement for longer than {invisible-time} and 3 minutes. A new consumer group then starts at the first message, not near the end of the topic. These requests use the worker's credentials and TLS settings.")
+              "The address of a RocketMQ NameServer, or several as HOST:PORT;HOST:PORT. With a proxy that is not on loopback, set it, or write none. Pull mode needs it, and takes rocketmq.name-server by default. With it, the worker reports the backlog, and queues without an acknowledgement for longer than {invisible-time} and 3 minutes. A new consumer group then starts at the first message, not near the end of the topic. These requests use the worker's credentials and TLS settings.")
           .help(
               Section.CONSUMER_GROUP,
-              "The address of a RocketMQ NameServer, or several as HOST:PORT;HOST:PORT. Pull mode needs it. With it, the worker reports the backlog, and queues without an acknowledgement for longer than {invisible-time} and 3 minutes. A new consumer group then starts at the first message, not near the end of the topic. These requests use the worker's credentials and TLS settings.");
+              "The address of a RocketMQ NameServer, or several as HOST:PORT;HOST:PORT. With a proxy that is not on loopback, set it, or write none. Pull mode needs it. With it, the worker reports the backlog, and queues without an acknowledgement for longer than {invisible-time} and 3 minutes. A new consumer group then starts at the first message, not near the end of the topic. These requests use the worker's credentials and TLS settings.");
 
   public static final Setting<Integer> DB_POOL_SIZE =
       Setting.of("db-pool-size", ValueType.COUNT)
@@ -32,7 +32,7 @@ public final class ConnectionSettings {
           .defaultInWords("the first schema in the user's search path, or the database of the URL")
           .help(
               Section.DATABASE,
-              "The schema for Lanekeeper's own tables on PostgreSQL; on MariaDB and MySQL another database of the same server. The command 'migrate' creates it. Use this option with every command. Handlers find their tables as before.");
+              "The schema for Lanekeeper's own tables on PostgreSQL. Avoid it on MariaDB and MySQL, where it is a second database and needs {backed-up-together}. The command 'migrate' creates it. Use this option with every command. Handlers find their tables as before.");
 
   public static final Setting<Duration> LOCK_TIMEOUT =
       Setting.of("lock-timeout", ValueType.DURATION)
@@ -62,9 +62,11 @@ public final class ConnectionSettings {
       Setting.of("session-time-zone", ValueType.text("ZONE"))
           .byDefault("keep")
           .defaultInWords("UTC")
+          .applicationHelp(
+              "The time zone in which your own SQL runs: an offset such as +08:00, a name such as Asia/Shanghai, or 'keep' for the zone that server and driver choose. Lanekeeper's own times are always in UTC.")
           .help(
-              Section.RARE,
-              "The time zone in which your own SQL runs: an offset such as +08:00, a name such as Asia/Shanghai, or 'keep' for the zone that server and driver choose. Lanekeeper's own times are always in UTC.");
+              Section.DATABASE,
+              "The time zone in which your own SQL runs: an offset such as +08:00, a name such as Asia/Shanghai, or 'keep' for the zone that server and driver choose. Your own handler needs it on a database server, unless both that server and the JVM are in UTC. Lanekeeper's own times are always in UTC.");
 
   /** The settings of a database session. */
   public static final List<Setting<?>> SESSION =

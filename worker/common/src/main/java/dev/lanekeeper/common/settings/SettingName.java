@@ -14,6 +14,7 @@ public record SettingName(String key, Form form) implements Serializable {
   public static final SettingName ENDPOINTS = of("endpoints");
   public static final SettingName TLS = of("tls");
   public static final SettingName TLS_CA = of("tls-ca");
+  public static final SettingName TLS_VERIFY = of("tls-verify");
   public static final SettingName ACCESS_KEY = new SettingName("access-key", Form.SECRET);
   public static final SettingName SECRET_KEY = new SettingName("secret-key", Form.SECRET);
 

@@ -28,7 +28,7 @@ public record ValueType<T>(Class<? super T> javaType, String label, Function<Str
   public static final ValueType<List<Duration>> DURATIONS =
       new ValueType<List<Duration>>(List.class, "DURATION", ValueType::durations);
   public static final ValueType<Endpoints> HOSTS =
-      new ValueType<>(Endpoints.class, "HOST:PORT", Endpoints::parseHosts);
+      new ValueType<>(Endpoints.class, "HOST:PORT", Endpoints::parseHostsOrNone);
 
   public static ValueType<String> text(String label) {
     return new ValueType<>(String.class, label, text -> text);

@@ -248,7 +248,7 @@ public final class CoreSettings {
               .byDefault("auto")
               .help(
                   Section.FAILURES,
-                  "What to do if it is unknown whether a call outside the database happened: again, reconcile, park or auto. With again, the handler repeats the call with the same idempotency key. With reconcile, the handler finds out what happened, or the group is parked. With auto, the worker uses again if the handler allows it, and otherwise reconcile."));
+                  "What to do if it is unknown whether a call outside the database happened: again, reconcile, park or auto. With again, the handler repeats the call with the same idempotency key. With reconcile, the handler finds out what happened, or the group is parked. With auto, the worker uses again if the handler allows it, and otherwise reconcile. The HTTP handler needs another value than auto: again if its endpoint is idempotent, and otherwise park."));
 
   public static final Setting<Duration> TRY_AGAIN_MAX =
       add(
@@ -461,6 +461,15 @@ public final class CoreSettings {
               .applicationHelp(
                   "Whether to create and update Lanekeeper's tables at the start. By default only on H2.")
               .help(Section.RARE, "Update the database schema before receiving."));
+
+  public static final Setting<Boolean> BACKED_UP_TOGETHER =
+      add(
+          LIFECYCLE,
+          Setting.of("backed-up-together", ValueType.SWITCH)
+              .defaultInWords("off")
+              .help(
+                  Section.DATABASE,
+                  "State that your database and that of {schema} are always backed up and restored together. MariaDB and MySQL need this with {schema}."));
 
   public static final Setting<Boolean> ONE_AT_A_TIME =
       add(

@@ -72,12 +72,21 @@ final class MigrationPrecheck {
                   + "it belongs to the application, %s",
               database.isEmbedded() ? "the database" : "schema \"" + schema + "\"",
               String.join(", the ", conflicts),
-              database.isEmbedded()
-                  ? Phrase.format("name another file with %s", CommandOption.DB)
-                  : Phrase.format(
-                      "put Lanekeeper's tables into a schema of their own, here and with every other "
-                          + "command: %s lanekeeper",
-                      ConnectionSettings.SCHEMA)));
+              conflictRemedy()));
     }
+  }
+
+  private Phrase conflictRemedy() {
+    return switch (database.product()) {
+      case H2 -> Phrase.format("name another file with %s", CommandOption.DB);
+      case POSTGRESQL ->
+          Phrase.format(
+              "put Lanekeeper's tables into a schema of their own, here and with every other command: %s lanekeeper",
+              ConnectionSettings.SCHEMA);
+      case MARIADB ->
+          Phrase.format(
+              "rename it. Otherwise Lanekeeper's tables need a second database, which every backup and restore must include: %s lanekeeper",
+              ConnectionSettings.SCHEMA);
+    };
   }
 }

@@ -162,12 +162,12 @@ public record ConsumerSettings(Map<Setting<?>, String> values) {
     requireClient(problems);
     problems
         .require(
-            onLostCommits() == OnLostCommits.PAUSE || find(CoreSettings.NAME_SERVER).isPresent(),
+            onLostCommits() == OnLostCommits.PAUSE || nameServerAddresses().isPresent(),
             Phrase.format(
                 "%s has to be pause, unless %s is set",
                 CoreSettings.ON_LOST_COMMITS, CoreSettings.NAME_SERVER))
         .require(
-            startFrom() == StartFrom.FIRST || find(CoreSettings.NAME_SERVER).isPresent(),
+            startFrom() == StartFrom.FIRST || nameServerAddresses().isPresent(),
             Phrase.format(
                 "%s has to be first, unless %s is set",
                 CoreSettings.START_FROM, CoreSettings.NAME_SERVER))
@@ -220,11 +220,16 @@ public record ConsumerSettings(Map<Setting<?>, String> values) {
         : Stream.of(tags.split(",|\\|\\|", -1)).map(String::strip).sorted().toList();
   }
 
+  /** Returns the configured NameServers; empty also for {@code none}. */
+  public Optional<Endpoints> nameServerAddresses() {
+    return find(CoreSettings.NAME_SERVER).flatMap(Endpoints::unlessNone);
+  }
+
   /** Returns the configured NameServers, with the credentials of the given broker connection. */
   public Optional<NameServers> nameServers(BrokerConnection broker) {
     ClientConfiguration client = broker.clientConfiguration();
     String namespace = mode().usesProxy() ? "" : client.getNamespace();
-    return find(CoreSettings.NAME_SERVER)
+    return nameServerAddresses()
         .map(endpoints ->
             new NameServers(
                 endpoints,
@@ -240,7 +245,7 @@ public record ConsumerSettings(Map<Setting<?>, String> values) {
       problems
           .collect(PullClient::load)
           .require(
-              find(CoreSettings.NAME_SERVER).isPresent(),
+              nameServerAddresses().isPresent(),
               Phrase.format(
                   "pull mode needs %s, the HOST:PORT of a NameServer", CoreSettings.NAME_SERVER));
     }
@@ -254,7 +259,7 @@ public record ConsumerSettings(Map<Setting<?>, String> values) {
     if (mode().usesProxy()) {
       return configured;
     }
-    return find(CoreSettings.NAME_SERVER)
+    return nameServerAddresses()
         .map(nameServers ->
             configured.orElseGet(() -> plainConnection(nameServers)).to(nameServers));
   }

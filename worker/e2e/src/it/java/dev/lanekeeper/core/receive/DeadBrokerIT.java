@@ -75,6 +75,7 @@ class DeadBrokerIT {
         .run(
             WorkerCommand.commandLine(new LedgerHandler()),
             "doctor",
+            "--handler=ledger",
             "--endpoints",
             broker.endpoints(),
             "--name-server",

@@ -101,7 +101,8 @@ final class ClusterWorker implements AutoCloseable {
   }
 
   DoctorReport doctor(String... options) throws InterruptedException {
-    Stream<String> common = Stream.of("doctor", "--output=json", "--endpoints=" + endpoints);
+    Stream<String> common =
+        Stream.of("doctor", "--handler=ledger", "--output=json", "--endpoints=" + endpoints);
     ProgramResult result =
         command(Stream.concat(common, Stream.of(options)).toArray(String[]::new));
     return new DoctorReport(result.exitCode(), result.stdout());

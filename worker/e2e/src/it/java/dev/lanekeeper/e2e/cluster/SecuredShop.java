@@ -92,7 +92,13 @@ final class SecuredShop implements AutoCloseable {
   void runDoctor() throws Exception {
     ProgramResult result =
         programs.operate(
-            reader, database, "doctor", "--output=json", "--endpoints=" + endpoints, ADMIN);
+            reader,
+            database,
+            "doctor",
+            "--handler=ledger",
+            "--output=json",
+            "--endpoints=" + endpoints,
+            ADMIN);
 
     DoctorReport report = new DoctorReport(result.exitCode(), result.stdout());
     assertThat(report.exitCode()).as(result.stdout() + result.stderr()).isZero();

@@ -55,7 +55,15 @@ class BrokenTransactionsIT {
             "handle commit()\nthrow");
 
     String log =
-        run(broker, database, steps, "--schema", "broken_transactions", "--concurrency", "1");
+        run(
+            broker,
+            database,
+            steps,
+            "--schema",
+            "broken_transactions",
+            "--backed-up-together",
+            "--concurrency",
+            "1");
 
     assertThat(
             database.query("select event_id || ' ' || why from broken_transactions.held_message"))

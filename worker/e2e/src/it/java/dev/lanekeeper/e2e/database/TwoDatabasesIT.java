@@ -60,7 +60,13 @@ class TwoDatabasesIT {
   @Test
   void backupWithTheCommandOfDoctorLosesNothingAfterARewind() throws Exception {
     applyAndStop(60);
-    String report = operate("doctor", "--endpoints=" + broker.endpoints());
+    String report =
+        operate(
+            "doctor",
+            "--handler=ledger",
+            "--dedup-key=key",
+            "--backed-up-together",
+            "--endpoints=" + broker.endpoints());
     String command = DUMP.matcher(report).results().findFirst().orElseThrow().group();
     assertThat(Files.readString(Checkout.ROOT.resolve("worker/docs/databases.md")))
         .contains(command);
@@ -75,7 +81,8 @@ class TwoDatabasesIT {
   }
 
   private void applyAndStop(int newMessages) throws InterruptedException {
-    try (RunningProgram worker = stream.worker(SCHEMA, "--name-server=" + broker.nameServer())) {
+    try (RunningProgram worker =
+        stream.worker(SCHEMA, "--backed-up-together", "--name-server=" + broker.nameServer())) {
       worker.awaitEvent(TIMEOUT, LogEvent.RECEIVING);
       IntStream.range(0, newMessages).forEach(i -> stream.send("order-" + i % 3, "finish"));
       stream.awaitApplied();

@@ -68,8 +68,9 @@ class FirstHandlerIT {
       String option = find("\\?allowPublicKey\\S+", refusedLogin);
       String data = administrator.select("select @@datadir").mapTo(String.class).one();
       Files.copy(Path.of(data, "ca.pem"), folder.resolve("ca.pem"));
+      // The guide says to leave out the schema, which would need this right.
       String grant = find("grant .*", failingMigration(url + find("\\?sslMode\\S+", refusedLogin)));
-      administrator.execute(grant);
+      leaveOut("schema");
       // The server has cached the login over TLS, and would not need its key again.
       administrator.execute("alter user shop identified by 'secret'");
       followGuide(broker, "wallet-mysql", url + option, "shop");
@@ -80,20 +81,24 @@ class FirstHandlerIT {
       assertThat(administrator.select(BALANCES).mapTo(String.class).list())
           .containsExactly("c-7 24.50", "c-8 7.25");
       assertThat(administrator.select("show tables").mapTo(String.class).list())
-          .containsExactly("wallet");
+          .contains("wallet", "inbox");
     }
   }
 
   @Test
   @Tag("long")
   void guideWorksOnH2WithoutTheSettingsOfTheDatabase(TestBroker broker) throws Exception {
-    Path settings = folder.resolve("worker.properties");
-    Files.writeString(
-        settings, Files.readString(settings).replaceAll("(?m)^(db|db-user|schema) =.*", ""));
+    leaveOut("db|db-user|schema");
 
     followGuide(broker, "wallet-h2", "", "");
 
     assertThat(folder.resolve("data")).isNotEmptyDirectory();
+  }
+
+  private void leaveOut(String keys) throws IOException {
+    Path settings = folder.resolve("worker.properties");
+    Files.writeString(
+        settings, Files.readString(settings).replaceAll("(?m)^(" + keys + ") =.*", ""));
   }
 
   /** Runs the guide's commands, with a topic and a consumer group of the given name. */
@@ -116,7 +121,9 @@ class FirstHandlerIT {
                 "LANEKEEPER_DB_USER",
                 user,
                 "LANEKEEPER_HTTP_PORT",
-                "0"),
+                "0",
+                "TZ",
+                "Asia/Shanghai"),
             "set -e\n"
                 + String.join("", guide.examples("sh"))
                     .replace("--topic wallet", "--topic " + name));

@@ -168,7 +168,8 @@ class HttpWorkerIT {
 
   @Test
   void doctorWarnsOfAPlainSecretAndDoesNotCallTheEndpoint() throws IOException {
-    String doctor = "doctor --endpoints=" + broker.endpoints() + " --handler=http ";
+    String doctor =
+        "doctor --endpoints=" + broker.endpoints() + " --handler=http --on-unknown-effect=again ";
     ProgramResult report = programs.operate(database, options(doctor + plainSecret()));
 
     assertThat(report.exitCode()).as(report.toString()).isZero();

@@ -219,7 +219,7 @@ class AccessControlIT {
   private JavaProcess worker(Map<String, String> environment, String... options) {
     List<String> all = new ArrayList<>(List.of("-jar", Jars.worker().toString(), "run"));
     all.addAll(List.of("--db", new LedgerDatabase(DatabaseProduct.H2, folder).url()));
-    all.addAll(List.of("--group", NAME, "--http-port", "0"));
+    all.addAll(List.of("--group", NAME, "--handler=ledger", "--http-port", "0"));
     all.addAll(connectionOptions());
     all.addAll(List.of(options));
     return JavaProcess.start(folder, environment, all);

@@ -110,7 +110,15 @@ class PullModeIT {
           stream.send("hot", "finish");
           await().atMost(TIMEOUT).until(() -> stream.pending() == 0 && lag("pull-rebalance") == 0);
 
-          assertThat(succeed(programs.operate(database, "doctor", PULL, nameServer)))
+          assertThat(
+                  succeed(
+                      programs.operate(
+                          database,
+                          "doctor",
+                          "--handler=ledger",
+                          "--dedup-key=key",
+                          PULL,
+                          nameServer)))
               .contains("has 4 queues", "exists on broker", "no consumers other than workers");
           assertThat(second.stderr()).doesNotContain("ERROR", "receive call");
         }

@@ -218,6 +218,7 @@ class SeveralTopicsIT {
               "group=" + group,
               "topic=" + bills + "," + orders,
               "concurrency=4",
+              "session-time-zone=UTC",
               "http-port=0",
               "handlers-path="
                   + StepsJar.build(folder)

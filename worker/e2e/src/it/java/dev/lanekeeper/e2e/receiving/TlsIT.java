@@ -106,6 +106,20 @@ class TlsIT {
     assertThat(replay.stderr()).contains("is not trusted", "check --tls-ca");
   }
 
+  /** The option makes the programs treat this broker like a remote one. */
+  @ParameterizedTest
+  @CsvSource({"simple", "pull"})
+  void certificateThatNobodyTrustsIsAnOpenDecision(String mode) throws Exception {
+    ProgramResult run = programs.run(database, "--mode=" + mode, "--preflight=off", "--tls-verify");
+    ProgramResult replay = programs.replayMore(LEDGER, "--tls-verify");
+
+    for (ProgramResult refused : List.of(run, replay)) {
+      assertExit(78, refused);
+      assertThat(refused.stderr().lines().map(String::strip))
+          .contains("--tls-ca ca.pem", "--no-tls-verify", "--no-tls");
+    }
+  }
+
   @Test
   void pullModeWithoutTlsNamesTheOption() {
     ProgramResult run = programs.run(database, "--mode=pull", "--until-idle=1s");

@@ -5,7 +5,10 @@ import dev.lanekeeper.common.broker.BrokerConnection;
 import dev.lanekeeper.common.broker.Endpoints;
 import dev.lanekeeper.common.broker.NameServers;
 import dev.lanekeeper.common.broker.Tls;
+import dev.lanekeeper.common.broker.TlsDecision;
+import dev.lanekeeper.common.settings.OpenDecisions;
 import dev.lanekeeper.common.settings.Section;
+import dev.lanekeeper.common.settings.SettingLine;
 import dev.lanekeeper.program.help.InSection;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,7 +29,11 @@ import picocli.CommandLine.Option;
 public final class BrokerOptions implements BrokerConnection {
   /** The help text of {@code --tls-ca}. */
   public static final String TLS_CA_DESCRIPTION =
-      "A PEM file with the certificates of the RocketMQ servers, or of their authority. It turns TLS on, and other servers are refused. Host names are not compared. Default: every certificate is accepted.";
+      "A PEM file with the certificates of the RocketMQ servers, or of their authority. It turns TLS on, and other servers are refused. Host names are not compared. Default: the certificates that the JVM trusts, which must name the host.";
+
+  /** The help text of {@code --tls-verify}. */
+  public static final String TLS_VERIFY_DESCRIPTION =
+      "Refuse a server whose certificate is not trusted. With --no-tls-verify, TLS hides the content, but does not prove who answers. Default: on, except for servers on loopback without --tls-ca.";
 
   @Option(
       names = "--endpoints",
@@ -50,11 +57,18 @@ public final class BrokerOptions implements BrokerConnection {
       negatable = true,
       fallbackValue = "true",
       description =
-          "Encrypt all connections to RocketMQ. Certificates are verified only with --tls-ca. Default: off if the address of the proxy is localhost, 127.x.x.x or [::1], otherwise on.")
+          "Encrypt all connections to RocketMQ. Default: off if the address of the proxy is localhost, 127.x.x.x or [::1], otherwise on.")
   private @Nullable Boolean tls;
 
   @Option(names = "--tls-ca", paramLabel = "FILE", description = TLS_CA_DESCRIPTION)
   private @Nullable Path tlsCa;
+
+  @Option(
+      names = "--tls-verify",
+      negatable = true,
+      fallbackValue = "true",
+      description = TLS_VERIFY_DESCRIPTION)
+  private @Nullable Boolean tlsVerify;
 
   @Option(
       names = "--request-timeout",
@@ -101,7 +115,29 @@ public final class BrokerOptions implements BrokerConnection {
 
   @Override
   public boolean tls() {
-    return tls == null ? tlsCa != null || !endpoints.areLoopback() : tls;
+    return tls == null
+        ? tlsCa != null || Boolean.TRUE.equals(tlsVerify) || !endpoints.areLoopback()
+        : tls;
+  }
+
+  /**
+   * Returns the protection of connections to the proxy.
+   *
+   * @throws ProgramException if the options contradict each other
+   */
+  public Tls protection() {
+    return new Tls(tls(), Optional.ofNullable(tlsCa), Optional.ofNullable(tlsVerify), endpoints);
+  }
+
+  /**
+   * Contacts the servers without credentials, unless the options say whom to trust.
+   *
+   * @throws ProgramException if the user has to decide how to connect to them
+   */
+  public void requireTlsDecision(Endpoints servers) {
+    new OpenDecisions(
+            TlsDecision.find(protection().to(servers)).stream().toList(), SettingLine.COMMAND_LINE)
+        .requireNone();
   }
 
   @Override
@@ -129,16 +165,12 @@ public final class BrokerOptions implements BrokerConnection {
         ClientConfiguration.newBuilder()
             .setEndpoints(endpoints.toString())
             .setNamespace(namespace().orElse(""))
-            .enableSsl(tls())
             .setRequestTimeout(requestTimeout)
             // If the client retries its startup, the error of the retry hides the original cause
             // (rocketmq-clients#1133).
             .setMaxStartupAttempts(1);
     CurrentCredentials.of(environment, System::nanoTime).ifPresent(builder::setCredentialProvider);
-    new Tls(tls(), Optional.ofNullable(tlsCa))
-        .validated()
-        .caFile()
-        .ifPresent(file -> builder.addClientProperty(Tls.CA_PROPERTY, file.toString()));
+    protection().validated().applyTo(builder);
     return builder.build();
   }
 

@@ -16,7 +16,7 @@ public final class EndpointsConverter implements ITypeConverter<Endpoints> {
   public static final class Hosts implements ITypeConverter<Endpoints> {
     @Override
     public Endpoints convert(String text) {
-      return EndpointsConverter.convert(text, Endpoints::parseHosts);
+      return EndpointsConverter.convert(text, Endpoints::parseHostsOrNone);
     }
   }
 

@@ -13,7 +13,7 @@ import picocli.CommandLine.Command;
     description = {
       "Check the settings and print every problem.",
       "",
-      "This command takes the same options as the command that uses the settings. It connects to nothing."
+      "This command takes the same options as the command that uses the settings. It connects to nothing, so it cannot judge a server's certificate or time zone."
     },
     exitCodeList = {
       "0:The settings are valid.",
@@ -44,6 +44,7 @@ final class CheckSettings extends ProgramCommand implements ValidatingCommand {
   @Override
   public Integer call() {
     if (spec.defaultValueProvider() instanceof Settings settings) {
+      owner.warnings(settings).forEach(warning -> err().println("warning: " + warning));
       Problems problems = new Problems();
       check(problems, settings);
       if (problems.isEmpty()) {

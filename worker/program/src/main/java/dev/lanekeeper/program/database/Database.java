@@ -11,9 +11,11 @@ import dev.lanekeeper.common.jdbc.SqlDatabase;
 import dev.lanekeeper.common.settings.Passwords;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.jdbi.v3.core.ConnectionException;
 import org.jdbi.v3.core.ConnectionFactory;
 import org.jdbi.v3.core.Jdbi;
 import org.jdbi.v3.core.JdbiException;
@@ -151,6 +153,17 @@ public final class Database extends SqlDatabase implements AutoCloseable {
   @Override
   public boolean ownsPool() {
     return true;
+  }
+
+  @Override
+  public Optional<String> hiddenTimeZone() {
+    try {
+      return pool.getDataSource() instanceof PostgresDataSource server
+          ? Optional.of(server.serverTimeZone())
+          : Optional.empty();
+    } catch (SQLException failure) {
+      throw new ConnectionException(failure);
+    }
   }
 
   @Override

@@ -113,6 +113,13 @@ public final class DatabaseOptions {
         + (timeZone == null ? "" : " --session-time-zone " + ShellWord.of(timeZone));
   }
 
+  /** Returns the database that a URL of MariaDB or MySQL names, or an empty string for none. */
+  public Optional<String> mariaDbDatabase() {
+    return DatabaseProduct.ofUrl(url)
+        .filter(DatabaseProduct.MARIADB::equals)
+        .map(_ -> url.replaceFirst("\\?.*", "").replaceFirst("^.*?//[^/]*/?", ""));
+  }
+
   /** Returns whether the URL names an embedded database. */
   public boolean isEmbedded() {
     return DatabaseProduct.ofUrl(url).filter(DatabaseProduct.H2::equals).isPresent();

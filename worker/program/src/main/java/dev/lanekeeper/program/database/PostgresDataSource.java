@@ -49,6 +49,11 @@ final class PostgresDataSource extends SettingsDataSource {
     return MachineTimeZone.connect(() -> driver.connect(settings.url(), properties));
   }
 
+  /** Opens a connection of its own, and returns the time zone that other clients get. */
+  String serverTimeZone() throws SQLException {
+    return ZonelessDriver.serverTimeZone(settings.url(), properties());
+  }
+
   /**
    * Detects a connection pooler such as PgBouncer by comparing the backend process id reported at
    * login with the real one. They differ behind a pooler, which generates its own ids in order to

@@ -48,6 +48,7 @@ public final class SettingNames {
           "sequence-rule",
           "first-sequence",
           "ignore-types",
+          "on-unknown-effect",
           "concurrency");
 
   private SettingNames() {}

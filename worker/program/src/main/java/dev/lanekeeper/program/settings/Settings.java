@@ -19,7 +19,6 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.IDefaultValueProvider;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -35,7 +34,7 @@ import picocli.CommandLine.Model.OptionSpec;
  * problem, and so is a variable that looks like a misspelled setting of this program. Only the file
  * has settings of one topic, such as {@code topics.orders.handler}.
  */
-public final class Settings implements IDefaultValueProvider {
+public final class Settings implements SettingSource {
   public static final String CONFIG_OPTION = "--config";
   private static final String PREFIX = "lanekeeper.";
   private static final int ENVIRONMENT_ORDINAL = 300;
@@ -169,12 +168,17 @@ public final class Settings implements IDefaultValueProvider {
     return List.copyOf(byKey.values());
   }
 
+  /** Returns whether a settings file is used. */
+  public boolean hasFile() {
+    return file.isPresent();
+  }
+
   /** Returns the environment that was read. */
   public Map<String, String> environment() {
     return environment;
   }
 
-  /** Returns the option's value from the environment or the file. */
+  @Override
   public Optional<GivenSetting> find(OptionSpec option) {
     return SettableOptions.nameOf(option).flatMap(this::find);
   }
@@ -209,7 +213,7 @@ public final class Settings implements IDefaultValueProvider {
   /** Returns whether the user has set an option: as a flag, in the environment or in the file. */
   public static boolean isGiven(OptionSpec option) {
     return !option.originalStringValues().isEmpty()
-        || (option.command().defaultValueProvider() instanceof Settings settings
+        || (option.command().defaultValueProvider() instanceof SettingSource settings
             && settings.find(option).isPresent());
   }
 }

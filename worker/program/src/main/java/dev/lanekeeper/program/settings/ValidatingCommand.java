@@ -30,6 +30,11 @@ public interface ValidatingCommand {
     return List.of();
   }
 
+  /** Returns warnings about what only a server can show, for {@code config check}. */
+  default List<String> warnings(Settings settings) {
+    return List.of();
+  }
+
   /** Returns the defaults that the parsed options replace, by the names of their settings. */
   default Map<String, String> dependentDefaults() {
     return Map.of();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.common.broker.Tls;
 import dev.lanekeeper.program.settings.DurationConverter;
 import java.time.Duration;
 import java.util.Map;
@@ -36,6 +37,21 @@ class BrokerOptionsTest {
     assertThat(parse("--tls").tls()).isTrue();
     assertThat(parse("--request-timeout", "500ms").requestTimeout())
         .isEqualTo(Duration.ofMillis(500));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "--endpoints=proxy.example:8081, true",
+    "--endpoints=proxy.example:8081 --tls, true",
+    "--endpoints=proxy.example:8081 --no-tls-verify, false",
+    "--tls, false",
+    "--tls-verify, true"
+  })
+  void certificatesAreVerifiedExceptOnLoopback(String options, boolean verifies) {
+    Tls tls = Tls.of(parse(options.split(" ", -1)).clientConfiguration(Map.of()));
+
+    assertThat(tls.isEnabled()).isTrue();
+    assertThat(tls.verifies()).isEqualTo(verifies);
   }
 
   @Test
@@ -87,7 +103,8 @@ class BrokerOptionsTest {
   @CsvSource({
     "--tls, missing.pem, missing.pem cannot be read",
     "--tls, pom.xml, pom.xml has no valid certificate",
-    "--no-tls, pom.xml, TLS is off"
+    "--no-tls, pom.xml, TLS is off",
+    "--no-tls-verify, pom.xml, --no-tls-verify contradicts --tls-ca"
   })
   void unusableCertificatesStopTheStart(String tls, String file, String problem) {
     assertThatThrownBy(() -> parse(tls, "--tls-ca", file).clientConfiguration(Map.of()))

@@ -17,8 +17,6 @@ import org.apache.rocketmq.client.apis.ClientConfiguration;
 import org.apache.rocketmq.client.apis.ClientConfigurationBuilder;
 import org.apache.rocketmq.client.apis.StaticSessionCredentialsProvider;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.bind.BindResult;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -42,7 +40,6 @@ import org.springframework.util.ClassUtils;
  * and checks exist only in the engine. Thread-safe.
  */
 final class LanekeeperProperties {
-  private static final Logger log = LoggerFactory.getLogger(LanekeeperProperties.class);
 
   static final String PREFIX = "lanekeeper.";
   private static final String ROCKETMQ_NAME_SERVER = "rocketmq.name-server";
@@ -65,6 +62,7 @@ final class LanekeeperProperties {
           "namespace",
           "tls",
           "tls-ca",
+          "tls-verify",
           "request-timeout",
           "access-key",
           "secret-key",
@@ -223,14 +221,17 @@ final class LanekeeperProperties {
     String endpoints = find("endpoints", String.class).orElse("127.0.0.1:8081");
     Optional<String> role = roles.stream().findFirst();
     Optional<String> caFile = find("tls-ca", String.class);
+    Optional<Boolean> verify = find("tls-verify", Boolean.class);
     boolean tls =
         find("tls", Boolean.class)
             .or(() -> caFile.map(_ -> true))
+            .or(() -> verify.filter(Boolean::booleanValue))
             .or(() -> role.flatMap(name -> rocketMq(name + ".tls-enable")).map(Boolean::valueOf))
-            .orElse(false);
+            .orElseGet(() -> !isInPullMode() && isRemote(endpoints));
     ClientConfigurationBuilder client =
         ClientConfiguration.newBuilder().setEndpoints(endpoints).enableSsl(tls);
     caFile.ifPresent(file -> client.addClientProperty(Tls.CA_PROPERTY, file));
+    verify.ifPresent(choice -> client.addClientProperty(Tls.VERIFY_PROPERTY, choice.toString()));
     find("namespace", String.class)
         .or(() -> role.flatMap(name -> rocketMq(name + ".namespace")))
         .ifPresent(client::setNamespace);
@@ -249,11 +250,6 @@ final class LanekeeperProperties {
           .ifPresent(client::setCredentialProvider);
     } else {
       client.setCredentialProvider(new StaticSessionCredentialsProvider(accessKey, secretKey));
-      if (!tls && isRemote(endpoints)) {
-        log.warn(
-            "the access key and all messages go to {} without encryption; set lanekeeper.tls=true",
-            endpoints);
-      }
     }
     return client.build();
   }
@@ -265,9 +261,13 @@ final class LanekeeperProperties {
                 .map(secret -> new StaticSessionCredentialsProvider(user, secret)));
   }
 
+  private boolean isInPullMode() {
+    return find("mode", String.class).filter("pull"::equalsIgnoreCase).isPresent();
+  }
+
   private static boolean isRemote(String endpoints) {
     try {
-      return !Endpoints.parseHosts(endpoints).areLoopback();
+      return !Endpoints.parseHosts(endpoints.replaceFirst("^https?://", "")).areLoopback();
     } catch (IllegalArgumentException _) {
       return true;
     }

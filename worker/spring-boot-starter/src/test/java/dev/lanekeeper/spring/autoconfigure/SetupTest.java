@@ -12,10 +12,8 @@ import dev.lanekeeper.engine.Lanekeeper;
 import dev.lanekeeper.spring.LaneHandler;
 import dev.lanekeeper.spring.LaneListener;
 import dev.lanekeeper.spring.OutboxTemplate;
-import dev.lanekeeper.spring.RecordedLog;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -255,38 +253,32 @@ class SetupTest {
         .addFirst(new MapPropertySource("test", Map.of("lanekeeper.tls-ca", "ca.pem")));
     ConfigurationPropertySources.attach(environment);
 
-    assertThat(Tls.of(new LanekeeperProperties(environment).broker(List.of())))
-        .isEqualTo(new Tls(true, Optional.of(Path.of("ca.pem"))));
+    assertThat(Tls.of(new LanekeeperProperties(environment).broker(List.of())).caFile())
+        .contains(Path.of("ca.pem"));
   }
 
   /** Only builds the client's configuration, which opens no connection. */
   @ParameterizedTest
   @CsvSource({
-    "192.0.2.1:8081, key, false, 1",
-    "192.0.2.1:8081, key, true, 0",
-    "192.0.2.1:8081, '', false, 0",
-    "127.0.0.1:8081, key, false, 0"
+    "192.0.2.1:8081, mode, simple, true, true",
+    "192.0.2.1:8081, tls-verify, false, true, false",
+    "192.0.2.1:8081, tls, false, false, false",
+    "192.0.2.1:8081, mode, pull, false, false",
+    "127.0.0.1:8081, mode, simple, false, false",
+    "127.0.0.1:8081, tls-verify, true, true, true"
   })
-  void credentialsForARemoteProxyWithoutTlsCauseAWarning(
-      String endpoints, String key, boolean tls, int warnings) {
+  void remoteProxyGetsVerifiedTlsByDefault(
+      String endpoints, String name, String value, boolean isEncrypted, boolean verifies) {
     Map<String, Object> properties =
-        new HashMap<>(
-            Map.of(
-                "lanekeeper.endpoints", endpoints,
-                "lanekeeper.access-key", key,
-                "lanekeeper.secret-key", key));
-    if (tls) {
-      properties.put("lanekeeper.tls", true);
-    }
+        Map.of("lanekeeper.endpoints", endpoints, "lanekeeper." + name, value);
     StandardEnvironment environment = new StandardEnvironment();
     environment.getPropertySources().addFirst(new MapPropertySource("test", properties));
     ConfigurationPropertySources.attach(environment);
 
-    try (RecordedLog log = new RecordedLog()) {
-      assertThat(new LanekeeperProperties(environment).broker(List.of()).isSslEnabled())
-          .isEqualTo(tls);
-      assertThat(log.linesWith("lanekeeper.tls=true")).hasSize(warnings);
-    }
+    Tls tls = Tls.of(new LanekeeperProperties(environment).broker(List.of()));
+
+    assertThat(tls.isEnabled()).isEqualTo(isEncrypted);
+    assertThat(tls.verifies()).isEqualTo(verifies);
   }
 
   @Test

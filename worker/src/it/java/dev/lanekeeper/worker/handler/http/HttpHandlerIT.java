@@ -61,7 +61,7 @@ class HttpHandlerIT {
 
   @BeforeEach
   void start() {
-    fixture.useEffectHandler(handler(endpoint.url(), LONG_TIMEOUT, 100), OnUnknownEffect.AUTO);
+    fixture.useEffectHandler(handler(endpoint.url(), LONG_TIMEOUT, 100), OnUnknownEffect.AGAIN);
   }
 
   @AfterEach
@@ -159,7 +159,7 @@ class HttpHandlerIT {
     fixture.process(inGroup("A", message));
     try (ConfiguredHandler typed =
         new ConfiguredHandler(endpoint, "--http-content-type=application/json")) {
-      fixture.useEffectHandler(typed.handler(), OnUnknownEffect.AUTO);
+      fixture.useEffectHandler(typed.handler(), OnUnknownEffect.AGAIN);
       fixture.process(inGroup("B", message));
     }
 
@@ -181,7 +181,7 @@ class HttpHandlerIT {
       Endpoint.status(200).answer(server, exchange);
     });
     try (ConfiguredHandler byDefault = new ConfiguredHandler(endpoint)) {
-      fixture.useEffectHandler(byDefault.handler(), OnUnknownEffect.AUTO);
+      fixture.useEffectHandler(byDefault.handler(), OnUnknownEffect.AGAIN);
       fixture.process(sequenced("A", 1));
     }
 
@@ -233,7 +233,7 @@ class HttpHandlerIT {
 
   @Test
   void stalledRequestTimesOutAndIsRetriedWithTheSameKey() {
-    fixture.useEffectHandler(handler(endpoint.url(), SHORT_TIMEOUT, 100), OnUnknownEffect.AUTO);
+    fixture.useEffectHandler(handler(endpoint.url(), SHORT_TIMEOUT, 100), OnUnknownEffect.AGAIN);
     endpoint.answers(Endpoint.actAndStall());
     assertThat(fixture.processWithRetries(sequenced("A", 1))).isInstanceOf(Outcome.Applied.class);
     assertThat(endpoint.requests()).hasSize(2);
@@ -251,7 +251,7 @@ class HttpHandlerIT {
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void successWithATruncatedBodyIsAccepted(boolean drop) {
-    fixture.useEffectHandler(handler(endpoint.url(), SHORT_TIMEOUT, 100), OnUnknownEffect.AUTO);
+    fixture.useEffectHandler(handler(endpoint.url(), SHORT_TIMEOUT, 100), OnUnknownEffect.AGAIN);
     endpoint.answers(Endpoint.stopInTheBody(drop));
     assertThat(fixture.process(sequenced("A", 1))).isInstanceOf(Outcome.Applied.class);
     assertThat(endpoint.requests()).hasSize(1);
@@ -323,9 +323,9 @@ class HttpHandlerIT {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {500, 502, 504})
-  void serverErrorParksTheGroupUnderPolicyPark(int status) {
-    fixture.useEffectHandler(handler(endpoint.url(), LONG_TIMEOUT, 100), OnUnknownEffect.PARK);
+  @CsvSource({"500, PARK", "502, PARK", "504, PARK", "500, AUTO", "500, RECONCILE"})
+  void serverErrorParksTheGroupUnlessTheEndpointIsIdempotent(int status, OnUnknownEffect policy) {
+    fixture.useEffectHandler(handler(endpoint.url(), LONG_TIMEOUT, 100), policy);
     endpoint.answers(Endpoint.status(status));
     assertThat(fixture.processWithRetries(sequenced("A", 1)))
         .isEqualTo(new Outcome.Parked(Fate.HELD, Reason.UNKNOWN_EFFECT));
@@ -457,7 +457,7 @@ class HttpHandlerIT {
 
   @Test
   void bodyIsKeptUpToTheLimit() {
-    fixture.useEffectHandler(handler(endpoint.url(), LONG_TIMEOUT, 4), OnUnknownEffect.AUTO);
+    fixture.useEffectHandler(handler(endpoint.url(), LONG_TIMEOUT, 4), OnUnknownEffect.AGAIN);
     fixture.process(sequenced("A", 1));
     assertThat(fixture.query("select result from inbox")).containsExactly("effe");
   }

@@ -154,7 +154,7 @@ class HttpTimeoutsIT {
           };
       fixture.useEffectHandler(
           new HttpHandler(settings, new AddressPolicy(true, slow), now::get, Instant::now),
-          OnUnknownEffect.AUTO);
+          OnUnknownEffect.AGAIN);
       assertThat(fixture.process(sequenced("A", 1))).isInstanceOf(Outcome.TryAgain.class);
       assertThat(endpoint.requests()).isEmpty();
     }
@@ -189,7 +189,7 @@ class HttpTimeoutsIT {
   private void useHandler(
       URI url, Duration connectTimeout, Duration responseTimeout, LongSupplier nanoTime) {
     fixture.useEffectHandler(
-        handler(url, connectTimeout, responseTimeout, nanoTime), OnUnknownEffect.AUTO);
+        handler(url, connectTimeout, responseTimeout, nanoTime), OnUnknownEffect.AGAIN);
   }
 
   private static HttpHandler handler(

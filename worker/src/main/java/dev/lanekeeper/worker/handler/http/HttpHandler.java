@@ -23,9 +23,9 @@ import org.apache.hc.core5.http.HttpRequest;
 import org.apache.hc.core5.http.HttpResponse;
 
 /**
- * Posts each message to an endpoint, which recognizes duplicates by the {@code Idempotency-Key}. If
- * a response is lost, the request is repeated with the same key. {@link EndpointResponse}
- * interprets the responses. Thread-safe.
+ * Posts each message to an endpoint, with an {@code Idempotency-Key}. Only the user knows whether
+ * the endpoint honors it, so {@code on-unknown-effect} decides whether a request is repeated.
+ * {@link EndpointResponse} interprets the responses. Thread-safe.
  */
 public final class HttpHandler implements EffectHandler, AutoCloseable {
   private static final int MAX_REDIRECTS = 3;
@@ -154,15 +154,6 @@ public final class HttpHandler implements EffectHandler, AutoCloseable {
   @Override
   public Duration longestCall(Message message) {
     return settings.responseTimeout().multipliedBy(2);
-  }
-
-  /**
-   * Returns true: calls may be repeated, because the endpoint is required to honor {@code
-   * Idempotency-Key}.
-   */
-  @Override
-  public boolean mayCallAgain(Message message) {
-    return true;
   }
 
   @Override

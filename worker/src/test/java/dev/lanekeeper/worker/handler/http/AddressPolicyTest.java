@@ -109,7 +109,7 @@ class AddressPolicyTest {
   }
 
   private void useResolver(AddressPolicy.Resolver resolver) {
-    fixture.useEffectHandler(handler(endpoint.url(), resolver), OnUnknownEffect.AUTO);
+    fixture.useEffectHandler(handler(endpoint.url(), resolver), OnUnknownEffect.AGAIN);
   }
 
   private static HttpHandler handler(URI url, AddressPolicy.Resolver resolver) {

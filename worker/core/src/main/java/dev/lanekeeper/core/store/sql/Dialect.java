@@ -208,8 +208,10 @@ public interface Dialect {
 
   /**
    * Returns the server's time zone; empty if there is no server. The caller provides a transaction.
+   *
+   * @param hiddenName the name of the zone, if the driver hides it from the handle
    */
-  default Optional<ServerZone> serverZone(Handle handle) {
+  default Optional<ServerZone> serverZone(Handle handle, Optional<String> hiddenName) {
     return Optional.empty();
   }
 

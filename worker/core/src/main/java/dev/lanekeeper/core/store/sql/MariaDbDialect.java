@@ -321,14 +321,14 @@ final class MariaDbDialect implements Dialect {
   }
 
   @Override
-  public Optional<ServerZone> serverZone(Handle handle) {
+  public Optional<ServerZone> serverZone(Handle handle, Optional<String> hiddenName) {
     String name = handle.createQuery(SERVER_ZONE).mapTo(String.class).one();
     Map<Instant, ZoneOffset> offsets =
         ServerZone.offsetsOfAYear(
             now(handle),
             moment ->
                 handle.createQuery(SERVER_OFFSET).bind("moment", moment).mapTo(int.class).one());
-    return Optional.of(new ServerZone(name, offsets, Optional.empty()));
+    return Optional.of(new ServerZone(name, offsets));
   }
 
   /** Sends times as a handler does, because the URL can set the zones of driver and session. */

@@ -330,8 +330,8 @@ final class PostgresDialect implements Dialect {
   }
 
   @Override
-  public Optional<ServerZone> serverZone(Handle handle) {
-    return Optional.of(PostgresServerZone.read(handle, now(handle)));
+  public Optional<ServerZone> serverZone(Handle handle, Optional<String> hiddenName) {
+    return hiddenName.map(name -> PostgresServerZone.read(handle, name, now(handle)));
   }
 
   /** The driver gives each session the zone of the JVM. */

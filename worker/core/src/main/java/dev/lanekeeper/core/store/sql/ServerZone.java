@@ -1,5 +1,6 @@
 package dev.lanekeeper.core.store.sql;
 
+import dev.lanekeeper.common.jdbc.SqlDatabase;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -17,11 +18,18 @@ import java.util.stream.Stream;
  *
  * @param name the zone as the server names it
  * @param offsets the zone's offset at each of some moments
- * @param doubt why the zone may be another one, if the server does not reveal it
  */
-public record ServerZone(String name, Map<Instant, ZoneOffset> offsets, Optional<String> doubt) {
+public record ServerZone(String name, Map<Instant, ZoneOffset> offsets) {
   public ServerZone {
     offsets = Map.copyOf(offsets);
+  }
+
+  /** Reads the zone of a database with Lanekeeper's own pool; empty for the embedded one. */
+  public static Optional<ServerZone> of(SqlDatabase database) {
+    Optional<String> hidden = database.hiddenTimeZone();
+    return database
+        .reading()
+        .inTransaction(handle -> Dialect.of(database.product()).serverZone(handle, hidden));
   }
 
   /**

@@ -13,6 +13,7 @@ import dev.lanekeeper.core.store.consumer.WorkerRow;
 import dev.lanekeeper.core.store.consumer.WorkerRows;
 import dev.lanekeeper.core.store.consumer.WorkerState;
 import dev.lanekeeper.core.store.sql.Dialect;
+import dev.lanekeeper.core.store.sql.ServerZone;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.testing.EachDatabase;
 import dev.lanekeeper.testing.RestartablePostgres;
@@ -77,7 +78,7 @@ class ServerSettingsIT {
   }
 
   @Test
-  void zoneOfAWholePostgresServerIsReadOrInferred() {
+  void zoneInTheConfigurationOfPostgresIsFoundWithoutSpecialRights() {
     try (RestartablePostgres server = RestartablePostgres.start()) {
       String url = server.newUrl();
       try (Handle administrator = Jdbi.open(url)) {
@@ -87,26 +88,10 @@ class ServerSettingsIT {
         administrator.execute("select pg_reload_conf()");
       }
 
-      assertThat(sessionFindings(url))
-          .contains("--session-time-zone Asia/Tokyo")
-          .doesNotContain("log_timezone");
       await()
           .untilAsserted(() ->
-              assertThat(sessionFindings(url.replace("user=postgres", "user=shop")))
-                  .contains("--session-time-zone Asia/Shanghai", "judging by log_timezone"));
-    }
-  }
-
-  /** The shared server runs with {@code -c timezone=UTC}. */
-  @Test
-  void zoneOnTheCommandLineOfPostgresOverridesItsFiles() {
-    String url = TestDatabases.newUrl(DatabaseProduct.POSTGRESQL);
-    try (Handle administrator = Jdbi.open(url)) {
-      administrator.execute("alter system set timezone = 'Asia/Tokyo'");
-      String findings = sessionFindings(url);
-      administrator.execute("alter system reset timezone");
-
-      assertThat(findings).doesNotContain("time zone");
+              assertThat(serverZone(url.replace("user=postgres", "user=shop")))
+                  .isEqualTo("Asia/Tokyo"));
     }
   }
 
@@ -180,9 +165,9 @@ class ServerSettingsIT {
     }
   }
 
-  private static String sessionFindings(String url) {
+  private static String serverZone(String url) {
     try (Database database = Database.open(TestDatabases.withOptions(url))) {
-      return new SessionCheck(database).examine().toString();
+      return ServerZone.of(database).orElseThrow().name();
     }
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lanekeeper.common.jdbc.ApplicationSql;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.common.jdbc.SqlDatabase;
+import dev.lanekeeper.core.store.sql.ServerZone;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.testing.TestDatabases;
 import java.sql.SQLException;
@@ -179,7 +180,11 @@ class TimeZoneCheckIT {
             : TestDatabases.withOptions(url, "--session-time-zone", setting));
   }
 
+  /** Without the setting, the start offers the server's zone. With keep, the check warns. */
   private static Optional<String> advice(SqlDatabase database) {
+    if (database.sessionSettings().timeZone().isDefault()) {
+      return ServerZone.of(database).flatMap(ServerZone::id).filter(id -> !id.equals("UTC"));
+    }
     return new SessionCheck(database)
         .examine().stream()
             .filter(finding -> finding.severity() == Severity.WARNING)

@@ -199,6 +199,20 @@ class WallFilterIT {
     }
   }
 
+  @Test
+  void secondDatabaseOfMariaDbIsAnOpenDecision() throws Exception {
+    try (ApplicationPool pool = open(DatabaseProduct.MARIADB);
+        Lanekeeper keeper =
+            Lanekeeper.builder(pool.dataSource())
+                .set("schema", "second")
+                .localDelivery(true)
+                .relay()
+                .build()) {
+      assertThatThrownBy(keeper::start)
+          .hasMessageEndingWith("builder.set(\"backed-up-together\", \"true\")");
+    }
+  }
+
   private record Shop(List<String> setUpStatements) implements MessageHandler {
     @Override
     public Optional<String> handle(Message message, Handle handle) {
@@ -221,6 +235,7 @@ class WallFilterIT {
         .connectInBackground(true)
         .transactions(new PoolTransactions(pool.dataSource()))
         .set("schema", "wall_" + UUID.randomUUID().toString().substring(0, 8))
+        .set("backed-up-together", true)
         .set("session-time-zone", "+08:00")
         .consumer("shop", "points", points -> points.handler((_, _) -> Optional.empty()))
         .build();

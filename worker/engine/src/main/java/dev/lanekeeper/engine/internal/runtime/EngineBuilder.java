@@ -7,10 +7,8 @@ import dev.lanekeeper.api.Outbox;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.broker.BrokerConnection;
 import dev.lanekeeper.common.broker.ClientOverrides;
-import dev.lanekeeper.common.output.ShellWord;
 import dev.lanekeeper.common.settings.Problems;
 import dev.lanekeeper.common.settings.Setting;
-import dev.lanekeeper.common.settings.SettingName;
 import dev.lanekeeper.common.settings.Spelling;
 import dev.lanekeeper.common.settings.Suggestion;
 import dev.lanekeeper.common.tracing.MessageSpans;
@@ -223,7 +221,26 @@ public final class EngineBuilder extends ConfigurationScope<Lanekeeper.Builder>
                     spans,
                     onFatal))
             .toList(),
+        decisions(broker, relayBroker),
         connectsInBackground);
+  }
+
+  private ApplicationDecisions decisions(
+      Optional<BrokerConnection> broker, Optional<BrokerConnection> relayBroker) {
+    return new ApplicationDecisions(
+        consumers.stream()
+            .map(consumer -> part(settingsOf(consumer), hostOf(consumer), broker))
+            .toList(),
+        relayTopics.map(_ -> part(settings(entries), host, relayBroker)),
+        settingNames.isPresent()
+            ? (key, value) -> settingName(key) + "=" + value
+            : ApplicationDecisions.JAVA);
+  }
+
+  private ApplicationDecisions.Part part(
+      ConsumerSettings settings, Host place, Optional<BrokerConnection> broker) {
+    return new ApplicationDecisions.Part(
+        settings, place, deliversLocally ? Optional.empty() : broker);
   }
 
   private Optional<ClientConfiguration> brokerOrPlaceholder() {
@@ -428,7 +445,7 @@ public final class EngineBuilder extends ConfigurationScope<Lanekeeper.Builder>
     boolean sharesGroup = groupOf(consumer).count() > 1;
     String key = sharesGroup ? "topics." + consumer.topic + "." + name : name;
     if (host.isDedicated()) {
-      return sharesGroup ? key + "=" + value : SettingName.of(name) + " " + ShellWord.of(value);
+      return KeyRuleCheck.workerLine(consumer.topic, sharesGroup).apply(name, value);
     }
     return settingNames.isPresent()
         ? settingName("consumers." + consumer.group + "." + key) + "=" + value

@@ -34,6 +34,7 @@ public final class EngineRuntime implements Lanekeeper {
   private final Spelling spelling;
   private final OutboxRuntime outboxRuntime;
   private final List<EngineConsumer> consumers;
+  private final ApplicationDecisions decisions;
   private final boolean connectsInBackground;
 
   EngineRuntime(
@@ -43,7 +44,9 @@ public final class EngineRuntime implements Lanekeeper {
       Spelling spelling,
       OutboxRuntime outboxRuntime,
       List<EngineConsumer> consumers,
+      ApplicationDecisions decisions,
       boolean connectsInBackground) {
+    this.decisions = decisions;
     this.connectsInBackground = connectsInBackground;
     this.host = host;
     this.shared = shared;
@@ -80,6 +83,9 @@ public final class EngineRuntime implements Lanekeeper {
   }
 
   private void startConsumers() {
+    if (!host.isDedicated()) { // worker.jar has more decisions, and has asked for them all.
+      ApiFailures.run(spelling, () -> decisions.requireNone(shared.mark()));
+    }
     // Run the startup checks of all consumers first, so that none receives if a check fails.
     List<BackgroundStart> postponed = new ArrayList<>();
     List<EngineConsumer> checked = new ArrayList<>();

@@ -2,13 +2,16 @@ package dev.lanekeeper.engine.internal.runtime;
 
 import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.common.output.ShellWord;
+import dev.lanekeeper.common.settings.SettingName;
 import dev.lanekeeper.core.consumer.ConsumerDefinition;
+import dev.lanekeeper.core.consumer.HandlerKind;
 import dev.lanekeeper.core.settings.ConsumerSettings;
 import dev.lanekeeper.core.store.consumer.ConsumerRules;
 import dev.lanekeeper.core.store.consumer.Rule;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 
@@ -19,7 +22,14 @@ import java.util.stream.Collectors;
  * @param given the key rules that the user has set, without the defaults of the kind of handler
  * @param line returns what a user writes to give a setting a value, for this consumer alone
  */
-record KeyRuleCheck(ConsumerRules given, BinaryOperator<String> line) {
+public record KeyRuleCheck(ConsumerRules given, BinaryOperator<String> line) {
+  /** Returns the lines of {@code worker.jar}, which for one of several topics are file keys. */
+  public static BinaryOperator<String> workerLine(String topic, boolean isOneOfSeveral) {
+    return (name, value) ->
+        isOneOfSeveral
+            ? "topics." + topic + "." + name + "=" + value
+            : SettingName.of(name) + " " + ShellWord.of(value);
+  }
 
   /**
    * Compares a consumer's rules with the recorded ones.
@@ -27,31 +37,39 @@ record KeyRuleCheck(ConsumerRules given, BinaryOperator<String> line) {
    * @throws ProgramException if a rule would change without being set
    */
   void run(ConsumerDefinition consumer, ConsumerRules recorded) {
-    ConsumerRules rules = consumer.settings().keyRules();
+    Optional<String> remedy = remedy(consumer.kind(), consumer.settings().keyRules(), recorded);
+    if (remedy.isPresent()) {
+      throw new ProgramException(
+          ErrorCategory.CONFIGURATION,
+          problem(consumer.label())
+              + ". Other rules can apply messages twice or out of order. "
+              + remedy.get());
+    }
+  }
+
+  public static String problem(String consumer) {
+    return "consumer group " + consumer + " has recorded key rules that are no longer set";
+  }
+
+  /** Returns the lines to set, or empty if no rule would change without being set. */
+  public Optional<String> remedy(HandlerKind kind, ConsumerRules rules, ConsumerRules recorded) {
     // A recorded default can change too, but only as the effect of another rule that is set.
-    ConsumerRules defaults =
-        consumer.kind().withDefaults(new ConsumerSettings(Map.of())).keyRules();
+    ConsumerRules defaults = kind.withDefaults(new ConsumerSettings(Map.of())).keyRules();
     List<Rule> missing =
         rules.changedSince(recorded).stream()
             .filter(rule -> rule.isKeyRule() && !given.values().containsKey(rule))
             .filter(defaults.changedSince(recorded)::contains)
             .toList();
-    if (!missing.isEmpty()) {
-      throw new ProgramException(
-          ErrorCategory.CONFIGURATION,
-          String.format(
-              Locale.ROOT,
-              """
-              consumer group %s has recorded key rules that are no longer set. Other rules can apply \
-              messages twice or out of order. To keep the recorded rules, set:
-              %s
-              To change them on purpose, read worker/docs/keys.md#changing-the-rules, and set:
-              %s\
-              """,
-              consumer.label(),
-              lines(missing, recorded),
-              lines(missing, rules)));
+    if (missing.isEmpty()) {
+      return Optional.empty();
     }
+    return Optional.of(
+        String.join(
+            "\n",
+            "To keep the recorded rules, set:",
+            lines(missing, recorded),
+            "To change them on purpose, read worker/docs/keys.md#changing-the-rules, and set:",
+            lines(missing, rules)));
   }
 
   private String lines(List<Rule> rules, ConsumerRules values) {

@@ -6,6 +6,7 @@ import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.broker.BrokerConnection;
 import dev.lanekeeper.common.broker.ClientFailure;
+import dev.lanekeeper.common.broker.Endpoints;
 import dev.lanekeeper.common.broker.Tls;
 import dev.lanekeeper.core.admin.GroupSettings;
 import dev.lanekeeper.core.admin.ProbeResult;
@@ -190,7 +191,10 @@ class DoctorTest {
                 new BrokerResponses.ProxyResponse(
                     "h:1", new ProbeResult.Failed<>(ClientFailure.TOPIC_NOT_FOUND, "no"))),
             new ProbeResult.Failed<>(ClientFailure.TOPIC_NOT_FOUND, "no"));
-    assertThat(new EndpointsCheck(responses, new Tls(true, Optional.empty())).examine())
+    assertThat(
+            new EndpointsCheck(
+                    responses, new Tls(true, Optional.empty(), Optional.of(false), Endpoints.NONE))
+                .examine())
         .singleElement()
         .satisfies(found ->
             assertThat(found.what().toString())
@@ -203,7 +207,7 @@ class DoctorTest {
         BrokerConnection.of(ClientConfiguration.newBuilder().setEndpoints("mq_proxy:8081").build());
     BrokerResponses responses = BrokerResponses.ask(broker, NEEDS);
 
-    assertThat(new EndpointsCheck(responses, new Tls(false, Optional.empty())).examine())
+    assertThat(new EndpointsCheck(responses, Tls.OFF).examine())
         .singleElement()
         .satisfies(found -> {
           assertThat(found.severity()).isEqualTo(Severity.ERROR);
@@ -218,7 +222,10 @@ class DoctorTest {
         new BrokerResponses(
             List.of(new BrokerResponses.ProxyResponse("h:1", new ProbeResult.Failed<>(kind, "no"))),
             new ProbeResult.Failed<>(kind, "no"));
-    assertThat(new EndpointsCheck(responses, new Tls(tls, Optional.empty())).examine())
+    assertThat(
+            new EndpointsCheck(
+                    responses, new Tls(tls, Optional.empty(), Optional.of(false), Endpoints.NONE))
+                .examine())
         .singleElement()
         .satisfies(found -> {
           assertThat(found.severity()).isEqualTo(severity);

@@ -1,0 +1,192 @@
+package dev.lanekeeper.worker.cli;
+
+import dev.lanekeeper.common.ErrorCategory;
+import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.common.broker.Tls;
+import dev.lanekeeper.common.broker.TlsDecision;
+import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.common.settings.ConnectionSettings;
+import dev.lanekeeper.common.settings.Decision;
+import dev.lanekeeper.common.settings.Decision.Choice;
+import dev.lanekeeper.common.settings.OpenDecisions;
+import dev.lanekeeper.common.settings.SettingLine;
+import dev.lanekeeper.core.config.CoreSettings;
+import dev.lanekeeper.core.config.OnUnknownEffect;
+import dev.lanekeeper.core.settings.ConsumerSettings;
+import dev.lanekeeper.core.store.sql.ServerZone;
+import dev.lanekeeper.engine.internal.runtime.ApiFailures;
+import dev.lanekeeper.engine.internal.runtime.EngineDecisions;
+import dev.lanekeeper.program.broker.BrokerOptions;
+import dev.lanekeeper.program.database.Database;
+import dev.lanekeeper.program.database.DatabaseOptions;
+import dev.lanekeeper.program.settings.Settings;
+import dev.lanekeeper.worker.config.TopicSettings;
+import dev.lanekeeper.worker.handler.http.HttpProvider;
+import dev.lanekeeper.worker.handler.ledger.LedgerProvider;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jdbi.v3.core.JdbiException;
+import picocli.CommandLine.Model.CommandSpec;
+
+/**
+ * Finds the open decisions of {@code worker.jar}, for {@code run}, {@code doctor} and {@code config
+ * check}. Immutable.
+ *
+ * @param command a command with the options of {@code run}
+ * @param topics the topics whose handlers {@code worker.jar} runs
+ */
+record WorkerDecisions(
+    CommandSpec command,
+    Optional<Settings> source,
+    List<TopicSettings> topics,
+    BrokerOptions broker,
+    DatabaseOptions database) {
+  private static final String HANDLER = "handler";
+  private static final String SAMPLE_TOPIC = "ledger";
+  private static final Set<String> BUILT_IN = Set.of(LedgerProvider.NAME, HttpProvider.NAME);
+
+  /** Returns the decisions that the settings alone leave open. */
+  OpenDecisions withoutServers() {
+    return list(Optional.empty(), timeZone(Optional.empty()));
+  }
+
+  /**
+   * Returns all open decisions, and contacts the servers on which they depend.
+   *
+   * @throws ProgramException if the database is needed and fails, unless other decisions are open
+   */
+  OpenDecisions withServers() {
+    Optional<Decision> tls = EngineDecisions.tls(connections());
+    try {
+      return list(tls, needsTimeZone() ? timeZoneWithServer() : Optional.empty());
+    } catch (ProgramException databaseFailure) {
+      OpenDecisions others = list(tls, timeZone(Optional.empty()));
+      if (others.isEmpty()) {
+        throw databaseFailure;
+      }
+      return others;
+    }
+  }
+
+  /** Returns a warning if only a server's certificate can show whether TLS is decided. */
+  Optional<String> tlsWarning() {
+    return connections()
+        .flatMap(tls -> TlsDecision.possible(tls).stream())
+        .findFirst()
+        .map(decision ->
+            "only 'doctor' and the start can check certificates. If they refuse one, "
+                + new OpenDecisions(List.of(decision), line()).instructions());
+  }
+
+  private OpenDecisions list(Optional<Decision> tls, Optional<Decision> timeZone) {
+    return new OpenDecisions(
+        Stream.of(
+                ofTopics(this::lacksHandler, HANDLER, WorkerDecisions::handler),
+                tls.stream(),
+                EngineDecisions.nameServer(common(), broker.endpoints()).stream(),
+                timeZone.stream(),
+                ofTopics(
+                    WorkerDecisions::lacksEffectPolicy,
+                    CoreSettings.ON_UNKNOWN_EFFECT.key(),
+                    WorkerDecisions::unknownEffect),
+                EngineDecisions.backup(common(), database::mariaDbDatabase).stream())
+            .flatMap(Function.identity())
+            .toList(),
+        line());
+  }
+
+  private SettingLine line() {
+    return source.filter(Settings::hasFile).isPresent()
+        ? SettingLine.FILE
+        : SettingLine.COMMAND_LINE;
+  }
+
+  private ConsumerSettings common() {
+    return TopicSettings.common(command);
+  }
+
+  private Stream<Tls> connections() {
+    return EngineDecisions.connections(common(), broker.protection()).stream();
+  }
+
+  /** Asks once if all topics are undecided. Otherwise a common answer would change the others. */
+  private Stream<Decision> ofTopics(
+      Predicate<TopicSettings> isOpen, String key, BiFunction<String, String, Decision> ask) {
+    List<String> open = topics.stream().filter(isOpen).map(TopicSettings::topic).toList();
+    return !open.isEmpty() && open.size() == topics.size()
+        ? Stream.of(ask.apply(String.join(", ", open), key))
+        : open.stream().map(topic -> ask.apply(topic, "topics." + topic + "." + key));
+  }
+
+  private boolean lacksHandler(TopicSettings topic) {
+    return !topic.topic().equals(SAMPLE_TOPIC) && !namesHandler(command, source, topic);
+  }
+
+  /** Returns whether the user has chosen the handler of a topic. */
+  static boolean namesHandler(CommandSpec command, Optional<Settings> source, TopicSettings topic) {
+    return Settings.isGiven(command.findOption("--" + HANDLER))
+        || source
+            .filter(file -> !file.ofTopic(topic.topic()).getOrDefault(HANDLER, "").isEmpty())
+            .isPresent();
+  }
+
+  private static Decision handler(String topic, String key) {
+    return new Decision(
+        "Which handler processes the messages of " + topic + "?",
+        new Choice("Your own source file, class or provider:", key, "Shop.java"),
+        new Choice("The sample, which books the records of ledgers:", key, LedgerProvider.NAME));
+  }
+
+  private static boolean lacksEffectPolicy(TopicSettings topic) {
+    return topic.handlerNames().contains(HttpProvider.NAME)
+        && topic.settings().get(CoreSettings.ON_UNKNOWN_EFFECT) == OnUnknownEffect.AUTO;
+  }
+
+  private static Decision unknownEffect(String topic, String key) {
+    return new Decision(
+        "After a timeout or a 500, the HTTP endpoint may have booked the request. May a message of "
+            + topic
+            + " be sent again?",
+        new Choice(
+            "Yes, the endpoint books each Idempotency-Key once. Other handlers of the topic then repeat their calls too:",
+            key,
+            "again"),
+        new Choice("No, park its group until an operator decides:", key, "park"));
+  }
+
+  /** A handler that is not chosen yet is probably the user's own. */
+  private boolean needsTimeZone() {
+    return !common().values().containsKey(ConnectionSettings.SESSION_TIME_ZONE)
+        && DatabaseProduct.ofUrl(database.url()).isPresent()
+        && !database.isEmbedded()
+        && topics.stream()
+            .anyMatch(topic -> lacksHandler(topic) || !BUILT_IN.containsAll(topic.handlerNames()));
+  }
+
+  private Optional<Decision> timeZone(Optional<ServerZone> server) {
+    return needsTimeZone()
+        ? TimeZoneDecision.find(ZoneId.systemDefault(), server, Instant.now())
+        : Optional.empty();
+  }
+
+  private Optional<Decision> timeZoneWithServer() {
+    // A login can change the JVM's zone to one that the server knows.
+    ZoneId jvm = ZoneId.systemDefault();
+    try (Database open = Database.open(database.settings(1, System.getenv()))) {
+      return TimeZoneDecision.find(jvm, ServerZone.of(open), Instant.now());
+    } catch (JdbiException failure) {
+      ProgramException explained = ApiFailures.explain(failure);
+      if (explained.category() == ErrorCategory.UNAVAILABLE) {
+        throw explained;
+      }
+      return Optional.of(TimeZoneDecision.ofUnknownServer());
+    }
+  }
+}
