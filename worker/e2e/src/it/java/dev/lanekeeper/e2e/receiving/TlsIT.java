@@ -9,9 +9,15 @@ import dev.lanekeeper.testing.LocalTestBroker;
 import dev.lanekeeper.testing.ProgramResult;
 import dev.lanekeeper.testing.Programs;
 import dev.lanekeeper.testing.TestLedger;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.KeyStore;
+import java.security.cert.CertificateFactory;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -118,6 +124,29 @@ class TlsIT {
       assertThat(refused.stderr().lines().map(String::strip))
           .contains("--tls-ca ca.pem", "--no-tls-verify", "--no-tls");
     }
+  }
+
+  /** Needs a process, because the trust store belongs to the JVM. */
+  @Test
+  void certificateThatTheJvmTrustsNeedsNoDecision(@TempDir Path folder) throws Exception {
+    KeyStore trusted = KeyStore.getInstance("JKS");
+    trusted.load(null, null);
+    Path store = folder.resolve("trusted.jks");
+    try (InputStream in = Files.newInputStream(broker.certificate());
+        OutputStream out = Files.newOutputStream(store)) {
+      trusted.setCertificateEntry(
+          "broker", CertificateFactory.getInstance("X.509").generateCertificate(in));
+      trusted.store(out, new char[0]);
+    }
+    Programs trusting =
+        new Programs(
+            folder,
+            broker.endpoints().replace("127.0.0.1", "localhost"),
+            name,
+            name,
+            Map.of("JAVA_TOOL_OPTIONS", "-Djavax.net.ssl.trustStore=" + store));
+
+    assertExit(0, trusting.replayMore(LEDGER, "--tls-verify"));
   }
 
   @Test
