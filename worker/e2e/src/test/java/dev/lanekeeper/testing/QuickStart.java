@@ -105,7 +105,7 @@ final class QuickStart {
           Jars.producerTool(),
           start(folder, Jars.producerTool(), "replay " + ledger + brokerOptions));
       String run =
-          "run --group g --http-port 0 --until-idle 1s --db "
+          "run --handler ledger --group g --http-port 0 --until-idle 1s --db "
               + TestDatabases.newMigratedUrl(DatabaseProduct.POSTGRESQL, folder)
               + " --name-server "
               + ready.replaceAll(".*namesrv=(\\S+).*", "$1");

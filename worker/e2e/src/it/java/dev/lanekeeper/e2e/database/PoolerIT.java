@@ -88,7 +88,7 @@ class PoolerIT {
       }
       for (String command :
           List.of(
-              "doctor --endpoints " + broker.endpoints(),
+              "doctor --handler=ledger --dedup-key=key --endpoints " + broker.endpoints(),
               "status",
               "groups pause g --reason test",
               "groups list",
