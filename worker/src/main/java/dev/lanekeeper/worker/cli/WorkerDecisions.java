@@ -1,6 +1,5 @@
 package dev.lanekeeper.worker.cli;
 
-import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.broker.Tls;
 import dev.lanekeeper.common.broker.TlsDecision;
@@ -13,26 +12,21 @@ import dev.lanekeeper.common.settings.SettingLine;
 import dev.lanekeeper.core.config.CoreSettings;
 import dev.lanekeeper.core.config.OnUnknownEffect;
 import dev.lanekeeper.core.settings.ConsumerSettings;
-import dev.lanekeeper.core.store.sql.ServerZone;
-import dev.lanekeeper.engine.internal.runtime.ApiFailures;
 import dev.lanekeeper.engine.internal.runtime.EngineDecisions;
 import dev.lanekeeper.program.broker.BrokerOptions;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.database.DatabaseOptions;
 import dev.lanekeeper.program.settings.Settings;
+import dev.lanekeeper.worker.config.TimeZoneDecision;
 import dev.lanekeeper.worker.config.TopicSettings;
 import dev.lanekeeper.worker.handler.http.HttpProvider;
 import dev.lanekeeper.worker.handler.ledger.LedgerProvider;
-import java.time.Instant;
-import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.jdbi.v3.core.JdbiException;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**
@@ -50,11 +44,10 @@ record WorkerDecisions(
     DatabaseOptions database) {
   private static final String HANDLER = "handler";
   private static final String SAMPLE_TOPIC = "ledger";
-  private static final Set<String> BUILT_IN = Set.of(LedgerProvider.NAME, HttpProvider.NAME);
 
   /** Returns the decisions that the settings alone leave open. */
   OpenDecisions withoutServers() {
-    return list(Optional.empty(), timeZone(Optional.empty()));
+    return list(Optional.empty(), timeZoneWithoutServer());
   }
 
   /**
@@ -65,9 +58,9 @@ record WorkerDecisions(
   OpenDecisions withServers() {
     Optional<Decision> tls = EngineDecisions.tls(connections());
     try {
-      return list(tls, needsTimeZone() ? timeZoneWithServer() : Optional.empty());
+      return list(tls, timeZoneWithServer());
     } catch (ProgramException databaseFailure) {
-      OpenDecisions others = list(tls, timeZone(Optional.empty()));
+      OpenDecisions others = list(tls, timeZoneWithoutServer());
       if (others.isEmpty()) {
         throw databaseFailure;
       }
@@ -167,26 +160,20 @@ record WorkerDecisions(
         && DatabaseProduct.ofUrl(database.url()).isPresent()
         && !database.isEmbedded()
         && topics.stream()
-            .anyMatch(topic -> lacksHandler(topic) || !BUILT_IN.containsAll(topic.handlerNames()));
+            .anyMatch(
+                topic -> lacksHandler(topic) || TimeZoneDecision.concerns(topic.handlerNames()));
   }
 
-  private Optional<Decision> timeZone(Optional<ServerZone> server) {
-    return needsTimeZone()
-        ? TimeZoneDecision.find(ZoneId.systemDefault(), server, Instant.now())
-        : Optional.empty();
+  private Optional<Decision> timeZoneWithoutServer() {
+    return needsTimeZone() ? TimeZoneDecision.withoutServer() : Optional.empty();
   }
 
   private Optional<Decision> timeZoneWithServer() {
-    // A login can change the JVM's zone to one that the server knows.
-    ZoneId jvm = ZoneId.systemDefault();
+    if (!needsTimeZone()) {
+      return Optional.empty();
+    }
     try (Database open = Database.open(database.settings(1, System.getenv()))) {
-      return TimeZoneDecision.find(jvm, ServerZone.of(open), Instant.now());
-    } catch (JdbiException failure) {
-      ProgramException explained = ApiFailures.explain(failure);
-      if (explained.category() == ErrorCategory.UNAVAILABLE) {
-        throw explained;
-      }
-      return Optional.of(TimeZoneDecision.ofUnknownServer());
+      return TimeZoneDecision.of(open);
     }
   }
 }

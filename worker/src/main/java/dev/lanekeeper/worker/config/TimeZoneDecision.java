@@ -1,9 +1,15 @@
-package dev.lanekeeper.worker.cli;
+package dev.lanekeeper.worker.config;
 
+import dev.lanekeeper.common.ErrorCategory;
+import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.settings.ConnectionSettings;
 import dev.lanekeeper.common.settings.Decision;
 import dev.lanekeeper.common.settings.Decision.Choice;
 import dev.lanekeeper.core.store.sql.ServerZone;
+import dev.lanekeeper.engine.internal.runtime.ApiFailures;
+import dev.lanekeeper.program.database.Database;
+import dev.lanekeeper.worker.handler.http.HttpProvider;
+import dev.lanekeeper.worker.handler.ledger.LedgerProvider;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -11,20 +17,54 @@ import java.time.zone.ZoneRules;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import org.jdbi.v3.core.JdbiException;
 
 /**
  * Asks for the time zone of a handler's SQL, unless everything is in UTC. Offers the zones in
  * sight, and does not guess which of them the application expects. Stateless.
  */
-final class TimeZoneDecision {
+public final class TimeZoneDecision {
+  private static final Set<String> BUILT_IN = Set.of(LedgerProvider.NAME, HttpProvider.NAME);
+
   private TimeZoneDecision() {}
 
+  /** Returns whether any of the handlers may run SQL of the user's. */
+  public static boolean concerns(List<String> handlerNames) {
+    return !BUILT_IN.containsAll(handlerNames);
+  }
+
+  /** Returns the decision if the JVM's zone alone opens it. */
+  public static Optional<Decision> withoutServer() {
+    return find(ZoneId.systemDefault(), Optional.empty());
+  }
+
   /**
-   * Returns the decision, if it is open.
+   * Asks the server, and returns the decision if it is open.
    *
-   * @param server empty if the server was not asked
+   * @throws ProgramException if the database is unavailable
    */
-  static Optional<Decision> find(ZoneId jvm, Optional<ServerZone> server, Instant now) {
+  public static Optional<Decision> of(Database database) {
+    if (database.isEmbedded() || !database.sessionSettings().timeZone().isDefault()) {
+      return Optional.empty();
+    }
+    try {
+      return find(ZoneId.systemDefault(), ServerZone.of(database));
+    } catch (JdbiException failure) {
+      ProgramException explained = ApiFailures.explain(failure);
+      if (explained.category() == ErrorCategory.UNAVAILABLE) {
+        throw explained;
+      }
+      return Optional.of(
+          ask(
+              List.of(
+                  choice(
+                      "In another zone than UTC. The server does not show its own:",
+                      "REGION/CITY"))));
+    }
+  }
+
+  private static Optional<Decision> find(ZoneId jvm, Optional<ServerZone> server) {
     List<Choice> choices = new ArrayList<>();
     server
         .filter(zone -> !zone.agreesWith(ZoneOffset.UTC))
@@ -33,19 +73,12 @@ final class TimeZoneDecision {
                 "In that of the database server, " + zone.name() + ":",
                 zone.id().orElse("REGION/CITY")))
         .ifPresent(choices::add);
-    String own = idOf(jvm, now);
+    String own = idOf(jvm, Instant.now());
     if (!own.equals(ZoneOffset.UTC.getId())
         && (choices.isEmpty() || !server.orElseThrow().agreesWith(jvm))) {
       choices.add(choice("In that of this JVM, " + jvm + ":", own));
     }
     return choices.isEmpty() ? Optional.empty() : Optional.of(ask(choices));
-  }
-
-  /** Returns the decision for a server that refuses to show its zone. */
-  static Decision ofUnknownServer() {
-    return ask(
-        List.of(
-            choice("In another zone than UTC. The server does not show its own:", "REGION/CITY")));
   }
 
   private static Decision ask(List<Choice> zones) {
