@@ -125,7 +125,7 @@ groups:
         for: 3m  # --on-lost-commits rewind repairs the loss before that
         labels: {severity: page}
         annotations:
-          summary: "{{ $labels.job }}: the database has lost commits, and the consumer group waits for an operator"
+          summary: "{{ $labels.job }}: messages are missing in the database, and the consumer group waits for an operator"
           runbook: ops/README.md#the-database-was-restored
 
       - alert: LanekeeperNotReceiving

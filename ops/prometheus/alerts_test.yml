@@ -107,7 +107,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: page, job: lanekeeper}
             exp_annotations:
-              summary: "lanekeeper: the database has lost commits, and the consumer group waits for an operator"
+              summary: "lanekeeper: messages are missing in the database, and the consumer group waits for an operator"
               runbook: ops/README.md#the-database-was-restored
       - eval_time: 2m
         alertname: LanekeeperDatabaseRestored

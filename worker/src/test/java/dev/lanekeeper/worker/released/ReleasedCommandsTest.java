@@ -9,6 +9,8 @@ class ReleasedCommandsTest extends ReleasedCommandsContract {
         "--watchdog",
         "client_rebuilt",
         "lanekeeper_client_rebuilt_total",
+        "new_database",
+        "queue_start_skipped",
         "rule_kept");
   }
 }

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -60,18 +61,24 @@ public final class OffsetReset {
    * @throws IOException if a broker is unreachable or refuses the request
    */
   public List<Position> positions(Instant time) throws IOException {
+    return positions(time, _ -> false);
+  }
+
+  /**
+   * Like {@link #positions(Instant)}, but includes some queues in which the group has no offset,
+   * with their first message as the next one.
+   */
+  public List<Position> positions(Instant time, Predicate<String> includesUnread)
+      throws IOException {
     return brokers.request((broker, queues, connection) -> {
       List<Position> positions = new ArrayList<>();
       for (int queue = 0; queue < queues; queue++) {
         OptionalLong next = offsets.stored(connection, queue);
-        if (next.isPresent()) {
+        if (next.isPresent() || includesUnread.test(broker + "/" + queue)) {
+          long first = offsets.begin(connection, queue);
           positions.add(
               new Position(
-                  broker,
-                  queue,
-                  offsets.begin(connection, queue),
-                  next.getAsLong(),
-                  offsets.at(connection, queue, time)));
+                  broker, queue, first, next.orElse(first), offsets.at(connection, queue, time)));
         }
       }
       return positions;

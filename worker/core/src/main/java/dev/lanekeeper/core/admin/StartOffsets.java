@@ -6,6 +6,7 @@ import dev.lanekeeper.core.config.StartFrom;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,6 +25,34 @@ public final class StartOffsets {
   public StartOffsets(NameServers nameServers, String topic, String consumerGroup) {
     this.brokers = new Brokers(nameServers, topic);
     this.offsets = Offsets.of(nameServers, topic, consumerGroup);
+  }
+
+  /**
+   * The offsets of one queue. Immutable.
+   *
+   * @param name the queue's unique name, {@code BROKER/QUEUE}
+   * @param begin the first message that the broker still has
+   * @param end the offset after the last message
+   * @param next the group's offset, or {@code begin} if it has none
+   */
+  public record Queue(String name, long begin, long end, long next) {}
+
+  /**
+   * Returns the offsets of all queues.
+   *
+   * @throws IOException if a broker is unreachable or refuses the request
+   */
+  public List<Queue> read() throws IOException {
+    return brokers.request((broker, count, connection) -> {
+      List<Queue> queues = new ArrayList<>();
+      for (int queue = 0; queue < count; queue++) {
+        OptionalLong stored = offsets.stored(connection, queue);
+        long begin = offsets.begin(connection, queue);
+        long end = offsets.end(connection, queue);
+        queues.add(new Queue(broker + "/" + queue, begin, end, stored.orElse(begin)));
+      }
+      return queues;
+    });
   }
 
   /**
@@ -52,7 +81,7 @@ public final class StartOffsets {
             "the start offset of the new consumer group '"
                 + offsets.consumerGroup()
                 + "' cannot be set"
-                + (start == StartFrom.FIRST ? ", so it could skip messages: " : ": ")
+                + (start != StartFrom.END ? ", so it could skip messages: " : ": ")
                 + cause.getMessage(),
             cause);
       }

@@ -146,7 +146,7 @@ public final class CoreSettings {
               .byDefault("first")
               .help(
                   Section.RARE,
-                  "Where a new consumer group starts in its topic: first or end. Both need {name-server}. A group that has offsets continues from them."));
+                  "Where a consumer group starts that the database does not know: first, end or current. With first, workers apply nothing unless they get each queue from its first message. With end, they skip the messages of a group without offsets; this needs {name-server}. With current, they accept the broker's offsets, as in a takeover; this is the default of a non-transactional listener."));
 
   public static final Setting<OnLostCommits> ON_LOST_COMMITS =
       add(

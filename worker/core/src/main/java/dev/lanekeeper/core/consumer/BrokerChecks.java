@@ -8,6 +8,7 @@ import dev.lanekeeper.core.admin.Backlog;
 import dev.lanekeeper.core.admin.BacklogFigures;
 import dev.lanekeeper.core.admin.BacklogWatch;
 import dev.lanekeeper.core.admin.BlockedQueues;
+import dev.lanekeeper.core.admin.OffsetReset;
 import dev.lanekeeper.core.admin.ProbeResult;
 import dev.lanekeeper.core.admin.QueueContent;
 import dev.lanekeeper.core.admin.TopicRoute;
@@ -23,6 +24,7 @@ import dev.lanekeeper.core.store.queue.AddedQueues;
 import dev.lanekeeper.core.telemetry.BrokerEvents;
 import dev.lanekeeper.core.telemetry.ConsumerEvents;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -55,13 +57,17 @@ final class BrokerChecks {
     this.routine = routine;
     this.time = time;
     this.queueWatch =
-        new QueueWatch(jdbi, new AddedQueues(member.consumerGroup(), consumer.topic()), events);
+        new QueueWatch(
+            jdbi,
+            new AddedQueues(member.consumerGroup(), consumer.topic()),
+            losses.guard::resolvedAt,
+            events);
     this.brokers =
         new BrokerWatch(jdbi, member.consumerGroup(), consumer.topic(), this::readRoute, events);
     this.backlog =
         consumer.transport().backlog(consumer).map(reader -> watch(reader, losses, brokerEvents));
     this.truncations =
-        consumer.nameServers().map(servers -> truncations(servers, deliveries, events));
+        consumer.nameServers().map(servers -> truncations(servers, deliveries, losses, events));
     losses.deadLetters.ifPresent(letters ->
         brokerEvents.registerDeadLetterGauge(
             letters, () -> !brokers.missing().isEmpty(), consumer.consumerGroup()));
@@ -69,12 +75,21 @@ final class BrokerChecks {
 
   /** Pull mode records no deliveries for this watch, because it compares its own bookmarks. */
   private TruncationWatch truncations(
-      NameServers servers, RecentDeliveries deliveries, ConsumerEvents events) {
+      NameServers servers,
+      RecentDeliveries deliveries,
+      LossDetection losses,
+      ConsumerEvents events) {
     return new TruncationWatch(
         deliveries,
         QueueContent.reader(servers, consumer.topic(), consumer.consumerGroup()),
         time::nanoTime,
-        (lost, period) -> events.queueTruncated(lost, period, servers.endpoints()));
+        truncation -> {
+          List<OffsetReset.Position> positions =
+              new OffsetReset(servers, consumer.topic(), consumer.consumerGroup())
+                  .positions(Instant.now().minus(truncation.period(time.nanoTime())));
+          events.queueTruncated(truncation.lost());
+          losses.truncated(truncation, positions);
+        });
   }
 
   /** Checks the queues of the current route, and returns its brokers. */

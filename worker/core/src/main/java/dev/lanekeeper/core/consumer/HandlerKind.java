@@ -2,6 +2,7 @@ package dev.lanekeeper.core.consumer;
 
 import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.core.config.CoreSettings;
+import dev.lanekeeper.core.config.StartFrom;
 import dev.lanekeeper.core.process.ListenerHandler;
 import dev.lanekeeper.core.settings.ConsumerSettings;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +35,11 @@ public enum HandlerKind {
     }
 
     @Override
+    public StartFrom defaultStart() {
+      return StartFrom.CURRENT;
+    }
+
+    @Override
     public boolean waitsForTopic() {
       return true;
     }
@@ -59,6 +65,11 @@ public enum HandlerKind {
 
   public int parallelCalls(int concurrency, int connections) {
     return Math.min(concurrency, connections);
+  }
+
+  /** Returns where a consumer group starts that the database does not know. */
+  public StartFrom defaultStart() {
+    return StartFrom.FIRST;
   }
 
   /** Returns whether a topic that does not exist yet only delays the start. */

@@ -14,6 +14,7 @@ import dev.lanekeeper.core.restore.DeadLetterGaps;
 import dev.lanekeeper.core.restore.LossGuard;
 import dev.lanekeeper.core.restore.LossSettings;
 import dev.lanekeeper.core.restore.LossWatch;
+import dev.lanekeeper.core.restore.Truncation;
 import dev.lanekeeper.core.schedule.TimeSource;
 import dev.lanekeeper.core.settings.ConsumerSettings;
 import dev.lanekeeper.core.shared.Member;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import org.jdbi.v3.core.Jdbi;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -69,12 +71,7 @@ final class LossDetection {
             !settings.filterRule().isEmpty(),
             settings.retention().map(Retention::inbox));
     this.isEmbedded = database.isEmbedded();
-    this.guard =
-        new LossGuard(
-            rules,
-            member.gate(),
-            time::nanoTime,
-            NewDatabaseWarning.of(database, member.consumerGroup(), consumer.topic()));
+    this.guard = new LossGuard(rules, member.gate(), time::nanoTime);
     this.watch =
         new LossWatch(
             jdbi,
@@ -151,6 +148,24 @@ final class LossDetection {
     queues.forEach(queue ->
         guard.acknowledgedBelow(
             new QueueOffset(queue.name(), queue.consumerOffset()), queue.nextSentAt(start)));
+  }
+
+  /**
+   * Pauses the consumer group after a truncation. A queue that was emptied, and in which the group
+   * has not advanced, has skipped nothing.
+   *
+   * @param positions the group's positions, with the offsets at the start of the {@link
+   *     Truncation#period}
+   */
+  void truncated(Truncation truncation, List<OffsetReset.Position> positions) {
+    String queue = truncation.lost().queue();
+    if (!truncation.isEmptied()
+        || positions.stream().anyMatch(each -> each.name().equals(queue) && each.next() > 0)) {
+      watch.truncated(
+          truncation,
+          positions.stream()
+              .collect(Collectors.toMap(OffsetReset.Position::name, OffsetReset.Position::atTime)));
+    }
   }
 
   private static Map<String, Long> firstOffsets(NameServers servers, ConsumerDefinition consumer) {

@@ -5,7 +5,10 @@ import dev.lanekeeper.core.admin.ReadFailureLog;
 import dev.lanekeeper.core.admin.TopicRoute;
 import dev.lanekeeper.core.store.consumer.ConsumerListener;
 import dev.lanekeeper.core.store.queue.AddedQueues;
+import java.time.Instant;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
 import org.jdbi.v3.core.Jdbi;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,12 +24,22 @@ final class QueueWatch {
       ReadFailureLog.delayed(log, "the topic's route", "missing brokers are not detected");
   private final Jdbi jdbi;
   private final AddedQueues addedQueues;
+  private final Supplier<Instant> resolvedAt;
   private final ConsumerListener listener;
-  private volatile Map<String, Integer> firstQueues = Map.of();
-  private volatile boolean isRecorded;
+  private volatile Optional<Reading> first = Optional.empty();
+  private volatile Optional<Reading> recorded = Optional.empty();
   private volatile int unreadQueues;
 
-  QueueWatch(Jdbi jdbi, AddedQueues addedQueues, ConsumerListener listener) {
+  /** The queues of the first route after a time. */
+  private record Reading(Instant after, Map<String, Integer> queues) {}
+
+  /**
+   * @param resolvedAt changes after an accepted loss and in a recreated topic, which both delete
+   *     the record of the original queues
+   */
+  QueueWatch(
+      Jdbi jdbi, AddedQueues addedQueues, Supplier<Instant> resolvedAt, ConsumerListener listener) {
+    this.resolvedAt = resolvedAt;
     this.jdbi = jdbi;
     this.addedQueues = addedQueues;
     this.listener = listener;
@@ -43,8 +56,10 @@ final class QueueWatch {
     if (!(result instanceof ProbeResult.Success(TopicRoute route))) {
       return;
     }
-    if (firstQueues.isEmpty()) {
-      firstQueues = route.queuesByBroker();
+    Instant after = resolvedAt.get();
+    if (first.filter(known -> known.after().equals(after)).isEmpty()
+        && !route.queuesByBroker().isEmpty()) {
+      first = Optional.of(new Reading(after, route.queuesByBroker()));
     }
     if (route.unreadQueues() != unreadQueues) {
       listener.queuesUnread(route.unreadQueues());
@@ -58,13 +73,14 @@ final class QueueWatch {
   }
 
   boolean needsRecord() {
-    return !isRecorded && !firstQueues.isEmpty();
+    return !first.equals(recorded);
   }
 
   void record() {
-    if (needsRecord()) {
-      jdbi.useTransaction(handle -> addedQueues.recordOriginal(handle, firstQueues));
-      isRecorded = true;
+    Optional<Reading> reading = first;
+    if (reading.isPresent() && !reading.equals(recorded)) {
+      jdbi.useTransaction(handle -> addedQueues.recordOriginal(handle, reading.get().queues()));
+      recorded = reading;
     }
   }
 }

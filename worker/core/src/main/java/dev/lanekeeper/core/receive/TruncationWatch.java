@@ -2,10 +2,9 @@ package dev.lanekeeper.core.receive;
 
 import dev.lanekeeper.core.admin.QueueContent;
 import dev.lanekeeper.core.admin.ReadFailureLog;
-import dev.lanekeeper.core.message.QueueOffset;
 import dev.lanekeeper.core.receive.RecentDeliveries.Mark;
+import dev.lanekeeper.core.restore.Truncation;
 import java.io.IOException;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -25,9 +24,6 @@ import org.slf4j.LoggerFactory;
  * it. One thread runs this task.
  */
 public final class TruncationWatch implements Runnable {
-  /** How far the worker's clock may be ahead of the broker's, by which a rewind searches. */
-  private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(1);
-
   private static final Logger log = LoggerFactory.getLogger(TruncationWatch.class);
 
   /** Learns of each loss once. */
@@ -36,9 +32,9 @@ public final class TruncationWatch implements Runnable {
     /**
      * Called when the broker no longer has a message that it has delivered.
      *
-     * @param period how far a rewind must go back from now, to fetch every skipped message
+     * @throws IOException if the loss must be reported again at the next comparison
      */
-    void truncated(QueueOffset lost, Duration period);
+    void truncated(Truncation truncation) throws IOException;
   }
 
   private enum Finding {
@@ -59,7 +55,10 @@ public final class TruncationWatch implements Runnable {
           log, "a queue's last delivered message", "a broker could lose messages unnoticed");
   private final Map<Mark, Long> lastSeen = new HashMap<>();
 
-  /** The messages that were beyond the end of a writable queue at the previous comparison. */
+  /**
+   * The messages that were beyond the end of a writable queue, or in an emptied one, at the
+   * previous comparison.
+   */
   private final Set<Mark> missing = new HashSet<>();
 
   public TruncationWatch(
@@ -104,9 +103,9 @@ public final class TruncationWatch implements Runnable {
     }
   }
 
-  private void compare(List<Mark> marks, QueueContent queue, long now) {
+  private void compare(List<Mark> marks, QueueContent queue, long now) throws IOException {
     if (marks.stream().anyMatch(mark -> isProvenLost(mark, queue))) {
-      report(marks.stream().filter(mark -> isAbsent(find(mark, queue))).toList());
+      report(marks.stream().filter(mark -> isAbsent(find(mark, queue))).toList(), queue);
       return;
     }
     for (Mark mark : marks) {
@@ -153,14 +152,31 @@ public final class TruncationWatch implements Runnable {
     return offset >= queue.end() ? Finding.BEYOND_END : Finding.UNKNOWN;
   }
 
-  private void report(List<Mark> lost) {
+  /**
+   * The report of an emptied queue waits for the next comparison. By then, the checkpoints show
+   * whether the topic was created again.
+   */
+  private void report(List<Mark> lost, QueueContent queue) throws IOException {
+    Mark first = lost.getFirst();
+    boolean isEmptied = isEmptied(queue, first);
+    if (isEmptied && missing.add(first)) {
+      return;
+    }
     long now = nanoTime.getAsLong();
     long sinceSeen =
         Collections.max(
             lost.stream()
                 .map(mark -> now - lastSeen.getOrDefault(mark, mark.deliveredAt()))
                 .toList());
+    listener.truncated(new Truncation(first.position(), now - sinceSeen, isEmptied));
     lost.forEach(deliveries::forget);
-    listener.truncated(lost.getFirst().position(), MAX_CLOCK_SKEW.plusNanos(sinceSeen));
+  }
+
+  /** Returns whether the queue begins again, without a message from before the lost one. */
+  private boolean isEmptied(QueueContent queue, Mark lost) throws IOException {
+    return queue.begin() == 0
+        && reader.read(Map.of(queue.name(), List.of(0L))).stream()
+            .flatMap(content -> content.bornAt().values().stream())
+            .allMatch(lost.bornAt()::isBefore);
   }
 }

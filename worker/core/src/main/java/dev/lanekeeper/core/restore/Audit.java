@@ -36,6 +36,8 @@ import org.jdbi.v3.core.Handle;
  * if an expected offset is missing. It also reads the offsets in the table {@code settled_offset},
  * and each queue's <em>checkpoint</em>: the offset below which the database has the results of all
  * messages. Timestamps only select the rows to scan; the offsets decide whether commits are lost.
+ * If a queue has no checkpoint, but {@link QueueStarts} requires its first message, the audit
+ * assumes one at offset 0.
  */
 final class Audit {
 
@@ -46,9 +48,6 @@ final class Audit {
   private static final Duration SCAN_OVERLAP = Duration.ofMillis(500);
 
   private static final Duration FIRST_SCAN_PERIOD = Duration.ofSeconds(3);
-
-  /** How long ago another worker may have begun a queue, without writing its first checkpoint. */
-  private static final Duration NEW_QUEUE_SCAN_PERIOD = Duration.ofMinutes(5);
 
   /**
    * The longest period that one query for older inbox rows covers, so that it finishes within the
@@ -88,7 +87,13 @@ final class Audit {
   private final Instant now;
   private final TopicState state;
   private final Set<QueueOffset> settledOffsetRows;
+  private final Map<String, Checkpoint> storedCheckpoints;
+
+  /** The stored checkpoints, and the assumed ones. */
   private final Map<String, Checkpoint> checkpoints;
+
+  /** The cause of a gap in each queue with an assumed checkpoint. */
+  private final Map<String, LossCause> assumedCheckpoints = new HashMap<>();
 
   /** The first offset without a record, for each queue with a checkpoint. */
   private final Map<String, Long> firstUnrecordedOffset = new HashMap<>();
@@ -116,10 +121,18 @@ final class Audit {
         settings
             .checkpoints()
             .state(handle)
-            .orElseGet(
-                () -> new TopicState(now, Instant.EPOCH, Instant.EPOCH, false, Optional.empty()));
+            .orElseGet(() ->
+                new TopicState(
+                    now,
+                    Instant.EPOCH,
+                    Instant.EPOCH,
+                    false,
+                    Optional.empty(),
+                    Optional.empty(),
+                    false));
     this.settledOffsetRows = settings.settledOffsets().read(handle);
-    this.checkpoints = settings.checkpoints().read(handle);
+    this.storedCheckpoints = settings.checkpoints().read(handle);
+    this.checkpoints = new HashMap<>(storedCheckpoints);
     expected
         .checkpoints()
         .forEach((queue, known) -> {
@@ -130,12 +143,27 @@ final class Audit {
           }
         });
     this.expected = expected.without(truncatedQueues);
+    if (!hasGaps()) {
+      assumeCheckpoints();
+    }
     checkpoints.forEach(
         (queue, checkpoint) -> firstUnrecordedOffset.put(queue, checkpoint.nextOffset()));
     settledOffsetRows.forEach(this::add);
     if (!hasGaps()) {
       scan(scanStart(), now.plus(MAX_TIME_ERROR), this::add);
     }
+  }
+
+  private void assumeCheckpoints() {
+    Set<String> queues = new HashSet<>(expected.positions().keySet());
+    queues.removeAll(storedCheckpoints.keySet());
+    settings
+        .queueStarts()
+        .required(handle, queues)
+        .forEach((queue, start) -> {
+          checkpoints.put(queue, Checkpoint.atStart(0, start.sentAt(), now, state.recreation()));
+          assumedCheckpoints.put(queue, start.cause());
+        });
   }
 
   /**
@@ -246,42 +274,29 @@ final class Audit {
   CommitLoss diagnose(Map<String, Long> firstOffsets) {
     Gap found = gap.orElseThrow();
     CommitLoss loss = found.loss();
+    // Messages that have expired before a new consumer group's start are no loss of that group.
     return firstOffsets.getOrDefault(found.queue(), 0L) < found.end()
+            || loss.cause() == LossCause.UNKNOWN_START
         ? loss
         : new CommitLoss(
             loss.topic(), LossCause.EXPIRED, loss.evidence(), loss.detectedAt(), loss.resetTo());
   }
 
   /**
-   * Returns the first received offset of each added queue that has no checkpoint yet, and whose
-   * earlier messages have no record. See {@code PopMessageProcessor.getInitOffset} in RocketMQ
-   * 5.5.0.
+   * Returns where the inbox begins in a queue that gets its first checkpoint at the given offset.
    */
-  List<QueueOffset> skippedStarts() {
-    if (hasGaps()) {
-      return List.of();
+  long startOffset(String queue, long position) {
+    if (state.isFromFirst() && !expected.hadOtherConsumers()) {
+      return 0;
     }
-    Map<String, Long> starts = new TreeMap<>();
-    expected
-        .startingPoints()
-        .forEach((queue, position) -> {
-          if (position.offset() > 0
-              && !checkpoints.containsKey(queue)
-              && settings.addedQueues().isAdded(handle, queue)) {
-            starts.put(queue, position.offset());
-          }
-        });
-    if (!starts.isEmpty()) {
-      Consumer<QueueOffset> lower =
-          found ->
-              starts.computeIfPresent(found.queue(), (_, start) -> Math.min(start, found.offset()));
-      offsetsAfterGap.forEach(lower);
-      scan(scanStart().minus(NEW_QUEUE_SCAN_PERIOD), scanStart(), lower);
-    }
-    return starts.entrySet().stream()
-        .filter(start -> start.getValue() > 0)
-        .map(start -> new QueueOffset(start.getKey(), start.getValue()))
-        .toList();
+    return lowestOffsetAfterGap(queue, position);
+  }
+
+  private long lowestOffsetAfterGap(String queue, long limit) {
+    return offsetsAfterGap.stream()
+        .filter(recorded -> recorded.queue().equals(queue))
+        .mapToLong(QueueOffset::offset)
+        .reduce(limit, Math::min);
   }
 
   /** Returns the brokers on which the topic was deleted and created again. */
@@ -332,7 +347,7 @@ final class Audit {
   private Optional<String> missingCheckpoint() {
     for (Map.Entry<String, Checkpoint> entry : new TreeMap<>(expected.checkpoints()).entrySet()) {
       String queue = entry.getKey();
-      if (!checkpoints.containsKey(queue)) {
+      if (!storedCheckpoints.containsKey(queue)) {
         return Optional.of("the checkpoint of queue " + queue + " has disappeared");
       }
       Optional<String> missing = missingBelow(queue, entry.getValue().nextOffset());
@@ -355,11 +370,6 @@ final class Audit {
   private Optional<Gap> gapBelow(String queue, long offset) {
     return missingBelow(queue, offset)
         .map(evidence -> {
-          long end =
-              offsetsAfterGap.stream()
-                  .filter(recorded -> recorded.queue().equals(queue))
-                  .mapToLong(QueueOffset::offset)
-                  .reduce(offset, Math::min);
           Instant advancedAt = Objects.requireNonNull(checkpoints.get(queue)).advancedAt();
           boolean hasOtherReceivers =
               new WorkerRows()
@@ -367,10 +377,10 @@ final class Audit {
                       handle, settings.consumerGroup(), settings.workerId(), advancedAt);
           Duration margin =
               state.resolvedAt().isAfter(advancedAt) ? REPEATED_RESET_MARGIN : RESET_MARGIN;
-          return new Gap(
-              queue,
-              end,
-              loss(hasOtherReceivers ? LossCause.UNKNOWN : LossCause.SKIPPED, evidence, margin));
+          LossCause cause =
+              assumedCheckpoints.getOrDefault(
+                  queue, hasOtherReceivers ? LossCause.UNKNOWN : LossCause.SKIPPED);
+          return new Gap(queue, lowestOffsetAfterGap(queue, offset), loss(cause, evidence, margin));
         });
   }
 
@@ -444,6 +454,7 @@ final class Audit {
                 new BrokerPosition(checkpoint.nextOffset(), checkpoint.sentAt()).storedAfter(now))
             .min(Comparator.naturalOrder())
             .map(time -> time.minus(safeMargin).truncatedTo(ChronoUnit.SECONDS))
+            .filter(Instant.EPOCH::isBefore)
             .orElse(Instant.EPOCH);
     return new CommitLoss(settings.topic(), cause, evidence, now, resetTo);
   }
@@ -484,6 +495,11 @@ final class Audit {
     return settledOffsetRows;
   }
 
+  Map<String, Checkpoint> storedCheckpoints() {
+    return storedCheckpoints;
+  }
+
+  /** Returns the stored checkpoints, and the assumed ones. */
   Map<String, Checkpoint> checkpoints() {
     return checkpoints;
   }

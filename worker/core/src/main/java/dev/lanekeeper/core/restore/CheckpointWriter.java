@@ -8,7 +8,10 @@ import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
@@ -64,8 +67,9 @@ final class CheckpointWriter {
             (queue, position) -> next.put(queue, start(audit, queue, next.get(queue), position)));
 
     Checkpoints checkpoints = settings.checkpoints();
-    checkpoints.write(handle, audit.checkpoints(), next);
+    checkpoints.write(handle, audit.storedCheckpoints(), next);
     next.forEach((queue, checkpoint) -> compact(handle, audit, queue, checkpoint));
+    keepOffsetsWithoutCheckpoint(handle, audit, next.keySet());
     checkpoints.markScanned(handle, audit.now(), settings.inboxRetention());
     if (audit.hasUnreportedGaps()) {
       checkpoints.markGaps(handle);
@@ -89,7 +93,8 @@ final class CheckpointWriter {
         audit.isExact(queue),
         sentAt,
         offset == current.nextOffset() ? current.advancedAt() : audit.now(),
-        current.reuse());
+        current.reuse(),
+        current.startOffset());
   }
 
   /**
@@ -102,7 +107,12 @@ final class CheckpointWriter {
     Instant sentAt = position.storedAfter(audit.now());
     if (current == null) {
       return new Checkpoint(
-          position.offset(), !audit.hasGaps(), sentAt, audit.now(), audit.reuse(queue));
+          position.offset(),
+          !audit.hasGaps(),
+          sentAt,
+          audit.now(),
+          audit.reuse(queue),
+          Optional.of(audit.startOffset(queue, position.offset())));
     }
     if (current.exact() || audit.hasGaps()) {
       return current;
@@ -112,7 +122,8 @@ final class CheckpointWriter {
         true,
         sentAt,
         audit.now(),
-        current.reuse());
+        current.reuse(),
+        current.startOffset());
   }
 
   /**
@@ -135,6 +146,22 @@ final class CheckpointWriter {
             .filter(offset -> !audit.settledOffsetRows().contains(offset))
             .sorted(Comparator.comparingLong(QueueOffset::offset))
             .toList());
+  }
+
+  /**
+   * Adds rows for the offsets of queues without a checkpoint. A worker can be killed before it has
+   * written the first one, and the queue's next message may come days later.
+   */
+  private void keepOffsetsWithoutCheckpoint(Handle handle, Audit audit, Set<String> queues) {
+    List<QueueOffset> offsets =
+        audit.offsetsAfterGap().stream()
+            .filter(offset -> !queues.contains(offset.queue()))
+            .filter(offset -> !audit.settledOffsetRows().contains(offset))
+            .sorted(Comparator.comparing(QueueOffset::queue).thenComparingLong(QueueOffset::offset))
+            .toList();
+    if (!offsets.isEmpty()) {
+      settings.settledOffsets().add(handle, offsets);
+    }
   }
 
   /**

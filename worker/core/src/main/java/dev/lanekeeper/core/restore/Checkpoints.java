@@ -1,8 +1,10 @@
 package dev.lanekeeper.core.restore;
 
 import dev.lanekeeper.common.jdbc.Rows;
+import dev.lanekeeper.core.config.StartFrom;
 import dev.lanekeeper.core.message.QueueOffset;
 import dev.lanekeeper.core.store.consumer.CommitLosses;
+import dev.lanekeeper.core.store.queue.AddedQueues;
 import dev.lanekeeper.core.store.queue.SettledOffsets;
 import dev.lanekeeper.core.store.retention.Retention;
 import java.sql.Timestamp;
@@ -12,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.PreparedBatch;
 import org.jdbi.v3.core.statement.SqlStatement;
@@ -40,7 +43,7 @@ public record Checkpoints(String consumerGroup, String topic) {
    */
   private static final String SELECT_TOPIC =
       """
-      select scanned_at, resolved_at, recreated_at, retention_seconds,
+      select scanned_at, resolved_at, recreated_at, retention_seconds, start_from, gaps_at,
              coalesce(t.gaps_at >= t.scanned_at - interval '30' second, false)
              or exists (select 1
                           from queue_position p
@@ -52,8 +55,8 @@ public record Checkpoints(String consumerGroup, String topic) {
 
   private static final String INSERT_TOPIC =
       """
-      insert into topic_checkpoint (consumer_group, topic, scanned_at, retention_seconds)
-      values (:consumer_group, :topic, current_timestamp, :retention_seconds)
+      insert into topic_checkpoint (consumer_group, topic, scanned_at, retention_seconds, start_from)
+      values (:consumer_group, :topic, current_timestamp, :retention_seconds, :start_from)
       on conflict do nothing
       """;
 
@@ -83,6 +86,13 @@ public record Checkpoints(String consumerGroup, String topic) {
        where consumer_group = :consumer_group and topic = :topic
       """;
 
+  private static final String START_FROM_CURRENT =
+      """
+      update topic_checkpoint
+         set start_from = 'current'
+       where consumer_group = :consumer_group and topic = :topic and start_from = 'first'
+      """;
+
   private static final String MARK_RESOLVED =
       """
       update topic_checkpoint
@@ -104,7 +114,8 @@ public record Checkpoints(String consumerGroup, String topic) {
 
   private static final String SELECT_QUEUES =
       """
-      select queue_name, next_offset, exact, sent_at, advanced_at, reused_from, reused_at
+      select queue_name, next_offset, exact, sent_at, advanced_at, reused_from, reused_at,
+             start_offset
         from queue_checkpoint
        where consumer_group = :consumer_group and topic = :topic
       """;
@@ -113,10 +124,10 @@ public record Checkpoints(String consumerGroup, String topic) {
       """
       insert into queue_checkpoint
         (consumer_group, topic, queue_name, next_offset, exact, sent_at, advanced_at,
-         reused_from, reused_at)
+         reused_from, reused_at, start_offset)
       values
         (:consumer_group, :topic, :queue_name, :next_offset, :exact, :sent_at, :advanced_at,
-         :reused_from, :reused_at)
+         :reused_from, :reused_at, :start_offset)
       """;
 
   private static final String UPDATE_QUEUE =
@@ -131,7 +142,9 @@ public record Checkpoints(String consumerGroup, String topic) {
       """
       update queue_checkpoint
          set next_offset = least(next_offset, :reused_from), reused_from = :reused_from,
-             reused_at = current_timestamp
+             reused_at = current_timestamp,
+             start_offset = case when start_offset > :reused_from then :reused_from
+                                 else start_offset end
        where consumer_group = :consumer_group and topic = :topic and queue_name = :queue_name
       """;
 
@@ -160,9 +173,21 @@ public record Checkpoints(String consumerGroup, String topic) {
    * @param exact whether every later offset is recorded before it is acknowledged
    * @param sentAt a time before the broker stored the message at {@code nextOffset}
    * @param reuse the last time that the broker lost the end of the queue, or all of it
+   * @param startOffset where the inbox begins; empty if an older version has begun the queue
    */
   record Checkpoint(
-      long nextOffset, boolean exact, Instant sentAt, Instant advancedAt, Optional<Reuse> reuse) {}
+      long nextOffset,
+      boolean exact,
+      Instant sentAt,
+      Instant advancedAt,
+      Optional<Reuse> reuse,
+      Optional<Long> startOffset) {
+
+    /** Returns the checkpoint of a queue that must be received from its first message. */
+    static Checkpoint atStart(long first, Instant sentAt, Instant now, Optional<Reuse> reuse) {
+      return new Checkpoint(first, true, sentAt, now, reuse, Optional.of(0L));
+    }
+  }
 
   /** Records from before {@code at} do not count for the offsets that begin with {@code from}. */
   record Reuse(long from, Instant at) {}
@@ -174,14 +199,16 @@ public record Checkpoints(String consumerGroup, String topic) {
       Instant sentAt,
       Instant advancedAt,
       Optional<Long> reusedFrom,
-      Optional<Instant> reusedAt) {
+      Optional<Instant> reusedAt,
+      Optional<Long> startOffset) {
     Checkpoint checkpoint() {
       return new Checkpoint(
           nextOffset,
           exact,
           sentAt,
           advancedAt,
-          reusedAt.map(at -> new Reuse(reusedFrom.orElseThrow(), at)));
+          reusedAt.map(at -> new Reuse(reusedFrom.orElseThrow(), at)),
+          startOffset);
     }
   }
 
@@ -196,13 +223,22 @@ public record Checkpoints(String consumerGroup, String topic) {
    * @param hasGaps whether a tag filter, another consumer or an unordered delivery may have left
    *     acknowledged offsets unrecorded since {@code scannedAt}
    * @param inboxRetention how long the workers keep inbox rows; empty if they never delete them
+   * @param start where the consumer group has begun; empty if an older version has begun it
+   * @param hadGaps whether a worker has ever reported a filter or another consumer
    */
   public record TopicState(
       Instant scannedAt,
       Instant resolvedAt,
       Instant recreatedAt,
       boolean hasGaps,
-      Optional<Duration> inboxRetention) {
+      Optional<Duration> inboxRetention,
+      Optional<StartFrom> start,
+      boolean hadGaps) {
+
+    /** Returns whether the consumer group has begun each queue at its first message. */
+    public boolean isFromFirst() {
+      return start.equals(Optional.of(StartFrom.FIRST));
+    }
 
     /** Returns the reuse of all offsets by the topic that was last created again. */
     Optional<Reuse> recreation() {
@@ -224,14 +260,20 @@ public record Checkpoints(String consumerGroup, String topic) {
       Optional<Instant> resolvedAt,
       Optional<Instant> recreatedAt,
       boolean hasGaps,
-      Optional<Long> retentionSeconds) {
+      Optional<Long> retentionSeconds,
+      Optional<String> startFrom,
+      Optional<Instant> gapsAt) {
     TopicState state() {
       return new TopicState(
           scannedAt,
           resolvedAt.orElse(Instant.EPOCH),
           recreatedAt.orElse(Instant.EPOCH),
           hasGaps,
-          retentionSeconds.map(Duration::ofSeconds));
+          retentionSeconds.map(Duration::ofSeconds),
+          Stream.of(StartFrom.values())
+              .filter(start -> startFrom.equals(Optional.of(start.label())))
+              .findFirst(),
+          gapsAt.isPresent());
     }
   }
 
@@ -265,11 +307,18 @@ public record Checkpoints(String consumerGroup, String topic) {
   /**
    * Marks the topic's loss of commits as resolved although the lost messages are not redelivered.
    * All checkpoints become inexact, so that each restarts at the offset of its queue's next
-   * delivery, and the missing offsets are not reported again.
+   * delivery, and the missing offsets are not reported again. The topic's present queues without a
+   * checkpoint also begin there.
    */
   public void acceptLoss(Handle handle) {
     resolveLoss(handle);
     bind(handle.createUpdate(MARK_INEXACT)).execute();
+    startFromCurrent(handle);
+    new AddedQueues(consumerGroup, topic).forget(handle);
+  }
+
+  void startFromCurrent(Handle handle) {
+    bind(handle.createUpdate(START_FROM_CURRENT)).execute();
   }
 
   /**
@@ -282,6 +331,7 @@ public record Checkpoints(String consumerGroup, String topic) {
       new SettledOffsets(consumerGroup, topic).deleteFrom(handle, new QueueOffset(queue, 0));
     }
     bind(handle.createUpdate(MARK_RECREATED)).execute();
+    new AddedQueues(consumerGroup, topic).forget(handle);
   }
 
   /**
@@ -297,7 +347,17 @@ public record Checkpoints(String consumerGroup, String topic) {
   }
 
   void create(Handle handle, Optional<Duration> inboxRetention) {
+    create(handle, inboxRetention, Optional.empty());
+  }
+
+  /** Creates the topic's row with its start. The first audit adds the retention. */
+  void create(Handle handle, StartFrom start) {
+    create(handle, Optional.empty(), Optional.of(start));
+  }
+
+  private void create(Handle handle, Optional<Duration> inboxRetention, Optional<StartFrom> start) {
     bind(handle.createUpdate(INSERT_TOPIC))
+        .bind("start_from", start.map(StartFrom::label).orElse(null))
         .bind("retention_seconds", inboxRetention.map(Duration::toSeconds).orElse(null))
         .execute();
   }
@@ -341,6 +401,7 @@ public record Checkpoints(String consumerGroup, String topic) {
           bind(inserts, queue, checkpoint)
               .bind("reused_from", reuse.map(Reuse::from).orElse(null))
               .bind("reused_at", reuse.map(Reuse::at).map(Timestamp::from).orElse(null))
+              .bind("start_offset", checkpoint.startOffset().orElse(null))
               .add();
         } else if (!checkpoint.equals(stored.get(queue))) {
           bind(updates, queue, checkpoint).add();

@@ -45,7 +45,7 @@ final class ExpectedCommits {
    * The expectations at one moment. The snapshot must be taken before the database is read.
    *
    * @param positions the first unacknowledged offset of each queue, as last reported by the broker
-   * @param startingPoints the first such offset reported for each queue since the checkpoints were
+   * @param startingPoints the lowest such offset reported for each queue since the checkpoints were
    *     last updated
    * @param checkpoints the checkpoints after that update
    * @param settled the offsets that this worker has recorded in {@code settled_offset}, and that no
@@ -92,7 +92,8 @@ final class ExpectedCommits {
 
   synchronized void position(String queue, BrokerPosition position) {
     expectBelow(queue, position);
-    startingPoints.putIfAbsent(queue, position);
+    startingPoints.merge(
+        queue, position, (known, next) -> next.offset() < known.offset() ? next : known);
   }
 
   /**
@@ -129,6 +130,10 @@ final class ExpectedCommits {
     changes += present ? 1 : 0; // Their gaps must be reported to the other workers.
 
     hadOtherConsumers |= present;
+  }
+
+  synchronized Instant resolvedAt() {
+    return resolvedAt;
   }
 
   synchronized long commitCount() {

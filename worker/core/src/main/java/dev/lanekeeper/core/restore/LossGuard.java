@@ -23,7 +23,6 @@ import java.util.WeakHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jdbi.v3.core.ConnectionException;
 import org.jdbi.v3.core.Handle;
@@ -57,7 +56,6 @@ public final class LossGuard implements CommitGuard {
   private final LossSettings settings;
   private final Gate gate;
   private final ExpectedCommits expectations;
-  private final Consumer<QueueOffset> observer;
   private final Set<Connection> auditedConnections =
       Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
   private final ReentrantLock auditLock = new ReentrantLock();
@@ -79,14 +77,12 @@ public final class LossGuard implements CommitGuard {
    * @param nanoTime a monotonic clock, in nanoseconds
    */
   public LossGuard(LossSettings settings, LongSupplier nanoTime) {
-    this(settings, new Gate(), nanoTime, _ -> {});
+    this(settings, new Gate(), nanoTime);
   }
 
-  /** Creates a guard that passes each offset of the consumer group on to an observer. */
-  public LossGuard(
-      LossSettings settings, Gate gate, LongSupplier nanoTime, Consumer<QueueOffset> observer) {
+  /** Creates a guard that closes a worker's gate. */
+  public LossGuard(LossSettings settings, Gate gate, LongSupplier nanoTime) {
     this.gate = gate;
-    this.observer = observer;
     this.settings = settings;
     this.expectations = new ExpectedCommits(settings.inboxRetention(), nanoTime);
   }
@@ -108,7 +104,6 @@ public final class LossGuard implements CommitGuard {
    * @param sentAt a time before the broker stored the message at this offset
    */
   public void acknowledgedBelow(QueueOffset next, Instant sentAt) {
-    observer.accept(next);
     expectations.position(
         next.queue(), new BrokerPosition(next.offset(), sentAt.truncatedTo(ChronoUnit.MILLIS)));
   }
@@ -118,7 +113,6 @@ public final class LossGuard implements CommitGuard {
     if (sentAt.isPresent()) {
       acknowledgedBelow(next, sentAt.get());
     } else {
-      observer.accept(next);
       expectations.positionWithoutTime(next);
     }
   }
@@ -261,6 +255,11 @@ public final class LossGuard implements CommitGuard {
     deliveredQueues.clear();
     loss = Optional.empty();
     gate.set(Hindrance.LOST_COMMITS, false);
+  }
+
+  /** Returns when this worker last began again, after a loss or in a recreated topic. */
+  public Instant resolvedAt() {
+    return expectations.resolvedAt();
   }
 
   ExpectedCommits expectations() {

@@ -1,7 +1,6 @@
 package dev.lanekeeper.core.restore;
 
 import dev.lanekeeper.core.config.Mode;
-import dev.lanekeeper.core.store.queue.AddedQueues;
 import dev.lanekeeper.core.store.queue.SettledOffsets;
 import java.time.Duration;
 import java.util.Optional;
@@ -26,8 +25,8 @@ public record LossSettings(
     return new Checkpoints(consumerGroup, topic);
   }
 
-  AddedQueues addedQueues() {
-    return new AddedQueues(consumerGroup, topic);
+  QueueStarts queueStarts() {
+    return new QueueStarts(consumerGroup, topic);
   }
 
   SettledOffsets settledOffsets() {

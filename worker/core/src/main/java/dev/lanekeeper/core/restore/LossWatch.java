@@ -12,9 +12,12 @@ import dev.lanekeeper.core.store.queue.QueuePositions;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 import org.jdbi.v3.core.JdbiException;
@@ -30,12 +33,6 @@ import org.jdbi.v3.core.JdbiException;
 public final class LossWatch implements Runnable {
 
   public static final Duration POLL_INTERVAL = Duration.ofMillis(250);
-
-  /** Ends the reason of a pause that an automatic rewind may end. A stored format. */
-  private static final String RUNBOOK = ConsumerPause.SEE_RUNBOOK + "the-database-was-restored";
-
-  private static final String DEAD_LETTER_RUNBOOK =
-      ConsumerPause.SEE_RUNBOOK + "rocketmq-has-dead-lettered-messages";
 
   /** The name that is recorded as the author of the pause and of an automatic rewind. */
   public static final String AUTHOR = ConsumerPause.WORKERS;
@@ -57,10 +54,13 @@ public final class LossWatch implements Runnable {
   private final Supplier<Map<String, Long>> firstOffsets;
   private final ConsumerListener listener;
   private final LongSupplier nanoTime;
+  private final Queue<Report> truncations = new ConcurrentLinkedQueue<>();
   private boolean reported;
   private long lastAudit;
   private long lastIdleRound;
   private long auditedChanges;
+
+  private record Report(Truncation truncation, Map<String, Long> recent) {}
 
   /**
    * Creates the task.
@@ -110,9 +110,20 @@ public final class LossWatch implements Runnable {
     }
   }
 
+  /**
+   * Makes the next run pause the consumer group for a truncation. Any thread may call this.
+   *
+   * @param recent the first offset that each queue has stored in the {@link Truncation#period}
+   */
+  public void truncated(Truncation truncation, Map<String, Long> recent) {
+    truncations.add(new Report(truncation, recent));
+  }
+
   @Override
   public void run() {
-    boolean isUrgent = guard.isBlocked() ? !reported : guard.expectations().hasNewQueue();
+    boolean isUrgent =
+        !truncations.isEmpty()
+            || (guard.isBlocked() ? !reported : guard.expectations().hasNewQueue());
     boolean isIdle =
         guard.expectations().changes() == auditedChanges
             && !guard.isBlocked()
@@ -136,7 +147,20 @@ public final class LossWatch implements Runnable {
 
   /** Returns whether a loss has caused the pause, so that an automatic rewind may end it. */
   public static boolean isOwn(ConsumerPause pause) {
-    return pause.author().equals(AUTHOR) && pause.reason().endsWith(RUNBOOK);
+    return pause.author().equals(AUTHOR)
+        && Stream.of(LossCause.values())
+            .filter(cause -> cause != LossCause.DEAD_LETTERS)
+            .anyMatch(
+                cause -> pause.reason().endsWith(ConsumerPause.SEE_RUNBOOK + cause.runbook()));
+  }
+
+  /** Ends a pause that a loss has caused, unless a loss remains. */
+  public static void endOwnPause(Handle handle, String consumerGroup) {
+    ConsumerPauses pauses = new ConsumerPauses();
+    if (pauses.current(handle, consumerGroup).filter(LossWatch::isOwn).isPresent()
+        && new CommitLosses(consumerGroup).list(handle).isEmpty()) {
+      pauses.end(handle, consumerGroup);
+    }
   }
 
   /** Writes the last checkpoints of a worker that stops. */
@@ -179,6 +203,10 @@ public final class LossWatch implements Runnable {
     while (!checkpoints.lock(handle)) {
       checkpoints.create(handle, settings.inboxRetention());
     }
+    for (Report report : truncations) {
+      report.truncation().record(handle, settings, report.recent(), nanoTime.getAsLong());
+      handle.afterCommit(() -> truncations.remove(report));
+    }
     Audit audit = guard.audit(handle);
     if (audit.gap().isPresent()) {
       offsets.ifPresent(known -> recordAndPause(handle, settings, audit.diagnose(known)));
@@ -187,10 +215,6 @@ public final class LossWatch implements Runnable {
     } else if (!audit.recreatedBrokers().isEmpty()) {
       audit.recreatedBrokers().forEach(broker -> restart(handle, audit, broker));
     } else {
-      for (QueueOffset first : audit.skippedStarts()) {
-        settings.addedQueues().markSkipped(handle, first.queue());
-        handle.afterCommit(() -> listener.queueStartSkipped(first));
-      }
       Map<String, Checkpoints.Checkpoint> written = writer.write(handle, audit, last);
       handle.afterCommit(() -> guard.expectations().checkpointed(audit, written));
     }
@@ -203,7 +227,11 @@ public final class LossWatch implements Runnable {
         .checkpoints()
         .restart(
             handle,
-            audit.checkpoints().keySet().stream()
+            // A queue without a checkpoint can have recorded offsets too.
+            Stream.concat(
+                    audit.checkpoints().keySet().stream(),
+                    audit.settledOffsetRows().stream().map(QueueOffset::queue))
+                .distinct()
                 .filter(queue -> Audit.broker(queue).equals(broker))
                 .toList());
     new QueuePositions(settings.consumerGroup(), settings.topic()).restart(handle, broker);
@@ -222,8 +250,7 @@ public final class LossWatch implements Runnable {
           handle,
           settings.consumerGroup(),
           AUTHOR,
-          loss.cause().clause()
-              + (loss.cause() == LossCause.DEAD_LETTERS ? DEAD_LETTER_RUNBOOK : RUNBOOK),
+          loss.cause().clause() + ConsumerPause.SEE_RUNBOOK + loss.cause().runbook(),
           Optional.empty());
     }
   }

@@ -167,9 +167,9 @@ public record ConsumerSettings(Map<Setting<?>, String> values) {
                 "%s has to be pause, unless %s is set",
                 CoreSettings.ON_LOST_COMMITS, CoreSettings.NAME_SERVER))
         .require(
-            startFrom() == StartFrom.FIRST || nameServerAddresses().isPresent(),
+            get(CoreSettings.START_FROM) != StartFrom.END || nameServerAddresses().isPresent(),
             Phrase.format(
-                "%s has to be first, unless %s is set",
+                "%s has to be first or current, unless %s is set",
                 CoreSettings.START_FROM, CoreSettings.NAME_SERVER))
         .require(
             tags().stream().noneMatch(tag -> tag.isEmpty() || tag.equals("*") || tag.contains("|")),
@@ -494,8 +494,9 @@ public record ConsumerSettings(Map<Setting<?>, String> values) {
     return get(CoreSettings.PREFLIGHT);
   }
 
-  public StartFrom startFrom() {
-    return get(CoreSettings.START_FROM);
+  /** Returns where the user wants a new consumer group to start; empty if that is not set. */
+  public Optional<StartFrom> givenStart() {
+    return find(CoreSettings.START_FROM).filter(_ -> values.containsKey(CoreSettings.START_FROM));
   }
 
   public OnLostCommits onLostCommits() {

@@ -1,11 +1,6 @@
 package dev.lanekeeper.core.telemetry;
 
-import dev.lanekeeper.common.broker.Endpoints;
 import dev.lanekeeper.common.output.CountText;
-import dev.lanekeeper.common.output.ShellCommand;
-import dev.lanekeeper.common.settings.CommandOption;
-import dev.lanekeeper.common.settings.Spelling;
-import dev.lanekeeper.core.config.CoreSettings;
 import dev.lanekeeper.core.config.Mode;
 import dev.lanekeeper.core.config.OnLostCommits;
 import dev.lanekeeper.core.message.QueueOffset;
@@ -19,8 +14,6 @@ import dev.lanekeeper.core.store.group.GroupState;
 import dev.lanekeeper.core.store.retention.PurgeResult;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.EnumSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
@@ -229,26 +222,6 @@ public final class ConsumerEvents implements ConsumerListener {
   }
 
   @Override
-  public void queueStartSkipped(QueueOffset first) {
-    LogEvent.QUEUE_START_SKIPPED
-        .line()
-        .addKeyValue("queue", first.queue())
-        .addKeyValue("count", first.offset())
-        .log(
-            "queue {} was added to topic {}, and the broker has skipped its first {}. To fetch them, run"
-                + " 'worker.jar pause {} TEXT', 'worker.jar rewind {} {} TEXT' and 'worker.jar resume'."
-                + " But the queues of a broker that was down at the workers' first start count as added too."
-                + " Do not rewind if an earlier consumer has applied these messages, or they are applied twice:"
-                + " see ops/README.md#an-added-queue-has-skipped-messages",
-            first.queue(),
-            topic,
-            CountText.of(first.offset(), "message"),
-            CommandOption.REASON,
-            CommandOption.TO_RESTORE,
-            CommandOption.REASON);
-  }
-
-  @Override
   public void commitsLost(CommitLoss loss) {
     hasLoss = true;
     counters.count(Metric.COMMIT_LOSSES);
@@ -285,13 +258,8 @@ public final class ConsumerEvents implements ConsumerListener {
             next.offset());
   }
 
-  /**
-   * Reports a loss in a mode that cannot go back by itself, with the command that does. That
-   * command names no topic, because the broker's other topics can have lost messages without a
-   * report.
-   */
-  public void queueTruncated(QueueOffset lost, Duration period, Endpoints nameServers) {
-    Instant rewindTo = Instant.now().minus(period).truncatedTo(ChronoUnit.SECONDS);
+  /** Reports a loss in a mode that cannot go back by itself. */
+  public void queueTruncated(QueueOffset lost) {
     counters.count(Metric.QUEUE_TRUNCATIONS);
     LogEvent.QUEUE_TRUNCATED
         .line()
@@ -299,17 +267,10 @@ public final class ConsumerEvents implements ConsumerListener {
         .log(
             "the broker has lost the last messages of queue {} in topic {}, including offset {}."
                 + " Those that no worker had received must be sent again: see ops/README.md#a-broker-has-lost-messages."
-                + " New messages may have been skipped. To fetch them, run this between 'pause' and 'resume': {}",
+                + " Unless the topic was created again, the consumer group pauses for a rewind",
             lost.queue(),
             topic,
-            lost.offset(),
-            ShellCommand.of("worker.jar rewind")
-                .option(CommandOption.TO.toString(), rewindTo.toString())
-                .option(
-                    Spelling.COMMAND_LINE.of(CoreSettings.NAME_SERVER.name()),
-                    nameServers.toString())
-                .option(CommandOption.REASON.toString(), "lost messages")
-                .option(CommandOption.GROUP.toString(), consumerGroup));
+            lost.offset());
   }
 
   @Override
@@ -351,7 +312,8 @@ public final class ConsumerEvents implements ConsumerListener {
 
   /** Messages that the proxy has dead-lettered leave the same gap as moved offsets. */
   private String deadLetterHint(CommitLoss loss) {
-    return mode.countsDeliveries() && !loss.cause().isCertain()
+    return mode.countsDeliveries()
+            && (loss.cause() == LossCause.SKIPPED || loss.cause() == LossCause.UNKNOWN)
         ? ". They may also have used up their deliveries; look for them in %DLQ%" + consumerGroup
         : "";
   }

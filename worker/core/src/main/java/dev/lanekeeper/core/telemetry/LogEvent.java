@@ -25,8 +25,6 @@ public enum LogEvent {
   STACK_TRACE(
       Level.WARN, "the stack trace of a message that was given up; logged once for equal traces"),
   EARLY(Level.WARN, "a message came before its predecessors; logged for the first one only"),
-  NEW_DATABASE(
-      Level.WARN, "an embedded database has no messages, but its consumer group has offsets"),
   UNGROUPED(
       Level.WARN, "messages without a message group are processed without an order; logged once"),
   GROUPED_BY_QUEUE(
@@ -113,7 +111,7 @@ public enum LogEvent {
       Level.WARN, "the topic's offsets have started again; nothing is lost in the database"),
   QUEUE_TRUNCATED(
       Level.ERROR,
-      "the broker has lost the last messages of `queue`; pull mode goes back, and the other modes name the `rewind` to run"),
+      "the broker has lost the last messages of `queue`; pull mode goes back, and the other modes pause for a `rewind`"),
   STOPPED_WITH_DEFERRED(
       Level.INFO,
       "the worker has stopped, and its consumer group had `count` deferred messages at the last count"),
@@ -138,9 +136,6 @@ public enum LogEvent {
   BROKER_MISSING(Level.ERROR, "`broker` has served the topic before, and has left its route"),
   BROKER_RETURNED(Level.INFO, "the missing `broker` serves the topic again"),
   BROKER_RETIRED(Level.INFO, "an operator has retired the missing `broker`"),
-  QUEUE_START_SKIPPED(
-      Level.WARN,
-      "`queue` was added to the topic, and its first `count` messages were never received"),
   QUEUES_UNREAD(
       Level.WARN,
       "producers write to `count` queues that no consumer reads; logged when that number changes"),

@@ -10,6 +10,7 @@ import dev.lanekeeper.testing.RecordedWarnings;
 import dev.lanekeeper.testing.TestEvents;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Set;
 import org.jdbi.v3.core.Jdbi;
@@ -25,6 +26,7 @@ class QueueWatchTest {
       new QueueWatch(
           Jdbi.create("jdbc:h2:mem:"),
           new AddedQueues("tests", "test"),
+          () -> Instant.EPOCH,
           TestEvents.consumer(registry));
 
   @Test

@@ -26,6 +26,8 @@ class TruncationWatchTest {
 
   private final List<Long> lostOffsets = new ArrayList<>();
   private final List<Duration> rewinds = new ArrayList<>();
+  private final List<Boolean> emptied = new ArrayList<>();
+  private boolean acceptsReports = true;
   private long now;
   private int sent;
   private int begin;
@@ -38,9 +40,13 @@ class TruncationWatchTest {
           deliveries,
           this::read,
           () -> now,
-          (lost, period) -> {
-            lostOffsets.add(lost.offset());
-            rewinds.add(period);
+          truncation -> {
+            if (!acceptsReports) {
+              throw new IOException("connection refused");
+            }
+            lostOffsets.add(truncation.lost().offset());
+            rewinds.add(truncation.period(now));
+            emptied.add(truncation.isEmptied());
           });
 
   @BeforeEach
@@ -58,7 +64,31 @@ class TruncationWatchTest {
     poll(1);
     assertThat(lostOffsets).containsExactly(21L);
     poll(3);
-    assertThat(lostOffsets).hasSize(1);
+    assertThat(emptied).containsExactly(false);
+  }
+
+  @Test
+  void emptiedQueueIsReportedAtTheSecondPoll() {
+    crashBackTo(0);
+    send(30);
+
+    poll(1);
+    assertThat(emptied).isEmpty();
+    poll(1);
+    assertThat(emptied).containsExactly(true);
+  }
+
+  @Test
+  void reportThatFailsIsRepeated() {
+    crashBackTo(10);
+    send(12);
+    acceptsReports = false;
+    poll(1);
+    acceptsReports = true;
+
+    poll(1);
+
+    assertThat(lostOffsets).containsExactly(21L);
   }
 
   @Test

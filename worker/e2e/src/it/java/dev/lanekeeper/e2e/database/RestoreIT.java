@@ -254,7 +254,8 @@ class RestoreIT {
   }
 
   private RunningProgram startWorker(Programs consumerGroup) {
-    return consumerGroup.worker(database, handlerPath, "--handler=arrivals", "--dedup-key=key");
+    return consumerGroup.worker(
+        database, handlerPath, "--handler=arrivals", "--dedup-key=key", "--start-from=first");
   }
 
   private void send(int count) {

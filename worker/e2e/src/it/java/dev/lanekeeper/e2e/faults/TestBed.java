@@ -140,9 +140,12 @@ final class TestBed implements AutoCloseable {
         .hasSizeLessThanOrEqualTo((int) unacknowledged);
     model.assertOnceAndInOrder(applied());
     model.assertOnceAndInOrder(followUps());
-    assertThat(workers.count(LogEvent.DATABASE_RESTORED))
+    long alarms = workers.count(LogEvent.DATABASE_RESTORED);
+    // In simple and push mode, a reported truncation pauses both workers for their rewind.
+    long truncations = setup.pulls() ? 0 : workers.count(LogEvent.QUEUE_TRUNCATED);
+    assertThat(alarms)
         .as("alarms about lost commits")
-        .isEqualTo(justifiedAlarms);
+        .isBetween(justifiedAlarms, justifiedAlarms + 2 * truncations);
     assertThat(workers.count(LogEvent.ORDER_LOST) + workers.count(LogEvent.REORDERED))
         .as("alarms about the order")
         .isZero();

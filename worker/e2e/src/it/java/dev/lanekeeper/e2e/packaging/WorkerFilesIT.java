@@ -72,29 +72,6 @@ class WorkerFilesIT {
     }
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"simple", "pull"})
-  void newDatabaseIsReportedIfTheConsumerGroupHasOffsets(String mode, TestBroker broker)
-      throws Exception {
-    Programs programs = programs(broker, "files-new-" + mode);
-    String warning = "has no earlier messages";
-
-    assertThat(applyOne(programs, mode, "first"))
-        .contains("database: " + folder.resolve("first/worker.mv.db"))
-        .doesNotContain(warning, "no consumer for this group");
-    assertThat(applyOne(programs, mode, "second"))
-        .containsOnlyOnce(warning)
-        .containsPattern("WARN .*second/worker.mv.db " + warning + ".* offset 1 ");
-  }
-
-  private String applyOne(Programs programs, String mode, String name) throws Exception {
-    Path ledger =
-        new TestLedger().add("create", name, name, 1, 100, "").write(folder.resolve(name + ".csv"));
-    programs.replay(ledger.toString());
-    LedgerDatabase database = LedgerDatabase.empty(DatabaseProduct.H2, folder.resolve(name));
-    return programs.stopAfter(1, Fate.APPLIED, programs.worker(database, "--mode", mode)).stderr();
-  }
-
   private Programs programs(TestBroker broker, String name) {
     broker.createTopic(name, 1);
     broker.createGroup(name, true);

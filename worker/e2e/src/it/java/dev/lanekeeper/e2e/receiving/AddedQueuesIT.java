@@ -64,14 +64,45 @@ class AddedQueuesIT {
   }
 
   @Test
-  void skippedMessagesAreReportedAndTheNamedRewindFetchesThem() throws Exception {
+  void firstWorkerWithoutANameServerPausesAndTheNamedRewindFetchesTheBacklog() throws Exception {
+    send();
+
+    try (RunningProgram worker = worker()) {
+      worker.awaitEvent(TIMEOUT, LogEvent.CONSUMER_PAUSED);
+      worker.awaitLog(TIMEOUT, "needs --name-server", "rewind --to-restore");
+      assertThat(applied()).isEmpty();
+
+      rewindAsPrinted();
+    }
+  }
+
+  @Test
+  void workersFetchTheSkippedMessagesByThemselvesIfTheyMay() throws Exception {
+    send();
+    programs.stopAfter(sent, Fate.APPLIED, worker(nameServer));
+    BROKER.changeQueues(name, 4);
+    send();
+    try (RunningProgram worker = worker()) {
+      awaitPauses(worker, 1);
+      worker.terminate();
+      programs.drain(worker);
+    }
+
+    try (RunningProgram _ = worker(nameServer, "--on-lost-commits=rewind")) {
+      awaitEachMessageOnce();
+    }
+  }
+
+  @Test
+  @Tag("long")
+  void skippedMessagesPauseAndTheNamedRewindFetchesThem() throws Exception {
     send();
     programs.stopAfter(sent, Fate.APPLIED, worker(nameServer));
     BROKER.changeQueues(name, 4);
     send();
 
     try (RunningProgram worker = worker()) {
-      rewindAfterTheWarnings(worker);
+      rewindAfterThePause(worker);
     }
   }
 
@@ -96,7 +127,7 @@ class AddedQueuesIT {
     send(topics);
 
     try (RunningProgram worker = shop.worker(database, "--handler=" + HANDLER, "--dedup-key=key")) {
-      awaitWarnings(worker, 4);
+      awaitPauses(worker, 2);
       rewindAsPrinted();
     }
   }
@@ -110,7 +141,7 @@ class AddedQueuesIT {
 
       BROKER.changeQueues(name, 4);
 
-      rewindAfterTheWarnings(worker);
+      rewindAfterThePause(worker);
       assertThat(worker.count(LogEvent.QUEUES_UNREAD)).isOne();
     }
   }
@@ -145,7 +176,7 @@ class AddedQueuesIT {
 
     try (RunningProgram worker = worker(nameServer)) {
       awaitEachMessageOnce();
-      assertThat(worker.count(LogEvent.QUEUE_START_SKIPPED)).isZero();
+      assertThat(worker.count(LogEvent.CONSUMER_PAUSED)).isZero();
     }
   }
 
@@ -163,7 +194,7 @@ class AddedQueuesIT {
 
     try (RunningProgram worker = worker()) {
       awaitEachMessageOnce();
-      assertThat(worker.count(LogEvent.QUEUE_START_SKIPPED)).isZero();
+      assertThat(worker.count(LogEvent.CONSUMER_PAUSED)).isZero();
     }
   }
 
@@ -174,29 +205,23 @@ class AddedQueuesIT {
     send();
   }
 
-  private void rewindAfterTheWarnings(RunningProgram worker) {
-    awaitWarnings(worker, 2);
-    assertThat(
-            programs.operate(database, "rewind", "--to-restore", "--dry-run", nameServer).stderr())
-        .containsPattern("queue \\S+/2 .* goes back to its start.* an earlier consumer")
-        .containsPattern("queue \\S+/3 .* goes back to its start.* an earlier consumer");
+  private void rewindAfterThePause(RunningProgram worker) {
+    awaitPauses(worker, 1);
     rewindAsPrinted();
   }
 
-  private void awaitWarnings(RunningProgram worker, int queues) {
+  private void awaitPauses(RunningProgram worker, int topics) {
     await()
         .atMost(TIMEOUT)
         .untilAsserted(() ->
-            assertThat(worker.count(LogEvent.QUEUE_START_SKIPPED))
+            assertThat(worker.count(LogEvent.CONSUMER_PAUSED))
                 .as(worker::stderr)
-                .isEqualTo(queues));
-    assertThat(worker.stderr())
-        .contains("rewind --to-restore", "Do not rewind if an earlier consumer");
-    assertThat(worker.count(LogEvent.CONSUMER_PAUSED)).isZero();
+                .isEqualTo(topics));
+    assertThat(database.query("select cause from commit_loss")).containsOnly("added_queue");
     assertThat(applied()).hasSizeLessThan(sent);
   }
 
-  /** Runs the commands of the warning, which name no topic. */
+  /** Runs the commands of the error, which name no topic. */
   private void rewindAsPrinted() {
     for (String command : List.of("pause", "rewind --to-restore " + nameServer, "resume")) {
       List<String> arguments = new ArrayList<>(List.of(command.split(" ", -1)));
@@ -206,8 +231,7 @@ class AddedQueuesIT {
     }
 
     awaitEachMessageOnce();
-    assertThat(database.query("select name from consumer_rule where name like 'skipped %'"))
-        .isEmpty();
+    assertThat(database.query("select evidence from commit_loss")).isEmpty();
   }
 
   private void awaitEachMessageOnce() {

@@ -1,6 +1,5 @@
 package dev.lanekeeper.e2e.receiving;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -8,7 +7,6 @@ import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.core.admin.BacklogWatch;
 import dev.lanekeeper.core.telemetry.LogEvent;
 import dev.lanekeeper.testing.HealthWatch;
-import dev.lanekeeper.testing.InProcessCommands;
 import dev.lanekeeper.testing.Incident;
 import dev.lanekeeper.testing.JavaProcess;
 import dev.lanekeeper.testing.LedgerDatabase;
@@ -24,21 +22,21 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Simple and push mode report a broker that has lost messages, and nothing that only looks so. */
+/**
+ * Simple and push mode pause for a broker that has lost messages, and for nothing that only looks
+ * so.
+ */
 @Tag("long")
 class LostMessagesIT {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final Duration TWO_POLLS =
       BacklogWatch.POLL_INTERVAL.multipliedBy(2).plusSeconds(3);
-  private static final Pattern REWIND = Pattern.compile("'resume': worker\\.jar (rewind [^\"]+)\"");
   private static final String PUSH = "--mode=push";
 
   @TempDir Path folder = Path.of("");
@@ -58,9 +56,10 @@ class LostMessagesIT {
 
   @Incident("a-broker-has-lost-messages")
   @Test
-  void lossIsReportedOnceAndItsRewindFetchesTheSkippedMessages() throws Exception {
+  void lossPausesOnceAndARewindFetchesTheSkippedMessages() throws Exception {
     Case shorter = new Case("shorter");
-    List<Case> newer = List.of(new Case("newer"), new Case("newer-push", PUSH), shorter);
+    Case automatic = new Case("automatic", "--on-lost-commits=rewind");
+    List<Case> newer = List.of(new Case("newer"), new Case("newer-push", PUSH), shorter, automatic);
     List<Case> wentBack = List.of(new Case("back"), new Case("back-push", PUSH));
     cases.forEach(each -> each.send(10));
     cases.forEach(Case::awaitApplied);
@@ -74,18 +73,18 @@ class LostMessagesIT {
     newer.forEach(each -> broker.storeOffset(each.name, each.name, 22));
     wentBack.forEach(each -> broker.storeOffset(each.name, each.name, 10));
     cases.forEach(each -> each.send(each.equals(shorter) ? 5 : 40));
-    newer.forEach(each -> each.operate("resume"));
+    // A worker that has already noticed the loss refuses to resume.
+    newer.forEach(each -> each.stream.programs().operate(each.database, "resume"));
 
-    wentBack.forEach(Case::awaitApplied);
     for (Case each : cases) {
       each.worker().awaitEvent(TIMEOUT, LogEvent.QUEUE_TRUNCATED);
-      each.awaitNoBacklog();
-    }
-    for (Case each : newer) {
-      assertThat(each.stream.pending()).as(each.name).isBetween(1, 12);
-    }
-    for (Case each : cases) {
-      each.followPrintedRewind();
+      each.worker().awaitLog(TIMEOUT, "a broker has lost messages: in topic");
+      if (each.equals(automatic)) {
+        each.worker().awaitEvent(TIMEOUT, LogEvent.REWOUND);
+        each.stream.programs().operate(each.database, "resume"); // The test's pause may remain.
+      } else {
+        each.rewindToRestore();
+      }
     }
     for (Case each : cases) {
       await(each.name).atMost(TIMEOUT).until(() -> each.stream.pending() == 0);
@@ -142,6 +141,29 @@ class LostMessagesIT {
                 .containsPattern("/0 +(\\d+) +\\1 +0"));
 
     assertReportsStayAt(0);
+  }
+
+  @Test
+  void recreatedTopicIsReportedButPausesNothing() throws Exception {
+    Case shorter = new Case("shorter");
+    Case longer = new Case("longer", PUSH);
+    Case empty = new Case("empty");
+    cases.forEach(each -> each.send(10));
+    cases.forEach(Case::awaitApplied);
+
+    for (Case each : cases) {
+      broker.deleteTopic(each.name);
+      broker.createTopic(each.name, 1);
+    }
+    shorter.send(5);
+    longer.send(20);
+    cases.forEach(each -> each.worker().awaitEvent(TIMEOUT, LogEvent.QUEUE_TRUNCATED));
+
+    List.of(shorter, longer, empty).forEach(each -> each.send(5));
+    for (Case each : cases) {
+      each.awaitApplied();
+      assertThat(each.database.query("select evidence from commit_loss")).isEmpty();
+    }
   }
 
   private void assertReportsStayAt(long reports) {
@@ -202,19 +224,10 @@ class LostMessagesIT {
       assertThat(result.exitCode()).as(result.stderr()).isZero();
     }
 
-    /** Lets a shell split the command of the log, and adds only the database. */
-    void followPrintedRewind() throws IOException {
-      Matcher printed = REWIND.matcher(worker().stderr());
-      assertThat(printed.find()).as(worker()::stderr).isTrue();
-      Process shell = new ProcessBuilder("sh", "-c", "printf '%s\\n' " + printed.group(1)).start();
-      List<String> words =
-          new ArrayList<>(
-              new String(shell.getInputStream().readAllBytes(), UTF_8).lines().toList());
-      words.add("--db=" + database.url());
-
+    void rewindToRestore() {
+      assertThat(database.query("select cause from commit_loss")).containsExactly("truncated");
       operate("pause", "--reason=test");
-      ProgramResult result = InProcessCommands.worker(words);
-      assertThat(result.exitCode()).as(result.stderr()).isZero();
+      operate("rewind", "--to-restore", "--name-server=" + broker.nameServer(), "--reason=test");
       operate("resume");
     }
   }

@@ -4,14 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.core.admin.StartOffsets;
 import dev.lanekeeper.core.telemetry.LogEvent;
 import dev.lanekeeper.testing.LedgerDatabase;
 import dev.lanekeeper.testing.LocalTestBroker;
 import dev.lanekeeper.testing.PlainStream;
 import dev.lanekeeper.testing.RunningProgram;
 import dev.lanekeeper.testing.Sender;
+import dev.lanekeeper.testing.TestNameServers;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
@@ -137,6 +141,32 @@ class OffsetGapsIT {
 
         stream.programs().operate(database, "resume", "--accept-loss", "--reason=expired");
         stream.awaitApplied();
+      }
+    }
+  }
+
+  @Test
+  void messagesThatExpiredBeforeANewGroupsStartNeedNoSetting() throws Exception {
+    String admin = "--name-server=" + broker.nameServer();
+    LedgerDatabase simple = new LedgerDatabase(DatabaseProduct.POSTGRESQL, folder);
+    LedgerDatabase pull = new LedgerDatabase(DatabaseProduct.POSTGRESQL, folder);
+    try (PlainStream first = new PlainStream(folder, broker, "late", 1, simple);
+        PlainStream second =
+            new PlainStream(
+                Files.createDirectory(folder.resolve("pull")), broker, "late-pull", 1, pull)) {
+      List<PlainStream> streams = List.of(first, second);
+      streams.forEach(stream -> stream.sendUnexpected("A", "plain", "finish"));
+      Sender.fillOneFileOfTheLog(broker);
+      streams.forEach(stream -> stream.send("A", "finish"));
+      broker.expireMessages();
+      for (String name : List.of("late", "late-pull")) {
+        var offsets = new StartOffsets(TestNameServers.at(broker.nameServer()), name, name);
+        await().atMost(TIMEOUT).until(() -> offsets.read().getFirst().begin() == 1);
+      }
+
+      try (RunningProgram _ = first.worker(admin);
+          RunningProgram _ = second.worker("--mode=pull")) {
+        streams.forEach(PlainStream::awaitApplied);
       }
     }
   }

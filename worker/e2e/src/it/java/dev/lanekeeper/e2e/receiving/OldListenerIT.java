@@ -75,6 +75,18 @@ class OldListenerIT {
   }
 
   @Test
+  void workerThatSeesTheListenerTakesOverWithoutASetting() throws Exception {
+    startOrderedListener();
+    sendToAllQueues();
+
+    try (RunningProgram worker = stream.worker(PULL)) {
+      worker.awaitEvent(TIMEOUT, LogEvent.RECEIVING);
+      listener.shutdown();
+      sendToAllQueues();
+    }
+  }
+
+  @Test
   void workerKeepsNoQueueOfAConcurrentListener() throws Exception {
     try (RunningProgram worker = stream.worker(PULL)) {
       sendToAllQueues();

@@ -73,7 +73,11 @@ class PushListenerIT {
             new ManualPage("worker/docs/push-listener.md").examples("java").get(0));
     try (RunningProgram worker =
         new Programs(folder, broker, NAME, NAME)
-            .worker(database, "--handler=" + handler, "--dedup-key=message-id")) {
+            .worker(
+                database,
+                "--handler=" + handler,
+                "--dedup-key=message-id",
+                "--start-from=current")) {
       await()
           .atMost(TIMEOUT)
           .untilAsserted(() ->

@@ -223,8 +223,10 @@ class TruncatedQueuesIT {
 
     Case(String name, int messagesOfListener, String... options) throws Exception {
       this.name = name;
+      String start = messagesOfListener > 0 ? "--start-from=current" : "--start-from=first";
       this.options =
-          Stream.concat(Stream.of("--concurrency=3", JavaProcess.JSON_LOG), Stream.of(options))
+          Stream.concat(
+                  Stream.of("--concurrency=3", JavaProcess.JSON_LOG, start), Stream.of(options))
               .toArray(String[]::new);
       this.stream =
           new PlainStream(Files.createDirectory(folder.resolve(name)), broker, name, 1, database);

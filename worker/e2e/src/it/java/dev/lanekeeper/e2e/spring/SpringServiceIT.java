@@ -157,7 +157,12 @@ class SpringServiceIT {
 
       broker.createGroup(service.topic(), true);
       database.execute("update test_control set last_step = 5, rejected_customer = ''");
-      start(service, "send.customers=1", "send.first=4", "send.steps=5");
+      start(
+          service,
+          "lanekeeper.start-from=current",
+          "send.customers=1",
+          "send.first=4",
+          "send.steps=5");
 
       awaitNumber(database, "select 1 from step_row where step = 5");
       assertThat(

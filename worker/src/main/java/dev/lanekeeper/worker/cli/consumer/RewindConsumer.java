@@ -3,6 +3,7 @@ package dev.lanekeeper.worker.cli.consumer;
 import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.broker.NameServers;
+import dev.lanekeeper.common.output.CountText;
 import dev.lanekeeper.core.store.consumer.TopicConsumer;
 import dev.lanekeeper.engine.internal.operate.Rewind;
 import dev.lanekeeper.program.ExitCode;
@@ -19,7 +20,6 @@ import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import org.jdbi.v3.core.Jdbi;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
@@ -36,10 +36,10 @@ import picocli.CommandLine.Option;
     description = {
       "Receive messages again that a restored database does not know.",
       "",
-      "Pause the workers first. The inbox skips messages that the database knows."
+      "Pause the workers first. The inbox skips messages that the database knows. The rewind stops where the inbox begins."
     },
     exitCodeList = {
-      "0:All messages come again.",
+      "0:All messages since the start of the inbox come again.",
       "65:The workers are not paused, --force is needed, or some lost messages do not come again.",
       "69:A broker is missing or unavailable."
     },
@@ -55,10 +55,6 @@ public final class RewindConsumer extends ConsumerGroupCommand {
       - Lost decisions of operators, such as skipped or replaced messages, must be made again.
       - Calls to other services are repeated for lost messages.
       """;
-
-  private static final String TO_START =
-      "warning: queue %s of topic %s goes back to its start. Messages that an earlier consumer has"
-          + " applied are then applied twice, as when this broker was down at the workers' first start";
 
   @Mixin private OperatorOptions operator = new OperatorOptions();
   @Mixin private OutputOptions output = new OutputOptions();
@@ -78,7 +74,7 @@ public final class RewindConsumer extends ConsumerGroupCommand {
       names = "--force",
       fallbackValue = "true",
       description =
-          "Rewind to a time before the workers' --inbox-retention. Messages without a sequence number are then applied twice.")
+          "Also rewind to messages from before the start of the inbox, or before the workers' --inbox-retention. They can then be applied twice.")
   private boolean force;
 
   /** The options that choose the position to rewind to. */
@@ -95,7 +91,7 @@ public final class RewindConsumer extends ConsumerGroupCommand {
         names = "--to-restore",
         fallbackValue = "true",
         description =
-            "Receive all messages again that were processed after the backup was made, or that the replica did not get. Also fetches those that an added queue has skipped.")
+            "Receive all messages again that were processed after the backup was made, or that the replica did not get. Also fetches those that the broker has skipped.")
     private boolean restore;
   }
 
@@ -119,9 +115,9 @@ public final class RewindConsumer extends ConsumerGroupCommand {
                 topic.topic(),
                 rewind,
                 target.time == null
-                    ? rewind.planToMissingMessages()
+                    ? rewind.planToCheckpoints(force)
                     : rewind.planToTime(
-                        target.time.before(ZonedDateTime.now(ZoneId.systemDefault())))));
+                        target.time.before(ZonedDateTime.now(ZoneId.systemDefault())), force)));
       }
       boolean lossRemains = false;
       if (!dryRun) {
@@ -176,8 +172,12 @@ public final class RewindConsumer extends ConsumerGroupCommand {
         .distinct()
         .forEach(
             warning -> err.println("warning: " + warning + (force ? "" : "; this needs --force")));
-    if (target.restore) {
-      parts.forEach(this::warnOfEarlierConsumers);
+    long beforeInbox = parts.stream().mapToLong(part -> part.plan().beforeInbox()).sum();
+    if (beforeInbox > 0) {
+      err.println(
+          "The rewind stops where the inbox begins, and leaves out "
+              + CountText.of(beforeInbox, "earlier message")
+              + ". Add --force only if no other consumer has applied any of them.");
     }
     if (deleted > 0) {
       err.println(
@@ -191,12 +191,5 @@ public final class RewindConsumer extends ConsumerGroupCommand {
               + (target.restore ? "To continue without them, run" : "Use --to-restore, or run")
               + " 'worker.jar resume --accept-loss'.");
     }
-  }
-
-  private void warnOfEarlierConsumers(Part part) {
-    part.plan().steps().stream()
-        .filter(Rewind.Step::goesBackToFirst)
-        .forEach(step ->
-            err().println(String.format(Locale.ROOT, TO_START, step.queue(), part.topic())));
   }
 }

@@ -7,6 +7,7 @@ import static dev.lanekeeper.common.settings.CommandOption.TO;
 import static dev.lanekeeper.common.settings.CommandOption.TO_RESTORE;
 import static dev.lanekeeper.common.settings.Spelling.COMMAND_LINE;
 
+import dev.lanekeeper.common.settings.Phrase;
 import dev.lanekeeper.core.config.CoreSettings;
 import java.time.Instant;
 
@@ -50,6 +51,13 @@ public record CommitLoss(
               + " See ops/README.md#rocketmq-has-dead-lettered-messages",
           pauseAndRewind(TO + " " + resetTo), OFFSETS_RESET, ACCEPT_LOSS);
     }
+    if (cause == LossCause.UNKNOWN_START) {
+      String rewind =
+          COMMAND_LINE.format(
+              "'worker.jar pause %s TEXT', 'worker.jar rewind %s %s TEXT' and 'resume'",
+              REASON, TO_RESTORE, REASON);
+      return remedyOfUnknownStart(rewind).toString();
+    }
     if (cause == LossCause.EXPIRED) {
       return COMMAND_LINE.format(
           "%s for the remaining messages, then 'resume %s'."
@@ -61,14 +69,14 @@ public record CommitLoss(
         COMMAND_LINE.format(
             "%s, then 'resume'. Without %s, reset the consumer group's"
                 + " offsets to %s (%s), then run 'resume %s'. 'resume %s' continues without the"
-                + " messages."
-                + " See ops/README.md#the-database-was-restored",
+                + " messages. See ops/README.md#%s",
             pauseAndRewind(TO_RESTORE.toString()),
             CoreSettings.NAME_SERVER,
             resetTo,
             resetTo.toEpochMilli(),
             OFFSETS_RESET,
-            ACCEPT_LOSS);
+            ACCEPT_LOSS,
+            cause.runbook());
     return cause.isCertain()
         ? rewind
         : COMMAND_LINE.format(
@@ -76,6 +84,24 @@ public record CommitLoss(
                 + " which would repeat its messages, but run 'resume %s' (in a service: the action"
                 + " accept-loss). Otherwise %s",
             ACCEPT_LOSS, rewind);
+  }
+
+  /**
+   * Returns the three cases in which a consumer group begins in the middle of a queue, with their
+   * fixes.
+   *
+   * @param rewind the commands that return the queues to their first message
+   */
+  public static Phrase remedyOfUnknownStart(String rewind) {
+    return Phrase.format(
+        "choose your case. (1) The database or schema is wrong: stop the workers, and start them"
+            + " with the earlier one. (2) The consumer group is new, and needs %s to get older"
+            + " messages: set that, and run %s. (3) The workers take over from another consumer:"
+            + " start them with %s set to current. See ops/README.md#%s",
+        CoreSettings.NAME_SERVER,
+        rewind,
+        CoreSettings.START_FROM,
+        LossCause.UNKNOWN_START.runbook());
   }
 
   /** A loss pauses only its own topic, but a rewind covers all. */

@@ -31,7 +31,8 @@ public record CommitLosses(String consumerGroup) {
       """
       update commit_loss
          set cause = :cause, evidence = :evidence
-       where consumer_group = :consumer_group and topic = :topic and cause in ('skipped', 'unknown')
+       where consumer_group = :consumer_group and topic = :topic
+         and cause in ('skipped', 'unknown', 'added_queue', 'unknown_start')
       """;
 
   private static final String DELETE =

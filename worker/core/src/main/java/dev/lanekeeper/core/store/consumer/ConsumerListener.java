@@ -36,11 +36,6 @@ public interface ConsumerListener {
   /** Called when the number of queues changes that producers write to, and no consumer reads. */
   default void queuesUnread(int count) {}
 
-  /**
-   * Called when this worker has found that an added queue was received only from this offset on.
-   */
-  default void queueStartSkipped(QueueOffset first) {}
-
   /** Called when the database has lost commits, whichever worker has found that. */
   default void commitsLost(CommitLoss loss) {}
 

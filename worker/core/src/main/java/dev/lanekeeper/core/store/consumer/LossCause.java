@@ -24,6 +24,21 @@ public enum LossCause {
       "Messages have used up their deliveries",
       "The proxy has moved them to the dead-letter topic, and delivers their successors"),
 
+  /** The broker has given the offsets of lost messages to new ones. */
+  TRUNCATED(
+      "A broker has lost messages",
+      "It has given their offsets to new messages, which it may have skipped"),
+
+  /** A queue that was added to the topic has begun after its first message. */
+  ADDED_QUEUE(
+      "An added queue has skipped messages",
+      "RocketMQ starts an added queue at its end, if its first message has left the memory"),
+
+  /** A consumer group that must start from the first message has begun a queue after it. */
+  UNKNOWN_START(
+      "The database does not know the start of a queue",
+      "It has no checkpoint of that queue, so the queue must begin at its first message"),
+
   /** The database knows no other worker that could have acknowledged the missing messages. */
   SKIPPED(
       "Messages were skipped at the broker",
@@ -69,7 +84,18 @@ public enum LossCause {
    * Returns whether the cause is proven. Otherwise another consumer may have applied the messages.
    */
   public boolean isCertain() {
-    return this == RESTORE || this == EXPIRED || this == DEAD_LETTERS;
+    return this == RESTORE || this == EXPIRED || this == DEAD_LETTERS || this == TRUNCATED;
+  }
+
+  /** Returns the anchor of the runbook, which ends the reason of the pause. A stored format. */
+  public String runbook() {
+    return switch (this) {
+      case RESTORE, EXPIRED, SKIPPED, UNKNOWN -> "the-database-was-restored";
+      case DEAD_LETTERS -> "rocketmq-has-dead-lettered-messages";
+      case TRUNCATED -> "a-broker-has-lost-messages";
+      case ADDED_QUEUE -> "an-added-queue-has-skipped-messages";
+      case UNKNOWN_START -> "the-start-of-a-queue-is-unknown";
+    };
   }
 
   /** Returns a short sentence without a final period. */
@@ -90,11 +116,13 @@ public enum LossCause {
   /**
    * Returns whether workers try a rewind by themselves. Pull mode shares its consumer group with
    * the listener that it has replaced, and a rewind would repeat what that listener has applied
-   * since. A rewind to the checkpoints may not reach a dead letter.
+   * since. A rewind to the checkpoints may not reach a dead letter. In the wrong database, it would
+   * apply the whole topic again.
    */
   public boolean isRewound(OnLostCommits policy, Mode mode) {
     return policy == OnLostCommits.REWIND
         && this != DEAD_LETTERS
+        && this != UNKNOWN_START
         && (isCertain() || !mode.ownsQueues());
   }
 }

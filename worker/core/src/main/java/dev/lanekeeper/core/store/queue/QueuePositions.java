@@ -4,6 +4,7 @@ import dev.lanekeeper.common.jdbc.Rows;
 import dev.lanekeeper.core.store.Claims;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.Set;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.mapper.Nested;
 import org.jdbi.v3.core.statement.Query;
@@ -32,6 +33,13 @@ public record QueuePositions(String consumerGroup, String topic) {
          and m.broker = p.broker and m.queue = p.queue
        where p.consumer_group = :consumer_group and p.topic = :topic
        group by p.broker, p.queue, p.next_offset, p.unordered_at
+      """;
+
+  private static final String SELECT_UNORDERED =
+      """
+      select broker, queue
+        from queue_position
+       where consumer_group = :consumer_group and topic = :topic and unordered_at is not null
       """;
 
   private static final String INSERT =
@@ -72,6 +80,16 @@ public record QueuePositions(String consumerGroup, String topic) {
   public List<Position> read(Handle handle) {
     Query query = handle.createQuery(READ).bind("consumer_group", consumerGroup);
     return Rows.of(query.bind("topic", topic), Position.class).list();
+  }
+
+  /** Returns the names of the queues that have ever had an unordered delivery. */
+  public Set<String> everUnordered(Handle handle) {
+    return handle
+        .createQuery(SELECT_UNORDERED)
+        .bind("consumer_group", consumerGroup)
+        .bind("topic", topic)
+        .map((row, _) -> new QueueKey(row.getString("broker"), row.getInt("queue")).toString())
+        .set();
   }
 
   /** Records that all lower offsets are processed. A position never decreases. */

@@ -54,6 +54,15 @@ public record SettledOffsets(String consumerGroup, String topic) {
          and settled_at >= :since and settled_at < :until
       """;
 
+  private static final String SELECT_FIRST_APPLIED =
+      """
+      select settled_at
+        from inbox force index (inbox_old)
+       where consumer_group = :consumer_group and fate = 'applied'
+       order by settled_at
+       fetch first 1 row only
+      """;
+
   private static final String SELECT_OF_MESSAGE =
       """
       select queue_offset
@@ -158,6 +167,15 @@ public record SettledOffsets(String consumerGroup, String topic) {
         .setFetchSize(FETCH_SIZE)
         .map((row, _) -> appliedOffset(row))
         .forEach(offset -> offset.ifPresent(action));
+  }
+
+  /** Returns the time of the consumer group's oldest inbox row of an applied message. */
+  public Optional<Instant> firstAppliedAt(Handle handle) {
+    return handle
+        .createQuery(SELECT_FIRST_APPLIED)
+        .bind("consumer_group", consumerGroup)
+        .map((row, _) -> row.getTimestamp("settled_at").toInstant())
+        .findOne();
   }
 
   /**

@@ -1,6 +1,7 @@
 package dev.lanekeeper.engine.internal.operate;
 
 import static dev.lanekeeper.testing.ProcessingFixture.CONSUMER_GROUP;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,15 +9,20 @@ import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.core.admin.QueueState;
 import dev.lanekeeper.core.config.Mode;
 import dev.lanekeeper.core.config.OnExhausted;
+import dev.lanekeeper.core.config.OnLostCommits;
+import dev.lanekeeper.core.config.StartFrom;
 import dev.lanekeeper.core.message.QueueOffset;
 import dev.lanekeeper.core.message.RawMessage;
 import dev.lanekeeper.core.process.Deferrals;
 import dev.lanekeeper.core.process.Outcome;
+import dev.lanekeeper.core.restore.InboxStart;
 import dev.lanekeeper.core.restore.LossGuard;
 import dev.lanekeeper.core.restore.LossSettings;
 import dev.lanekeeper.core.restore.LossWatch;
 import dev.lanekeeper.core.restore.QueueHistory;
+import dev.lanekeeper.core.restore.QueueStarts;
 import dev.lanekeeper.core.restore.TestCheckpoints;
+import dev.lanekeeper.core.restore.Truncation;
 import dev.lanekeeper.core.store.GroupKey;
 import dev.lanekeeper.core.store.consumer.CommitLoss;
 import dev.lanekeeper.core.store.consumer.Condition;
@@ -30,6 +36,8 @@ import dev.lanekeeper.core.store.consumer.WorkerState;
 import dev.lanekeeper.core.store.deferred.DeferredCopy;
 import dev.lanekeeper.core.store.group.FirstSequence;
 import dev.lanekeeper.core.store.queue.AddedQueues;
+import dev.lanekeeper.core.store.queue.QueueKey;
+import dev.lanekeeper.core.store.queue.QueuePositions;
 import dev.lanekeeper.core.store.retention.Retention;
 import dev.lanekeeper.testing.Messages;
 import dev.lanekeeper.testing.ProcessingFixture;
@@ -49,10 +57,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.SqlLogger;
 import org.jdbi.v3.core.statement.StatementContext;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -72,6 +85,8 @@ class LossDetectionIT {
   private static final String OTHER_QUEUE = "b/0";
   private static final Instant SENT = Instant.parse("2024-05-02T14:30:00Z");
   private static final AddedQueues ADDED_QUEUES = new AddedQueues(CONSUMER_GROUP, TOPIC);
+  private static final QueueStarts STARTS = new QueueStarts(CONSUMER_GROUP, TOPIC);
+  private static final long LONG_AGO = Duration.ofMinutes(5).toNanos();
   private static final Operator OPERATOR = new Operator("ada", "test");
 
   private final DatabaseProduct product;
@@ -594,48 +609,265 @@ class LossDetectionIT {
 
   @ParameterizedTest(name = "{0}")
   @CsvSource({
-    "an added queue, b, 7, false, true",
-    "an added queue from its start, b, 0, false, false",
-    "a quiet queue, a, 7, false, false",
-    "a filter, b, 7, true, false"
+    "a new group in the middle of a queue, FIRST, a, 7, false, UNKNOWN_START",
+    "a new group at the start, FIRST, a, 0, false,",
+    "a new group with a filter, FIRST, a, 7, true,",
+    "a takeover, CURRENT, a, 7, false,",
+    "a start at the end, END, a, 7, false,",
+    "a quiet queue of an older version, , a, 7, false,",
+    "an added queue, FIRST, b, 7, false, ADDED_QUEUE",
+    "an added queue after a takeover, CURRENT, b, 7, false, ADDED_QUEUE",
+    "an added queue after an upgrade, , b, 7, false, ADDED_QUEUE",
+    "an added queue from its start, CURRENT, b, 0, false,",
+    "an added queue with a filter, CURRENT, b, 7, true,"
   })
-  void skippedStartIsFoundOnlyInAnAddedQueueAndPausesNothing(
-      String kind, String originalBroker, long first, boolean isFiltered, boolean isFound) {
+  void queueBeginsInItsMiddleOnlyIfThatIsExpected(
+      String kind,
+      @Nullable StartFrom start,
+      String originalBroker,
+      long first,
+      boolean isFiltered,
+      @Nullable LossCause cause) {
+    Optional.ofNullable(start).ifPresent(this::startFrom);
     recordOriginalQueue(originalBroker);
     filtersTags = isFiltered;
     Worker worker = new Worker();
 
-    worker.receive(first);
+    worker.guard.delivered(new QueueOffset(QUEUE, first), SENT);
+    worker.process(first);
     worker.tick();
 
-    assertThat(isSkipped()).as(kind).isEqualTo(isFound);
-    assertThat(database.effects("A")).hasSize(1);
-    assertThat(consumer.status(CONSUMER_GROUP).pause()).isEmpty();
+    assertThat(causes()).as(kind).isEqualTo(Stream.ofNullable(cause).toList());
+    assertThat(database.effects("A")).hasSize(cause == null ? 1 : 0);
+    assertThat(consumer.status(CONSUMER_GROUP).pause().filter(LossWatch::isOwn).isPresent())
+        .isEqualTo(cause != null);
+  }
+
+  /** Version 1.2.0 has taken over while broker a was down. */
+  @Test
+  void originalQueuesOfAnOlderVersionDoNotMakeAQuietQueueAnAddedOne() {
+    String row =
+        "queues " + UUID.nameUUIDFromBytes(TOPIC.getBytes(UTF_8)).toString().replace("-", "");
+    execute(
+        "insert into consumer_rule (consumer_group, name, setting, changed_at) values ('%s', '%s', 'b/0', current_timestamp)"
+            .formatted(CONSUMER_GROUP, row));
+
+    new Worker().receive(7);
+
+    assertThat(database.effects("A")).containsExactly("7");
   }
 
   @Test
-  void addedQueueThatAnotherWorkerHasBegunWithoutACheckpointIsNotSkipped() {
+  void messagesThatExpiredBeforeTheStartAreNoLoss() {
+    transaction(handle ->
+        STARTS.record(handle, StartFrom.FIRST, Map.of(QUEUE, new QueueStarts.First(7, SENT))));
+
+    new Worker().receive(7);
+
+    assertThat(database.effects("A")).containsExactly("7");
+  }
+
+  @Test
+  void queueThatAKilledWorkerHasBegunWithoutACheckpointContinuesMuchLater() {
+    startFrom(StartFrom.FIRST);
+    Worker killed = new Worker();
+    killed.process(0);
+    killed.process(1);
+    Worker worker = new Worker();
+    execute("update inbox set settled_at = settled_at - interval '2' day");
+
+    worker.receive(2);
+    worker.tick();
+
+    assertThat(checkpoint()).isEqualTo(3);
+  }
+
+  @Test
+  void queueThatWasOnlyFilteredIsNoLossWhenTheFilterIsRemoved() {
+    startFrom(StartFrom.FIRST);
+    filtersTags = true;
+    new Worker().tick();
+    execute("update topic_checkpoint set gaps_at = gaps_at - interval '1' day");
+    filtersTags = false;
+
+    new Worker().receive(7);
+
+    assertThat(database.effects("A")).containsExactly("7");
+  }
+
+  @Test
+  void queueThatHadOnlyUnorderedDeliveriesIsNoLoss() {
+    startFrom(StartFrom.FIRST);
+    transaction(handle ->
+        new QueuePositions(CONSUMER_GROUP, TOPIC).markUnordered(handle, new QueueKey("a", 0)));
+    execute("update queue_position set unordered_at = unordered_at - interval '1' day");
+
+    new Worker().receive(7);
+
+    assertThat(database.effects("A")).containsExactly("7");
+  }
+
+  @Test
+  void recreatedTopicContinuesAfterTheMessagesThatRevealedIt() {
+    startFrom(StartFrom.FIRST);
     recordOriginalQueue("b");
-    new Worker().process(0);
-    execute("update inbox set settled_at = settled_at - interval '20' second");
+    Worker worker = new Worker();
+    worker.receive(0, 1, 2);
+    worker.tick();
 
-    new Worker().receive(1);
+    recreateTopic(worker);
+    worker.guard.delivered(new QueueOffset(QUEUE, 1), databaseTime());
 
-    assertThat(isSkipped()).isFalse();
+    assertThat(worker.fixture.process(message("newer", 1))).isInstanceOf(Outcome.Applied.class);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"a, true", "a, false", "b, false"})
+  void oneDecisionAcceptsTheStartOfAllQueues(String originalBroker, boolean isBySetting) {
+    startFrom(StartFrom.FIRST);
+    recordOriginalQueue(originalBroker);
+    Worker worker = new Worker();
+    worker.receive(7);
+
+    if (isBySetting) {
+      transaction(STARTS::acceptOffsets);
+    } else {
+      consumer.resume(CONSUMER_GROUP, OPERATOR, LossDecision.ACCEPT);
+    }
+    worker.tick();
+    worker.guard.delivered(new QueueOffset("a/1", 9), SENT);
+    worker.receive(7);
+
+    assertThat(database.effects("A")).containsExactly("7");
+    assertThat(consumer.status(CONSUMER_GROUP).pause()).isEmpty();
+    assertThat(inboxStart(0)).isEqualTo(7);
+  }
+
+  @Test
+  void takeoverSettingDoesNotAcceptAnotherLoss() {
+    startFrom(StartFrom.FIRST);
+    startAfterLosingOffsets2And3();
+
+    transaction(STARTS::acceptOffsets);
+
+    assertThat(causes()).containsExactly(LossCause.SKIPPED);
+  }
+
+  @Test
+  void onlyAnOperatorRewindsAnUnknownStart() {
+    assertThat(Stream.of(LossCause.UNKNOWN_START, LossCause.ADDED_QUEUE, LossCause.TRUNCATED))
+        .map(cause -> cause.isRewound(OnLostCommits.REWIND, Mode.SIMPLE))
+        .containsExactly(false, true, true);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"FIRST, 0", "END, 7", "CURRENT, 7"})
+  void inboxBeginsAtTheSameOffsetAfterItsRowsArePurged(StartFrom start, long first) {
+    startFrom(start);
+    Worker worker = new Worker();
+    worker.receive(first, first + 1);
+    worker.tick();
+
+    execute("delete from inbox");
+
+    assertThat(inboxStart(first + 2)).isEqualTo(first);
+  }
+
+  @Test
+  void inboxOfAnOlderVersionBeginsWithItsFirstRecord() {
+    Worker worker = new Worker();
+    worker.receive(7, 8);
+    worker.tick();
+
+    execute("update queue_checkpoint set start_offset = null");
+
+    assertThat(inboxStart(9)).isEqualTo(7);
+  }
+
+  @Test
+  void truncationPausesOnceAndItsSkippedOffsetsAreNeededAgain() {
+    Worker worker = new Worker();
+    Worker other = new Worker();
+    worker.receive(0, 1, 2, 3);
+    List.of(worker, other).forEach(Worker::tick);
+    var truncation = new Truncation(new QueueOffset(QUEUE, 3), now - LONG_AGO, false);
+
+    worker.watch.truncated(truncation, Map.of(QUEUE, 2L));
+    worker.watch.run();
+
+    assertThat(causes()).containsExactly(LossCause.TRUNCATED);
+    assertThat(checkpoint()).isEqualTo(2);
+    assertThat(worker.process(4)).isInstanceOf(Outcome.TryAgain.class);
+
+    consumer.resume(CONSUMER_GROUP, OPERATOR, LossDecision.OFFSETS_RESET);
+    other.watch.truncated(truncation, Map.of(QUEUE, 2L));
+    List.of(worker, other).forEach(Worker::tick);
+    assertThat(causes()).isEmpty();
+
+    worker.receive(4);
+    assertThat(loss().evidence()).contains("offset 2 is not recorded");
+  }
+
+  @Test
+  void truncationDoesNotGoBackBeforeATakeover() {
+    startFrom(StartFrom.CURRENT);
+    Worker worker = new Worker();
+    worker.receive(7, 8, 9);
+
+    worker.watch.truncated(
+        new Truncation(new QueueOffset(QUEUE, 9), now, false), Map.of(QUEUE, 0L));
+    worker.tick();
+
+    assertThat(checkpoint()).isEqualTo(7);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, 0", "false, 1"})
+  void recreatedTopicExplainsOnlyAnEmptiedQueue(boolean isEmptied, int losses) {
+    Worker worker = new Worker();
+    worker.receive(0, 1, 2);
+    worker.tick();
+    recreateTopic(worker);
+
+    worker.watch.truncated(
+        new Truncation(new QueueOffset(QUEUE, 2), now - LONG_AGO, isEmptied), Map.of(QUEUE, 0L));
+    worker.tick();
+
+    assertThat(causes()).hasSize(losses);
+  }
+
+  /** The backlog was read just before the topic was deleted. */
+  private void recreateTopic(Worker worker) {
+    worker.guard.acknowledgedBelow(new QueueOffset(QUEUE, checkpoint()), databaseTime());
+    worker.guard.delivered(new QueueOffset(QUEUE, 0), databaseTime());
+    worker.fixture.process(message("new", 0));
+    worker.tick();
+    worker.tick();
+    assertThat(database.query("select next_offset from queue_checkpoint")).isEmpty();
+  }
+
+  private void startFrom(StartFrom start) {
+    transaction(handle -> STARTS.record(handle, start, Map.of()));
   }
 
   private void recordOriginalQueue(String broker) {
-    database
-        .database()
-        .jdbi()
-        .useHandle(handle -> ADDED_QUEUES.recordOriginal(handle, Map.of(broker, 1)));
+    transaction(handle -> ADDED_QUEUES.recordOriginal(handle, Map.of(broker, 2)));
   }
 
-  private boolean isSkipped() {
+  private long inboxStart(long sinceOldestRecord) {
     return database
         .database()
         .jdbi()
-        .withHandle(handle -> ADDED_QUEUES.isSkippedSince(handle, QUEUE, SENT));
+        .inTransaction(handle -> new InboxStart(handle, CONSUMER_GROUP, TOPIC))
+        .offset(QUEUE, sinceOldestRecord);
+  }
+
+  private void transaction(Consumer<Handle> work) {
+    database.database().jdbi().useTransaction(work::accept);
+  }
+
+  private List<LossCause> causes() {
+    return consumer.status(CONSUMER_GROUP).losses().stream().map(CommitLoss::cause).toList();
   }
 
   private CommitLoss loss() {

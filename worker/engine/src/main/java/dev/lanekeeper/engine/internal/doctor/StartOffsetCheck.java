@@ -8,10 +8,10 @@ import java.util.Locale;
 import java.util.function.BooleanSupplier;
 
 /**
- * Warns that a new consumer group may skip earlier messages. RocketMQ starts such a group near the
- * end of each queue whose first message is no longer in memory. The proxy of RocketMQ 5.5.0
- * implements no gRPC call for offsets, so this check uses the database to decide whether the group
- * is new.
+ * Reports that a new consumer group may not get its earlier messages. RocketMQ starts such a group
+ * near the end of each queue whose first message is no longer in memory. The proxy of RocketMQ
+ * 5.5.0 implements no gRPC call for offsets, so this check uses the database to decide whether the
+ * group is new.
  */
 record StartOffsetCheck(BooleanSupplier receivedBefore, CheckContext context) implements Check {
 
@@ -36,8 +36,10 @@ record StartOffsetCheck(BooleanSupplier receivedBefore, CheckContext context) im
                 "nothing of topic '%s' is recorded for consumer group '%s'",
                 context.topic(),
                 context.consumerGroup()),
-            "a new group starts near the end of the topic, so it may skip messages that were sent"
-                + " before its first receive",
+            "RocketMQ can start a new group near the end of the topic. "
+                + (context.isFiltered()
+                    ? "With a filter, workers cannot notice that"
+                    : "Workers then pause"),
             Phrase.format(
                 "run a worker once before the first message is sent; or run it with %s, to "
                     + "start at the first message; or, before any worker runs: %s",

@@ -8,14 +8,11 @@ import dev.lanekeeper.core.restore.LossSettings;
 import dev.lanekeeper.core.restore.LossWatch;
 import dev.lanekeeper.core.store.Claims;
 import dev.lanekeeper.core.store.consumer.CommitLoss;
-import dev.lanekeeper.core.store.consumer.CommitLosses;
 import dev.lanekeeper.core.store.consumer.ConsumerListener;
-import dev.lanekeeper.core.store.consumer.ConsumerPauses;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 
 /**
@@ -35,7 +32,6 @@ public final class AutomaticRewind implements Runnable {
   private final String topic;
   private final Mode mode;
   private final String consumerGroup;
-  private final CommitLosses losses;
   private final Claims claims;
   private final ConsumerListener listener;
 
@@ -50,8 +46,6 @@ public final class AutomaticRewind implements Runnable {
     this.claims = new Claims(consumerGroup, settings.workerId());
     this.jdbi = jdbi;
     this.nameServers = nameServers;
-
-    this.losses = new CommitLosses(consumerGroup);
     this.listener = listener;
   }
 
@@ -70,25 +64,19 @@ public final class AutomaticRewind implements Runnable {
     }
     try {
       Rewind rewind = new Rewind(jdbi, nameServers, topic, consumerGroup);
-      Rewind.Plan plan = rewind.planToCheckpoints();
+      Rewind.Plan plan = rewind.planToCheckpoints(false);
       if (plan.deleted() > 0) {
         abandoned = loss.get().detectedAt();
         listener.rewindImpossible(plan.deleted());
         return;
       }
-      rewind.run(plan, OPERATOR, false, this::endOwnPause);
+      NotPossibleException.unless(
+          rewind.isComplete(plan),
+          "skipped messages are older than the inbox, so another consumer may have applied them");
+      rewind.run(plan, OPERATOR, false, handle -> LossWatch.endOwnPause(handle, consumerGroup));
       listener.rewound(plan.redeliveries());
     } catch (IOException | NotPossibleException failure) {
       listener.rewindFailed(failure);
-    }
-  }
-
-  private void endOwnPause(Handle handle) {
-    ConsumerPauses pauses = new ConsumerPauses();
-    boolean isOwn =
-        pauses.current(handle, consumerGroup).filter(pause -> LossWatch.isOwn(pause)).isPresent();
-    if (isOwn && losses.list(handle).isEmpty()) {
-      pauses.end(handle, consumerGroup);
     }
   }
 }

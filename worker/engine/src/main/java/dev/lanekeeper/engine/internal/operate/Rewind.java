@@ -5,19 +5,22 @@ import dev.lanekeeper.common.settings.CommandOption;
 import dev.lanekeeper.core.admin.OffsetReset;
 import dev.lanekeeper.core.config.CoreSettings;
 import dev.lanekeeper.core.restore.Checkpoints;
+import dev.lanekeeper.core.restore.InboxStart;
+import dev.lanekeeper.core.restore.QueueStarts;
 import dev.lanekeeper.core.store.GroupKey;
 import dev.lanekeeper.core.store.consumer.CommitLosses;
 import dev.lanekeeper.core.store.consumer.ConsumerNames;
 import dev.lanekeeper.core.store.consumer.KnownBroker;
 import dev.lanekeeper.core.store.consumer.KnownBrokers;
+import dev.lanekeeper.core.store.consumer.LossCause;
 import dev.lanekeeper.core.store.consumer.WorkerRow;
 import dev.lanekeeper.core.store.consumer.WorkerRows;
-import dev.lanekeeper.core.store.queue.AddedQueues;
 import dev.lanekeeper.core.store.retention.Retention;
 import dev.lanekeeper.core.store.sql.Dialect;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -27,13 +30,16 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Resets broker offsets, so that a database that has lost commits receives their messages again.
  * The inbox skips duplicates. A queue's checkpoint is the offset up to which the database has
- * recorded its messages. Not thread-safe.
+ * recorded its messages. Unless it is forced, a rewind stops at the {@link InboxStart}. Not
+ * thread-safe.
  */
 public final class Rewind {
 
@@ -43,7 +49,7 @@ public final class Rewind {
   private final String topic;
   private final String consumerGroup;
   private final Checkpoints checkpoints;
-  private final AddedQueues addedQueues;
+  private final QueueStarts starts;
 
   public Rewind(Jdbi jdbi, NameServers nameServers, String topic, String consumerGroup) {
     this.jdbi = jdbi;
@@ -53,15 +59,12 @@ public final class Rewind {
             .map(worker -> worker.identity().pulls())
             .orElse(!nameServers.namespace().isEmpty());
     // Only the classic client writes the namespace into the names.
-    this.broker =
-        new OffsetReset(
-            pulls ? nameServers : nameServers.withNamespace(""),
-            topic,
-            ConsumerNames.groupOf(consumerGroup));
+    NameServers servers = pulls ? nameServers : nameServers.withNamespace("");
+    this.broker = new OffsetReset(servers, topic, ConsumerNames.groupOf(consumerGroup));
     this.topic = topic;
     this.consumerGroup = consumerGroup;
     this.checkpoints = new Checkpoints(consumerGroup, topic);
-    this.addedQueues = new AddedQueues(consumerGroup, topic);
+    this.starts = new QueueStarts(consumerGroup, topic);
   }
 
   /**
@@ -71,22 +74,15 @@ public final class Rewind {
    * @param first the offset of the oldest message that the broker still has
    * @param target the offset after the reset
    * @param deleted the number of messages after the checkpoint that the broker no longer has
+   * @param beforeInbox the number of requested messages that do not come again, because they
+   *     precede the start of the inbox
    */
-  public record Step(String queue, long next, long first, long target, long deleted) {
+  public record Step(
+      String queue, long next, long first, long target, long deleted, long beforeInbox) {
 
     /** Returns the number of messages that will be redelivered. */
     public long redeliveries() {
       return Math.max(0, next - target);
-    }
-
-    /** Returns whether the queue goes back to the oldest message that the broker still has. */
-    public boolean goesBackToFirst() {
-      return redeliveries() > 0 && target == first;
-    }
-
-    /** Returns whether the reset asks for all messages that the queue has ever had. */
-    boolean isToStart() {
-      return target == deleted;
     }
   }
 
@@ -105,46 +101,47 @@ public final class Rewind {
     public long deleted() {
       return steps.stream().mapToLong(Step::deleted).sum();
     }
+
+    Stream<String> queues() {
+      return steps.stream().map(Step::queue);
+    }
+
+    public long beforeInbox() {
+      return steps.stream().mapToLong(Step::beforeInbox).sum();
+    }
   }
 
   /**
    * Plans the redelivery of all messages that the broker has stored since the given time.
    *
+   * @param force whether the plan may go back further than the start of the inbox
    * @throws IOException if a broker no longer serves the topic, is unavailable or refuses a request
    */
-  public Plan planToTime(Instant time) throws IOException {
+  public Plan planToTime(Instant time, boolean force) throws IOException {
+    List<OffsetReset.Position> positions = positions(time);
+    Map<String, Long> limits = force ? Map.of() : inboxStarts();
     List<Step> steps =
-        positions(time).stream().map(position -> step(position, position.atTime())).toList();
+        positions.stream()
+            .map(position ->
+                step(position, position.atTime(), limits.getOrDefault(position.name(), 0L)))
+            .toList();
     return new Plan(steps, retentionStart().filter(time::isBefore).map(Rewind::retentionWarning));
   }
 
   /**
    * Plans a reset to the checkpoints. A queue without a checkpoint is reset to its first message.
    *
+   * @param force whether such a queue may go back further than the start of the inbox
    * @throws NotPossibleException if the database has no checkpoint
    * @throws IOException if a broker no longer serves the topic, is unavailable or refuses a request
    */
-  public Plan planToCheckpoints() throws IOException {
-    return planTo(jdbi.inTransaction(checkpoints::recoveryPoint));
-  }
-
-  /**
-   * Plans like {@link #planToCheckpoints}, but also fetches the skipped first messages of added
-   * queues, as long as the inbox still knows their successors. They come out of order, so this
-   * needs an operator.
-   */
-  public Plan planToMissingMessages() throws IOException {
-    Instant retained = retentionStart().orElse(Instant.EPOCH);
-    Map<String, Long> targets = new HashMap<>(jdbi.inTransaction(checkpoints::recoveryPoint));
-    jdbi.useTransaction(handle ->
-        targets.replaceAll((queue, checkpoint) ->
-            addedQueues.isSkippedSince(handle, queue, retained) ? 0L : checkpoint));
-    return planTo(targets);
-  }
-
-  private Plan planTo(Map<String, Long> known) throws IOException {
+  public Plan planToCheckpoints(boolean force) throws IOException {
+    Map<String, Long> known = jdbi.inTransaction(checkpoints::recoveryPoint);
     NotPossibleException.unless(
-        !known.isEmpty(),
+        !known.isEmpty()
+            || jdbi.withHandle(checkpoints::state)
+                .flatMap(Checkpoints.TopicState::start)
+                .isPresent(),
         "the database has no checkpoint of consumer group "
             + consumerGroup
             + " in topic "
@@ -163,22 +160,70 @@ public final class Rewind {
         positions.stream()
             .filter(position -> !known.containsKey(position.name()))
             .anyMatch(position -> position.first() < Math.min(position.atTime(), position.next()));
+    Map<String, QueueStarts.Required> required =
+        jdbi.withHandle(
+            handle -> required(handle, positions.stream().map(OffsetReset.Position::name)));
+    boolean knowsAll = positions.stream().allMatch(position -> known.containsKey(position.name()));
+    Map<String, Long> limits = force || knowsAll ? Map.of() : inboxStarts();
+    List<Step> steps = new ArrayList<>();
+    for (OffsetReset.Position position : positions) {
+      String queue = position.name();
+      steps.add(
+          known.containsKey(queue)
+              ? step(position, known.get(queue), 0)
+              : step(
+                  position,
+                  start(required.get(queue), position.first()),
+                  limits.getOrDefault(queue, 0L)));
+    }
     return new Plan(
-        positions.stream()
-            .map(position -> step(position, known.getOrDefault(position.name(), position.first())))
-            .toList(),
-        retentionStart.filter(_ -> exceedsRetention).map(Rewind::retentionWarning));
+        steps, retentionStart.filter(_ -> exceedsRetention).map(Rewind::retentionWarning));
   }
 
-  private static Step step(OffsetReset.Position position, long offset) {
+  private static Step step(OffsetReset.Position position, long offset, long inboxStart) {
     long wanted = Math.min(offset, position.next());
+    long allowed = Math.clamp(inboxStart, wanted, position.next());
     // The broker does not move a consumer group's offset when it deletes the messages after it.
-    long target = Math.max(wanted, position.first());
-    return new Step(position.name(), position.next(), position.first(), target, target - wanted);
+    long target = Math.max(allowed, position.first());
+    return new Step(
+        position.name(),
+        position.next(),
+        position.first(),
+        target,
+        target - allowed,
+        target - Math.max(wanted, position.first()));
   }
 
+  /** Returns the offset at which the inbox begins in each queue. */
+  private Map<String, Long> inboxStarts() throws IOException {
+    InboxStart start = jdbi.inTransaction(handle -> new InboxStart(handle, consumerGroup, topic));
+    return broker.positions(start.oldestRecord()).stream()
+        .collect(
+            Collectors.toMap(
+                OffsetReset.Position::name,
+                position -> start.offset(position.name(), position.atTime())));
+  }
+
+  /** Returns those of the queues that have no checkpoint, and must begin at their first message. */
+  private Map<String, QueueStarts.Required> required(Handle handle, Stream<String> queues) {
+    Set<String> known = checkpoints.recoveryPoint(handle).keySet();
+    return starts.required(handle, queues.filter(queue -> !known.contains(queue)).toList());
+  }
+
+  /**
+   * Returns the offset from which a queue without a checkpoint is needed. The expired messages of
+   * an added queue are lost, unlike those before a consumer group's start.
+   */
+  private static long start(QueueStarts.@Nullable Required required, long first) {
+    return required != null && required.cause() == LossCause.ADDED_QUEUE ? 0 : first;
+  }
+
+  /** Includes the queues that no worker has asked yet, if they could skip their first messages. */
   private List<OffsetReset.Position> positions(Instant time) throws IOException {
-    List<OffsetReset.Position> positions = broker.positions(time);
+    List<OffsetReset.Position> positions =
+        broker.positions(
+            time,
+            queue -> !jdbi.withHandle(handle -> required(handle, Stream.of(queue))).isEmpty());
     Set<String> missing = new TreeSet<>(jdbi.inTransaction(this::knownBrokers));
     missing.removeAll(broker.brokers());
     if (!missing.isEmpty()) {
@@ -255,14 +300,9 @@ public final class Rewind {
                     + CommandOption.FORCE));
     broker.reset(plan.steps().stream().collect(Collectors.toMap(Step::queue, Step::target)), pulls);
     jdbi.useTransaction(handle -> {
-      Map<String, Long> known = checkpoints.recoveryPoint(handle);
-      if (plan.steps().stream()
-          .allMatch(step -> step.target() <= known.getOrDefault(step.queue(), Long.MAX_VALUE))) {
-        checkpoints.resolveLoss(handle);
+      if (isComplete(handle, plan)) {
+        resolveLoss(handle, plan);
       }
-      plan.steps().stream()
-          .filter(Step::isToStart)
-          .forEach(step -> addedQueues.markRewound(handle, step.queue()));
       new OperatorActions()
           .record(
               handle,
@@ -272,6 +312,33 @@ public final class Rewind {
               (int) Math.min(plan.redeliveries(), Integer.MAX_VALUE));
       finish.accept(handle);
     });
+  }
+
+  /** Returns whether a plan fetches every message that the database may lack. */
+  boolean isComplete(Plan plan) {
+    return jdbi.withHandle(handle -> isComplete(handle, plan));
+  }
+
+  private boolean isComplete(Handle handle, Plan plan) {
+    Map<String, Long> needed = new HashMap<>(checkpoints.recoveryPoint(handle));
+    Map<String, QueueStarts.Required> required = required(handle, plan.queues());
+    plan.steps().stream()
+        .filter(step -> required.containsKey(step.queue()))
+        .forEach(step -> needed.put(step.queue(), start(required.get(step.queue()), step.first())));
+    return plan.steps().stream()
+        .allMatch(step -> step.target() <= needed.getOrDefault(step.queue(), Long.MAX_VALUE));
+  }
+
+  private void resolveLoss(Handle handle, Plan plan) {
+    checkpoints.resolveLoss(handle);
+    Set<String> required = required(handle, plan.queues()).keySet();
+    starts.rewound(
+        handle,
+        plan.steps().stream()
+            .filter(step -> required.contains(step.queue()) && step.target() > 0)
+            .collect(
+                Collectors.toMap(
+                    Step::queue, step -> new QueueStarts.First(step.target(), Instant.EPOCH))));
   }
 
   /**

@@ -1,16 +1,9 @@
 package dev.lanekeeper.engine.internal.runtime;
 
-import dev.lanekeeper.common.ErrorCategory;
-import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.broker.BrokerConnection;
-import dev.lanekeeper.common.broker.NameServers;
 import dev.lanekeeper.common.jdbc.SqlDatabase;
-import dev.lanekeeper.common.settings.ConnectionAdvice;
-import dev.lanekeeper.common.settings.Phrase;
-import dev.lanekeeper.core.admin.StartOffsets;
 import dev.lanekeeper.core.config.CoreSettings;
 import dev.lanekeeper.core.config.Preflight;
-import dev.lanekeeper.core.config.StartFrom;
 import dev.lanekeeper.core.consumer.ConsumerDefinition;
 import dev.lanekeeper.core.consumer.Feature;
 import dev.lanekeeper.core.settings.ConsumerSettings;
@@ -18,15 +11,10 @@ import dev.lanekeeper.core.shared.Host;
 import dev.lanekeeper.core.shared.SharedRuntime;
 import dev.lanekeeper.engine.internal.doctor.CheckContext;
 import dev.lanekeeper.engine.internal.doctor.Doctor;
-import dev.lanekeeper.engine.internal.doctor.ReceiveHistory;
-import java.io.IOException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Runs the checks of {@code doctor} before a start, and stores where a new consumer group begins.
- * Immutable.
- */
+/** Runs the checks of {@code doctor} before a start, and then the {@link GroupStart}. Immutable. */
 final class StartChecks implements Feature {
   private static final Logger log = LoggerFactory.getLogger(StartChecks.class);
 
@@ -67,11 +55,7 @@ final class StartChecks implements Feature {
     if (settings.preflight() == Preflight.ENFORCE) {
       shared.markChecked(host, database);
     }
-    checkContext
-        .nameServers()
-        // Pull mode starts at the first message by itself.
-        .filter(_ -> !settings.mode().ownsQueues() || settings.startFrom() == StartFrom.END)
-        .ifPresent(nameServers -> storeStartOffsets(nameServers, checkContext));
+    new GroupStart(definition, name, database).run();
     if (!settings.mode().countsDeliveries() && settings.get(CoreSettings.CAUTIOUS_START).isZero()) {
       log.warn(
           definition
@@ -80,22 +64,6 @@ final class StartChecks implements Feature {
                   "%s is 0s, and the broker counts no deliveries in this mode: a message that "
                       + "ends the process is never parked",
                   CoreSettings.CAUTIOUS_START));
-    }
-  }
-
-  private void storeStartOffsets(NameServers nameServers, CheckContext checkContext) {
-    try {
-      new StartOffsets(nameServers, definition.topic(), definition.consumerGroup())
-          .ensureStored(
-              definition.settings().startFrom(), new ReceiveHistory(database, checkContext));
-    } catch (IOException failure) {
-      throw new ProgramException(
-          ErrorCategory.UNAVAILABLE,
-          Phrase.format(
-              "%s: %s",
-              CoreSettings.NAME_SERVER,
-              ConnectionAdvice.restore(String.valueOf(failure.getMessage()))),
-          failure);
     }
   }
 }
