@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.common.broker.Mqadmin;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,6 +54,12 @@ class RunningBrokerIT {
     assertThat(ready.proxyMode()).isEqualTo("cluster");
     assertThat(ready.pid()).isNotEqualTo(ProcessHandle.current().pid());
     assertThat(ready.data()).isDirectory().isAbsolute();
+  }
+
+  @Test
+  void storedMessagesAreForTheOwnerOnly() throws Exception {
+    assertThat(Files.getPosixFilePermissions(ready.data().resolve("store")))
+        .isEqualTo(PosixFilePermissions.fromString("rwx------"));
   }
 
   @Test

@@ -19,7 +19,7 @@ final class Broker implements Closeable {
   static Broker start(
       BrokerNode node, DataFolder folder, Ports ports, NameServer nameServer, ServerOptions options)
       throws Exception {
-    Path store = node.store(folder);
+    Path store = DataFolder.createPrivate(node.store(folder));
     BrokerController controller =
         new BrokerController(
             BrokerSettings.broker(node, ports, options.deadClientTimeout()),

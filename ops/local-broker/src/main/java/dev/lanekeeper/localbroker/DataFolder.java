@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Locale;
 
 /**
@@ -28,8 +29,8 @@ final class DataFolder implements Closeable {
   static DataFolder open(Path folder) throws RefusedException {
     Path path = folder.toAbsolutePath().normalize();
     try {
-      Files.createDirectories(path.resolve("conf"));
-      Files.createDirectories(path.resolve("logs"));
+      createPrivate(path.resolve("conf"));
+      createPrivate(path.resolve("logs"));
       return new DataFolder(path, lock(path));
     } catch (IOException e) {
       throw new RefusedException(
@@ -40,6 +41,15 @@ final class DataFolder implements Closeable {
               path,
               e));
     }
+  }
+
+  /** Creates a folder and its missing parents for their owner only, where POSIX modes exist. */
+  static Path createPrivate(Path folder) throws IOException {
+    return folder.getFileSystem().supportedFileAttributeViews().contains("posix")
+        ? Files.createDirectories(
+            folder,
+            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")))
+        : Files.createDirectories(folder);
   }
 
   private static FileChannel lock(Path path) throws IOException, RefusedException {

@@ -9,13 +9,17 @@ import dev.lanekeeper.producer.generate.LedgerFormat;
 import dev.lanekeeper.producer.generate.LedgerGenerator;
 import dev.lanekeeper.producer.generate.LedgerWriter;
 import dev.lanekeeper.program.ExitCode;
+import dev.lanekeeper.program.PrivateFiles;
 import dev.lanekeeper.program.ProgramCommand;
 import dev.lanekeeper.program.output.OutputOptions;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
-import java.nio.file.Files;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -123,7 +127,10 @@ final class GenerateCommand extends ProgramCommand {
         generate(standardOutput, result);
         standardOutput.flush();
       } else {
-        try (Writer writer = Files.newBufferedWriter(out)) {
+        try (FileChannel file =
+                PrivateFiles.open(
+                    out, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING);
+            Writer writer = Channels.newWriter(file, StandardCharsets.UTF_8)) {
           generate(writer, result);
         }
       }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.program.PrivateFiles;
 import dev.lanekeeper.program.ResultFile;
 import java.io.IOException;
 import java.io.InputStream;
@@ -40,8 +41,7 @@ final class AppendOnlyFile implements AutoCloseable {
   /** Opens a file for appending, and removes an incomplete last line left by a crash. */
   static AppendOnlyFile resume(Path path) {
     try (FileChannel channel =
-        FileChannel.open(
-            path, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+        PrivateFiles.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
       channel.truncate(endOfLastLine(channel));
       return new AppendOnlyFile(path, ResultFile.continuing(path));
     } catch (IOException failure) {

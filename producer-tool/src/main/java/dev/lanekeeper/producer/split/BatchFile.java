@@ -6,6 +6,7 @@ import dev.lanekeeper.ledger.NumberFormat;
 import dev.lanekeeper.producer.read.InputFormat;
 import dev.lanekeeper.producer.read.LedgerFile;
 import dev.lanekeeper.producer.read.ReadingRules;
+import dev.lanekeeper.program.PrivateFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -44,7 +45,7 @@ final class BatchFile implements AutoCloseable {
     ReadingRules rules =
         new ReadingRules(StandardCharsets.UTF_8, Optional.of(format), NumberFormat.DOT);
     try {
-      Files.createDirectories(folder);
+      PrivateFiles.createFolders(folder);
       Path path = Files.createTempFile(folder, PREFIX, suffix);
       BatchFile file =
           new BatchFile(
@@ -86,7 +87,7 @@ final class BatchFile implements AutoCloseable {
    */
   Path keep() {
     try {
-      Files.copy(path, keptPath); // Fails if the target exists.
+      Files.copy(path, keptPath); // Copies the mode too, and fails if the target exists.
       return keptPath;
     } catch (IOException exists) {
       kept = !keptFileMatches();

@@ -6,6 +6,7 @@ import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.broker.ReceiptHandle;
 import dev.lanekeeper.producer.read.InputFormat;
+import dev.lanekeeper.program.PrivateFiles;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.file.DirectoryStream;
@@ -63,7 +64,7 @@ public final class UnorderedLedgers {
   Path save(LedgerBatch batch) {
     String suffix = "." + batch.format().orElse(InputFormat.JSON).name().toLowerCase(Locale.ROOT);
     try {
-      Path file = Files.createTempFile(Files.createDirectories(folder), prefix, suffix);
+      Path file = Files.createTempFile(PrivateFiles.createFolders(folder), prefix, suffix);
       return Files.write(file, batch.body(), StandardOpenOption.WRITE, StandardOpenOption.SYNC);
     } catch (IOException failure) {
       throw new ProgramException(

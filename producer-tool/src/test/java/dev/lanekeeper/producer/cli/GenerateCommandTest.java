@@ -9,6 +9,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,7 +20,7 @@ class GenerateCommandTest {
   @TempDir private Path folder = Path.of("");
 
   @Test
-  void generatedFileHasTheBalancesThatGenerateAndBalancesPrint() {
+  void generatedFileHasTheBalancesThatGenerateAndBalancesPrint() throws IOException {
     Path file = folder.resolve("generated.csv");
 
     ToolRun generated =
@@ -39,6 +40,8 @@ class GenerateCommandTest {
     ToolRun balances = ToolRun.run("balances", "--output", "json", file);
 
     assertThat(generated.exitCode()).isZero();
+    assertThat(Files.getPosixFilePermissions(file))
+        .isEqualTo(PosixFilePermissions.fromString("rw-------"));
     assertThat(balances.out()).isEqualTo(generated.out());
     assertThat(json(balances.out()).size()).isEqualTo(10);
     assertThat(json(balances.out()).get(0).propertyNames())

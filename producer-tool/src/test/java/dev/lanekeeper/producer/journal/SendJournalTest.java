@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
@@ -30,6 +31,18 @@ class SendJournalTest {
     ledger = fixture.ledger();
     checkpoint = fixture.checkpoint();
     receipts = fixture.receipts();
+  }
+
+  @Test
+  void checkpointAndReceiptsAreForTheirOwnerOnly() throws IOException {
+    try (SendJournal journal = fixture.open()) {
+      fixture.confirm(journal, 0);
+    }
+
+    assertThat(List.of(fixture.checkpoint(), fixture.receipts()))
+        .allSatisfy(file ->
+            assertThat(Files.getPosixFilePermissions(file))
+                .isEqualTo(PosixFilePermissions.fromString("rw-------")));
   }
 
   @Test

@@ -11,7 +11,8 @@ import java.nio.file.StandardOpenOption;
 /**
  * An output file that keeps its earlier content until there is something to replace it with. It is
  * opened at once, so that a command fails before its work if the file cannot be written. It is
- * written in place, which preserves links and permissions, and works for pipes. Not thread-safe.
+ * written in place, which preserves links and permissions, and works for pipes. A new file is for
+ * its owner only. Not thread-safe.
  */
 public final class ResultFile implements Closeable {
   private final FileChannel channel;
@@ -20,10 +21,7 @@ public final class ResultFile implements Closeable {
   private ResultFile(Path path, boolean replaces) throws IOException {
     this.hasEarlierContent = replaces && Files.isRegularFile(path);
     this.channel =
-        FileChannel.open(
-            path,
-            StandardOpenOption.CREATE,
-            replaces ? StandardOpenOption.WRITE : StandardOpenOption.APPEND);
+        PrivateFiles.open(path, replaces ? StandardOpenOption.WRITE : StandardOpenOption.APPEND);
   }
 
   /** Opens or creates a file whose content the first line replaces. */

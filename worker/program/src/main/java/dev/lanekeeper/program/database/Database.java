@@ -15,6 +15,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jdbi.v3.core.ConnectionException;
 import org.jdbi.v3.core.ConnectionFactory;
 import org.jdbi.v3.core.Jdbi;
@@ -96,7 +97,11 @@ public final class Database extends SqlDatabase implements AutoCloseable {
     DatabaseProduct product = product(settings.url());
     Connector.of(product).check(settings);
     boolean isNew = isMissingEmbeddedFile(settings.url());
-    Database database = connect(product, settings, minimumIdle);
+    Supplier<Database> connect = () -> connect(product, settings, minimumIdle);
+    Database database =
+        file(settings.url())
+            .map(file -> H2Creation.open(settings.url(), file, connect))
+            .orElseGet(connect);
     try {
       if (!isNew) {
         Connector.of(product).requireUsable(settings, database.jdbi());

@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  * {@code MODE=PostgreSQL}: H2 then accepts PostgreSQL's {@code on conflict} clause. {@code
  * DB_CLOSE_ON_EXIT=FALSE}: the program closes the database itself, after its last transaction
  * (https://h2database.com/html/features.html).
+ *
+ * <p>The trace file is off unless the URL sets its level. It quotes failed statements, and H2
+ * replaces a full one by a file that other users can read.
  */
 final class H2Url {
   static final String PREFIX = "jdbc:h2:";
@@ -28,6 +31,10 @@ final class H2Url {
   private static final String[] REQUIRED_SETTINGS = {
     "WRITE_DELAY=0", "MODE=PostgreSQL", "DB_CLOSE_ON_EXIT=FALSE"
   };
+
+  private static final Pattern TRACE_LEVEL = Pattern.compile("(?i);TRACE_LEVEL_FILE=");
+  private static final Pattern FILE_TRACE = Pattern.compile("(?i);TRACE_LEVEL_FILE=[123]");
+  private static final Pattern IF_EXISTS = Pattern.compile("(?i);IFEXISTS=(?:TRUE|T|YES|Y|1)");
 
   private static final String EXTENSION = ".mv.db";
 
@@ -57,7 +64,22 @@ final class H2Url {
             "--db: an H2 database needs " + needed + "; leave " + name + "... out of the URL");
       }
     }
+    if (!TRACE_LEVEL.matcher(url).find()) {
+      durable.append(";TRACE_LEVEL_FILE=0");
+    }
     return durable.toString();
+  }
+
+  /** Returns whether the URL tells H2 to refuse a missing database. */
+  static boolean forbidsCreation(String url) {
+    return IF_EXISTS.matcher(url).find();
+  }
+
+  /** Returns the trace file of an embedded database, if the URL turns it on. */
+  static Optional<Path> traceFile(String url) {
+    return path(url)
+        .filter(_ -> FILE_TRACE.matcher(url).find())
+        .map(database -> FileNames.withSuffix(database, ".trace.db"));
   }
 
   /** Returns whether the URL points to an H2 server. */
