@@ -23,9 +23,9 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Serves metrics, health probes and the list of the longest-waiting message groups on one port. The
- * routes are read-only and use neither the database nor the broker, so they respond under load and
- * during outages. Thread-safe.
+ * Serves metrics, health probes and the longest waits of message groups on one port. The routes are
+ * read-only and use neither the database nor the broker, so they respond under load and during
+ * outages. They need no sign-in, so they show no error text, message group or payload. Thread-safe.
  */
 public final class HttpEndpoints implements AutoCloseable {
   private static final int BACKLOG = 16;

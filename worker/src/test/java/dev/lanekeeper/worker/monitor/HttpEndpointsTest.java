@@ -229,13 +229,34 @@ class HttpEndpointsTest {
   void slowestGroupsAreReported() throws Exception {
     JsonNode groups = detail("/api/groups/slowest").path("groups");
     assertThat(groups.size()).isEqualTo(2);
-    assertThat(groups.get(0).path("message_group").asString()).isEqualTo("parked-one");
+    assertThat(groups.get(0).path("topic").asString()).isEqualTo("ledger");
     assertThat(groups.get(0).path("state").asString()).isEqualTo("parked");
     assertThat(groups.get(0).path("waited_seconds").asDouble()).isEqualTo(90);
     assertThat(groups.get(0).path("behind").asInt()).isEqualTo(7);
     assertThat(groups.get(1).path("state").asString()).isEqualTo("retrying");
     assertThat(groups.get(1).path("attempt").asInt()).isEqualTo(3);
     assertThat(groups.get(1).path("next_try_seconds").asDouble()).isEqualTo(1.5);
+  }
+
+  @Test
+  void noPathNamesAMessageGroup() throws Exception {
+    metrics.failed(FailureClassifier.Kind.FAILED, new IllegalStateException("DE02 is closed"));
+    List<String> paths = List.of(get("/").body().strip().replace("available: ", "").split(", "));
+
+    assertThat(paths).contains("/metrics", "/api/groups/slowest");
+    for (String path : paths) {
+      assertThat(get(path).body()).as(path).isNotEmpty().doesNotContain("DE02");
+    }
+  }
+
+  @Test
+  void probesHaveNoFieldForAnError() throws Exception {
+    gate.set(Hindrance.STARTING, false);
+    gate.set(Hindrance.FAILING_SINCE_START, true);
+
+    assertThat(detail("/readyz").propertyNames())
+        .containsExactly(
+            "status", "alive", "started", "ready", "hindrances", "outages", "seconds_since_beat");
   }
 
   @Incident("messages-are-late")
@@ -245,7 +266,8 @@ class HttpEndpointsTest {
     assertThat(table.exitCode()).as(table.err()).isZero();
     assertThat(table.out().lines().findFirst().orElse(""))
         .contains("group", "state", "waited_s", "attempt", "next_try_s", "behind");
-    assertThat(table.out()).containsOnlyOnce("parked-one").contains("retry?ing");
+    assertThat(table.out()).containsOnlyOnce("parked").contains("retrying");
+    assertThat(table.err()).contains("groups list");
     assertThat(table.out().lines()).hasSize(4); // Header, held group, and a lane per worker.
     assertThat(top("--url", endpoints.url(), "--limit", "1").out().lines()).hasSize(2);
     assertThat(top("--url", endpoints.url(), "--limit", "-1").exitCode()).isEqualTo(64);
@@ -256,7 +278,7 @@ class HttpEndpointsTest {
   void topAcceptsCommonAddressFormats(String url) {
     Result table = top("--url", String.format(Locale.ROOT, url, endpoints.port()));
     assertThat(table.exitCode()).as(table.err()).isZero();
-    assertThat(table.out()).contains("parked-one");
+    assertThat(table.out()).contains("parked");
   }
 
   @Test
@@ -284,14 +306,14 @@ class HttpEndpointsTest {
     return HeadOfLine.of(
         List.of(
             new LaneView(
-                new GroupKey("workers", "ledger", "retry\ning"),
+                new GroupKey("workers", "ledger", "DE02120300000000202051"),
                 Duration.ofSeconds(4),
                 3,
                 Optional.of(Duration.ofMillis(1500)),
                 2)),
         List.of(
             new LongestBlockedGroup(
-                new GroupKey("workers", "ledger", "parked-one"),
+                new GroupKey("workers", "ledger", "DE02500105170137075030"),
                 GroupState.PARKED,
                 Duration.ofSeconds(90),
                 5,

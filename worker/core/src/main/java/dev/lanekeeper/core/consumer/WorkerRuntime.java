@@ -314,8 +314,7 @@ public final class WorkerRuntime {
   private HealthReport report() {
     return new HealthReport(
         monitoring.outages,
-        new FailureReport(
-            processing.failureRun(), monitoring.health, ProcessInfo.host(), processing.rules()),
+        new FailureReport(processing.failureRun(), ProcessInfo.host(), processing.rules()),
         gate,
         brokerChecks.brokers,
         brokerChecks::backlog,

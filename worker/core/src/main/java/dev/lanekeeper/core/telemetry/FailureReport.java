@@ -26,14 +26,12 @@ public final class FailureReport {
   private static final String ROLL_BACK = "If its release is new, roll it back";
 
   private final FailureRun run;
-  private final Health health;
   private final String host;
   private final Processing.Rules rules;
   private volatile Optional<Condition> condition = Optional.empty();
 
-  public FailureReport(FailureRun run, Health health, String host, Processing.Rules rules) {
+  public FailureReport(FailureRun run, String host, Processing.Rules rules) {
     this.run = run;
-    this.health = health;
     this.host = host;
     this.rules = rules;
   }
@@ -54,10 +52,6 @@ public final class FailureReport {
                   ? "none of the groups that failed in this worker is still failing or parked"
                   : "messages succeed again");
     }
-    // The error explains why a worker that has never applied a message is still not ready.
-    if (!isFailing && run.hasApplied()) {
-      health.setFailure(Optional.empty());
-    }
   }
 
   private void begin(FailureRun.Failure common, boolean hasRejections) {
@@ -69,7 +63,6 @@ public final class FailureReport {
             + ". Most common error: "
             + error;
     LogEvent.FAILING_BEGAN.line().log("every message fails in this worker. {}", detail);
-    health.setFailure(Optional.of(error));
     condition =
         Optional.of(
             new Condition(Condition.Kind.FAILING, "Every message fails on " + host, detail));

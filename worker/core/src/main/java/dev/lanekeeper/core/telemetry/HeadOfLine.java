@@ -22,7 +22,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The groups whose next message has waited longest, longest wait first. Includes messages in this
- * worker and messages held in the database. Immutable.
+ * worker and messages held in the database. It names no message group, because the monitoring port
+ * serves it without a sign-in. Immutable.
  */
 public record HeadOfLine(List<Head> heads) {
   private static final String RUNNING = "running";
@@ -43,8 +44,8 @@ public record HeadOfLine(List<Head> heads) {
    * @param deferred the number of deferred messages of the group
    */
   public record Head(
+      String consumerGroup,
       String topic,
-      String messageGroup,
       String state,
       Duration waited,
       int attempt,
@@ -57,18 +58,10 @@ public record HeadOfLine(List<Head> heads) {
       return state.equals(RUNNING) || state.equals(RETRYING);
     }
 
-    /**
-     * Returns whether the group has deferred messages, but the worker that created this list is not
-     * processing the group.
-     */
-    public boolean isOnlyDeferred() {
-      return state.equals(DEFERRED);
-    }
-
     private static Head ofDeferred(DeferredGroup group) {
       return new Head(
+          group.key().consumerGroup(),
           group.key().topic(),
-          group.key().name(),
           DEFERRED,
           group.oldest(),
           0,
@@ -84,8 +77,8 @@ public record HeadOfLine(List<Head> heads) {
      */
     private Head withDeferred(Head stored) {
       return new Head(
+          consumerGroup,
           topic,
-          messageGroup,
           state,
           Collections.max(List.of(waited, stored.waited)),
           attempt,
@@ -96,8 +89,8 @@ public record HeadOfLine(List<Head> heads) {
 
     private static Head ofLane(LaneView lane) {
       return new Head(
+          lane.key().consumerGroup(),
           lane.key().topic(),
-          lane.key().name(),
           lane.nextTry().isPresent() ? RETRYING : RUNNING,
           lane.waited(),
           lane.attempt(),
@@ -108,8 +101,8 @@ public record HeadOfLine(List<Head> heads) {
 
     private static Head held(LongestBlockedGroup group) {
       return new Head(
+          group.key().consumerGroup(),
           group.key().topic(),
-          group.key().name(),
           group.state().label().toLowerCase(Locale.ROOT),
           group.waited(),
           group.attempts(),
@@ -145,8 +138,8 @@ public record HeadOfLine(List<Head> heads) {
     for (JsonNode group : JsonTrees.STANDARD.read(json).path("groups")) {
       heads.add(
           new Head(
+              group.path("consumer_group").asString(""),
               group.path("topic").asString(),
-              group.path("message_group").asString(),
               group.path("state").asString(),
               seconds(group.path("waited_seconds")),
               group.path("attempt").asInt(),
@@ -169,8 +162,8 @@ public record HeadOfLine(List<Head> heads) {
     ArrayNode groups = root.putArray("groups");
     for (Head head : heads) {
       ObjectNode group = groups.addObject();
+      group.put("consumer_group", head.consumerGroup());
       group.put("topic", head.topic());
-      group.put("message_group", head.messageGroup());
       group.put("state", head.state());
       group.put("waited_seconds", head.waited().toMillis() / 1000.0);
       group.put("attempt", head.attempt());

@@ -7,7 +7,6 @@ import dev.lanekeeper.core.gate.Hindrance;
 import dev.lanekeeper.core.gate.Phase;
 import java.time.Duration;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import tools.jackson.databind.node.ArrayNode;
@@ -26,7 +25,6 @@ public final class Health {
   private final AtomicLong lastBeat;
 
   private volatile boolean needsRestart;
-  private volatile Optional<String> failure = Optional.empty();
 
   public Health(Gate gate, LongSupplier nanoTime) {
     this.gate = gate;
@@ -44,16 +42,6 @@ public final class Health {
 
   public boolean isReady() {
     return gate.state().isReady();
-  }
-
-  /**
-   * Records why every message fails.
-   *
-   * @param error the most common error; empty unless the worker is failing, or is not ready after
-   *     it was
-   */
-  void setFailure(Optional<String> error) {
-    failure = error;
   }
 
   /** Returns whether receiving has ever started. */
@@ -81,7 +69,7 @@ public final class Health {
         || (!needsRestart && nanoTime.getAsLong() - lastBeat.get() < LIVENESS_TIMEOUT.toNanos());
   }
 
-  /** Returns the details of the state as JSON. */
+  /** Returns the state as JSON. It has no free text, because the probes need no sign-in. */
   public String json() {
     GateState state = gate.state();
     ObjectNode detail = JsonNodeFactory.instance.objectNode();
@@ -93,7 +81,6 @@ public final class Health {
     state.hindrances().stream()
         .sorted()
         .forEach(hindrance -> hindrances.add(hindrance.name().toLowerCase(Locale.ROOT)));
-    failure.ifPresent(error -> detail.put("error", error));
     ObjectNode outages = detail.putObject("outages");
     outages.put("settling", state.reports(Hindrance.PROCESSING_OUTAGE));
     outages.put("receiving", state.reports(Hindrance.BROKER_OUTAGE));

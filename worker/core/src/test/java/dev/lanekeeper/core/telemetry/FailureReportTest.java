@@ -9,7 +9,6 @@ import ch.qos.logback.core.read.ListAppender;
 import dev.lanekeeper.api.RejectedMessageException;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.core.config.OnExhausted;
-import dev.lanekeeper.core.gate.Gate;
 import dev.lanekeeper.core.process.FailureRun;
 import dev.lanekeeper.core.store.group.FirstSequence;
 import dev.lanekeeper.testing.ProcessingFixture;
@@ -68,9 +67,7 @@ class FailureReportTest {
       FailureRun run = fixture.processing().failureRun();
       run.evaluate(0, false);
       run.evaluate(FailureRun.GRACE_PERIOD.toNanos(), false);
-      var report =
-          new FailureReport(
-              run, new Health(new Gate(), () -> 0), "host", fixture.processing().rules());
+      var report = new FailureReport(run, "host", fixture.processing().rules());
 
       report.update();
 

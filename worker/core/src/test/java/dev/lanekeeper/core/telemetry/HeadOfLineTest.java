@@ -25,8 +25,7 @@ class HeadOfLineTest {
                 new DeferredGroup(hot, 500, 0, Duration.ofSeconds(9))));
 
     assertThat(HeadOfLine.read(line.json()).heads())
-        .extracting(head ->
-            head.messageGroup() + " " + head.state() + " " + head.behind() + " " + head.deferred())
-        .containsExactly("hot running 499 500", "elsewhere deferred 1 2");
+        .extracting(head -> head.state() + " " + head.behind() + " " + head.deferred())
+        .containsExactly("running 499 500", "deferred 1 2");
   }
 }

@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.List;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
@@ -57,7 +58,11 @@ class BadReleaseIT {
       sendToEachGroup();
       await().atMost(TIMEOUT).until(() -> !health.isReady() && parked() == GROUPS);
 
-      assertThat(health.get("/readyz").body()).contains("\"failing\"", "discount");
+      assertThat(health.get("/readyz").body()).contains("\"failing\"");
+      for (String path :
+          List.of("/readyz", "/livez", "/startupz", "/metrics", "/api/groups/slowest")) {
+        assertThat(health.get(path).body()).as(path).doesNotContain("discount", "G0");
+      }
       assertThat(health.isAlive()).isTrue();
       assertThat(health.metric("lanekeeper_failing")).isEqualTo(1);
       await()

@@ -18,13 +18,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Shows the message groups whose first unfinished message has waited longest. */
+/** Shows the longest waits of message groups in running workers, without the groups' names. */
 @Command(
     name = "top",
     description = {
-      "Show the message groups of running workers whose first message has waited longest.",
+      "Show the longest waits of message groups in running workers.",
       "",
-      "On a terminal, the view is refreshed until you interrupt it. Otherwise, it is printed once."
+      "Workers do not publish the names of groups; status, groups list and the console show them. On a terminal, the view is refreshed until you interrupt it. Otherwise, it is printed once."
     },
     footer = {
       "  java -jar worker.jar top",
@@ -32,6 +32,8 @@ import picocli.CommandLine.Option;
     })
 public final class TopCommand extends ProgramCommand {
   private static final String CLEAR = "\u001b[H\u001b[2J";
+  private static final String NAMES =
+      "For the names of these groups, use 'status', 'groups list' or the console.";
 
   @Mixin private OutputOptions output = new OutputOptions();
 
@@ -72,6 +74,7 @@ public final class TopCommand extends ProgramCommand {
       out.print(CLEAR);
       result.failures().forEach(out::println);
       table(result).print(out, OutputFormat.TABLE);
+      out.println(NAMES);
       out.flush();
       if (out.checkError()) {
         return ExitCode.IO.code();
@@ -86,13 +89,17 @@ public final class TopCommand extends ProgramCommand {
           "no worker responded; specify the metrics address with --url http://HOST:PORT");
     }
     table(result).print(out, output.format());
+    if (output.format() == OutputFormat.TABLE && !result.heads().isEmpty()) {
+      out.flush();
+      err().println(NAMES);
+    }
     return ExitCode.OK.code();
   }
 
   private Table table(WorkerPoller.PollResult result) {
     Table table =
         new Table(
-            "group",
+            "consumer_group",
             "topic",
             "state",
             "waited_s",
@@ -106,7 +113,7 @@ public final class TopCommand extends ProgramCommand {
         .forEach(reported -> {
           HeadOfLine.Head head = reported.head();
           table.row(
-              printable(head.messageGroup()),
+              head.consumerGroup(),
               head.topic(),
               head.state(),
               head.waited().toSeconds(),
@@ -117,13 +124,6 @@ public final class TopCommand extends ProgramCommand {
               head.deferred());
         });
     return table;
-  }
-
-  /**
-   * Replaces control characters, so that a group's name cannot inject terminal escape sequences.
-   */
-  private static String printable(String text) {
-    return text.replaceAll("\\p{Cntrl}", "?");
   }
 
   private static boolean isTerminal() {

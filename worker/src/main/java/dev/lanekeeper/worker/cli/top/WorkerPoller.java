@@ -16,7 +16,6 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /** Queries workers over HTTP for their longest-waiting groups. Thread-safe. */
 final class WorkerPoller {
@@ -48,32 +47,26 @@ final class WorkerPoller {
   record PollResult(List<ReportedHead> heads, List<String> failures) {}
 
   /**
-   * Queries each worker once. A group whose messages are held in the database appears once,
-   * although every worker reports it.
+   * Queries each worker once. All workers of a consumer group and topic report the same held and
+   * deferred groups, so those come only from the first worker that has any.
    */
   PollResult poll() throws InterruptedException {
     List<ReportedHead> heads = new ArrayList<>();
     List<String> failures = new ArrayList<>();
-    Set<List<String>> held = new HashSet<>();
+    Set<List<String>> covered = new HashSet<>();
     for (String url : urls) {
       try {
-        for (HeadOfLine.Head head : HeadOfLine.read(get(url)).heads()) {
-          if (head.isInProgress() || held.add(groupOf(head))) {
-            heads.add(new ReportedHead(url, head));
-          }
-        }
+        List<HeadOfLine.Head> reported = HeadOfLine.read(get(url)).heads();
+        reported.stream()
+            .filter(head -> head.isInProgress() || !covered.contains(consumerOf(head)))
+            .forEach(head -> heads.add(new ReportedHead(url, head)));
+        reported.stream()
+            .filter(head -> !head.isInProgress())
+            .forEach(head -> covered.add(consumerOf(head)));
       } catch (IOException | RuntimeException failure) {
         failures.add(url + " does not answer: " + reason(failure));
       }
     }
-    Set<List<String>> running =
-        heads.stream()
-            .map(ReportedHead::head)
-            .filter(HeadOfLine.Head::isInProgress)
-            .map(WorkerPoller::groupOf)
-            .collect(Collectors.toSet());
-    heads.removeIf(
-        reported -> reported.head().isOnlyDeferred() && running.contains(groupOf(reported.head())));
     heads.sort(
         Comparator.comparing((ReportedHead reported) -> reported.head().waited()).reversed());
     return new PollResult(heads, failures);
@@ -100,7 +93,7 @@ final class WorkerPoller {
     return response.body();
   }
 
-  private static List<String> groupOf(HeadOfLine.Head head) {
-    return List.of(head.topic(), head.messageGroup());
+  private static List<String> consumerOf(HeadOfLine.Head head) {
+    return List.of(head.consumerGroup(), head.topic());
   }
 }
