@@ -33,6 +33,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 class EndpointIT {
   private static final String ACTIONS = "--management.endpoint.lanekeeper.access=unrestricted";
+  private static final String PAYLOADS = "--management.endpoint.lanekeeper.show-payloads=true";
 
   @TempDir Path folder = Path.of("");
   private final HttpClient client = HttpClient.newHttpClient();
@@ -41,7 +42,7 @@ class EndpointIT {
 
   @Test
   void onlyOperatorsRepairGroupsWithSpringSecurity() throws Exception {
-    try (JavaProcess service = start(4, ACTIONS)) {
+    try (JavaProcess service = start(4, ACTIONS, PAYLOADS)) {
       assertThat(send("", request("lanekeeper")).statusCode()).isEqualTo(401);
       assertThat(send("bob", request("lanekeeper")).statusCode()).isEqualTo(200);
       assertThat(post("", "pause", Map.of("reason", "x")).statusCode()).isEqualTo(401);
@@ -54,12 +55,14 @@ class EndpointIT {
   @Tag("long")
   @ParameterizedTest
   @ValueSource(ints = {3, 4})
-  void actionsAreOffByDefault(int bootVersion) throws Exception {
+  void actionsAndPayloadsAreOffByDefault(int bootVersion) throws Exception {
     try (JavaProcess service = start(bootVersion)) {
       HttpResponse<String> refusal = post("ann", "pause", Map.of("reason", "x"));
 
       assertThat(refusal.statusCode()).isEqualTo(403);
       assertThat(refusal.body()).contains(ACTIONS.substring(2));
+      assertThat(send("ann", request("lanekeeper/local?group=c0&payload=true")).statusCode())
+          .isEqualTo(403);
       assertThat(get("ann", "lanekeeper").path("actionsAllowed").asBoolean()).isFalse();
       assertThat(query("select action from operator_action")).isEmpty();
     }

@@ -33,11 +33,12 @@ import org.springframework.jdbc.core.JdbcTemplate;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class LanekeeperEndpointIT {
   private static final String EXPOSED = "management.endpoints.web.exposure.include=lanekeeper";
+  private static final String ACTIONS = EndpointAccess.PROPERTY + "=unrestricted";
+  private static final String PAYLOADS = EndpointAccess.SHOW_PAYLOADS + "=true";
 
   @AutoClose
   private final ShopService service =
-      new ShopService(
-          ShopService.application().properties(EXPOSED, EndpointAccess.PROPERTY + "=unrestricted"));
+      new ShopService(ShopService.application().properties(EXPOSED, ACTIONS, PAYLOADS));
 
   private final LanekeeperEndpoint endpoint = service.bean(LanekeeperEndpoint.class);
 
@@ -118,6 +119,28 @@ class LanekeeperEndpointIT {
   }
 
   @Test
+  void payloadsAndErrorsAreHiddenByDefault() {
+    LanekeeperEndpoint hiding =
+        new LanekeeperEndpoint(
+            service.bean(Lanekeeper.class),
+            true,
+            EndpointAccess.showsPayloads(new StandardEnvironment()));
+    park("kim", "invalid");
+
+    assertThat(hiding.parked("points", null, "kim", null, null).getBody().toString())
+        .contains("group=kim, reason=rejected")
+        .doesNotContain("no price list");
+    assertRefused(hiding.parked("points", null, "kim", true, null), 403, PAYLOADS);
+    assertThat(
+            hiding
+                .act(SecurityContext.NONE, "points", "redrive", "x", null, "kim", null)
+                .getBody()
+                .toString())
+        .contains("done=false", PAYLOADS)
+        .doesNotContain("no price list");
+  }
+
+  @Test
   void failedRedriveReturnsItsReason() {
     park("ada", "invalid", "purchase");
 
@@ -191,7 +214,7 @@ class LanekeeperEndpointIT {
         new ShopService(
             ShopService.application()
                 .sources(Returns.class)
-                .properties(EXPOSED, EndpointAccess.PROPERTY + "=unrestricted"))) {
+                .properties(EXPOSED, ACTIONS, PAYLOADS))) {
       LanekeeperEndpoint topics = both.bean(LanekeeperEndpoint.class);
       SecurityContext nobody = SecurityContext.NONE;
       both.send("shop", "ada", "invalid");

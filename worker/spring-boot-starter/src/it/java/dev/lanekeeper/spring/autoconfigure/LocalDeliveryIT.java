@@ -139,6 +139,28 @@ class LocalDeliveryIT {
     }
   }
 
+  @Test
+  void healthHasNoErrorOfTheOutbox() {
+    JdbcTemplate jdbc = service.bean(JdbcTemplate.class);
+    Lanekeeper engine = service.bean(Lanekeeper.class);
+    service.send("mail", "kim", "letter");
+    jdbc.update(
+        "insert into outbox_failure (topic, failed_sends, last_error, failed_at)"
+            + " values ('mail', 3, 'DE02 is too large', current_timestamp)");
+    try {
+      await()
+          .atMost(TIMEOUT)
+          .until(() ->
+              new LanekeeperEndpoint(engine, false, true).overview().toString().contains("DE02"));
+
+      assertThat(outboxHealth().toString()).contains("failedSends=3").doesNotContain("DE02");
+      assertThat(new LanekeeperEndpoint(engine, false, false).overview().toString())
+          .doesNotContain("DE02");
+    } finally {
+      jdbc.update("delete from outbox where topic = 'mail'");
+    }
+  }
+
   private void awaitSent(String customer) {
     await().atMost(TIMEOUT).until(() -> unsent(customer).isEmpty());
   }

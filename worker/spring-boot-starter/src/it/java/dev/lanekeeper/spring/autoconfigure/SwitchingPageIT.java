@@ -117,7 +117,8 @@ class SwitchingPageIT {
   private static SpringApplicationBuilder withActions(SpringApplicationBuilder application) {
     return application.properties(
         "management.endpoints.web.exposure.include=lanekeeper",
-        EndpointAccess.PROPERTY + "=unrestricted");
+        EndpointAccess.PROPERTY + "=unrestricted",
+        EndpointAccess.SHOW_PAYLOADS + "=true");
   }
 
   private static Map<String, Object> act(ShopService service, String action) {

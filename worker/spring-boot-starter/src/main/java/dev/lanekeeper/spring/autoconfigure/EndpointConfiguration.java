@@ -6,6 +6,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.Environment;
 
 /** The endpoint for the actuator of Spring Boot 3 and 4. */
 @Configuration(proxyBeanMethods = false)
@@ -15,6 +16,10 @@ class EndpointConfiguration {
   @ConditionalOnAvailableEndpoint
   LanekeeperEndpoint lanekeeperEndpoint(Lanekeeper engine, ApplicationContext context) {
     EndpointExposure.warnIfOpen(context);
-    return new LanekeeperEndpoint(engine, EndpointAccess.allowsActions(context.getEnvironment()));
+    Environment environment = context.getEnvironment();
+    return new LanekeeperEndpoint(
+        engine,
+        EndpointAccess.allowsActions(environment),
+        EndpointAccess.showsPayloads(environment));
   }
 }

@@ -7,7 +7,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationContext;
 
-/** Warns if anybody who reaches the service can read parked messages. Stateless. */
+/** Warns if anybody who reaches the service can read parked groups. Stateless. */
 final class EndpointExposure {
   private static final Logger log = LoggerFactory.getLogger(EndpointExposure.class);
 
@@ -28,7 +28,7 @@ final class EndpointExposure {
         && usesServicePort(properties)
         && SECURITY_BEANS.stream().noneMatch(context::containsBean)) {
       log.warn(
-          "the actuator endpoint lanekeeper shows parked messages to anybody who reaches this service's port."
+          "the actuator endpoint lanekeeper shows parked groups to anybody who reaches this service's port."
               + " Set {}exclude=lanekeeper, move it with management.server.port, or protect it with Spring Security",
           EXPOSURE);
     }

@@ -34,14 +34,21 @@ class LanekeeperEndpoint {
   private static final int DEFAULT_LIMIT = 100;
   private static final int MAX_LIMIT = 1000;
   private static final String ANONYMOUS = "anonymous";
+  private static final String HOW_TO_SHOW = "set " + EndpointAccess.SHOW_PAYLOADS + "=true";
+  private static final String HIDDEN_PROBLEM =
+      "not every message was applied. The reason can quote a payload; to see it, " + HOW_TO_SHOW;
   private static final Map<String, Object> DONE = Map.of("done", true);
 
   private final Lanekeeper engine;
   private final boolean allowsActions;
 
-  LanekeeperEndpoint(Lanekeeper engine, boolean allowsActions) {
+  /** Whether responses may have payloads, and the errors of messages, which can quote them. */
+  private final boolean showsPayloads;
+
+  LanekeeperEndpoint(Lanekeeper engine, boolean allowsActions, boolean showsPayloads) {
     this.engine = engine;
     this.allowsActions = allowsActions;
+    this.showsPayloads = showsPayloads;
   }
 
   /** Returns the consumers and the outbox, from memory. */
@@ -49,7 +56,7 @@ class LanekeeperEndpoint {
   Map<String, Object> overview() {
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("consumers", engine.consumers().stream().map(LanekeeperEndpoint::describe).toList());
-    fields.put("outbox", OutboxReport.health(engine).details());
+    fields.put("outbox", OutboxReport.details(engine, showsPayloads));
     fields.put("actionsAllowed", allowsActions);
     return fields;
   }
@@ -63,9 +70,10 @@ class LanekeeperEndpoint {
       @Nullable Boolean payload,
       @Nullable Integer limit) {
     return respond(() -> {
-      boolean showsPayload = Boolean.TRUE.equals(payload);
+      boolean wantsPayload = Boolean.TRUE.equals(payload);
       int max = limit == null ? DEFAULT_LIMIT : limit;
-      Refusal.unless(group != null || !showsPayload, 400, "payload needs the parameter group");
+      Refusal.unless(showsPayloads || !wantsPayload, 403, "payloads are hidden; " + HOW_TO_SHOW);
+      Refusal.unless(group != null || !wantsPayload, 400, "payload needs the parameter group");
       Refusal.unless(max >= 1 && max <= MAX_LIMIT, 400, "limit has to be from 1 to " + MAX_LIMIT);
       List<Map<String, Object>> parked = new ArrayList<>();
       boolean hasMore = false;
@@ -78,7 +86,7 @@ class LanekeeperEndpoint {
         hasMore |= found.size() > max;
         for (ParkedGroupDetails details : found.stream().limit(max).toList()) {
           Map<String, Object> fields = describe(consumer, details);
-          if (showsPayload) {
+          if (wantsPayload) {
             operations.payload(details.name()).ifPresent(body -> putPayload(fields, body));
           }
           parked.add(fields);
@@ -191,7 +199,7 @@ class LanekeeperEndpoint {
     RedriveResult run(Operations topic) throws InterruptedException;
   }
 
-  private static Map<String, Object> total(List<Operations> topics, Redrive redrive)
+  private Map<String, Object> total(List<Operations> topics, Redrive redrive)
       throws InterruptedException {
     record Total(int processedMessages, Optional<String> problem) implements RedriveResult {}
 
@@ -227,23 +235,25 @@ class LanekeeperEndpoint {
     return fields;
   }
 
-  private static Map<String, Object> describe(LaneConsumer consumer, ParkedGroupDetails group) {
+  private Map<String, Object> describe(LaneConsumer consumer, ParkedGroupDetails group) {
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("topic", consumer.topic());
     fields.put("group", group.name());
     fields.put("reason", group.reason());
-    group.error().ifPresent(error -> fields.put("error", error));
+    group.error().filter(_ -> showsPayloads).ifPresent(error -> fields.put("error", error));
     fields.put("waitingSeconds", group.waitingTime().toSeconds());
     fields.put("heldMessages", group.heldMessages());
     group.eventId().ifPresent(id -> fields.put("eventId", id));
     return fields;
   }
 
-  private static Map<String, Object> describe(RedriveResult result) {
+  private Map<String, Object> describe(RedriveResult result) {
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("done", result.problem().isEmpty());
     fields.put("processedMessages", result.processedMessages());
-    result.problem().ifPresent(problem -> fields.put("problem", problem));
+    result
+        .problem()
+        .ifPresent(problem -> fields.put("problem", showsPayloads ? problem : HIDDEN_PROBLEM));
     return fields;
   }
 
