@@ -122,7 +122,7 @@ services:
     <<: *worker
     ports: ["127.0.0.1:9466:9464"]
 
-  # The web console: http://127.0.0.1:9465
+  # The web console. Its log has the link that signs you in: docker compose -f ops/compose.yaml logs console
   console:
     <<: *worker
     command: [console, "--public-url=http://127.0.0.1:9465"]

@@ -1,5 +1,7 @@
-# A read-only console for all consumer groups of one database. To open it at http://127.0.0.1:9465:
+# A read-only console for all consumer groups of one database. Forward its port, and open the link in its log:
 #   kubectl port-forward service/lanekeeper-console 9465
+#   kubectl logs deployment/lanekeeper-console | grep "sign in:"
+# To keep the token out of the log, add one to the secret, and name its file with --token-file.
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -68,7 +70,7 @@ spec:
   ports:
     - {name: http, port: 9465, targetPort: http}
 ---
-# Reading needs no login, so no pod may connect. Add an ingress rule for your authenticating proxy.
+# The console has no TLS, so no pod may connect. Add an ingress rule for your proxy.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

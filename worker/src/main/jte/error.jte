@@ -4,5 +4,5 @@
 @template.plain(layout = layout, content = @`
   <h1>${layout.title()}</h1>
   <p>${text}</p>
-  <p><a href="${layout.links().root()}">Overview</a>@if(layout.user().canSignIn() && !layout.user().mayChange()) · <a href="sign-in">Sign in</a>@endif</p>
+  <p><a href="${layout.links().root()}">Overview</a>@if(layout.user().canSignIn() && layout.user().name().isEmpty()) · <a href="sign-in">Sign in</a>@endif</p>
 `)

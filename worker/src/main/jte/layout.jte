@@ -46,7 +46,7 @@
     <input type="search" name="q" id="find" aria-label="Find a message or a group" placeholder="Group, ID or key" autocomplete="off" spellcheck="false">
     <kbd aria-hidden="true">/</kbd>
   </form>
-  @if(layout.user().mayChange())
+  @if(layout.user().name().isPresent())
     <form class="operator" method="post" action="sign-out">
       <span>${layout.user().name().get()}</span>
       @if(layout.user().canSignIn())

@@ -14,6 +14,7 @@ import dev.lanekeeper.engine.internal.operate.Payload;
 import dev.lanekeeper.engine.internal.operate.ReplaceHeadAction;
 import dev.lanekeeper.testing.ProcessingFixture;
 import dev.lanekeeper.worker.config.Login;
+import dev.lanekeeper.worker.config.Login.Grant;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AutoClose;
@@ -29,7 +30,7 @@ class ConsoleAppearanceIT {
 
   @AutoClose
   private final StuckShop shop =
-      new StuckShop(DatabaseProduct.H2, Optional.of(Login.withToken(TOKEN)));
+      new StuckShop(DatabaseProduct.H2, Optional.of(Login.withToken(TOKEN, Grant.CHANGES)));
 
   @AutoClose private Tab tab;
   private Page page;

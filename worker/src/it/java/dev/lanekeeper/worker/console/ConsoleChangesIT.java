@@ -15,6 +15,7 @@ import dev.lanekeeper.engine.internal.operate.Operator;
 import dev.lanekeeper.engine.internal.operate.SkipHeadAction;
 import dev.lanekeeper.testing.ProcessingFixture;
 import dev.lanekeeper.worker.config.Login;
+import dev.lanekeeper.worker.config.Login.Grant;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AutoClose;
@@ -33,7 +34,9 @@ class ConsoleChangesIT {
 
   @BeforeAll
   static void start() {
-    shop = new StuckShop(DatabaseProduct.H2, Optional.of(Login.withToken(TOKEN)));
+    shop =
+        new StuckShop(
+            DatabaseProduct.H2, Optional.of(Login.withToken(TOKEN, Grant.READING_AND_CHANGES)));
     shop.parkWithUnknownEffect("order-400");
   }
 
@@ -66,6 +69,20 @@ class ConsoleChangesIT {
   }
 
   @Test
+  void printedLinkSignsAReaderInWithoutAQuestion() {
+    try (Console console = shop.newConsole(Login.withToken(TOKEN, Grant.READING));
+        Tab reader = new Tab(console.url())) {
+      page = reader.page();
+      page.navigate(console.signInUrl().orElseThrow() + "#" + TOKEN);
+
+      assertThat(page).hasTitle(Pattern.compile("Overview"));
+      assertThat(page.url()).isEqualTo(console.url());
+      button("Sign out").click();
+      assertThat(page.locator("h1")).hasText("You are not signed in");
+    }
+  }
+
+  @Test
   void headOfAParkedGroupIsFoundAndCorrected() {
     tab.signIn(TOKEN);
     page.navigate(shop.url());
@@ -93,7 +110,7 @@ class ConsoleChangesIT {
         new Tab(shop.url(), new Browser.NewContextOptions().setJavaScriptEnabled(false))) {
       page = plain.page();
       page.navigate(group("order-2"));
-      page.getByText("Sign in").click();
+      assertThat(page.locator("h1")).hasText("You are not signed in");
       page.getByLabel("Your name").fill("grace");
       page.getByLabel("Token").fill(TOKEN);
       button("Sign in").click();

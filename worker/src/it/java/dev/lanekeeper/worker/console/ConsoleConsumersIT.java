@@ -7,6 +7,7 @@ import com.microsoft.playwright.Page;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.StuckOutbox;
 import dev.lanekeeper.worker.config.Login;
+import dev.lanekeeper.worker.config.Login.Grant;
 import dev.lanekeeper.worker.operate.CommandHints;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -128,7 +129,7 @@ class ConsoleConsumersIT {
             0,
             Optional.of(URI.create("http://localhost/lanes")),
             false,
-            Optional.of(Login.withToken(TOKEN))),
+            Optional.of(Login.withToken(TOKEN, Grant.CHANGES))),
         shop.fixture().database(),
         CommandHints.PLAIN,
         Optional.empty());

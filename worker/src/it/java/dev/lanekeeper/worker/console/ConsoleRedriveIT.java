@@ -14,6 +14,7 @@ import dev.lanekeeper.core.store.group.FirstSequence;
 import dev.lanekeeper.testing.ProcessingFixture;
 import dev.lanekeeper.testing.TestRequests;
 import dev.lanekeeper.worker.config.Login;
+import dev.lanekeeper.worker.config.Login.Grant;
 import dev.lanekeeper.worker.operate.CommandHints;
 import java.util.List;
 import java.util.Optional;
@@ -43,7 +44,7 @@ class ConsoleRedriveIT {
                 0,
                 Optional.empty(),
                 false,
-                Optional.of(Login.withToken(TOKEN))),
+                Optional.of(Login.withToken(TOKEN, Grant.READING_AND_CHANGES))),
             fixture.database(),
             CommandHints.PLAIN,
             Optional.of(_ -> TestRequests.localClient(fixture)));

@@ -10,6 +10,7 @@ import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.testing.ProcessingFixture;
 import dev.lanekeeper.testing.TestDatabase;
 import dev.lanekeeper.worker.config.Login;
+import dev.lanekeeper.worker.config.Login.Grant;
 import java.util.Optional;
 import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.AutoClose;
@@ -24,7 +25,9 @@ class ConsoleSelectionIT {
 
   @BeforeAll
   static void start() {
-    shop = new StuckShop(DatabaseProduct.H2, Optional.of(Login.withToken(TOKEN)));
+    shop =
+        new StuckShop(
+            DatabaseProduct.H2, Optional.of(Login.withToken(TOKEN, Grant.READING_AND_CHANGES)));
   }
 
   @Test

@@ -6,6 +6,7 @@ import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.core.store.group.GroupState;
 import dev.lanekeeper.testing.ManyRows;
 import dev.lanekeeper.worker.config.Login;
+import dev.lanekeeper.worker.config.Login.Grant;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
@@ -18,7 +19,9 @@ class RedriveAllIT {
   @Test
   void planHasEveryParkedGroup() throws Exception {
     try (StuckShop shop =
-        new StuckShop(DatabaseProduct.POSTGRESQL, Optional.of(Login.withToken(TOKEN)))) {
+        new StuckShop(
+            DatabaseProduct.POSTGRESQL,
+            Optional.of(Login.withToken(TOKEN, Grant.READING_AND_CHANGES)))) {
       new ManyRows(shop.fixture().database()).groups(200_000, GroupState.PARKED);
       FormClient client = new FormClient(shop.url());
       client.signIn(TOKEN);

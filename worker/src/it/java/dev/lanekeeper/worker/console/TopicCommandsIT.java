@@ -26,6 +26,7 @@ import dev.lanekeeper.testing.ProgramResult;
 import dev.lanekeeper.testing.StepsJar;
 import dev.lanekeeper.testing.TestDatabases;
 import dev.lanekeeper.worker.config.Login;
+import dev.lanekeeper.worker.config.Login.Grant;
 import dev.lanekeeper.worker.operate.CommandHints;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -211,7 +212,7 @@ class TopicCommandsIT {
             0,
             Optional.empty(),
             false,
-            Optional.of(Login.withToken(TOKEN)));
+            Optional.of(Login.withToken(TOKEN, Grant.READING_AND_CHANGES)));
     try (Console console = new Console(settings, database, CommandHints.PLAIN, Optional.empty())) {
       FormClient client = new FormClient(console.url());
       client.signIn(TOKEN);

@@ -35,7 +35,7 @@ import picocli.CommandLine.Option;
     description = {
       "Serve web pages that show what is stuck, why, and what to do.",
       "",
-      "The console is a process of its own. You can run it next to any number of workers, and stop it at any time. It shows all consumer groups of the database, or only the one that --group names."
+      "It prints a link that signs you in. The console is a process of its own. You can run it next to any number of workers, and stop it at any time. It shows all consumer groups of the database, or only the one that --group names."
     },
     footer = {
       "  java -jar worker.jar console",
@@ -54,8 +54,7 @@ final class ConsoleCommand extends ConsumerGroupCommand {
       names = "--http-host",
       paramLabel = "ADDRESS",
       defaultValue = "127.0.0.1",
-      description =
-          "The address on which the console listens. Everyone who reaches it can read all pages. Default: ${DEFAULT-VALUE}.")
+      description = "The address on which the console listens. Default: ${DEFAULT-VALUE}.")
   @InSection(Section.MONITORING)
   private String host = "127.0.0.1";
 
@@ -100,7 +99,7 @@ final class ConsoleCommand extends ConsumerGroupCommand {
               .orElse("--public-url has to be http://HOST... or https://HOST..."));
     }
     Optional<Login> authentication = login.login(publicUrl != null);
-    if (authentication.isEmpty()) {
+    if (authentication.filter(Login::allowsChanges).isEmpty()) {
       return run(database -> serve(database, authentication, Optional.empty()));
     }
     try (LocalHandler handler = new LocalHandler(spec, local, builtIn)) {
@@ -177,6 +176,6 @@ final class ConsoleCommand extends ConsumerGroupCommand {
         login.isTokenNew()
             ? authentication.flatMap(Login::token).map(secret -> "#" + secret).orElse("")
             : "";
-    out().println("sign in to make changes: " + url + token);
+    out().println("sign in: " + url + token);
   }
 }

@@ -22,21 +22,28 @@ public final class LoginOptions {
       names = "--allow-changes",
       fallbackValue = "true",
       description =
-          "Let operators pause, resume and repair groups in the console. They sign in at the address that the console prints when it starts. Default: off.")
+          "Let operators pause, resume and repair groups in the console. They sign in with their name. Default: off.")
   private boolean allowsChanges;
+
+  @Option(
+      names = "--open-reading",
+      fallbackValue = "true",
+      description =
+          "Let everyone who reaches the console read its pages without signing in, including errors and payloads. Default: off.")
+  private boolean opensReading;
 
   @Option(
       names = "--token-file",
       paramLabel = "FILE",
       description =
-          "The file with the token for --allow-changes, at least 16 characters. The console then does not print it. Default: a new token at each start.")
+          "The file with the token for signing in, at least 16 characters. The console then does not print it. Default: a new token at each start.")
   private @Nullable Path tokenFile;
 
   @Option(
       names = "--user-header",
       paramLabel = "NAME",
       description =
-          "The header in which a proxy with a login sends the user's name, such as X-Forwarded-User. It replaces the token for --allow-changes. The proxy must always set this header itself, and nobody else may reach the console, because the console trusts it.")
+          "The header in which a proxy with a login sends the user's name, such as X-Forwarded-User. It replaces the token. The proxy must always set this header itself, and nobody else may reach the console, because the console trusts it.")
   private @Nullable String userHeader;
 
   /**
@@ -48,25 +55,33 @@ public final class LoginOptions {
   }
 
   /**
-   * Returns how operators sign in; empty if the console is read-only.
+   * Returns how operators sign in; empty if everyone may read, and nobody may make changes.
    *
    * @throws ProgramException if the options are invalid or contradict each other
    */
   public Optional<Login> login(boolean hasPublicUrl) {
-    if (!allowsChanges) {
-      require(tokenFile == null, "--token-file needs --allow-changes");
-      require(userHeader == null, "--user-header needs --allow-changes");
+    if (opensReading && !allowsChanges) {
+      require(
+          tokenFile == null && userHeader == null,
+          "with --open-reading, nobody signs in; leave it out, or add --allow-changes");
       return Optional.empty();
     }
     if (userHeader == null) {
-      return Optional.of(Login.withToken(token()));
+      return Optional.of(Login.withToken(token(), grant()));
     }
     require(tokenFile == null, "use either --token-file or --user-header");
     require(hasPublicUrl, "--user-header needs --public-url URL, the address of the proxy");
     require(
         userHeader.matches("[A-Za-z0-9-]+"),
         "--user-header has to be the name of a header, such as X-Forwarded-User");
-    return Optional.of(Login.atProxy(userHeader));
+    return Optional.of(Login.atProxy(userHeader, grant()));
+  }
+
+  private Login.Grant grant() {
+    if (opensReading) {
+      return Login.Grant.CHANGES;
+    }
+    return allowsChanges ? Login.Grant.READING_AND_CHANGES : Login.Grant.READING;
   }
 
   private String token() {

@@ -7,11 +7,14 @@ import dev.lanekeeper.engine.internal.operate.NotPossibleException;
 import dev.lanekeeper.engine.internal.operate.request.RequestClient;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.worker.config.Login;
+import dev.lanekeeper.worker.console.RequestGuard.Role;
 import dev.lanekeeper.worker.operate.CommandHints;
 import io.javalin.Javalin;
 import io.javalin.config.JavalinConfig;
 import io.javalin.http.Context;
+import io.javalin.http.HandlerType;
 import io.javalin.http.HttpResponseException;
+import io.javalin.http.UnauthorizedResponse;
 import io.javalin.util.JavalinBindException;
 import java.net.URI;
 import java.util.LinkedHashSet;
@@ -32,6 +35,7 @@ public final class Console implements AutoCloseable {
   private final RequestGuard guard;
   private final Assets assets = new Assets();
   private final Renderer renderer;
+  private final Optional<SignInPage> signIn;
   private final Router router;
   private final ExecutorService queries = Executors.newFixedThreadPool(2, Console::queryThread);
 
@@ -59,6 +63,11 @@ public final class Console implements AutoCloseable {
     UserSessions userSessions = new UserSessions(settings.login());
     this.guard = new RequestGuard(settings, userSessions);
     this.renderer = new Renderer(settings, assets, userSessions);
+    this.signIn =
+        settings
+            .login()
+            .flatMap(Login::token)
+            .map(token -> new SignInPage(renderer, token, settings.allowsChanges()));
     VisibleConsumers consumers = new VisibleConsumers(settings, database.reading(), quickQueries);
     this.router =
         new Router(
@@ -117,17 +126,16 @@ public final class Console implements AutoCloseable {
     config.jetty.modifyHttpConfiguration(http -> http.setSendServerVersion(false));
     config.jetty.modifyServletContextHandler(context -> UserSessions.protect(context, settings));
     config.routes.before(guard::check);
+    config.routes.beforeMatched(guard::authorize);
     // A reverse proxy may keep or strip the path prefix of the public URL, so serve both forms.
     Set<String> prefixes = new LinkedHashSet<>();
 
     settings.publicUrl().ifPresent(url -> prefixes.add(url.getPath().replaceFirst("/+$", "")));
     prefixes.add("");
-    Optional<SignInPage> signIn =
-        settings.login().flatMap(Login::token).map(token -> new SignInPage(renderer, token));
     for (String prefix : prefixes) {
       // The liveness probe ignores the database, because a restart of the console would not help.
-      config.routes.get(prefix + "/livez", request -> request.result("ok\n"));
-      config.routes.get(prefix + "/assets-{file}", assets::serve);
+      config.routes.get(prefix + "/livez", request -> request.result("ok\n"), Role.ANYONE);
+      config.routes.get(prefix + "/assets-{file}", assets::serve, Role.ANYONE);
       router.add(config.routes, prefix, signIn);
     }
     config.routes.exception(HttpResponseException.class, this::refuse);
@@ -152,6 +160,12 @@ public final class Console implements AutoCloseable {
   }
 
   private void refuse(HttpResponseException refusal, Context request) {
+    if (refusal instanceof UnauthorizedResponse
+        && request.method().equals(HandlerType.GET)
+        && signIn.isPresent()) {
+      signIn.get().showInsteadOfPage(request);
+      return;
+    }
     if (SignInPage.isAttempt(request)) {
       SignInPage.logRefusal(request, refusal);
     }

@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param port the port, or 0 for any free one
  * @param publicUrl the URL at which a proxy serves the console
  * @param hidesBodies whether message payloads, handler results and HTTP response bodies are hidden
- * @param login how operators authenticate; empty if the console is read-only
+ * @param login how operators authenticate; empty if everyone may read, and nobody may make changes
  */
 public record ConsoleSettings(
     String consumerGroup,
@@ -22,4 +22,9 @@ public record ConsoleSettings(
     int port,
     Optional<URI> publicUrl,
     boolean hidesBodies,
-    Optional<Login> login) {}
+    Optional<Login> login) {
+
+  boolean allowsChanges() {
+    return login.filter(Login::allowsChanges).isPresent();
+  }
+}

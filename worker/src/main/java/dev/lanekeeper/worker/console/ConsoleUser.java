@@ -7,16 +7,22 @@ import java.util.Optional;
  * The user who views a page. Immutable.
  *
  * @param canSignIn whether the console offers sign-in with a token
- * @param name the operator's name; empty for a user who may only read
+ * @param allowsChanges whether signed-in users may make changes
+ * @param name the operator's name, which can be blank in a console that only reads; empty unless
+ *     the user is signed in
  * @param page the URL of the page, to which its forms redirect after submission
  * @param formResult the result of the form that the user submitted last
  */
 public record ConsoleUser(
-    boolean canSignIn, Optional<String> name, String page, Optional<FormResult> formResult) {
+    boolean canSignIn,
+    boolean allowsChanges,
+    Optional<String> name,
+    String page,
+    Optional<FormResult> formResult) {
 
   /** Returns whether the user may make changes, and therefore sees the forms. */
   public boolean mayChange() {
-    return name.isPresent();
+    return allowsChanges && name.isPresent();
   }
 
   /** Returns the confirmation text if the last submitted form succeeded. */

@@ -5,6 +5,7 @@ import io.javalin.http.Context;
 import io.javalin.http.ForbiddenResponse;
 import io.javalin.http.HandlerType;
 import io.javalin.http.UnauthorizedResponse;
+import io.javalin.security.RouteRole;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
@@ -26,6 +27,11 @@ final class RequestGuard {
   private static final Pattern IP_ADDRESS =
       Pattern.compile("[0-9.]+|[0-9a-fA-F:.]*:[0-9a-fA-F:.]*");
 
+  /** Marks the routes that show nothing from the database, and therefore need no sign-in. */
+  enum Role implements RouteRole {
+    ANYONE
+  }
+
   private final boolean isLocal;
   private final boolean isForwardedToLoopback;
   private final Optional<URI> publicUrl;
@@ -42,8 +48,8 @@ final class RequestGuard {
   }
 
   /**
-   * Rejects unauthorized requests other than GET and HEAD. A console that operators open at a
-   * loopback address also rejects unknown {@code Host} headers, to prevent DNS rebinding.
+   * Rejects the forms of other sites. A console that operators open at a loopback address also
+   * rejects unknown {@code Host} headers, to prevent DNS rebinding.
    */
   void check(Context request) {
     request
@@ -59,7 +65,29 @@ final class RequestGuard {
               + ". If a proxy serves it, give that address as --public-url URL, and let the proxy pass on the Host header");
     }
     if (!SAFE_METHODS.contains(request.method())) {
-      checkChange(request);
+      checkOrigin(request);
+    }
+  }
+
+  /**
+   * Rejects a request that needs a sign-in and has none, and a change in a console that only reads.
+   * Call this after the request has been matched with its route.
+   */
+  void authorize(Context request) {
+    if (request.routeRoles().contains(Role.ANYONE)) {
+      return;
+    }
+    boolean isChange = !SAFE_METHODS.contains(request.method());
+    if (isChange && login.filter(Login::allowsChanges).isEmpty()) {
+      throw new ForbiddenResponse("This console only reads. Start it with --allow-changes.");
+    }
+    boolean needsSignIn = isChange || login.filter(Login::guardsReading).isPresent();
+    if (needsSignIn && userSessions.operator(request).isEmpty()) {
+      throw new UnauthorizedResponse(
+          login
+              .flatMap(Login::userHeader)
+              .map(header -> "The proxy did not send your name in " + header + ".")
+              .orElse("You are not signed in, or not any more. Nothing was changed."));
     }
   }
 
@@ -71,10 +99,7 @@ final class RequestGuard {
     return !isForwardedToLoopback || IP_ADDRESS.matcher(host).matches() || isLoopback(host);
   }
 
-  private void checkChange(Context request) {
-    if (login.isEmpty()) {
-      throw new ForbiddenResponse("This console only reads. Start it with --allow-changes.");
-    }
+  private void checkOrigin(Context request) {
     String origin = Optional.ofNullable(request.header("Origin")).orElse("");
     if (!isOwnOrigin(origin, request)) {
       throw new ForbiddenResponse(
@@ -82,13 +107,6 @@ final class RequestGuard {
               + (origin.isEmpty() ? "an unknown page" : origin)
               + ", which is not this console. If a proxy serves the console there, start it with"
               + " --public-url URL.");
-    }
-    if (userSessions.operator(request).isEmpty() && !SignInPage.isAttempt(request)) {
-      throw new UnauthorizedResponse(
-          login
-              .flatMap(Login::userHeader)
-              .map(header -> "The proxy did not send your name in " + header + ".")
-              .orElse("You are not signed in, or not any more. Nothing was changed."));
     }
   }
 

@@ -1,6 +1,7 @@
 package dev.lanekeeper.worker.console;
 
 import dev.lanekeeper.engine.internal.operate.ConsumerStatus;
+import dev.lanekeeper.worker.console.RequestGuard.Role;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import io.javalin.http.Handler;
@@ -57,15 +58,16 @@ final class Router implements AutoCloseable {
     String scoped = prefix + "/consumers/{consumer}";
     Handler select = request -> request.attribute(CONSUMER, request.pathParam(CONSUMER));
     server.before(scoped, select);
+    server.before(scoped, Router::addTrailingSlash);
     server.before(scoped + "/{route}", select);
     server.get(prefix + "/", this::showStart);
     server.get(prefix + "/all", this::showAll);
-    server.get(scoped, this::showOverview);
+    server.get(scoped, request -> dispatch(request, ""));
     for (String base : List.of(scoped, prefix)) {
       signIn.ifPresent(page -> {
-        server.get(base + "/" + SignInPage.ROUTE, page::show);
-        server.post(base + "/" + SignInPage.ROUTE, page::signIn);
-        server.post(base + "/sign-out", page::signOut);
+        server.get(base + "/" + SignInPage.ROUTE, page::show, Role.ANYONE);
+        server.post(base + "/" + SignInPage.ROUTE, page::signIn, Role.ANYONE);
+        server.post(base + "/sign-out", page::signOut, Role.ANYONE);
       });
       server.get(base + "/find", this::showSearch);
       server.get(base + "/{route}", request -> showPage(request, request.pathParam("route")));
@@ -94,12 +96,13 @@ final class Router implements AutoCloseable {
         Map.of("statuses", statuses, "outbox", consumers.outbox(), "labels", labels));
   }
 
-  private void showOverview(Context request) throws Exception {
-    if (request.path().endsWith("/")) {
-      dispatch(request, "");
-    } else {
-      // Add the trailing slash, which the page's relative links need.
+  /**
+   * Adds the slash that the relative links of an overview need, as does the form for signing in.
+   */
+  private static void addTrailingSlash(Context request) {
+    if (!request.path().endsWith("/")) {
       redirect(request, "../" + Links.consumerPath(request.pathParam(CONSUMER)));
+      request.skipRemainingHandlers();
     }
   }
 

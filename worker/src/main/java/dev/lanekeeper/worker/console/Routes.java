@@ -38,7 +38,7 @@ final class Routes implements AutoCloseable {
         commands,
         settings.hidesBodies(),
         new OverviewPage(pages, database.reading(), queries, consumers));
-    if (settings.login().isPresent()) {
+    if (settings.allowsChanges()) {
       addChanges(database.jdbi(), commands);
     }
     RedrivePlans plans = new RedrivePlans();

@@ -22,6 +22,8 @@ final class SignInPage {
   static final String ROUTE = "sign-in";
   static final int ATTEMPTS_PER_MINUTE = 20;
 
+  private static final String TITLE = "Sign in";
+
   /**
    * The maximum length of an operator's name. The name is stored with each operator action, in a
    * column of 255 characters.
@@ -31,6 +33,7 @@ final class SignInPage {
   private final Renderer renderer;
   private final UserSessions userSessions;
   private final byte[] token;
+  private final boolean needsName;
   private final RateLimiter attempts =
       RateLimiter.of(
           ROUTE,
@@ -40,14 +43,24 @@ final class SignInPage {
               .timeoutDuration(Duration.ZERO)
               .build());
 
-  SignInPage(Renderer renderer, String token) {
+  /**
+   * @param needsName whether operators must give their name, which is recorded with their changes
+   */
+  SignInPage(Renderer renderer, String token, boolean needsName) {
     this.renderer = renderer;
     this.userSessions = renderer.userSessions();
     this.token = token.getBytes(UTF_8);
+    this.needsName = needsName;
   }
 
   void show(Context request) {
-    show(request, Links.page(request.queryParam("page")), "", "");
+    show(request, TITLE, Links.page(request.queryParam("page")), "", "");
+  }
+
+  /** Answers the request for a page with the form, which leads back to that page. */
+  void showInsteadOfPage(Context request) {
+    request.status(HttpStatus.UNAUTHORIZED);
+    show(request, "You are not signed in", Links.page(Links.currentPage(request)), "", "");
   }
 
   void signIn(Context request) {
@@ -58,11 +71,14 @@ final class SignInPage {
     } catch (NotPossibleException refusal) {
       logRefusal(request, refusal);
       request.status(HttpStatus.FORBIDDEN);
-      show(request, Links.page(form.text("page")), name, refusal.getMessage());
+      show(request, TITLE, Links.page(form.text("page")), name, refusal.getMessage());
       return;
     }
     userSessions.signIn(request, name);
-    log.info("{} has signed in from {}", BodyText.escape(name), request.ip());
+    log.info(
+        "{} has signed in from {}",
+        name.isEmpty() ? "a reader" : BodyText.escape(name),
+        request.ip());
     FormHandlers.redirectBack(request);
   }
 
@@ -90,19 +106,19 @@ final class SignInPage {
     }
     if (!MessageDigest.isEqual(token, given.strip().getBytes(UTF_8))) {
       throw new NotPossibleException(
-          "This is not the token. Open the address that the console printed when it started.");
+          "This is not the token. Open the link that the console printed when it started.");
     }
-    if (name.isEmpty() || name.length() > MAX_NAME_LENGTH) {
+    if ((needsName && name.isEmpty()) || name.length() > MAX_NAME_LENGTH) {
       throw new NotPossibleException(
           "Enter your name, with " + MAX_NAME_LENGTH + " characters at most.");
     }
   }
 
-  private void show(Context request, String page, String name, String problem) {
+  private void show(Context request, String title, String page, String name, String problem) {
     renderer.show(
         request,
         "sign-in",
-        renderer.layout(request, "Sign in"),
-        Map.of("page", page, "name", name, "problem", problem));
+        renderer.layout(request, title),
+        Map.of("page", page, "name", name, "needsName", needsName, "problem", problem));
   }
 }

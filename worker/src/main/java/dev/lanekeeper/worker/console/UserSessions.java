@@ -35,14 +35,15 @@ final class UserSessions {
     sessions.setSessionCookie(
         "lanekeeper-"
             + Integer.toHexString((settings.consumerGroup() + settings.port()).hashCode()));
-    sessions.setSameSite(HttpCookie.SameSite.STRICT);
+    // A link in an alert must open its page. Forms of other sites still get no cookie.
+    sessions.setSameSite(HttpCookie.SameSite.LAX);
     sessions.setHttpOnly(true);
     sessions.setSecureCookies(
         settings.publicUrl().filter(url -> "https".equalsIgnoreCase(url.getScheme())).isPresent());
     sessions.setMaxInactiveInterval((int) SESSION_TIMEOUT.toSeconds());
   }
 
-  /** Returns the operator's name; empty if the user may only read. */
+  /** Returns the operator's name; empty unless the user is signed in. */
   Optional<String> operator(Context request) {
     return login.flatMap(method ->
         method.userHeader().isPresent()
@@ -61,6 +62,7 @@ final class UserSessions {
   ConsoleUser of(Context request) {
     return new ConsoleUser(
         login.filter(method -> method.token().isPresent()).isPresent(),
+        login.filter(Login::allowsChanges).isPresent(),
         operator(request),
         Links.currentPage(request).startsWith("banner?")
             ? Links.page(request.queryParam("page"))

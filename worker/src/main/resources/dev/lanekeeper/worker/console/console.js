@@ -93,14 +93,22 @@
   });
   document.addEventListener('htmx:afterSwap', () => mark(current));
 
-  // The address that the console prints has the token behind the #, where no server sees it.
-  const token = one('#token');
-  if (token && location.hash.length > 1) {
-    token.value = location.hash.slice(1);
-    token.closest('label').hidden = true;
-    one('#token-help').hidden = true;
-    history.replaceState(null, '', location.pathname + location.search);
-  }
+  // The link that the console prints has the token behind the #, where no server sees it.
+  const takeToken = () => {
+    const token = one('#token');
+    if (token && location.hash.length > 1) {
+      token.value = location.hash.slice(1);
+      token.closest('label').hidden = true;
+      one('#token-help').hidden = true;
+      history.replaceState(null, '', location.pathname + location.search);
+      // A console that allows changes also needs the operator's name.
+      if (token.form.checkValidity()) {
+        token.form.submit();
+      }
+    }
+  };
+  takeToken();
+  addEventListener('hashchange', takeToken);
 
   const rows = () => [...document.querySelectorAll('.rows tbody tr')];
   const place = () => rows().findIndex((row) => row.classList.contains('current'));

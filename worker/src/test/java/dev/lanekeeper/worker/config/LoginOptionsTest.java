@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.worker.config.Login.Grant;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -18,8 +19,19 @@ class LoginOptionsTest {
   @TempDir Path folder = Path.of("");
 
   @Test
-  void consoleIsReadOnlyByDefault() {
-    assertThat(parse().login(true)).isEmpty();
+  void readingNeedsASignInUnlessItIsOpened() {
+    assertThat(parse().login(false).map(Login::grant)).contains(Grant.READING);
+    assertThat(parse("--allow-changes").login(false).map(Login::grant))
+        .contains(Grant.READING_AND_CHANGES);
+    assertThat(parse("--allow-changes", "--open-reading").login(false).map(Login::grant))
+        .contains(Grant.CHANGES);
+    assertThat(parse("--open-reading").login(false)).isEmpty();
+  }
+
+  @Test
+  void proxySignsReadersIn() {
+    assertThat(parse("--user-header=X-User").login(true))
+        .contains(Login.atProxy("X-User", Grant.READING));
   }
 
   @Test
@@ -34,9 +46,10 @@ class LoginOptionsTest {
   @Test
   void tokenIsReadFromAFileAndMustBeLongEnough() throws Exception {
     Path file = Files.writeString(folder.resolve("token"), "correct-horse-battery\n");
-    LoginOptions options = parse("--allow-changes", "--token-file=" + file);
+    LoginOptions options = parse("--token-file=" + file);
     assertThat(options.isTokenNew()).isFalse();
-    assertThat(options.login(false)).contains(Login.withToken("correct-horse-battery"));
+    assertThat(options.login(false))
+        .contains(Login.withToken("correct-horse-battery", Grant.READING));
 
     Files.writeString(file, "hunter2");
     assertThatThrownBy(() -> options.login(false))
@@ -47,8 +60,8 @@ class LoginOptionsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "--token-file=t, true, --token-file needs --allow-changes",
-    "--user-header=X-User, true, --user-header needs --allow-changes",
+    "--open-reading --token-file=t, true, nobody signs in",
+    "--open-reading --user-header=X-User, true, nobody signs in",
     "--allow-changes --user-header=X-User, false, --user-header needs --public-url",
     "--allow-changes --user-header=X-User --token-file=t, true, use either",
     "--allow-changes --user-header=X:User, true, has to be the name of a header",

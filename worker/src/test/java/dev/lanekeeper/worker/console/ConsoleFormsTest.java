@@ -1,15 +1,13 @@
 package dev.lanekeeper.worker.console;
 
-import static dev.lanekeeper.testing.ProcessingFixture.CONSUMER_GROUP;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
-import dev.lanekeeper.testing.TestRequests;
 import dev.lanekeeper.worker.config.Login;
-import dev.lanekeeper.worker.operate.CommandHints;
+import dev.lanekeeper.worker.config.Login.Grant;
 import java.net.URI;
 import java.net.http.HttpResponse;
 import java.util.List;
@@ -41,7 +39,9 @@ class ConsoleFormsTest {
   /** Opens a new console, so that tests share no sessions or sign-in attempts. */
   @BeforeEach
   void open() {
-    console = console(Optional.empty(), Optional.of(Login.withToken(TOKEN)));
+    console =
+        shop.newConsole(
+            Optional.empty(), Optional.of(Login.withToken(TOKEN, Grant.READING_AND_CHANGES)));
     client = new FormClient(console.url());
   }
 
@@ -57,7 +57,7 @@ class ConsoleFormsTest {
     assertThat(signedIn.headers().firstValue("Set-Cookie"))
         .get()
         .asString()
-        .contains("HttpOnly", "SameSite=Strict");
+        .contains("HttpOnly", "SameSite=Lax");
 
     HttpResponse<String> paused = client.send("pause-group", pause("order-6"));
     assertThat(paused.statusCode()).isEqualTo(303);
@@ -143,10 +143,11 @@ class ConsoleFormsTest {
   }
 
   @Test
-  void consoleIsReadOnlyByDefault() throws Exception {
-    try (Console readOnly = console(Optional.empty(), Optional.empty())) {
+  void consoleWithoutASignInOnlyReads() throws Exception {
+    try (Console readOnly = shop.newConsole(Optional.empty(), Optional.empty())) {
       assertRefused(
-          client.send(readOnly.url() + "pause-group", PAUSE, "http://127.0.0.1"),
+          client.send(
+              readOnly.url() + "pause-group", PAUSE, new FormClient(readOnly.url()).origin()),
           403,
           "--allow-changes");
       assertThat(client.get(readOnly.url())).doesNotContain("Sign in", "<form method=\"post\"");
@@ -156,7 +157,9 @@ class ConsoleFormsTest {
   @Test
   void proxyHeaderIdentifiesTheOperator() throws Exception {
     String header = "X-Forwarded-User";
-    try (Console console = console(Optional.of(PROXY), Optional.of(Login.atProxy(header)))) {
+    try (Console console =
+        shop.newConsole(
+            Optional.of(PROXY), Optional.of(Login.atProxy(header, Grant.READING_AND_CHANGES)))) {
       String url = console.url() + "pause-group";
       assertRefused(client.send(url, PAUSE, "https://ops.example"), 401, "did not send your name");
       String local = console.url().replaceFirst("/$", "");
@@ -167,14 +170,6 @@ class ConsoleFormsTest {
       assertThat(console.signInUrl()).isEmpty();
     }
     assertThat(shop.fixture().query("select author from operator_action")).contains("lin");
-  }
-
-  private Console console(Optional<URI> publicUrl, Optional<Login> login) {
-    return new Console(
-        new ConsoleSettings(CONSUMER_GROUP, false, "127.0.0.1", 0, publicUrl, false, login),
-        shop.fixture().database(),
-        CommandHints.PLAIN,
-        login.map(_ -> _ -> TestRequests.localClient(shop.fixture())));
   }
 
   private static void assertRefused(

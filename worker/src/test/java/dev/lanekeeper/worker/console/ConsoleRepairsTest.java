@@ -24,6 +24,7 @@ import dev.lanekeeper.testing.ProcessingFixture;
 import dev.lanekeeper.testing.StepsJar;
 import dev.lanekeeper.testing.TestRequests;
 import dev.lanekeeper.worker.config.Login;
+import dev.lanekeeper.worker.config.Login.Grant;
 import dev.lanekeeper.worker.operate.CommandHints;
 import dev.lanekeeper.worker.operate.GroupReport;
 import dev.lanekeeper.worker.operate.HistoryReport;
@@ -226,7 +227,7 @@ class ConsoleRepairsTest {
                 0,
                 Optional.empty(),
                 hidesBodies,
-                Optional.of(Login.withToken(TOKEN))),
+                Optional.of(Login.withToken(TOKEN, Grant.READING_AND_CHANGES))),
             fixture.database(),
             CommandHints.PLAIN,
             Optional.of(_ -> TestRequests.localClient(fixture)));

@@ -14,6 +14,7 @@ import dev.lanekeeper.testing.InProcessCommands;
 import dev.lanekeeper.testing.ProcessingFixture;
 import dev.lanekeeper.testing.RequestWorker;
 import dev.lanekeeper.worker.config.Login;
+import dev.lanekeeper.worker.config.Login.Grant;
 import dev.lanekeeper.worker.operate.CommandHints;
 import java.time.Duration;
 import java.util.List;
@@ -131,7 +132,7 @@ class ConsoleRequestsTest {
             0,
             Optional.empty(),
             false,
-            Optional.of(Login.withToken(TOKEN))),
+            Optional.of(Login.withToken(TOKEN, Grant.READING_AND_CHANGES))),
         fixture.database(),
         CommandHints.PLAIN,
         Optional.of(_ -> client));

@@ -34,10 +34,21 @@ public final class FormClient {
 
   /** Returns the body of a page. */
   public String get(String path) throws IOException, InterruptedException {
-    URI page = URI.create(url).resolve(path);
-    return client
-        .send(HttpRequest.newBuilder(page).build(), HttpResponse.BodyHandlers.ofString())
-        .body();
+    return request(path).body();
+  }
+
+  /**
+   * Requests a page.
+   *
+   * @param headers alternating names and values
+   */
+  HttpResponse<String> request(String path, String... headers)
+      throws IOException, InterruptedException {
+    HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url).resolve(path));
+    if (headers.length > 0) {
+      request.headers(headers);
+    }
+    return client.send(request.build(), HttpResponse.BodyHandlers.ofString());
   }
 
   /** Posts a form with the console's own origin. */

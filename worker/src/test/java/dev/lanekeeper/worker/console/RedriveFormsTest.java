@@ -7,6 +7,7 @@ import dev.lanekeeper.api.RejectedMessageException;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.testing.EachDatabase;
 import dev.lanekeeper.worker.config.Login;
+import dev.lanekeeper.worker.config.Login.Grant;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -29,7 +30,7 @@ class RedriveFormsTest {
   private final FormClient client;
 
   RedriveFormsTest(DatabaseProduct product) {
-    shop = new StuckShop(product, Optional.of(Login.withToken(TOKEN)));
+    shop = new StuckShop(product, Optional.of(Login.withToken(TOKEN, Grant.READING_AND_CHANGES)));
     client = new FormClient(shop.url());
   }
 

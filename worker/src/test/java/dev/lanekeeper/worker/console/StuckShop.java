@@ -26,6 +26,7 @@ import dev.lanekeeper.testing.ProcessingFixture;
 import dev.lanekeeper.testing.TestRequests;
 import dev.lanekeeper.worker.config.Login;
 import dev.lanekeeper.worker.operate.CommandHints;
+import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -38,7 +39,7 @@ final class StuckShop implements AutoCloseable {
   private final ProcessingFixture fixture;
   private final Console console;
 
-  /** Creates the fixture with a read-only console. */
+  /** Creates the fixture with a read-only console that needs no sign-in. */
   StuckShop(DatabaseProduct product) {
     this(product, Optional.empty());
   }
@@ -61,13 +62,20 @@ final class StuckShop implements AutoCloseable {
     groups.execute(key("order-1"), StateAction.PAUSE, ada);
     addWorker(CONSUMER_GROUP);
     DeferredRows.add(fixture, sequenced("busy", 1), sequenced("busy", 2));
-    console =
-        new Console(
-            new ConsoleSettings(
-                CONSUMER_GROUP, false, "127.0.0.1", 0, Optional.empty(), false, login),
-            fixture.database(),
-            CommandHints.PLAIN,
-            login.map(_ -> _ -> TestRequests.localClient(fixture)));
+    console = newConsole(Optional.empty(), login);
+  }
+
+  /** Opens another console on the same database, which the caller closes. */
+  Console newConsole(Login login) {
+    return newConsole(Optional.empty(), Optional.of(login));
+  }
+
+  Console newConsole(Optional<URI> publicUrl, Optional<Login> login) {
+    return new Console(
+        new ConsoleSettings(CONSUMER_GROUP, false, "127.0.0.1", 0, publicUrl, false, login),
+        fixture.database(),
+        CommandHints.PLAIN,
+        login.filter(Login::allowsChanges).map(_ -> _ -> TestRequests.localClient(fixture)));
   }
 
   /** Adds a healthy worker, whose heartbeat stays recent during the test. */

@@ -12,6 +12,7 @@ import dev.lanekeeper.testing.DockerImages;
 import dev.lanekeeper.testing.Jars;
 import dev.lanekeeper.testing.JavaProcess;
 import dev.lanekeeper.testing.TestLedger;
+import dev.lanekeeper.worker.console.FormClient;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.file.Files;
@@ -93,7 +94,10 @@ class ComposeIT {
                 .lines())
         .containsExactlyInAnyOrderElementsOf(
             ledger.balances().entrySet().stream().map(Object::toString).toList());
-    assertThat(get(9465, "/")).contains("ledger-worker");
+    FormClient console = new FormClient("http://127.0.0.1:9465/");
+    assertThat(console.get("")).doesNotContain("ledger-worker");
+    console.signIn(compose("logs", "console").replaceFirst("(?s).*sign-in#(\\S+).*", "$1"));
+    assertThat(console.get("")).contains("ledger-worker");
   }
 
   private static void awaitInPrometheus(String condition) {

@@ -114,10 +114,12 @@ class HeadlineIT {
           .untilAsserted(() -> {
             assertThat(shopWorker.stderr()).contains("receiving:");
             assertThat(billingWorker.stderr()).contains("receiving:");
-            assertThat(console.stdout()).as(console.stderr()).endsWith("/\n");
+            assertThat(console.stdout()).as(console.stderr()).containsPattern("sign in: .+\n");
           });
-      String url = console.stdout().replace("console:", "").strip();
-      page.navigate(url);
+      String link = console.stdout().replaceFirst("(?s).*sign in: ", "").strip();
+      String url = link.replaceFirst("sign-in#.*", "");
+      page.navigate(link);
+      page.waitForURL(url);
       expect(shop, HEALTHY);
 
       groupWaitsBriefly();
