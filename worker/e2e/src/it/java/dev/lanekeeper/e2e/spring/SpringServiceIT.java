@@ -190,6 +190,7 @@ class SpringServiceIT {
                 "report.url=" + reportUrl,
                 "management.endpoints.web.exposure.include=lanekeeper",
                 "management.endpoint.lanekeeper.access=unrestricted",
+                "management.endpoint.lanekeeper.show-payloads=true",
                 "lanekeeper.invisible-time=10s",
                 "lanekeeper.relay-lease=5s"));
     properties.addAll(List.of(more));
