@@ -10,6 +10,7 @@ import dev.lanekeeper.api.internal.EventIds;
 import dev.lanekeeper.common.broker.Names;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.common.jdbc.SqlDatabase;
+import dev.lanekeeper.common.jdbc.SynchronousCommit;
 import dev.lanekeeper.common.send.MessageLimits;
 import dev.lanekeeper.common.tracing.TraceContext;
 import io.opentelemetry.context.Context;
@@ -19,11 +20,14 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Writes outbox rows on the caller's connection, whose settings it does not change. Thread-safe.
+ * Writes outbox rows on the caller's connection, whose session it does not change. On PostgreSQL,
+ * it makes that transaction's commit durable: otherwise the relay could send an event whose
+ * transaction a crash then undoes. Thread-safe.
  */
 public final class JdbcOutbox implements Outbox {
   private static final String BEGIN_GROUP =
@@ -37,7 +41,7 @@ public final class JdbcOutbox implements Outbox {
 
   private static final String LOCK_GROUP =
       """
-      select last_sequence
+      select last_sequence%s
         from outbox_group
        where topic = ?
          and message_group = ?
@@ -96,7 +100,11 @@ public final class JdbcOutbox implements Outbox {
     this.findsByDigest = database.product() == DatabaseProduct.MARIADB;
     this.find = database.translate(findsByDigest ? FIND_BY_DIGEST : FIND);
     this.beginGroup = database.translate(BEGIN_GROUP);
-    this.lockGroup = database.translate(LOCK_GROUP);
+    String durableCommit =
+        database.product() == DatabaseProduct.POSTGRESQL
+            ? ", " + SynchronousCommit.turnOn(true)
+            : "";
+    this.lockGroup = database.translate(String.format(Locale.ROOT, LOCK_GROUP, durableCommit));
     this.insert = database.translate(INSERT);
     this.advanceGroup = database.translate(ADVANCE_GROUP);
     this.wakeRelay = wakeRelay;

@@ -40,6 +40,7 @@ final class PostgresSessionSetup implements SessionSetup {
           "lock_timeout",
           "statement_timeout",
           "idle_in_transaction_session_timeout",
+          "synchronous_commit",
           "timezone",
           "search_path");
 
@@ -116,6 +117,7 @@ final class PostgresSessionSetup implements SessionSetup {
         set
             + "idle_in_transaction_session_timeout = "
             + settings.idleInTransactionTimeout().toMillis());
+    sql.add("select " + SynchronousCommit.turnOn(local));
     settings.timeZone().id().ifPresent(id -> sql.add(set + "timezone = '" + zone(id) + "'"));
     settings
         .schema()

@@ -233,7 +233,7 @@ class DoctorIT {
     report.assertFinding("ok", "clock", "within 2 s");
     report.assertFinding("ok", "connections", "19 for 16");
     // The test PostgreSQL trades durability for speed, which causes a warning.
-    report.assertFinding("warning", "durability", "synchronous_commit", "alter system set");
+    report.assertFinding("warning", "durability", "fsync", "alter system set");
     report.assertFinding("note", "start offset", "nothing of topic 'doctor'", "resetOffsetByTime");
 
     assertThat(DoctorReport.of("--migrate", "--db", url, "--endpoints", broker.endpoints()).text())

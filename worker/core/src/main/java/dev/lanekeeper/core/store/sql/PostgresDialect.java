@@ -347,7 +347,7 @@ final class PostgresDialect implements Dialect {
 
   @Override
   public List<Problem> durabilityProblems(Handle handle) {
-    List<String> off = settings(handle, "off", "fsync", "synchronous_commit", "full_page_writes");
+    List<String> off = settings(handle, "off", "fsync", "full_page_writes");
     return off.isEmpty()
         ? List.of()
         : List.of(

@@ -24,6 +24,7 @@ class PoolerCheckIT {
       """
       select concat_ws(' ', current_setting('lock_timeout'), current_setting('statement_timeout'),
                        current_setting('idle_in_transaction_session_timeout'),
+                       current_setting('synchronous_commit'),
                        current_setting('transaction_isolation'), extract(timezone_hour from now()))
       """;
 
@@ -80,9 +81,9 @@ class PoolerCheckIT {
     try (PgBouncer pooler = PgBouncer.start(folder, url, "transaction", 1);
         Handle application = pooler.application().open()) {
       application.execute(
-          "set statement_timeout = '7s'; set default_transaction_isolation = serializable");
+          "set statement_timeout = '7s'; set synchronous_commit = off; set default_transaction_isolation = serializable");
       String before = settings(application);
-      String own = "5s 30s 1min read committed 8";
+      String own = "5s 30s 1min on read committed 8";
       try (Database database =
               Database.open(
                   TestDatabases.withOptions(pooler.url(), "--session-time-zone", "+08:00"));
@@ -90,7 +91,7 @@ class PoolerCheckIT {
         assertThat(settings(handle)).isEqualTo(own);
         assertThatThrownBy(() -> handle.execute("select 1 / 0")).hasMessageContaining("zero");
         assertThat(handle.inTransaction(PoolerCheckIT::settings)).isEqualTo(own);
-        assertThat(settings(application)).isEqualTo(before).contains("7s", "serializable");
+        assertThat(settings(application)).isEqualTo(before).contains("7s", "off", "serializable");
 
         settings(handle.begin().savepoint("first"));
         assertThat(settings(handle.rollbackToSavepoint("first"))).isEqualTo(own);
