@@ -208,7 +208,10 @@ public interface Lanekeeper extends AutoCloseable {
     /** Sets the thread-safe handler. Operators see it under the name {@code application}. */
     ConsumerBuilder handler(MessageHandler handler);
 
-    /** Sets the thread-safe handler, and the name that operators see. */
+    /**
+     * Sets the thread-safe handler, and the name that operators see. The consumer waits while a
+     * live worker of its consumer group has a handler with another name.
+     */
     ConsumerBuilder handler(String name, MessageHandler handler);
 
     /**

@@ -303,7 +303,7 @@ final class DoctorCommand extends ProgramCommand {
         "other handlers",
         Severity.WARNING,
         "different handlers for one consumer group: " + labels,
-        "each of them gets only a part of the messages",
+        "a worker with another handler name waits; builds of one handler each get a part of the messages",
         "finish the update, or give each handler its own --group");
   }
 

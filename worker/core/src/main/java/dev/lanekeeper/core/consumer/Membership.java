@@ -55,6 +55,7 @@ final class Membership {
       SharedDatabase shared,
       WaitingMessages waiting,
       ConsumerRules keyRules,
+      OnUnknownEffect onUnknownEffect,
       Optional<HandlerBuild> build,
       ConsumerEvents events,
       TimeSource time) {
@@ -73,6 +74,8 @@ final class Membership {
     Runnable preparation =
         () -> {
           WorkerRules.record(jdbi, name, keyRules, consumer.spelling());
+          // Commands trust these settings, so a worker that waits must not record its own.
+          new WorkerSettings(jdbi, name).record(consumer.handlerNames(), onUnknownEffect);
           waiting.regroupParkedQueues();
         };
     WorkerSite site =
@@ -99,9 +102,7 @@ final class Membership {
   }
 
   /** Registers the worker, and throws if that fails. */
-  void join(OnUnknownEffect onUnknownEffect) {
-    new WorkerSettings(database.jdbi(), member.consumerGroup())
-        .record(consumer.handlerNames(), onUnknownEffect);
+  void join() {
     pause.run();
     heartbeat.start(
         new Heartbeat.Status(

@@ -174,6 +174,7 @@ public final class WorkerRuntime {
               shared,
               processing.waiting(),
               rules,
+              processing.rules().onUnknownEffect(),
               host.handlerBuild(consumer.topic()),
               events,
               time);
@@ -398,7 +399,7 @@ public final class WorkerRuntime {
     }
     started = true;
     losses.start();
-    membership.join(processing.rules().onUnknownEffect());
+    membership.join();
     processing.deferrals().refresh();
     gateControl.start();
     monitoring.health.beat();

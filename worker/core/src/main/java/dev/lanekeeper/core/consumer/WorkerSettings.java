@@ -48,7 +48,7 @@ public record WorkerSettings(Jdbi jdbi, String consumerGroup) {
   private static final String HANDLERS =
       "select name from consumer_handler where consumer_group = :consumer_group";
 
-  /** Records the settings of a starting worker. */
+  /** Records the settings of a worker that is about to receive. */
   public void record(List<String> handlers, OnUnknownEffect policy) {
     Set<String> names = new TreeSet<>(handlers);
     names.removeIf(name -> name.length() > MAX_NAME_LENGTH);
@@ -77,7 +77,7 @@ public record WorkerSettings(Jdbi jdbi, String consumerGroup) {
         .map(name -> OnUnknownEffect.valueOf(name.toUpperCase(Locale.ROOT)));
   }
 
-  /** Returns the handlers of the worker with the latest heartbeat. */
+  /** Returns the handlers of the worker with the latest heartbeat that was not waiting. */
   public HandlerBuild currentHandlers() {
     return jdbi.withHandle(handle -> new WorkerRows().lastHandlers(handle, consumerGroup));
   }

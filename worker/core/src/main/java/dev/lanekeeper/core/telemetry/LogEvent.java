@@ -34,7 +34,8 @@ public enum LogEvent {
       "an event was not applied, because a newer one came first; at most once a minute"),
   RULE_CHANGED(Level.WARN, "the worker starts with another `rule` than the database had recorded"),
   RULES_DIFFER(
-      Level.WARN, "the worker waits, because a live worker has another topic or other rules"),
+      Level.WARN,
+      "the worker waits, because a live worker has another topic, another handler or other rules"),
   FINISHING_DEFERRED(
       Level.WARN,
       "the worker receives only after the deferred messages of an earlier group key or topic"),

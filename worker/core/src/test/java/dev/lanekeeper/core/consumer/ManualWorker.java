@@ -20,7 +20,7 @@ public record ManualWorker(WorkerRuntime worker) {
 
   /** Registers the worker, but keeps it out of the shared heartbeat and poll. */
   public void register() {
-    worker.membership.join(worker.processing().rules().onUnknownEffect());
+    worker.membership.join();
     worker.shared.leave(worker.member());
   }
 

@@ -36,10 +36,10 @@ public final class TestHeartbeat implements ConsumerListener {
   private final Jdbi jdbi;
   private long now;
 
-  public TestHeartbeat(Jdbi jdbi, String topic, ConsumerRules rules) {
+  public TestHeartbeat(Jdbi jdbi, String topic, ConsumerRules rules, String... handlers) {
     this.jdbi = jdbi;
     WorkerRow.Identity identity =
-        new WorkerRow.Identity("shop", topic, "host", 17, "1.0", "simple", List.of());
+        new WorkerRow.Identity("shop", topic, "host", 17, "1.0", "simple", List.of(handlers));
     admission =
         new Admission(
             identity,

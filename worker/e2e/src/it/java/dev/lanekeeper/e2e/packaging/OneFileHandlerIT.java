@@ -104,13 +104,21 @@ class OneFileHandlerIT {
   }
 
   @Test
-  void twoHandlersInOneConsumerGroupAreReported() {
+  void anotherHandlerWaitsAndAnotherBuildIsOnlyReported() throws Exception {
     Path points = HANDLERS.resolve("Points.java");
-    String both = "Points.java@\\w{8} and Shop.java@\\w{8}";
+    Path update =
+        Files.writeString(
+            folder.resolve("Shop.java"), Files.readString(SAMPLE).replace("/amount", "/sum"));
+    String both = "Shop.java@\\w{8} and Shop.java@\\w{8}";
     try (RunningProgram first = programs.worker(database, "--handler=" + SAMPLE)) {
       first.awaitEvent(TIMEOUT, LogEvent.RECEIVING);
       doctor(points).assertFinding("warning", "other handlers", "Points.java@", "Shop.java@");
-      try (RunningProgram second = programs.worker(database, "--handler=" + points)) {
+      try (RunningProgram other = programs.worker(database, "--handler=" + points)) {
+        other.awaitEvent(TIMEOUT, LogEvent.RULES_DIFFER);
+        assertThat(database.query("select name from consumer_handler"))
+            .containsExactly("Shop.java");
+      }
+      try (RunningProgram second = programs.worker(database, "--handler=" + update)) {
         for (RunningProgram worker : List.of(first, second)) {
           worker.awaitEvent(TIMEOUT, LogEvent.HANDLERS_DIFFER);
           assertThat(worker.stderr()).containsPattern(both);
@@ -119,7 +127,8 @@ class OneFileHandlerIT {
         assertThat(programs.operate(database, "status").stdout())
             .containsPattern(both)
             .contains("  Shop.java@" + digest);
-        doctor(SAMPLE).assertFinding("warning", "other handlers", "Points.java@");
+        doctor(SAMPLE).assertFinding("warning", "other handlers", "Shop.java@" + digest);
+        assertThat(second.count(LogEvent.RULES_DIFFER)).isZero();
       }
     }
   }

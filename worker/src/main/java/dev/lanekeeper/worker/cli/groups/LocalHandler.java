@@ -215,7 +215,7 @@ public final class LocalHandler implements AutoCloseable {
     List<String> all = workers.allHandlers();
     boolean allowsAll = ConsumerGroupOptions.isSet(command, "--handler") || current.isEmpty();
     List<String> allowed = allowsAll && !all.isEmpty() ? all : current;
-    if (!allowed.isEmpty() && !allowed.containsAll(names)) {
+    if (!allowed.isEmpty() && !HandlerBuild.named(allowed).includes(HandlerBuild.named(names))) {
       throw new ProgramException(
           ErrorCategory.CONFIGURATION,
           String.format(

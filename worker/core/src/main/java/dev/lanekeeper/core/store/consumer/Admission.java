@@ -7,6 +7,7 @@ import dev.lanekeeper.core.gate.Hindrance;
 import dev.lanekeeper.core.store.deferred.DeferredGroup;
 import dev.lanekeeper.core.store.deferred.DeferredMessages;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -14,10 +15,11 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 
 /**
- * Lets a worker receive only while its topic, rules and application database agree with those of
- * the other live workers. With different tags, each worker would skip the other's messages. With
- * different keys, each would repeat or overtake them. Workers that pop and workers that pull would
- * receive the same queue at once. One thread updates this class; any thread may read it.
+ * Lets a worker receive only while its topic, handler, rules and application database agree with
+ * those of the other live workers. Different handlers would each get a part of the messages. With
+ * different tags, each worker would skip the other's messages. With different keys, each would
+ * repeat or overtake them. Workers that pop and workers that pull would receive the same queue at
+ * once. One thread updates this class; any thread may read it.
  *
  * <p>No lock is needed. A worker first writes a heartbeat without a disagreement, and then reads
  * the rows of the others. Of two workers that do this concurrently, at least one sees the other,
@@ -28,7 +30,6 @@ public final class Admission {
   private final String consumerGroup;
   private final Subscription own;
   private final String ownName;
-  private final Optional<HandlerBuild> handler;
   private final Spelling spelling;
   private final Runnable preparation;
   private final ConsumerListener listener;
@@ -39,13 +40,17 @@ public final class Admission {
   private boolean hasWaited;
   private boolean isFinishing;
 
-  private record Subscription(WorkerRow.Identity worker, ConsumerRules rules, WorkerSite site) {
+  private record Subscription(
+      WorkerRow.Identity worker, ConsumerRules rules, WorkerSite site, HandlerBuild handler) {
+    private static final Comparator<Subscription> PRIORITY =
+        Comparator.comparing(Subscription::sortKey).thenComparing(it -> it.handler.name());
 
     static Optional<Subscription> of(WorkerRow row) {
       Optional<WorkerSite> site = row.health().flatMap(WorkerHealth::site);
       return row.health()
           .flatMap(WorkerHealth::rules)
-          .flatMap(rules -> site.map(known -> new Subscription(row.identity(), rules, known)));
+          .flatMap(rules ->
+              site.map(known -> new Subscription(row.identity(), rules, known, row.handler())));
     }
 
     String topic() {
@@ -54,7 +59,7 @@ public final class Admission {
 
     /** Breaks the tie between waiting workers in the same way in every process. */
     boolean hasPriorityOver(Subscription other) {
-      return sortKey().compareTo(other.sortKey()) > 0;
+      return PRIORITY.compare(this, other) > 0;
     }
 
     private String sortKey() {
@@ -79,9 +84,10 @@ public final class Admission {
       Gate gate) {
     this.preparation = preparation;
     this.consumerGroup = worker.consumerGroup();
-    this.own = new Subscription(worker, rules, site);
+    this.own =
+        new Subscription(
+            worker, rules, site, handler.orElseGet(() -> HandlerBuild.named(worker.handlers())));
     this.ownName = name(worker);
-    this.handler = handler;
     this.spelling = spelling;
     this.listener = listener;
     this.gate = gate;
@@ -101,7 +107,7 @@ public final class Admission {
         Optional.of(own.rules),
         health.advice(),
         Optional.of(own.site),
-        handler,
+        Optional.of(own.handler),
         health.waits());
   }
 
@@ -130,7 +136,7 @@ public final class Admission {
     }
   }
 
-  /** Reports other handlers. They keep no worker waiting, because every rolling update has two. */
+  /** Reports other builds. They keep no worker waiting, because every rolling update has two. */
   private void compareHandlers(List<WorkerRow> live) {
     Optional<Condition> current = RunningHandlers.of(live).condition();
     if (!current.equals(differentHandlers)) {
@@ -196,6 +202,9 @@ public final class Admission {
     if (!own.topic().equals(other.topic())) {
       differences.add(difference("topic", own.topic(), other.topic()));
     }
+    if (own.handler.hasOtherNamesThan(other.handler)) {
+      differences.add(difference("handler", own.handler.name(), other.handler.name()));
+    }
     if (own.worker.pulls() != other.worker.pulls()) {
       differences.add(
           difference(
@@ -226,7 +235,7 @@ public final class Admission {
             + String.join(" and ", differences)
             + ", unlike the worker on "
             + name(other.identity())
-            + ". It does not receive until the workers with other rules have stopped. Finish the update, or give all workers the same settings.");
+            + ". It does not receive until the workers with other rules have stopped. Finish the update, or give all workers the same settings. Another service needs its own consumer group.");
   }
 
   private static String name(WorkerRow.Identity worker) {

@@ -22,8 +22,30 @@ public record HandlerBuild(List<String> names, String code, String settings) {
     return new HandlerBuild(names, "", "");
   }
 
+  /** Returns whether these are other handlers, and not just another build of the same ones. */
+  public boolean hasOtherNamesThan(HandlerBuild other) {
+    return !name().isEmpty()
+        && !other.name().isEmpty()
+        && !(includes(other) && other.includes(this));
+  }
+
+  /** Returns whether each of the other handlers is one of these. */
+  public boolean includes(HandlerBuild other) {
+    return other.names.stream()
+        .allMatch(wanted -> names.stream().anyMatch(own -> isSame(own, wanted)));
+  }
+
+  private static boolean isSame(String name, String other) {
+    return name.equals(other) || isSourceOf(name, other) || isSourceOf(other, name);
+  }
+
+  /** {@code Shop.java} is the source of {@code Shop} and of {@code com.example.Shop}. */
+  private static boolean isSourceOf(String file, String className) {
+    return file.equals(className.substring(className.lastIndexOf('.') + 1) + ".java");
+  }
+
   public boolean hasOtherCodeThan(HandlerBuild other) {
-    return differ(name(), other.name()) || differ(code, other.code);
+    return hasOtherNamesThan(other) || differ(code, other.code);
   }
 
   public boolean hasOtherSettingsThan(HandlerBuild other) {

@@ -49,7 +49,6 @@ public final class WorkerRows {
        where consumer_group = :consumer_group
          and handlers is not null
        order by heartbeat_at desc
-       fetch first 1 row only
       """;
 
   /** A worker that started a moment ago, and after the given time, started with the calling one. */
@@ -153,22 +152,24 @@ public final class WorkerRows {
 
   /**
    * Returns the handlers of the worker with the latest heartbeat, among the workers that recorded
-   * their handlers. The result has no names if there is no such worker.
+   * their handlers and did not wait for others. The result has no names if there is no such worker.
    */
   public HandlerBuild lastHandlers(Handle handle, String consumerGroup) {
     return handle
         .createQuery(LAST_HANDLERS)
         .bind("consumer_group", consumerGroup)
-        .map((row, _) -> readHandlers(consumerGroup, row))
-        .findOne()
+        .map((row, _) -> readAdmittedHandlers(consumerGroup, row))
+        .withStream(rows -> rows.flatMap(Optional::stream).findFirst())
         .orElse(HandlerBuild.named(List.of()));
   }
 
-  private static HandlerBuild readHandlers(String consumerGroup, ResultSet row)
+  private static Optional<HandlerBuild> readAdmittedHandlers(String consumerGroup, ResultSet row)
       throws SQLException {
-    return readHealth(consumerGroup, row)
-        .flatMap(WorkerHealth::handler)
-        .orElse(HandlerBuild.named(handlers(row.getString("handlers"))));
+    Optional<WorkerHealth> health = readHealth(consumerGroup, row);
+    HandlerBuild named = HandlerBuild.named(handlers(row.getString("handlers")));
+    return health.flatMap(WorkerHealth::differentRules).isPresent()
+        ? Optional.empty()
+        : Optional.of(health.flatMap(WorkerHealth::handler).orElse(named));
   }
 
   /**

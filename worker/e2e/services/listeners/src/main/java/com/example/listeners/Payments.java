@@ -17,7 +17,7 @@ import org.springframework.context.annotation.Profile;
 /** One listener in the set-ups of public services. */
 @Configuration(proxyBeanMethods = false)
 class Payments {
-  @Bean
+  @Bean("paymentListener")
   @Profile("step-one")
   @LaneListener(
       topic = "${topic}",
@@ -29,7 +29,7 @@ class Payments {
     return new Listener();
   }
 
-  @Bean
+  @Bean("paymentListener")
   @Profile("step-two")
   @LaneListener(
       topic = "${topic}",

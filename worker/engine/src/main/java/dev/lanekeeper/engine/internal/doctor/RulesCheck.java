@@ -7,7 +7,10 @@ import dev.lanekeeper.core.store.consumer.WorkerRow;
 import dev.lanekeeper.core.store.consumer.WorkerRows;
 import java.util.List;
 
-/** Reports workers that wait because their topic or rules differ from those of a live worker. */
+/**
+ * Reports workers that wait because their topic, handler or rules differ from those of a live
+ * worker.
+ */
 record RulesCheck(SqlDatabase database, CheckContext context) implements Check {
 
   @Override

@@ -6,6 +6,7 @@ import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.common.settings.Spelling;
 import dev.lanekeeper.core.consumer.TestHeartbeat;
 import dev.lanekeeper.core.consumer.WorkerRules;
+import dev.lanekeeper.core.consumer.WorkerSettings;
 import dev.lanekeeper.core.message.RawMessage;
 import dev.lanekeeper.core.store.consumer.Condition;
 import dev.lanekeeper.core.store.consumer.ConsumerRules;
@@ -66,6 +67,44 @@ class AdmissionTest {
         .singleElement()
         .asString()
         .contains("topic \"other\" instead of \"orders\" and --dedup-key \"tag\"");
+  }
+
+  @Test
+  void workerWithAnotherHandlerWaitsUntilTheOthersHaveStopped() {
+    TestHeartbeat shop = startHandler("Shop.java");
+    TestHeartbeat jar = startHandler("com.example.Shop");
+    TestHeartbeat points = startHandler("Points.java");
+    TestHeartbeat mail = startHandler("Mail.java");
+    beat(shop, jar, points, mail);
+
+    assertThat(admitted(shop, jar, points, mail)).containsExactly(true, true, false, false);
+    assertThat(points.events)
+        .allMatch(event -> event.contains("handler \"Points.java\" instead of"));
+    assertThat(new WorkerSettings(database.jdbi(), "shop").currentHandlers().name())
+        .as("the handler with which commands compare theirs")
+        .contains("Shop");
+
+    shop.end();
+    jar.end();
+    beat(points, mail);
+
+    assertThat(admitted(points, mail)).containsExactlyInAnyOrder(true, false);
+  }
+
+  @Test
+  void handlerOfAWorkerThatReportsOnlyItsNameIsCompared() {
+    startHandler("application");
+    execute("update worker set health = replace(health, '\"handler\"', '\"unknown\"')");
+
+    assertThat(admitted(startHandler("application"), startHandler("billing")))
+        .containsExactly(true, false);
+  }
+
+  private TestHeartbeat startHandler(String name) {
+    TestHeartbeat worker =
+        new TestHeartbeat(database.jdbi(), "orders", ConsumerRules.DEFAULT, name);
+    worker.start();
+    return worker;
   }
 
   @Test
