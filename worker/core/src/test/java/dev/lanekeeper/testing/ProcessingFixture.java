@@ -6,6 +6,7 @@ import dev.lanekeeper.api.Message;
 import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.common.jdbc.SqlDatabase;
+import dev.lanekeeper.core.config.CoreSettings;
 import dev.lanekeeper.core.config.InboxBody;
 import dev.lanekeeper.core.config.OnExhausted;
 import dev.lanekeeper.core.config.OnReordered;
@@ -41,6 +42,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -71,7 +73,9 @@ public final class ProcessingFixture implements AutoCloseable {
   private final DatabaseProduct product;
   private final OnExhausted onExhausted;
   private final List<String> reordered = new CopyOnWriteArrayList<>();
-  private OnReordered onReordered = OnReordered.APPLY;
+  private OnReordered onReordered =
+      OnReordered.valueOf(
+          CoreSettings.ON_REORDERED.defaultValue().orElseThrow().toUpperCase(Locale.ROOT));
   private volatile SequencePolicy sequences;
   private volatile KeyRules keyRules = KeyRules.DEFAULT;
   private final List<EffectOutcome> effectOutcomes = new CopyOnWriteArrayList<>();

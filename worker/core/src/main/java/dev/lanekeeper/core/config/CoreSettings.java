@@ -209,7 +209,7 @@ public final class CoreSettings {
       add(
           PROCESSING,
           Setting.of("on-reordered", ValueType.choice(OnReordered.class, "REACTION"))
-              .byDefault("apply")
+              .byDefault("park")
               .help(
                   Section.RARE,
                   "What to do with a message without a sequence number that a later one has overtaken in another queue, as after a broker failure: apply or park. Both report it. With park, its message group waits for an operator."));

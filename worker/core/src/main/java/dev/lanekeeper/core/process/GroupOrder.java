@@ -15,6 +15,7 @@ import dev.lanekeeper.core.store.group.MessageGroup;
 import dev.lanekeeper.core.store.group.MessageGroups;
 import dev.lanekeeper.core.store.held.HeldMessages;
 import dev.lanekeeper.core.store.held.Reason;
+import dev.lanekeeper.core.store.held.SendOrder;
 import dev.lanekeeper.core.store.inbox.Attempts;
 import dev.lanekeeper.core.store.inbox.Fate;
 import dev.lanekeeper.core.store.inbox.Inbox;
@@ -70,6 +71,7 @@ record GroupOrder(
           && GroupRules.hasParked(stored.row().message())) {
         // The operator's decision to apply it out of order covers the other overtaken messages.
         group.origin().ifPresent(newest -> HELD.markOvertaken(handle, message.key(), newest));
+        new SendOrder().sortHeld(handle, message.key(), stored.row().position());
       }
       store.write(handle, message, group, decision, attempt.number());
       updateReason(handle, attempt, decision);

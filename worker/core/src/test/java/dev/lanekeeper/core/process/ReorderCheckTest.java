@@ -60,8 +60,34 @@ class ReorderCheckTest {
 
       fixture.redrive("A");
 
-      assertThat(fixture.effects("A")).containsExactly("a1", "b4", "a2", "b5", "a3");
+      assertThat(fixture.effects("A")).containsExactly("a1", "b4", "a2", "a3", "b5");
       assertReported(fixture, "a2", "a3");
+    }
+  }
+
+  @ParameterizedTest
+  @EachDatabase
+  void redriveMergesQueuesByTheTimeOfSendingAndKeepsTheOrderOfEach(DatabaseProduct product) {
+    try (ProcessingFixture fixture = fixture(product, OnReordered.PARK)) {
+      deliver(fixture, "b3", "a1", "b9", "b4", "a5", "c2");
+
+      fixture.redrive("A");
+
+      assertThat(fixture.effects("A")).containsExactly("b3", "a1", "c2", "a5", "b9", "b4");
+      assertReported(fixture, "a1", "c2");
+    }
+  }
+
+  @ParameterizedTest
+  @EachDatabase
+  void redeliveriesFromAnEarlierQueueParkNothing(DatabaseProduct product) {
+    try (ProcessingFixture fixture = fixture(product, OnReordered.PARK)) {
+      deliver(fixture, "a1", "a2", "b3", "a1");
+      fixture.processTogether(List.of(message("a2"), message("b3")));
+      deliver(fixture, "b4");
+
+      assertThat(fixture.effects("A")).containsExactly("a1", "a2", "b3", "b4");
+      assertReported(fixture);
     }
   }
 

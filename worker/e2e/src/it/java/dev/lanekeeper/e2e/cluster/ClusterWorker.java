@@ -57,7 +57,8 @@ final class ClusterWorker implements AutoCloseable {
             "--mode=" + mode,
             "--handler=arrivals",
             "--handlers-path=" + handler,
-            "--dedup-key=key");
+            "--dedup-key=key",
+            "--on-reordered=apply");
     process =
         programs.workerProcess(
             database, Stream.concat(common, Stream.of(options)).toArray(String[]::new));

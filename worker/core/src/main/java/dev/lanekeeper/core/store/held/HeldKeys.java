@@ -119,7 +119,8 @@ public final class HeldKeys {
 
   /**
    * Returns the positions of a group's held messages in ascending order. A position identifies a
-   * held message within its group, and follows the order of arrival.
+   * held message within its group, and follows the order of arrival until {@link SendOrder} changes
+   * it.
    */
   public List<Long> positions(Handle handle, GroupKey key) {
     return Columns.bindGroup(handle.createQuery(BY_ARRIVAL), key).mapTo(Long.class).list();
