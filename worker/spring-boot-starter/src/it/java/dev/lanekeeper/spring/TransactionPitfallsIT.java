@@ -20,7 +20,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.PlatformTransactionManager;
@@ -129,6 +131,21 @@ class TransactionPitfallsIT {
       blocked.join();
       rival.rollback();
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void changeOfAMyIsamTableIsNotRepeated(boolean failsAtTheCommit) {
+    assumeTrue(!application.isPostgres());
+    jdbc.execute("create or replace table credit (amount int) engine = MyISAM");
+    application.deliver(_ -> {
+      jdbc.update("insert into credit values (10)");
+      beforeCommit(() -> failIf(true));
+      failIf(!failsAtTheCommit);
+    });
+
+    assertThat(query("select sum(amount) from credit")).isEqualTo("10");
+    assertThat(application.parkingError()).get().asString().contains("partly applied", "planned");
   }
 
   @Test

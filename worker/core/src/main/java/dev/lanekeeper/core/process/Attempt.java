@@ -137,7 +137,10 @@ final class Attempt {
     return handlerStarted;
   }
 
-  /** Notes that the message is held because a handler has committed. Any thread may call this. */
+  /**
+   * Notes that the message is held because a part of its work may be stored. Any thread may call
+   * this.
+   */
   void markPartlyApplied() {
     partlyApplied = true;
   }

@@ -3,6 +3,7 @@ package dev.lanekeeper.core.process;
 import dev.lanekeeper.core.process.failure.FailureClassifier;
 import dev.lanekeeper.core.process.failure.HandlerTimeoutException;
 import dev.lanekeeper.core.process.transaction.LateVerification;
+import dev.lanekeeper.core.store.sql.IncompleteRollback;
 import dev.lanekeeper.core.store.sql.Savepoints;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -93,11 +94,15 @@ final class CulpritSearch {
   }
 
   /**
-   * Undoes a call, and throws if the handler has ended the transaction. Outside a transaction,
-   * MariaDB's driver from 3.0 to 3.5.4 ignores the rollback, so only the release shows that.
+   * Undoes a call. Throws if changes remain that the next call would repeat, or if the handler has
+   * ended the transaction. Outside a transaction, MariaDB's driver from 3.0 to 3.5.4 ignores the
+   * rollback, so only the release shows that.
    */
   private static void rollBack(Connection connection, Savepoint savepoint) throws SQLException {
     connection.rollback(savepoint);
+    if (IncompleteRollback.isReported(connection)) {
+      throw new SQLException("the handler has changed a table without transactions");
+    }
     Savepoints.release(connection, savepoint);
   }
 

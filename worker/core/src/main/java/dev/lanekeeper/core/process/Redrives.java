@@ -76,8 +76,7 @@ public record Redrives(Jdbi jdbi, Decoder decoder, WaitingMessages waiting, Proc
     }
     if (outcome instanceof Outcome.Parked) {
       throw new IllegalStateException(
-          "the handler committed the transaction, so the message may be partly applied; it is held,"
-              + " and its group is parked");
+          "the message may be partly applied; it is held, and its group is parked");
     }
     return outcome instanceof Outcome.Applied;
   }

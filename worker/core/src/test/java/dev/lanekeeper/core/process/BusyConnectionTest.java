@@ -82,7 +82,8 @@ class BusyConnectionTest {
       throw new IllegalStateException("no currency");
     });
 
-    assertThat(failureAtTimeoutIn("rollBack")).hasMessage("no currency");
+    String rollback = product == DatabaseProduct.MARIADB ? "undoHandlers" : "rollBack";
+    assertThat(failureAtTimeoutIn(rollback)).hasMessage("no currency");
     assertThat(fixture.failures()).containsExactly(FailureClassifier.Kind.FAILED);
   }
 

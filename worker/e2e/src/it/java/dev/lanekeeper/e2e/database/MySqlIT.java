@@ -51,6 +51,11 @@ class MySqlIT {
       timesKeepTheirInstant(fixture);
       defaultSettingsPassTheChecks(fixture);
     }
+    // With GTIDs, MySQL refuses to log a change of a MyISAM table in a transaction of InnoDB.
+    try (ProcessingFixture unlogged =
+        new ProcessingFixture(DatabaseProduct.MARIADB, url + "&sessionVariables=sql_log_bin=0")) {
+      incompleteRollbackParksItsGroup(unlogged);
+    }
   }
 
   private static void idsAreComparedByteForByte(ProcessingFixture fixture) {
@@ -88,6 +93,20 @@ class MySqlIT {
     });
     assertThat(fixture.process(sequenced("C", 1)))
         .isEqualTo(new Outcome.Parked(Fate.HELD, Reason.PARTLY_APPLIED));
+  }
+
+  private static void incompleteRollbackParksItsGroup(ProcessingFixture fixture) {
+    fixture
+        .database()
+        .jdbi()
+        .useHandle(handle -> handle.execute("create table credit (amount int) engine = MyISAM"));
+    fixture.handlerDoes((_, handle) -> {
+      handle.execute("insert into credit values (10)");
+      throw new IllegalStateException("the second half failed");
+    });
+    assertThat(fixture.processWithRetries(sequenced("credited", 1)))
+        .isEqualTo(new Outcome.Parked(Fate.HELD, Reason.PARTLY_APPLIED));
+    assertThat(fixture.query("select amount from credit")).containsExactly("10");
   }
 
   private static void caughtCheckViolationIsLegal(ProcessingFixture fixture) {

@@ -9,8 +9,11 @@ public interface LateVerification {
   /**
    * Sets a check to run just before the commit, after the framework has flushed pending changes and
    * run its own before-commit actions.
+   *
+   * @param beforeRollback runs if the commit turns into a rollback, while the framework still has
+   *     the connection
    */
-  void verifyBeforeCommit(Runnable check);
+  void verifyBeforeCommit(Runnable check, Runnable beforeRollback);
 
   /** Returns the instance behind a connection, if there is one. */
   static Optional<LateVerification> of(Connection connection) {

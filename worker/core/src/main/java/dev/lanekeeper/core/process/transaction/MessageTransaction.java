@@ -8,6 +8,7 @@ import dev.lanekeeper.common.settings.Passwords;
 import dev.lanekeeper.core.message.ErrorText;
 import dev.lanekeeper.core.store.IncomingMessage;
 import dev.lanekeeper.core.store.queue.CommitGuard;
+import dev.lanekeeper.core.store.sql.IncompleteRollback;
 import dev.lanekeeper.core.store.sql.TransactionCheck;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -42,6 +43,8 @@ public final class MessageTransaction {
   private boolean rollbackOnly;
   private boolean committed;
   private boolean mayCopy;
+  private boolean mayKeepChanges;
+  private boolean hasKeptChanges;
   private Runnable verifiedAction = () -> {};
   private Runnable endAction = () -> {};
   private @Nullable Consumer<Throwable> onUnverified;
@@ -94,6 +97,11 @@ public final class MessageTransaction {
     endAction = action;
   }
 
+  /** Returns whether the rollback has left changes of the handlers, as in a table of MyISAM. */
+  public boolean hasKeptChanges() {
+    return hasKeptChanges;
+  }
+
   public void setRollbackOnly() {
     rollbackOnly = true;
   }
@@ -132,6 +140,7 @@ public final class MessageTransaction {
     TransactionCheck.Mark mark = check.mark(handle, first);
     this.onUnverified = onUnverified;
     mayCopy = check == TransactionCheck.INBOX_ROW; // PostgreSQL's check.
+    mayKeepChanges = check == TransactionCheck.SAVEPOINT; // That of MariaDB and MySQL.
     try {
       runGuarded(handlers);
     } catch (Exception failure) {
@@ -139,7 +148,9 @@ public final class MessageTransaction {
     }
     Runnable verification = () -> verify(mark);
     LateVerification.of(connection)
-        .ifPresentOrElse(provided -> provided.verifyBeforeCommit(verification), verification);
+        .ifPresentOrElse(
+            provided -> provided.verifyBeforeCommit(verification, this::undoHandlers),
+            verification);
   }
 
   /**
@@ -229,6 +240,7 @@ public final class MessageTransaction {
         discardConnection(); // The driver would remember a dropped type for good.
       }
 
+      undoHandlers();
       try {
         rollBack();
       } catch (RuntimeException rollbackFailure) {
@@ -287,6 +299,21 @@ public final class MessageTransaction {
       throw new SQLException("the connection is closed");
     }
     return Wrappers.physical(connection);
+  }
+
+  /**
+   * Rolls back ahead of the pool or framework, whose own statements would erase the server's
+   * warning about changes that remain.
+   */
+  private void undoHandlers() {
+    if (mayKeepChanges) {
+      mayKeepChanges = false;
+      try {
+        hasKeptChanges = IncompleteRollback.occursInRollbackOf(ownPhysicalConnection());
+      } catch (SQLException | RuntimeException failure) {
+        log.debug("the warnings of a rollback could not be read", failure);
+      }
+    }
   }
 
   private void rollBack() {

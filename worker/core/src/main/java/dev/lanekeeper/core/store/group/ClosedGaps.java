@@ -7,8 +7,8 @@ import org.jdbi.v3.core.Handle;
 
 /**
  * Finds groups that were parked because a sequence number was missing, and have since received that
- * message. Omits groups with a message that may be partly applied because a handler committed the
- * transaction itself; such groups must stay parked. Stateless and thread-safe.
+ * message. Omits groups with a message that may be partly applied; such groups must stay parked.
+ * Stateless and thread-safe.
  */
 public final class ClosedGaps {
   private static final String ALL =

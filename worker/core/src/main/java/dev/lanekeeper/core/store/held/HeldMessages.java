@@ -9,6 +9,7 @@ import dev.lanekeeper.core.store.group.MessageGroups;
 import java.sql.Timestamp;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.jdbi.v3.core.Handle;
@@ -80,8 +81,15 @@ public final class HeldMessages {
        fetch first 1 row only
       """;
 
-  private static final String COUNT_DEAD =
-      "select count(*) from held_message\n" + AT_POSITION + "   and status = 'dead'\n";
+  private static final String STATUS = "select status from held_message\n" + AT_POSITION;
+
+  private static final String GROUPS_PARTLY_APPLIED =
+      """
+      select distinct topic, message_group as name
+        from held_message
+       where consumer_group = :consumer_group and status = 'held' and why = 'partly applied'
+       order by topic, name
+      """;
 
   private static final String HELD_POSITIONS = "select position from held_message\n" + ALL_HELD;
 
@@ -301,7 +309,20 @@ public final class HeldMessages {
   }
 
   public boolean isDead(Handle handle, GroupKey key, long position) {
-    return at(handle.createQuery(COUNT_DEAD), key, position).mapTo(Long.class).one() > 0;
+    return status(handle, key, position).equals(Optional.of(HeldStatus.DEAD));
+  }
+
+  /** Returns the status of a row, if it exists. */
+  public Optional<HeldStatus> status(Handle handle, GroupKey key, long position) {
+    return at(handle.createQuery(STATUS), key, position)
+        .mapTo(String.class)
+        .findOne()
+        .map(label -> HeldStatus.valueOf(label.toUpperCase(Locale.ROOT)));
+  }
+
+  /** Returns the groups that hold a message that may be partly applied. */
+  public List<GroupKey> partlyAppliedGroups(Handle handle, String consumerGroup) {
+    return MessageGroups.groups(handle.createQuery(GROUPS_PARTLY_APPLIED), consumerGroup);
   }
 
   public void replaceBody(

@@ -34,7 +34,8 @@ public enum Reason {
   /** An operator replaced the message's payload; the original is kept. */
   REPLACED,
   /**
-   * The message's handler committed inside the transaction, so a part of its work may be stored.
+   * A part of the message's work may be stored: its handler committed inside the transaction, or
+   * changed a table that the rollback could not restore.
    */
   PARTLY_APPLIED,
   /** It is unknown whether the call to another service for this message took effect. */

@@ -86,7 +86,7 @@ class MessageTransactionTest {
   void handlerRunsOnAProvidedConnectionWhichGetsTheCheckForItsCommit() throws Exception {
     try (Connection plain = DriverManager.getConnection("jdbc:h2:mem:")) {
       List<Runnable> checks = new ArrayList<>();
-      LateVerification framework = checks::add;
+      LateVerification framework = (check, _) -> checks.add(check);
       Connection provided =
           Proxies.proxy(
               Connection.class,

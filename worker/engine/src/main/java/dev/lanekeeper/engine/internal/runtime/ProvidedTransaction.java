@@ -38,6 +38,7 @@ public final class ProvidedTransaction
   private volatile @Nullable Connection connection;
   private @Nullable ConnectionChanges changes;
   private Runnable verification = () -> {};
+  private Runnable rollbackAction = () -> {};
   private boolean verified;
   private boolean lostAtCommit;
   private @Nullable RuntimeException verificationFailure;
@@ -54,8 +55,9 @@ public final class ProvidedTransaction
   }
 
   @Override
-  public void verifyBeforeCommit(Runnable check) {
+  public void verifyBeforeCommit(Runnable check, Runnable beforeRollback) {
     verification = check;
+    rollbackAction = beforeRollback;
   }
 
   @Override
@@ -196,6 +198,9 @@ public final class ProvidedTransaction
 
   @Override
   public void beforeCompletion() {
+    if (!verified) {
+      rollbackAction.run();
+    }
     if (changes != null) {
       changes.undo();
     }

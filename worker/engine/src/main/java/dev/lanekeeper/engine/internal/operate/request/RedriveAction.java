@@ -52,9 +52,8 @@ final class RedriveAction implements ItemAction {
           || parked(key).filter(RedriveAction::isPartlyApplied).isEmpty()) {
         return after(item, outcome);
       }
-      // If a handler committed by itself, its message is partly applied, and each further attempt
-      // needs an operator's approval. A request approves only the state in which it found the
-      // group.
+      // Each attempt on a partly applied message needs an operator's approval. A request approves
+      // only the state in which it found the group.
       if (hasChanged(item)) {
         return finish(key, headError(key, Reason.PARTLY_APPLIED));
       }
