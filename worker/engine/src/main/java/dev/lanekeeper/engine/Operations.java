@@ -62,13 +62,15 @@ public interface Operations {
 
   /**
    * Redrives all parked groups, several at a time, and waits for the result. A group that fails
-   * again does not stop the others.
+   * again does not stop the others. Groups with a message that may be partly applied are left out,
+   * and {@link RedriveResult#problem} names them.
    */
   RedriveResult redriveAll() throws InterruptedException;
 
   /**
    * Tries each dead letter once, and waits for the result. They are applied out of order, because
-   * their groups have continued without them.
+   * their groups have continued without them. Those that may be partly applied are left out, and
+   * {@link RedriveResult#problem} names them.
    */
   RedriveResult replayDeadLetters() throws InterruptedException;
 }

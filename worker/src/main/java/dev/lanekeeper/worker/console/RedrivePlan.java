@@ -1,6 +1,7 @@
 package dev.lanekeeper.worker.console;
 
 import dev.lanekeeper.core.store.blocked.BlockedGroup;
+import dev.lanekeeper.engine.internal.operate.BulkSelection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,8 +19,11 @@ public final class RedrivePlan {
 
   private final List<BlockedGroup> groups;
 
-  RedrivePlan(List<BlockedGroup> groups) {
-    this.groups = List.copyOf(groups);
+  private final List<BlockedGroup> partlyApplied;
+
+  RedrivePlan(BulkSelection selection) {
+    this.groups = selection.groups();
+    this.partlyApplied = selection.partlyApplied();
   }
 
   public String id() {
@@ -29,6 +33,11 @@ public final class RedrivePlan {
   /** Returns the groups in the order of the redrive. */
   public List<BlockedGroup> groups() {
     return groups;
+  }
+
+  /** Returns the groups that match the selection, but are left out. */
+  public List<BlockedGroup> partlyApplied() {
+    return partlyApplied;
   }
 
   public long messages() {

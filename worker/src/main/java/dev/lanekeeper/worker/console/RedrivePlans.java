@@ -1,9 +1,8 @@
 package dev.lanekeeper.worker.console;
 
-import dev.lanekeeper.core.store.blocked.BlockedGroup;
+import dev.lanekeeper.engine.internal.operate.BulkSelection;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -30,8 +29,8 @@ final class RedrivePlans {
     lastStarted = Optional.of(plan.id());
   }
 
-  synchronized RedrivePlan add(List<BlockedGroup> groups) {
-    RedrivePlan plan = new RedrivePlan(groups);
+  synchronized RedrivePlan add(BulkSelection selection) {
+    RedrivePlan plan = new RedrivePlan(selection);
     newestFirst.addFirst(plan);
     while (newestFirst.size() > 1 && exceedsLimits()) {
       newestFirst.removeLast();
@@ -45,6 +44,9 @@ final class RedrivePlans {
 
   private boolean exceedsLimits() {
     return newestFirst.size() > MAX_PLANS
-        || newestFirst.stream().mapToLong(plan -> plan.groups().size()).sum() > MAX_GROUPS;
+        || newestFirst.stream()
+                .mapToLong(plan -> plan.groups().size() + (long) plan.partlyApplied().size())
+                .sum()
+            > MAX_GROUPS;
   }
 }

@@ -3,6 +3,7 @@ package dev.lanekeeper.worker.console;
 import dev.lanekeeper.core.store.GroupKey;
 import dev.lanekeeper.core.store.blocked.BlockedGroup;
 import dev.lanekeeper.engine.internal.operate.BlockedGroups;
+import dev.lanekeeper.engine.internal.operate.BulkSelection;
 import dev.lanekeeper.engine.internal.operate.NotPossibleException;
 import dev.lanekeeper.engine.internal.operate.request.RequestItem;
 import dev.lanekeeper.engine.internal.operate.request.Requests;
@@ -24,19 +25,22 @@ record RedriveSelection(
    * @throws NotPossibleException if none of the groups is parked
    */
   String execute(Form form) {
-    List<BlockedGroup> groups =
+    BulkSelection selection =
         switch (form.required("of")) {
-          case "selected" -> selected(form);
-          case "all" ->
-              blocked.parked(consumerGroup, GroupQuery.of(form::text).filter(), Integer.MAX_VALUE);
-          case "cause" -> ofCause(form);
-          case "rest" -> unfinished(form.required("id"));
+          case "selected" -> BulkSelection.named(selected(form));
+          case "all" -> blocked.withoutPartlyApplied(all(form));
+          case "cause" -> blocked.withoutPartlyApplied(ofCause(form));
+          case "rest" -> blocked.withoutPartlyApplied(unfinished(form.required("id")));
           default -> throw new BadRequestResponse("the form selects nothing");
         };
-    if (groups.isEmpty()) {
+    if (selection.isEmpty()) {
       throw new NotPossibleException("None of these groups is parked any more.");
     }
-    return RedrivePage.url(plans.add(groups));
+    return RedrivePage.url(plans.add(selection));
+  }
+
+  private List<BlockedGroup> all(Form form) {
+    return blocked.parked(consumerGroup, GroupQuery.of(form::text).filter(), Integer.MAX_VALUE);
   }
 
   private List<BlockedGroup> unfinished(String requestId) {

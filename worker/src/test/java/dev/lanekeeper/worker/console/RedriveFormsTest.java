@@ -69,6 +69,32 @@ class RedriveFormsTest {
   }
 
   @Test
+  void partlyAppliedGroupIsNamedAndLeftOutUnlessItIsSelected() throws Exception {
+    shop.fixture()
+        .database()
+        .jdbi()
+        .useHandle(handle ->
+            handle.execute(
+                "update held_message set why = 'partly applied' where message_group = 'order-104'"));
+    shop.fixture().handlerSucceeds();
+    Map<String, String> ofCause =
+        Map.of(
+            "of", "cause", "topic", "test", "why", "rejected", "error", "order * has no currency");
+    assertThat(client.get(select(ofCause)))
+        .containsSubsequence("<h1>Redrive 11 groups", "Left out", "order-104");
+
+    String all = select(Map.of("of", "all"));
+    start(all, Map.of());
+    awaitPage(all, "12 of 12 groups move again");
+    assertThat(parked()).containsExactly("order-104");
+
+    String named = select(Map.of("of", "selected", "group", "test/order-104"));
+    start(named, Map.of());
+    awaitPage(named, "1 of 1");
+    assertThat(parked()).isEmpty();
+  }
+
+  @Test
   void remainingGroupsAreRedrivenAfterAStop() throws Exception {
     CountDownLatch isStopped = new CountDownLatch(1);
     shop.fixture()

@@ -150,6 +150,11 @@ record GroupRules(
       return new Decision(new Outcome.Duplicate(settled.result(), holds(next)), next, false, "held")
           .differing(settled.ignoredDifference(message));
     }
+    // A skipped head or a resumed group is no approval to repeat the stored part of this message.
+    if (held.reason() == Reason.PARTLY_APPLIED && !(source instanceof Source.Redrive)) {
+      return park(group, message, held.reason(), held.lastError().orElse(""))
+          .after(held.attempts());
+    }
     // An operator who redrives an overtaken message has decided to apply it out of order.
     boolean mayBeLate = source instanceof Source.Redrive && held.reason() == Reason.REORDERED;
     return passed(group, message)

@@ -3,11 +3,14 @@ package dev.lanekeeper.worker.cli.groups;
 import dev.lanekeeper.api.HandlerProvider;
 import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.common.output.CountText;
 import dev.lanekeeper.common.output.ShellWord;
 import dev.lanekeeper.core.store.blocked.BlockedGroup;
 import dev.lanekeeper.core.store.consumer.TopicConsumer;
 import dev.lanekeeper.core.store.group.GroupQueries;
+import dev.lanekeeper.core.store.held.Reason;
 import dev.lanekeeper.engine.internal.operate.BlockedGroups;
+import dev.lanekeeper.engine.internal.operate.BulkSelection;
 import dev.lanekeeper.engine.internal.operate.request.ItemResult;
 import dev.lanekeeper.engine.internal.operate.request.Request;
 import dev.lanekeeper.engine.internal.operate.request.RequestItem;
@@ -53,7 +56,8 @@ final class RedriveGroups extends RequestCommand {
   @Option(
       names = "--all-parked",
       fallbackValue = "true",
-      description = "Process all parked groups instead of the groups that you name.")
+      description =
+          "Process all parked groups instead of the groups that you name. Partly applied groups are left out.")
   private boolean allParked;
 
   @Option(
@@ -110,16 +114,34 @@ final class RedriveGroups extends RequestCommand {
 
   @Override
   Integer run(Database database, LocalHandler handler) throws InterruptedException {
-    List<BlockedGroup> groups = selected(database);
-    Integer exitCode = redrive(database, handler, groups);
+    BulkSelection selection = selected(database);
+    noteReordered(selection.groups());
+    Integer exitCode = redrive(database, handler, selection);
     if (errorLike != null) {
-      SelectedCauses.print(groups, err());
+      SelectedCauses.print(selection.groups(), err());
     }
     return exitCode;
   }
 
-  private Integer redrive(Database database, LocalHandler handler, List<BlockedGroup> groups)
+  /** An operator who redrives failures may not expect that late messages are applied too. */
+  private void noteReordered(List<BlockedGroup> groups) {
+    long reordered =
+        groups.stream()
+            .filter(group -> group.reason().equals(Optional.of(Reason.REORDERED.label())))
+            .count();
+    if (reordered > 0) {
+      err()
+          .println(
+              "note: in "
+                  + CountText.of(reordered, "group")
+                  + ", the redrive applies late messages after those that overtook them");
+      err().flush();
+    }
+  }
+
+  private Integer redrive(Database database, LocalHandler handler, BulkSelection selection)
       throws InterruptedException {
+    List<BlockedGroup> groups = selection.groups();
     TopicTable table =
         new TopicTable(
             groupOptions.topics(database.reading()).size(),
@@ -129,15 +151,8 @@ final class RedriveGroups extends RequestCommand {
             "state",
             "error");
     if (dryRun || groups.isEmpty()) {
-      groups.forEach(group ->
-          table.row(
-              group.key().topic(),
-              group.key().name(),
-              0,
-              String.valueOf(group.heldCount()),
-              group.state().label(),
-              ""));
-      return print(table, ExitCode.OK);
+      groups.forEach(group -> addRow(table, group, ""));
+      return print(table, selection, ExitCode.OK);
     }
     Request.Limits limits =
         new Request.Limits(Optional.ofNullable(canary), Optional.ofNullable(rate));
@@ -156,7 +171,7 @@ final class RedriveGroups extends RequestCommand {
     } else if (last == RequestProgress.State.STOPPED && results.size() < groups.size()) {
       table.row("", "the others", 0, "", "not begun", "the redrive was stopped");
     }
-    return print(table, exitCode(ends));
+    return print(table, selection, exitCode(ends));
   }
 
   private static void addRow(TopicTable table, ItemResult result) {
@@ -169,19 +184,37 @@ final class RedriveGroups extends RequestCommand {
         result.outcome().detail());
   }
 
-  private Integer print(TopicTable table, ExitCode exitCode) {
-    table.print(out(), output.format());
-    out().flush();
-    return exitCode.code();
+  private static void addRow(TopicTable table, BlockedGroup unchanged, String error) {
+    table.row(
+        unchanged.key().topic(),
+        unchanged.key().name(),
+        0,
+        String.valueOf(unchanged.heldCount()),
+        unchanged.state().label(),
+        error);
   }
 
-  private List<BlockedGroup> selected(Database database) {
+  private Integer print(TopicTable table, BulkSelection selection, ExitCode ofRedrive) {
+    selection.partlyApplied().forEach(group -> addRow(table, group, BulkSelection.LEFT_OUT));
+    table.print(out(), output.format());
+    out().flush();
+    boolean isIncomplete = !dryRun && !selection.partlyApplied().isEmpty();
+    return (ofRedrive == ExitCode.OK && isIncomplete ? ExitCode.DATA : ofRedrive).code();
+  }
+
+  private BulkSelection selected(Database database) {
     Jdbi jdbi = database.reading();
-    if (allParked) {
-      return groupOptions.topics(jdbi).stream()
-          .flatMap(topic -> parked(jdbi, topic).stream())
-          .toList();
+    if (!allParked) {
+      return BulkSelection.named(named(jdbi));
     }
+    return new BlockedGroups(jdbi)
+        .withoutPartlyApplied(
+            groupOptions.topics(jdbi).stream()
+                .flatMap(topic -> parked(jdbi, topic).stream())
+                .toList());
+  }
+
+  private List<BlockedGroup> named(Jdbi jdbi) {
     return names.stream()
         .distinct()
         .map(name -> groupOptions.key(jdbi, name))

@@ -7,6 +7,7 @@ import dev.lanekeeper.core.store.GroupKey;
 import dev.lanekeeper.core.store.blocked.BlockedGroup;
 import dev.lanekeeper.core.store.consumer.TopicConsumer;
 import dev.lanekeeper.engine.internal.operate.BlockedGroups;
+import dev.lanekeeper.engine.internal.operate.BulkSelection;
 import dev.lanekeeper.engine.internal.operate.ExpectedHead;
 import dev.lanekeeper.engine.internal.operate.GroupOperations;
 import dev.lanekeeper.engine.internal.operate.Operator;
@@ -15,6 +16,7 @@ import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.worker.operate.SelectedGroups;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -104,7 +106,7 @@ final class Selection {
       Operator operator) {
     BlockedGroups groups = new BlockedGroups(database.reading());
     List<TopicConsumer> topics = groupOptions.topics(database.reading());
-    List<BlockedGroup> selected =
+    List<BlockedGroup> matching =
         topics.stream()
             .flatMap(topic ->
                 groups
@@ -115,16 +117,23 @@ final class Selection {
                         Optional.ofNullable(errorLike))
                     .stream())
             .toList();
-    List<SelectedGroups.Result> results =
-        dryRun
-            ? selected.stream()
-                .map(group -> new SelectedGroups.Result(group.key(), true, "selected"))
-                .toList()
-            : new SelectedGroups(database.jdbi(), groupOptions.hints(command))
-                .execute(selected, action, operator);
+    BulkSelection selection = groups.withoutPartlyApplied(matching);
+    List<BlockedGroup> selected = selection.groups();
+    List<SelectedGroups.Result> results = new ArrayList<>();
+    if (dryRun) {
+      selected.forEach(
+          group -> results.add(new SelectedGroups.Result(group.key(), true, "selected")));
+    } else {
+      results.addAll(
+          new SelectedGroups(database.jdbi(), groupOptions.hints(command))
+              .execute(selected, action, operator));
+    }
+    for (BlockedGroup group : selection.partlyApplied()) {
+      results.add(new SelectedGroups.Result(group.key(), false, BulkSelection.LEFT_OUT));
+    }
     print(command, topics.size(), results);
     SelectedCauses.print(selected, command.commandLine().getErr());
-    return results.stream().allMatch(SelectedGroups.Result::isDone)
+    return dryRun || results.stream().allMatch(SelectedGroups.Result::isDone)
         ? ExitCode.OK.code()
         : ExitCode.DATA.code();
   }

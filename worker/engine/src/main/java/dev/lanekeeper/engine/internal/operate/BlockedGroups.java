@@ -5,6 +5,7 @@ import dev.lanekeeper.core.store.blocked.BlockedGroup;
 import dev.lanekeeper.core.store.blocked.ErrorPattern;
 import dev.lanekeeper.core.store.blocked.GroupHeads;
 import dev.lanekeeper.core.store.group.GroupState;
+import dev.lanekeeper.core.store.held.HeldMessages;
 import dev.lanekeeper.engine.internal.store.BlockedSearch;
 import dev.lanekeeper.engine.internal.store.WaitingPeriods;
 import java.time.Instant;
@@ -153,6 +154,21 @@ public final class BlockedGroups {
         .map(BlockedGroups::withPattern)
         .sorted(Comparator.comparing(BlockedGroup::changedAt))
         .toList();
+  }
+
+  /**
+   * Selects among the groups that match a condition. The reason of a group is not enough to decide,
+   * because it shows only one of its messages.
+   */
+  public BulkSelection withoutPartlyApplied(List<BlockedGroup> matching) {
+    Set<GroupKey> leftOut = new HashSet<>();
+    for (String name : matching.stream().map(it -> it.key().consumerGroup()).distinct().toList()) {
+      jdbi.useHandle(
+          handle -> leftOut.addAll(new HeldMessages().partlyAppliedGroups(handle, name)));
+    }
+    return new BulkSelection(
+        matching.stream().filter(group -> !leftOut.contains(group.key())).toList(),
+        matching.stream().filter(group -> leftOut.contains(group.key())).toList());
   }
 
   /** Returns a group if it is parked. */

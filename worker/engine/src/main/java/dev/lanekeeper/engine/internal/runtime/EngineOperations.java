@@ -7,10 +7,12 @@ import dev.lanekeeper.core.config.StoredAdvice;
 import dev.lanekeeper.core.store.GroupKey;
 import dev.lanekeeper.core.store.blocked.BlockedGroup;
 import dev.lanekeeper.core.store.group.GroupQueries;
+import dev.lanekeeper.core.store.held.Reason;
 import dev.lanekeeper.engine.Operations;
 import dev.lanekeeper.engine.ParkedGroupDetails;
 import dev.lanekeeper.engine.RedriveResult;
 import dev.lanekeeper.engine.internal.operate.BlockedGroups;
+import dev.lanekeeper.engine.internal.operate.BulkSelection;
 import dev.lanekeeper.engine.internal.operate.ConsumerOperations;
 import dev.lanekeeper.engine.internal.operate.DeadLetters;
 import dev.lanekeeper.engine.internal.operate.ExpectedHead;
@@ -25,9 +27,11 @@ import dev.lanekeeper.engine.internal.operate.request.ItemResult;
 import dev.lanekeeper.engine.internal.operate.request.Request;
 import dev.lanekeeper.engine.internal.operate.request.RequestClient;
 import dev.lanekeeper.engine.internal.operate.request.RequestItem;
+import dev.lanekeeper.engine.internal.store.DeadLetterSummary;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import org.jdbi.v3.core.Handle;
@@ -105,20 +109,32 @@ record EngineOperations(EngineConsumer consumer, Operator operator, Spelling spe
   }
 
   private RedriveResult redriveAll(SqlDatabase database) throws InterruptedException {
-    List<BlockedGroup> parked =
-        new BlockedGroups(database.reading())
-            .parked(consumer.storedName(), consumer.topic(), Optional.empty(), Optional.empty());
-    if (parked.isEmpty()) {
-      return new Redriven(0, Optional.empty());
+    BlockedGroups blocked = new BlockedGroups(database.reading());
+    BulkSelection selection =
+        blocked.withoutPartlyApplied(
+            blocked.parked(
+                consumer.storedName(), consumer.topic(), Optional.empty(), Optional.empty()));
+    List<String> problems = new ArrayList<>();
+    List<ItemResult> results = List.of();
+    if (!selection.groups().isEmpty()) {
+      results =
+          request(
+              database,
+              Request.Kind.REDRIVE,
+              selection.groups().stream().map(RequestItem::of).toList());
+      int left = consumer.parkedGroups().size() - selection.partlyApplied().size();
+      if (left > 0) {
+        problems.add(CountText.of(left, "group") + " still parked: " + firstProblem(results));
+      }
     }
-    List<ItemResult> results =
-        request(database, Request.Kind.REDRIVE, parked.stream().map(RequestItem::of).toList());
-    int left = consumer.parkedGroups().size();
+    if (!selection.partlyApplied().isEmpty()) {
+      problems.add(
+          selection.partlyApplied().stream().map(group -> group.key().name()).toList()
+              + " "
+              + BulkSelection.LEFT_OUT);
+    }
     return new Redriven(
-        processed(results),
-        left == 0
-            ? Optional.empty()
-            : Optional.of(CountText.of(left, "group") + " still parked: " + firstProblem(results)));
+        processed(results), problems.stream().reduce((first, next) -> first + "; " + next));
   }
 
   private RedriveResult redrive(SqlDatabase database, GroupKey key) throws InterruptedException {
@@ -136,18 +152,30 @@ record EngineOperations(EngineConsumer consumer, Operator operator, Spelling spe
   }
 
   private RedriveResult replayDeadLetters(SqlDatabase database) throws InterruptedException {
-    List<RequestItem> items =
-        new DeadLetters(database.reading())
-            .list(consumer.storedName()).stream().map(RequestItem::of).toList();
+    List<RequestItem> items = new ArrayList<>();
+    List<String> partlyApplied = new ArrayList<>();
+    for (DeadLetterSummary letter :
+        new DeadLetters(database.reading()).list(consumer.storedName())) {
+      if (letter.reason().equals(Reason.PARTLY_APPLIED.label())) {
+        partlyApplied.add(letter.name());
+      } else {
+        items.add(RequestItem.of(letter));
+      }
+    }
     List<ItemResult> results =
         items.isEmpty() ? List.of() : request(database, Request.Kind.REPLAY, items);
     List<ItemOutcome> failed =
         results.stream().map(ItemResult::outcome).filter(outcome -> !outcome.isDone()).toList();
     long left = new GroupQueries(database.reading(), consumer.storedName()).counts().dead();
-    String reason =
-        failed.isEmpty()
-            ? "replay again"
-            : StoredAdvice.render(failed.getFirst().detail(), spelling);
+    StringJoiner reason = new StringJoiner("; ").setEmptyValue("replay again");
+    if (!failed.isEmpty()) {
+      reason.add(StoredAdvice.render(failed.getFirst().detail(), spelling));
+    }
+    if (!partlyApplied.isEmpty()) {
+      reason.add(
+          partlyApplied
+              + " left out, because they may be partly applied; replay or discard them by name");
+    }
     return new Redriven(
         results.size() - failed.size(),
         left == 0

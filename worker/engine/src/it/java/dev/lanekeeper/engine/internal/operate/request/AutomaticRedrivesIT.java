@@ -5,6 +5,9 @@ import static dev.lanekeeper.testing.ProcessingFixture.CONSUMER_GROUP;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import dev.lanekeeper.api.EffectHandler;
 import dev.lanekeeper.api.EnvironmentException;
 import dev.lanekeeper.api.IdempotencyKey;
@@ -34,6 +37,7 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
 
 /** Tests the automatic redrives of {@code --redrive-after}, on every database. */
 @ParameterizedClass
@@ -254,10 +258,18 @@ class AutomaticRedrivesIT {
           handle.execute("update message_group set reason = ?", reasonOfGroup);
         });
 
+    park("B");
+    Logger logger = (Logger) LoggerFactory.getLogger(AutomaticRedrives.class);
+    ListAppender<ILoggingEvent> log = new ListAppender<>();
+    log.start();
+    logger.addAppender(log);
+
     timePasses();
     run(first);
 
-    assertThat(fixture.query("select action from operator_action")).isEmpty();
+    logger.detachAppender(log);
+    assertThat(fixture.query("select message_group from operator_action")).containsExactly("B");
+    assertThat(log.list).anyMatch(line -> line.getFormattedMessage().contains("[A] left out"));
   }
 
   private void park(String group) {

@@ -1,8 +1,11 @@
 package dev.lanekeeper.engine.internal.operate.request;
 
 import dev.lanekeeper.core.config.CoreSettings;
+import dev.lanekeeper.core.store.GroupKey;
 import dev.lanekeeper.core.store.blocked.BlockedGroup;
 import dev.lanekeeper.core.store.blocked.RedriveSchedule;
+import dev.lanekeeper.core.store.held.HeldMessages;
+import dev.lanekeeper.engine.internal.operate.BulkSelection;
 import dev.lanekeeper.engine.internal.operate.Operator;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -10,9 +13,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Submits requests for the parked groups that are due, which means that their {@code
@@ -20,10 +26,14 @@ import org.jdbi.v3.core.Jdbi;
  * Several workers may do this at once; only one of them takes each group. Thread-safe.
  */
 public final class AutomaticRedrives {
+  private static final Logger log = LoggerFactory.getLogger(AutomaticRedrives.class);
+
   private final RedriveSchedule schedule = new RedriveSchedule();
 
   /** The last request for each reason. The next waits for it, so that requests do not pile up. */
   private final Map<Operator, RequestExecution> latest = new ConcurrentHashMap<>();
+
+  private final AtomicReference<List<String>> leftOut = new AtomicReference<>(List.of());
 
   private final Jdbi jdbi;
   private final String consumerGroup;
@@ -114,7 +124,21 @@ public final class AutomaticRedrives {
     }
     new RequestRows(consumerGroup)
         .insert(handle, request, groups.stream().map(RequestItem::of).toList());
+    reportLeftOut(handle);
     return runner.claim(handle, request, false);
+  }
+
+  /**
+   * Logs the partly applied groups, which {@link RedriveSchedule} never selects, if they have
+   * changed.
+   */
+  private void reportLeftOut(Handle handle) {
+    List<String> names =
+        new HeldMessages()
+            .partlyAppliedGroups(handle, consumerGroup).stream().map(GroupKey::name).toList();
+    if (!names.equals(leftOut.getAndSet(names)) && !names.isEmpty()) {
+      log.warn("automatic redrive: {} {}", names, BulkSelection.LEFT_OUT);
+    }
   }
 
   /** Returns the number of groups that are still parked after their last redrive. */
