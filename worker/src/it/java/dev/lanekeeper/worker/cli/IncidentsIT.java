@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lanekeeper.api.internal.JsonTrees;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.core.config.OnExhausted;
-import dev.lanekeeper.core.config.OnReordered;
 import dev.lanekeeper.core.message.RawMessage;
 import dev.lanekeeper.core.process.Outcome;
 import dev.lanekeeper.core.store.group.FirstSequence;
@@ -193,7 +192,6 @@ class IncidentsIT {
   @Incident("messages-were-reordered")
   @Test
   void runbookSkipsOrRedrivesReorderedMessages() throws IOException {
-    fixture.uses(OnReordered.PARK);
     fixture.process(Messages.sentTo("b/0", 3, Messages.unsequenced("A", "3")));
     fixture.process(Messages.sentTo("a/0", 1, Messages.unsequenced("A", "1")));
     fixture.process(Messages.sentTo("a/0", 2, Messages.unsequenced("A", "2")));
@@ -207,6 +205,28 @@ class IncidentsIT {
     follow(runbook, "groups redrive");
 
     assertThat(fixture.effects("A")).containsExactly("3", "2");
+  }
+
+  @Test
+  void runbookReleasesAllReorderedGroupsWithOneCommand() throws IOException {
+    for (String group : List.of("B", "A")) {
+      for (String sent : List.of("b3", "a1", "b5", "a4")) {
+        fixture.process(
+            Messages.sentTo(
+                sent.substring(0, 1),
+                Long.parseLong(sent.substring(1)),
+                Messages.unsequenced(group, group + sent)));
+      }
+    }
+
+    CommandRun redrive =
+        CommandRun.of(
+            fixture, (_, _) -> Optional.empty(), "groups", "redrive", "--all-parked", "--dry-run");
+    assertThat(redrive.err()).contains("in 2 groups, the redrive applies late messages");
+    follow(Runbook.of("messages-were-reordered"), "groups redrive --all-parked");
+
+    assertThat(fixture.query("select event_id from effect_log order by number"))
+        .containsExactly("Bb3", "Ab3", "Ba1", "Ba4", "Bb5", "Aa1", "Aa4", "Ab5");
   }
 
   private void sendWithOrderAsKey(String order, String tag, byte[] body) {
