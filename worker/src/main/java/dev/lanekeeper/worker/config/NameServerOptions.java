@@ -7,16 +7,21 @@ import dev.lanekeeper.common.broker.NameServers;
 import dev.lanekeeper.common.broker.Tls;
 import dev.lanekeeper.program.broker.BrokerOptions;
 import dev.lanekeeper.program.broker.EndpointsConverter;
+import dev.lanekeeper.program.settings.Settings;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /**
  * A picocli mixin with the NameServers of a command that asks the brokers. Not modified after
  * parsing.
  */
 public final class NameServerOptions {
+  @Spec(Spec.Target.MIXEE)
+  private CommandSpec command = CommandSpec.create();
 
   @Option(
       names = "--name-server",
@@ -37,7 +42,7 @@ public final class NameServerOptions {
       negatable = true,
       fallbackValue = "true",
       description =
-          "Encrypt the connections to NameServers and brokers. Default: on with --tls-ca or --tls-verify, otherwise off.")
+          "Encrypt the connections to NameServers and brokers. Default: on with --tls-ca or a choice of --tls-verify, and if the settings name a proxy that is not on loopback.")
   private @Nullable Boolean tls;
 
   @Option(names = "--tls-ca", paramLabel = "FILE", description = BrokerOptions.TLS_CA_DESCRIPTION)
@@ -62,11 +67,20 @@ public final class NameServerOptions {
     }
     Tls protection =
         new Tls(
-            tls == null ? tlsCa != null || Boolean.TRUE.equals(tlsVerify) : tls,
+            tls == null ? tlsCa != null || tlsVerify != null || hasRemoteProxy() : tls,
             Optional.ofNullable(tlsCa),
             Optional.ofNullable(tlsVerify),
             nameServer);
     return BrokerOptions.nameServers(nameServer, protection, System.getenv())
         .withNamespace(namespace == null ? "" : namespace);
+  }
+
+  /** Workers with the same settings then use TLS by default, also for these servers. */
+  private boolean hasRemoteProxy() {
+    return command.defaultValueProvider() instanceof Settings settings
+        && settings
+            .find("endpoints")
+            .filter(given -> !Endpoints.parseHosts(given.value()).areLoopback())
+            .isPresent();
   }
 }

@@ -16,6 +16,11 @@ public enum MySqlTls {
 
   private static final Pattern SSL_MODE = Pattern.compile("(?i)(?<=[?&])sslMode=[^&]*&?");
 
+  /** Together with useSsl, these would override {@code sslMode} in MariaDB's driver. */
+  private static final Pattern RELAXATION =
+      Pattern.compile(
+          "(?i)(?<=[?&])(trustServerCertificate|disableSslHostnameVerification)\\b[^&]*&?");
+
   private final Pattern request;
 
   MySqlTls(String options) {
@@ -35,7 +40,10 @@ public enum MySqlTls {
     String otherOptions = SSL_MODE.matcher(url + (url.contains("?") ? "&" : "?")).replaceAll("");
     return requestedBy(url)
         .filter(_ -> DatabaseProduct.ofUrl(url).equals(Optional.of(DatabaseProduct.MARIADB)))
-        .map(kind -> otherOptions + "sslMode=" + kind)
+        .map(kind ->
+            (kind == REQUIRED ? otherOptions : RELAXATION.matcher(otherOptions).replaceAll(""))
+                + "sslMode="
+                + kind)
         .orElse(url);
   }
 }

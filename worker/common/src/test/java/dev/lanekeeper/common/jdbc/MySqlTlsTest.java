@@ -16,6 +16,7 @@ class MySqlTlsTest {
     "sslmode=verify-full&user=a, user=a&sslMode=VERIFY_IDENTITY",
     "user=a&sslMode=verify-ca&useSSL=true, user=a&useSSL=true&sslMode=VERIFY_CA",
     "verifyServerCertificate=TRUE, verifyServerCertificate=TRUE&sslMode=VERIFY_CA",
+    "useSSL=true&trustServerCertificate=true&sslMode=verify-full, useSSL=true&sslMode=VERIFY_IDENTITY",
     "sslMode=DISABLED&requireSSL=true, requireSSL=true&sslMode=REQUIRED"
   })
   void strongestRequestBecomesTheOnlyMode(String given, String enforced) {

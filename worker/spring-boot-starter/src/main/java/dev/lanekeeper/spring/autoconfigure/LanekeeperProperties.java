@@ -227,7 +227,7 @@ final class LanekeeperProperties {
             .or(() -> caFile.map(_ -> true))
             .or(() -> verify.filter(Boolean::booleanValue))
             .or(() -> role.flatMap(name -> rocketMq(name + ".tls-enable")).map(Boolean::valueOf))
-            .orElseGet(() -> !isInPullMode() && isRemote(endpoints));
+            .orElseGet(() -> isRemote(endpoints));
     ClientConfigurationBuilder client =
         ClientConfiguration.newBuilder().setEndpoints(endpoints).enableSsl(tls);
     caFile.ifPresent(file -> client.addClientProperty(Tls.CA_PROPERTY, file));
@@ -259,10 +259,6 @@ final class LanekeeperProperties {
         .flatMap(user ->
             rocketMq(role + ".secret-key")
                 .map(secret -> new StaticSessionCredentialsProvider(user, secret)));
-  }
-
-  private boolean isInPullMode() {
-    return find("mode", String.class).filter("pull"::equalsIgnoreCase).isPresent();
   }
 
   private static boolean isRemote(String endpoints) {

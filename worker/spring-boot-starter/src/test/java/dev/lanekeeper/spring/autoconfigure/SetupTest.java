@@ -263,7 +263,7 @@ class SetupTest {
     "192.0.2.1:8081, mode, simple, true, true",
     "192.0.2.1:8081, tls-verify, false, true, false",
     "192.0.2.1:8081, tls, false, false, false",
-    "192.0.2.1:8081, mode, pull, false, false",
+    "192.0.2.1:8081, mode, pull, true, true",
     "127.0.0.1:8081, mode, simple, false, false",
     "127.0.0.1:8081, tls-verify, true, true, true"
   })

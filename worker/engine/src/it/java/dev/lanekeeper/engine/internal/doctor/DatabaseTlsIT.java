@@ -44,8 +44,8 @@ class DatabaseTlsIT {
       SqlDatabase asking =
           SqlDatabase.borrowing(driver.dataSource(plainUrl + "&requireSSL=true"), session);
 
-      assertThat(new RequireSslCheck(plain).examine()).isEmpty();
-      assertThat(new RequireSslCheck(asking).examine())
+      assertThat(Doctor.examineForRelay(plain).findings()).isEmpty();
+      assertThat(Doctor.examineForRelay(asking).findings())
           .extracting(Finding::severity)
           .containsExactly(Severity.ERROR);
     }

@@ -81,6 +81,11 @@ public final class Doctor {
     return new Doctor(checks).examine();
   }
 
+  /** Runs the checks before the start of a relay, which may have no consumer beside it. */
+  public static Diagnosis examineForRelay(SqlDatabase database) {
+    return new Doctor(List.of(new RequireSslCheck(database))).examine();
+  }
+
   /** Reports that the database could not be opened, and runs the checks that need no database. */
   public static Diagnosis examine(
       BrokerConnection broker, ProgramException databaseFailure, CheckContext context) {
