@@ -98,5 +98,6 @@
       @endfor
     </ol>
     @if(!history.isComplete())<p class="more">The last ${history.entries().size()} events are shown.</p>@endif
+    @if(history.expiry().isPresent())<p class="more">Not shown: ${history.expiry().get()}.</p>@endif
   </section>
 `)

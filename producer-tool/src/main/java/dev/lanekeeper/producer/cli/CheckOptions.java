@@ -76,7 +76,7 @@ final class CheckOptions {
       names = "--no-sequence",
       fallbackValue = "true",
       description =
-          "For other data: send no sequence numbers, for groups that continue in the next file. A worker then cannot detect missing or late messages. A message that is sent again after the worker's --inbox-retention is processed again.")
+          "For other data: send no sequence numbers, for groups that continue in the next file. A worker then cannot detect missing or late messages.")
   private boolean noSequence;
 
   boolean areWholeOrders() {

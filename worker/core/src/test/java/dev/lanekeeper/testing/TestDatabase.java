@@ -108,7 +108,7 @@ public enum TestDatabase {
 
     @Override
     public int statementsPerMessage() {
-      return 2;
+      return 3; // H2 runs in the process, so they cross no network.
     }
   },
 

@@ -305,7 +305,8 @@ class StatementCostIT {
             database.jdbi(),
             "tests",
             "test",
-            new Retention(Duration.ofDays(7), Duration.ofDays(90), Optional.empty()),
+            new Retention(
+                Duration.ofDays(7), Duration.ofDays(90), Optional.empty(), Optional.empty()),
             new Chunks(BATCH, 0, Runnable::run),
             System::nanoTime);
     purge.measureLag();

@@ -101,13 +101,15 @@ final class VerifyReport implements AutoCloseable {
 
   private void text(VerificationTotals totals, PrintWriter out) {
     if (totals.isSuccessful()) {
+      long expired = totals.of(Kind.EXPIRED);
       long ignored = totals.of(Kind.IGNORED);
       long discarded = totals.of(Kind.DISCARDED);
       out.printf(
           Locale.ROOT,
-          "%d sent, %d applied once, in order%s%s%n",
+          "%d sent, %d applied once, in order%s%s%s%n",
           totals.sent(),
           totals.appliedCorrectly(),
+          expired == 0 ? "" : ", " + expired + " applied whose details have expired",
           discarded == 0 ? "" : ", " + discarded + " discarded by operators",
           ignored == 0 ? "" : ", " + ignored + " ignored");
       return;

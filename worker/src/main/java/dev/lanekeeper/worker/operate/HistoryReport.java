@@ -3,6 +3,8 @@ package dev.lanekeeper.worker.operate;
 import dev.lanekeeper.api.DedupKey;
 import dev.lanekeeper.core.store.GroupKey;
 import dev.lanekeeper.core.store.group.GroupEvent;
+import dev.lanekeeper.worker.store.ExpiredDetails;
+import dev.lanekeeper.worker.store.ReportQueries;
 import dev.lanekeeper.worker.store.Timeline;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,8 +30,10 @@ public final class HistoryReport {
    * The events of a group in chronological order. Immutable.
    *
    * @param isComplete false if older events were omitted
+   * @param expiry describes the earlier events, if their details are known to have expired
    */
-  public record History(GroupKey key, List<Timeline.Entry> entries, boolean isComplete) {}
+  public record History(
+      GroupKey key, List<Timeline.Entry> entries, boolean isComplete, Optional<String> expiry) {}
 
   /**
    * Returns the latest events of a group.
@@ -42,12 +46,23 @@ public final class HistoryReport {
     return of(known.find(consumerGroup, topic, name), limit);
   }
 
+  /** Returns the fate of an expired event with this id, unless the text names a group. */
+  public List<Timeline.Entry> ofExpiredEvent(String consumerGroup, String text) {
+    return new ReportQueries(jdbi, consumerGroup).topicsOf(text).isEmpty()
+        ? jdbi.withHandle(handle -> new ExpiredDetails(handle).ofEvent(consumerGroup, text))
+        : List.of();
+  }
+
   /** Returns the latest events of the group with this key. */
   public History of(GroupKey key, int limit) {
     List<Timeline.Entry> newest = jdbi.withHandle(handle -> timeline.last(handle, key, limit + 1));
     boolean isComplete = newest.size() <= limit;
     List<Timeline.Entry> entries = (isComplete ? newest : newest.subList(0, limit)).reversed();
-    return new History(key, withArrivalsFirst(entries, isComplete), isComplete);
+    return new History(
+        key,
+        withArrivalsFirst(entries, isComplete),
+        isComplete,
+        jdbi.withHandle(handle -> new ExpiredDetails(handle).ofGroup(key)));
   }
 
   /**

@@ -3,8 +3,11 @@ package dev.lanekeeper.worker.store;
 import dev.lanekeeper.api.DedupKey;
 import dev.lanekeeper.api.Receipt;
 import dev.lanekeeper.common.jdbc.Rows;
+import dev.lanekeeper.core.store.inbox.Digests;
+import dev.lanekeeper.core.store.inbox.EventDigest;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -122,5 +125,15 @@ public record ReceiptLookup(Jdbi jdbi, String consumerGroup, String topic) {
       query.bind("consumer_group", consumerGroup).bind("topic", topic);
       return Rows.of(query, MessageRecord.class).list();
     });
+  }
+
+  /**
+   * Returns the digests of dedup keys. Call it after {@link #find}, so that a message whose row
+   * expires meanwhile is not missed.
+   */
+  public Map<DedupKey, EventDigest> findDigests(List<DedupKey> keys) {
+    return keys.isEmpty()
+        ? Map.of()
+        : jdbi.withHandle(handle -> new Digests().find(handle, consumerGroup, keys));
   }
 }

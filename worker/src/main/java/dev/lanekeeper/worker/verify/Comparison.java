@@ -2,6 +2,7 @@ package dev.lanekeeper.worker.verify;
 
 import dev.lanekeeper.api.Receipt;
 import dev.lanekeeper.core.message.ErrorText;
+import dev.lanekeeper.core.store.inbox.EventDigest;
 import dev.lanekeeper.core.store.inbox.Fate;
 import dev.lanekeeper.worker.store.MessageRecord;
 import dev.lanekeeper.worker.store.MessageRecord.HeldEntry;
@@ -65,6 +66,22 @@ final class Comparison {
     return held.get().isReplaced()
         ? checkReplaced(receipt, first)
         : List.of(heldFinding(receipt, held.get(), records));
+  }
+
+  /** Compares a receipt with the digest that its message has left. */
+  static Finding of(Receipt receipt, EventDigest digest) {
+    String expired = "; its details have expired";
+    return switch (digest.fate()) {
+      case APPLIED ->
+          digest.hasFingerprint(receipt.fingerprint())
+              ? new Finding(Kind.EXPIRED, receipt, "applied" + expired)
+              : new Finding(Kind.OTHER_CONTENT, receipt, "applied with other content" + expired);
+      case IGNORED -> new Finding(Kind.IGNORED, receipt, "its type was ignored" + expired);
+      case STALE -> new Finding(Kind.STALE, receipt, "its group had passed it" + expired);
+      // The row of a dead letter expires only after an operator has discarded it.
+      case DUPLICATE, CONFLICT, REJECTED, HELD, DEAD_LETTERED ->
+          new Finding(Kind.DISCARDED, receipt, digest.fate().label() + expired);
+    };
   }
 
   /**
@@ -182,7 +199,7 @@ final class Comparison {
                 ? String.format(
                     Locale.ROOT,
                     "its group has passed it, and is at %d: it was skipped, or is older than"
-                        + " --inbox-retention",
+                        + " the inbox remembers",
                     group.lastSequence())
                 : String.format(
                     Locale.ROOT,

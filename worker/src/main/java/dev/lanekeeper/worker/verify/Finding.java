@@ -33,7 +33,9 @@ public record Finding(Kind kind, Receipt receipt, String detail) {
     /** The message was not applied, because a newer event of its group came first. */
     STALE,
     /** The consumer group ignores the message's type. */
-    IGNORED;
+    IGNORED,
+    /** The message was applied with this content, but its order can no longer be checked. */
+    EXPIRED;
 
     /** Returns the name used in JSON. */
     public String label() {

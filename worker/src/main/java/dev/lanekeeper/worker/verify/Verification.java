@@ -2,19 +2,21 @@ package dev.lanekeeper.worker.verify;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.lanekeeper.api.DedupKey;
 import dev.lanekeeper.api.Receipt;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.core.store.consumer.RecordedRules;
+import dev.lanekeeper.core.store.inbox.EventDigest;
 import dev.lanekeeper.program.sort.SortedRows;
 import dev.lanekeeper.program.sort.TextDigest;
 import dev.lanekeeper.worker.store.MessageRecord;
 import dev.lanekeeper.worker.store.ReceiptLookup;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jdbi.v3.core.Jdbi;
 
@@ -81,14 +83,19 @@ public final class Verification {
   }
 
   private void compareChunk(SortedRows messages) {
-    Map<Receipt, List<MessageRecord>> records = findChunk();
+    Map<Receipt, Recorded> records = findChunk();
     for (Receipt receipt : chunk) {
-      List<MessageRecord> rows = requireNonNull(records.get(receipt));
-      if (rows.getFirst().isMissing()) {
+      Recorded recorded = requireNonNull(records.get(receipt));
+      if (recorded.isMissing()) {
         keys.requireComplete(receipt);
       }
-      List<Finding> found = Comparison.of(receipt, rows);
-      found.forEach(findings::onFinding);
+      List<Finding> found =
+          recorded
+              .digest()
+              .map(expired -> List.of(Comparison.of(receipt, expired)))
+              .orElseGet(() -> Comparison.of(receipt, recorded.rows()));
+      // Expired messages are only counted, because they would hide the discrepancies.
+      found.stream().filter(it -> it.kind() != Finding.Kind.EXPIRED).forEach(findings::onFinding);
       // Copies of an event are different messages if the workers tell them apart by message id.
       long[] key =
           digest.of(
@@ -100,15 +107,15 @@ public final class Verification {
   }
 
   /** Looks up each receipt under one key after the other, until its message is found. */
-  private Map<Receipt, List<MessageRecord>> findChunk() {
-    Map<Receipt, List<MessageRecord>> records = new HashMap<>();
+  private Map<Receipt, Recorded> findChunk() {
+    Map<Receipt, Recorded> records = new HashMap<>();
     List<Receipt> open = chunk;
     for (int choice = 0; !open.isEmpty(); choice++) {
       List<Receipt> missing = new ArrayList<>();
-      for (List<MessageRecord> rows : find(open, choice)) {
-        Receipt receipt = open.get(rows.getFirst().number());
-        records.put(receipt, rows);
-        if (rows.getFirst().isMissing() && choice + 1 < keys.of(receipt).size()) {
+      for (Recorded recorded : find(open, choice)) {
+        Receipt receipt = open.get(recorded.rows().getFirst().number());
+        records.put(receipt, recorded);
+        if (recorded.isMissing() && choice + 1 < keys.of(receipt).size()) {
           missing.add(receipt);
         }
       }
@@ -117,9 +124,26 @@ public final class Verification {
     return records;
   }
 
-  private Collection<List<MessageRecord>> find(List<Receipt> receipts, int choice) {
-    return lookup.find(receipts, receipt -> keys.of(receipt).get(choice)).stream()
-        .collect(Collectors.groupingBy(MessageRecord::number))
-        .values();
+  private List<Recorded> find(List<Receipt> receipts, int choice) {
+    Function<Receipt, DedupKey> keyOf = receipt -> keys.of(receipt).get(choice);
+    List<MessageRecord> rows = lookup.find(receipts, keyOf);
+    Map<Integer, DedupKey> withoutRow = new HashMap<>();
+    rows.stream()
+        .filter(row -> row.inbox().isEmpty())
+        .forEach(row -> withoutRow.put(row.number(), keyOf.apply(receipts.get(row.number()))));
+    Map<DedupKey, EventDigest> digests = lookup.findDigests(List.copyOf(withoutRow.values()));
+    return rows.stream().collect(Collectors.groupingBy(MessageRecord::number)).entrySet().stream()
+        .map(each ->
+            new Recorded(
+                each.getValue(),
+                Optional.ofNullable(withoutRow.get(each.getKey())).map(digests::get)))
+        .toList();
+  }
+
+  /** The rows of one dedup key, and its digest if it has no inbox row. */
+  private record Recorded(List<MessageRecord> rows, Optional<EventDigest> digest) {
+    boolean isMissing() {
+      return rows.getFirst().isMissing() && digest.isEmpty();
+    }
   }
 }

@@ -26,7 +26,8 @@ public record VerificationTotals(
    * message was sent, because that proves nothing.
    */
   public boolean isSuccessful() {
-    return appliedCorrectly + of(Kind.DISCARDED) + of(Kind.IGNORED) == sent && sent > 0;
+    return appliedCorrectly + of(Kind.EXPIRED) + of(Kind.DISCARDED) + of(Kind.IGNORED) == sent
+        && sent > 0;
   }
 
   public long of(Kind kind) {
@@ -78,6 +79,10 @@ public record VerificationTotals(
       sent++;
       if (bits == 0) {
         correct++;
+      }
+      long expired = 1L << Kind.EXPIRED.ordinal();
+      if (bits != expired) {
+        bits &= ~expired; // Another receipt of the message has a discrepancy.
       }
       for (Kind kind : Kind.values()) {
         if ((bits & 1L << kind.ordinal()) != 0) {

@@ -292,12 +292,11 @@ class ConfigCommandTest {
             "--max-attempts=0",
             "--lock-timeout=0s",
             "--db-pool-size=1",
-            "--inbox-retention=1d",
-            "--group-retention=1d",
+            "--id-retention=1d",
             "--first-sequence=2",
             "--drain-timeout=1s");
     assertThat(run.exitCode()).isEqualTo(64);
-    assertThat(run.err().lines().filter(line -> line.startsWith("error: "))).hasSize(8);
+    assertThat(run.err().lines().filter(line -> line.startsWith("error: "))).hasSize(7);
   }
 
   @Test

@@ -66,7 +66,7 @@ class ErasureTest {
             fixture.database().jdbi(),
             ProcessingFixture.CONSUMER_GROUP,
             "this",
-            new Retention(Duration.ZERO, Duration.ZERO, Optional.empty()),
+            new Retention(Duration.ZERO, Duration.ZERO, Optional.empty(), Optional.empty()),
             TestParts.SERIAL,
             System::nanoTime);
     await()

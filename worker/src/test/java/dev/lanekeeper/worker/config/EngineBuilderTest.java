@@ -57,7 +57,7 @@ class EngineBuilderTest {
             consumer ->
                 consumer
                     .set("dedup-key", "nonsense", "@Listener.dedupKey")
-                    .set("inbox-retention", Duration.ofHours(1), "INBOX_RETENTION"))
+                    .set("id-retention", Duration.ofHours(1), "ID_RETENTION"))
         .consumer("shop", "points", consumer -> consumer.handler(HANDLER).set("mode", "poll"))
         .consumer("shop", "points", consumer -> consumer.handler(HANDLER));
     assertThat(failure(Category.CONFIGURATION, builder::build))
@@ -65,8 +65,7 @@ class EngineBuilderTest {
             "shop.maxHeld has to be at least 1",
             "the topic has to be",
             "@Listener.dedupKey",
-            "INBOX_RETENTION 1 h is shorter than shop.redelivery-horizon",
-            "shop.purge=false",
+            "ID_RETENTION 1 h is shorter than shop.redelivery-horizon",
             "shop.mode: 'poll' is not one of simple, push, pull",
             "has no handler",
             "has two consumers")

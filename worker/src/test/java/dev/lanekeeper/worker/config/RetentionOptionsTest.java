@@ -19,19 +19,28 @@ class RetentionOptionsTest {
   @Test
   void defaultsCoverTheRedeliveryHorizon() {
     assertThat(retention().retention())
-        .contains(new Retention(Duration.ofDays(7), Duration.ofDays(90), Optional.empty()));
+        .contains(
+            new Retention(
+                Duration.ofDays(7), Duration.ofDays(90), Optional.empty(), Optional.empty()));
     assertThat(retention("--purge", "--inbox-retention", "4d").retention())
-        .contains(new Retention(Duration.ofDays(4), Duration.ofDays(90), Optional.empty()));
+        .contains(
+            new Retention(
+                Duration.ofDays(4), Duration.ofDays(90), Optional.empty(), Optional.empty()));
   }
 
   @Test
-  void retentionShorterThanTheRedeliveryHorizonIsRefused() {
-    assertRefused("--inbox-retention 3 d 23 h", retention("--inbox-retention", "95h"));
-    assertRefused("--sequence-retention 1 d", retention("--sequence-retention", "1d"));
-    assertRefused(
-        "--group-retention 7 d",
-        retention(
-            "--group-retention", "7d", "--redelivery-horizon", "8d", "--inbox-retention", "8d"));
+  void onlyALimitOnIdsMustCoverTheRedeliveryHorizon() {
+    assertRefused("--id-retention 3 d 23 h", retention("--id-retention", "95h"));
+    assertThat(retention("--inbox-retention", "1d", "--group-retention", "1d").retention())
+        .isPresent();
+  }
+
+  @Test
+  void idsAreKeptAtLeastAsLongAsTheirRows() {
+    assertThat(retention("--id-retention", "400d").retention().flatMap(Retention::ids))
+        .contains(Duration.ofDays(400));
+    assertThat(retention("--id-retention", "5d").retention().flatMap(Retention::ids))
+        .contains(Duration.ofDays(7));
   }
 
   private static void assertRefused(String start, ConsumerSettings options) {
@@ -40,13 +49,15 @@ class RetentionOptionsTest {
             ProgramException.class,
             failure -> assertThat(failure.category()).isEqualTo(ErrorCategory.CONFIGURATION))
         .hasMessageStartingWith(start + " is shorter than --redelivery-horizon")
-        .hasMessageContaining("--no-purge");
+        .hasMessageContaining("leave it out");
   }
 
   @Test
   void defaultsFollowALongerHorizon() {
     assertThat(retention("--redelivery-horizon", "100d").retention())
-        .contains(new Retention(Duration.ofDays(100), Duration.ofDays(100), Optional.empty()));
+        .contains(
+            new Retention(
+                Duration.ofDays(100), Duration.ofDays(100), Optional.empty(), Optional.empty()));
   }
 
   @Test

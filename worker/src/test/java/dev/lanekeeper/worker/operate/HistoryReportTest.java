@@ -234,7 +234,8 @@ class HistoryReportTest {
             fixture.database().jdbi(),
             CONSUMER_GROUP,
             "this",
-            new Retention(Duration.ofDays(7), Duration.ofDays(90), Optional.empty()),
+            new Retention(
+                Duration.ofDays(7), Duration.ofDays(90), Optional.empty(), Optional.empty()),
             TestParts.SERIAL,
             System::nanoTime);
     fixture.process(sequenced("A", 1));

@@ -94,7 +94,7 @@ class OneConnectionTest {
             jdbi,
             CONSUMER_GROUP,
             "this",
-            new Retention(Duration.ZERO, Duration.ZERO, Optional.empty()),
+            new Retention(Duration.ZERO, Duration.ZERO, Optional.empty(), Optional.empty()),
             TestParts.SERIAL,
             System::nanoTime);
     PurgeResult purged = purge.next();

@@ -16,6 +16,7 @@ import dev.lanekeeper.core.store.consumer.ConsumerRules;
 import dev.lanekeeper.core.store.consumer.RecordedRules;
 import dev.lanekeeper.core.store.consumer.Rule;
 import dev.lanekeeper.core.store.group.FirstSequence;
+import dev.lanekeeper.core.store.retention.OldRows;
 import dev.lanekeeper.engine.internal.operate.DeadLetters;
 import dev.lanekeeper.engine.internal.operate.DiscardAction;
 import dev.lanekeeper.engine.internal.operate.ExpectedHead;
@@ -122,7 +123,23 @@ class VerificationTest {
   }
 
   @Test
-  void purgedMessageIsReportedAsMissingWithAHint() {
+  void expiredMessagesPassUnlessTheirContentDiffers() {
+    RawMessage[] sent = {sequenced("A", 1), unsequenced("B", "x")};
+    Arrays.stream(sent).forEach(fixture::process);
+    OldRows.expire(fixture.database().jdbi(), 8);
+
+    VerificationTotals totals = verify(sent);
+    assertThat(totals).isEqualTo(new VerificationTotals(2, 2, 0, Map.of(Kind.EXPIRED, 2L)));
+    assertThat(totals.isSuccessful()).isTrue();
+    assertThat(findings).isEmpty();
+
+    totals = verify(sequenced("A", 1), sequenced("A", 1, "{}"));
+    assertThat(totals.discrepancies()).containsOnlyKeys(Kind.OTHER_CONTENT);
+    assertThat(totals.isSuccessful()).isFalse();
+  }
+
+  @Test
+  void forgottenMessageIsReportedAsMissingWithAHint() {
     fixture.process(sequenced("A", 1));
     fixture.process(sequenced("A", 2));
     execute("delete from inbox where event_id = '1'");

@@ -81,6 +81,7 @@ public final class Soak implements AutoCloseable {
         "--redrive-after=20s,20s,20s",
         "--redelivery-horizon=" + RETENTION,
         "--inbox-retention=" + RETENTION,
+        "--id-retention=" + RETENTION,
         "--group-retention=" + RETENTION);
     for (int number = 0; number < WORKERS; number++) {
       Path log = environment.file(name + "-" + number + ".log");

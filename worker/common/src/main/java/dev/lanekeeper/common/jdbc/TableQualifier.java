@@ -11,9 +11,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Adds the schema to the names of Lanekeeper's tables, so that statements do not depend on the
- * session's search path. {@code current_schema} is replaced with the name of that schema.
- * Immutable.
+ * Adds the schema to the names of Lanekeeper's tables and its function, so that statements do not
+ * depend on the session's search path. {@code current_schema} is replaced with the name of that
+ * schema. Immutable.
  *
  * <p>A name is treated as a table name only after a keyword such as {@code from} or {@code join},
  * because {@code message_group} is the name of both a table and a column. Statements must therefore
@@ -31,6 +31,7 @@ final class TableQualifier {
           """
           '[^']*' | --.* | \\b(?:distinct\\s+from|key\\s+update)\\b
           | \\b(?<keyword>from|join|straight_join|into|update|using|table)\\s+(?=(?:%s)\\b(?!\\.))
+          | \\b(?<function>has_inbox_digest)(?=\\()
           | \\b(?<schema>current_schema)\\b(?:\\(\\))?
           """
               .replace("%s", tableNames()),
@@ -50,6 +51,8 @@ final class TableQualifier {
     while (token.find()) {
       if (token.group("keyword") != null) {
         token.appendReplacement(qualified, "$0" + prefix);
+      } else if (token.group("function") != null) {
+        token.appendReplacement(qualified, prefix + "$0");
       } else if (token.group("schema") != null) {
         token.appendReplacement(qualified, schemaExpression);
       }

@@ -57,19 +57,21 @@ class StatementVarietyIT {
             jdbi,
             CONSUMER_GROUP,
             "this",
-            new Retention(Duration.ZERO, Duration.ZERO, Optional.empty()),
+            new Retention(Duration.ZERO, Duration.ZERO, Optional.empty(), Optional.empty()),
             TestParts.SERIAL,
             System::nanoTime);
 
     for (int size = 2; size < 130; size += 3) {
+      String prefix = size + "-";
       List<RawMessage> batch =
-          IntStream.range(0, size).mapToObj(group -> Messages.last("" + group, 1)).toList();
+          IntStream.range(0, size).mapToObj(group -> Messages.last(prefix + group, 1)).toList();
       assertThat(fixture.applyTogether(batch)).isTrue();
       assertThat(purge.next().groups()).isEqualTo(size);
       assertThat(purge.next().moreMayFollow()).isFalse();
     }
 
-    assertThat(count("insert into inbox")).isBetween(1L, 15L);
+    assertThat(count("insert into inbox (")).isBetween(1L, 15L);
+    assertThat(count("insert into inbox_digest")).isBetween(1L, 15L);
     assertThat(count("insert into message_group")).isBetween(1L, 15L);
     assertThat(count("delete from inbox")).isBetween(1L, 8L);
     assertThat(count("delete from message_group")).isBetween(1L, 8L);

@@ -388,7 +388,16 @@ public final class CoreSettings {
               .byDefault("7d")
               .help(
                   Section.DATABASE,
-                  "How long to keep the record of an applied message. After that, the worker recognizes a repeated message only by its sequence number. A repeated message without a sequence number is applied again."));
+                  "How long to keep the body, result and history of an applied message. After that, a small digest remains, by which the worker still recognizes repeats and conflicts."));
+
+  public static final Setting<Duration> ID_RETENTION =
+      add(
+          STORAGE,
+          Setting.of("id-retention", ValueType.DURATION)
+              .defaultInWords("for ever")
+              .help(
+                  Section.RARE,
+                  "How long to remember that an event was applied. After that, its digest is deleted, and a repeat without a sequence number is applied again. An event is remembered at least as long as its body is kept."));
 
   public static final Setting<Duration> GROUP_RETENTION =
       add(
@@ -406,7 +415,7 @@ public final class CoreSettings {
               .defaultInWords("for ever")
               .help(
                   Section.RARE,
-                  "How long to keep an idle open group that has sequence numbers. After that, its old messages can be applied again, and its next message waits for the first number."));
+                  "How long to keep an idle open group that has sequence numbers. After that, its next message waits for the first number."));
 
   public static final Setting<Duration> REDELIVERY_HORIZON =
       add(
@@ -415,7 +424,7 @@ public final class CoreSettings {
               .byDefault("4d")
               .help(
                   Section.RARE,
-                  "How long after the first delivery a message can arrive again. No retention time may be shorter, and their defaults follow it. Increase it if the broker keeps messages for longer than 72 hours (fileReservedTime)."));
+                  "How long after the first delivery a message can arrive again. A limit on remembering events may not be shorter, and the default retention times are at least as long."));
 
   public static final Setting<Duration> OUTAGE_THRESHOLD =
       add(

@@ -88,7 +88,7 @@ record GroupRules(
       return conflict(group, message, known.held().get(0).difference(message), onExhausted);
     }
     if (sequence.isPresent() && sequence.getAsLong() <= group.lastSequence()) {
-      // If the number is neither reused nor stale, its inbox row was purged.
+      // If the number is neither reused nor stale, its event was forgotten.
       return passed(group, message)
           .orElseGet(() -> duplicate(group, message, Optional.empty(), false));
     }

@@ -1,5 +1,6 @@
 package dev.lanekeeper.core.process;
 
+import dev.lanekeeper.api.EnvironmentException;
 import dev.lanekeeper.core.config.InboxBody;
 import dev.lanekeeper.core.fault.Step;
 import dev.lanekeeper.core.store.GroupKey;
@@ -14,6 +15,7 @@ import dev.lanekeeper.core.store.held.HeldMessages;
 import dev.lanekeeper.core.store.held.HeldStatus;
 import dev.lanekeeper.core.store.held.Reason;
 import dev.lanekeeper.core.store.inbox.Attempts;
+import dev.lanekeeper.core.store.inbox.Digests;
 import dev.lanekeeper.core.store.inbox.FastPath;
 import dev.lanekeeper.core.store.inbox.Fate;
 import dev.lanekeeper.core.store.inbox.Inbox;
@@ -118,6 +120,10 @@ public final class GroupStore {
       int attempts = decision.runsHandler() ? attempt : decision.attempts();
       INBOX.settle(
           handle, isDone ? incoming.storedAs(inboxBody) : incoming, outcome.fate(), attempts);
+      if (decision.runsHandler() && new Digests().hasAny(handle, List.of(incoming))) {
+        // The group's lock does not cover a copy in another group. The retry finds its digest.
+        throw new EnvironmentException("another copy of the event was settled meanwhile");
+      }
     }
     if (outcome instanceof Outcome.Parked || (decision.entersInbox() && !decision.runsHandler())) {
       new Attempts(incoming).delete(handle);

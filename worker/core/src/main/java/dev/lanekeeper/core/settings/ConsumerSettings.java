@@ -412,17 +412,15 @@ public record ConsumerSettings(Map<Setting<?>, String> values) {
     if (!get(CoreSettings.PURGE)) {
       return Optional.empty();
     }
-    Optional<Duration> sequences = find(CoreSettings.SEQUENCE_RETENTION);
-    new Problems()
-        .collect(() -> requireHorizon(CoreSettings.INBOX_RETENTION))
-        .collect(() -> requireHorizon(CoreSettings.GROUP_RETENTION))
-        .collect(() -> sequences.ifPresent(_ -> requireHorizon(CoreSettings.SEQUENCE_RETENTION)))
-        .throwIfAny();
+    Duration inbox = retentionTime(CoreSettings.INBOX_RETENTION);
+    Optional<Duration> ids = find(CoreSettings.ID_RETENTION);
+    ids.ifPresent(_ -> requireHorizon(CoreSettings.ID_RETENTION));
     return Optional.of(
         new Retention(
-            retentionTime(CoreSettings.INBOX_RETENTION),
+            inbox,
             retentionTime(CoreSettings.GROUP_RETENTION),
-            sequences));
+            find(CoreSettings.SEQUENCE_RETENTION),
+            ids.map(limit -> limit.compareTo(inbox) < 0 ? inbox : limit)));
   }
 
   private Duration retentionTime(Setting<Duration> retention) {
@@ -430,19 +428,18 @@ public record ConsumerSettings(Map<Setting<?>, String> values) {
   }
 
   private void requireHorizon(Setting<Duration> retention) {
-    if (retentionTime(retention).compareTo(get(CoreSettings.REDELIVERY_HORIZON)) < 0) {
+    if (get(retention).compareTo(get(CoreSettings.REDELIVERY_HORIZON)) < 0) {
       throw new ProgramException(
           ErrorCategory.CONFIGURATION,
           Phrase.format(
               "%s %s is shorter than %s %s: a message that is delivered again after its "
                   + "record was deleted could be applied twice. Increase it, lower %s if the "
-                  + "broker's fileReservedTime allows it, or start with %s",
+                  + "broker's fileReservedTime allows it, or leave it out",
               retention,
               DurationText.of(get(retention)),
               CoreSettings.REDELIVERY_HORIZON,
               DurationText.of(get(CoreSettings.REDELIVERY_HORIZON)),
-              CoreSettings.REDELIVERY_HORIZON,
-              CoreSettings.PURGE.name().off()));
+              CoreSettings.REDELIVERY_HORIZON));
     }
   }
 

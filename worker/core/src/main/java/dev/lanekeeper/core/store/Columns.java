@@ -48,11 +48,16 @@ public final class Columns {
               Column.Kind.SECONDS_AGO,
               it -> it.sinceDelivery().get().toNanos() / 1e9));
 
-  /** Those columns, and what the fast path needs to advance the message's group. */
+  /** The first half of the id that the message's digest would have. */
+  public static final Column<IncomingMessage> ID_HIGH =
+      number("id_high", it -> it.digestId().high());
+
+  /** The columns above, and what the fast path needs to advance the message's group. */
   public static final List<Column<IncomingMessage>> MESSAGE =
       Stream.concat(
               INBOX.stream(),
               Stream.<Column<IncomingMessage>>of(
+                  ID_HIGH,
                   text("state", it -> it.stateAfter().label()),
                   number("last_sequence", it -> it.sequence().orElse(0)),
                   number("sent_millis", IncomingMessage::sentMillis),

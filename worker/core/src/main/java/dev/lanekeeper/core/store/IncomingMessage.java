@@ -87,6 +87,10 @@ public record IncomingMessage(
     return message().dedupKey();
   }
 
+  public DigestId digestId() {
+    return DigestId.of(message().consumerGroup(), dedupKey());
+  }
+
   public OptionalLong sequence() {
     return message().sequence();
   }

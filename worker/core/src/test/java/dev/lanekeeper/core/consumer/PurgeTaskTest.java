@@ -46,7 +46,7 @@ class PurgeTaskTest {
           fixture.database().jdbi(),
           CONSUMER_GROUP,
           "this",
-          new Retention(DAY, DAY, Optional.empty()),
+          new Retention(DAY, DAY, Optional.empty(), Optional.empty()),
           TestParts.SERIAL,
           System::nanoTime);
   @AutoClose private final Scheduler scheduler = new Scheduler("", TimeSource.SYSTEM);

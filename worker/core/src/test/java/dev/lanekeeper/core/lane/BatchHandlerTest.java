@@ -181,7 +181,13 @@ class BatchHandlerTest {
     // Except on PostgreSQL, StatementSizes splits the inbox rows of the large batch in two.
     int further = fixture.database().product() == DatabaseProduct.POSTGRESQL ? 0 : 1;
     int ofSmall = counts.get(0);
-    assertThat(ofSmall).isLessThanOrEqualTo(6);
+    assertThat(ofSmall)
+        .isLessThanOrEqualTo(
+            switch (fixture.database().product()) {
+              case POSTGRESQL -> 4;
+              case MARIADB -> 5;
+              case H2 -> 7;
+            });
     assertThat(counts).containsExactly(ofSmall, ofSmall, ofSmall + further);
   }
 

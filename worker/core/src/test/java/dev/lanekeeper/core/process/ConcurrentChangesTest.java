@@ -98,7 +98,7 @@ class ConcurrentChangesTest {
         new SqlLogger() {
           @Override
           public void logBeforeExecution(StatementContext context) {
-            if (String.valueOf(context.getRawSql()).startsWith("insert into inbox")
+            if (String.valueOf(context.getRawSql()).contains("insert into inbox ")
                 && !isParked.getAndSet(true)) {
               RawMessage undecodable = with(unsequenced("A", "head"), "sequence", "x");
               CompletableFuture.runAsync(() -> fixture.process(undecodable)).join();

@@ -202,6 +202,10 @@ class RestoreIT {
   }
 
   private void assertUnsafeRewindsAreRefused() {
+    database.execute(
+        "insert into digest_owner (consumer_group, forgotten_before) values ('"
+            + name
+            + "', timestamp '2021-01-01 00:00:00')");
     assertThat(rewind(65, "--to=2020-01-01T00:00Z").stderr()).contains("applied twice", "--force");
     assertThat(rewind(65, "--to=" + Instant.now()).stderr()).contains("do not come again");
     database.execute(

@@ -62,7 +62,7 @@ class DoctorIT {
     report.assertFinding("ok", "retryMaxTimes", "10000");
     report.assertFinding("note", "database", "does not exist yet");
     report.assertFinding("ok", "invisible time", "10s");
-    report.assertFinding("note", "retention", "getBrokerConfig");
+    report.assertFinding("ok", "retention", "remembered for ever");
     report.assertFinding("ok", "versions", "rocketmq-client-java 5.");
     assertThat(report.text()).doesNotContain("broker durability");
     // The check must not create an empty database, which would apply every message again.
@@ -244,27 +244,17 @@ class DoctorIT {
   void nameServerEnablesRetentionAndStartOffsetChecks(TestBroker anyBroker) throws IOException {
     assumeThat(anyBroker).isInstanceOf(LocalTestBroker.class); // Its NameServer can be reached.
     LocalTestBroker broker = (LocalTestBroker) anyBroker;
-    DoctorReport report =
-        doctor(
-            broker,
-            TOPIC,
-            "doctor",
-            "--name-server",
-            broker.nameServer(),
-            "--redelivery-horizon",
-            "8784h",
-            "--inbox-retention",
-            "8784h",
-            "--group-retention",
-            "8784h");
+    DoctorReport report = doctor(broker, TOPIC, "doctor", "--name-server", broker.nameServer());
     assertThat(report.exitCode()).as(report.text()).isZero();
     report.assertFinding("ok", "retention", "keeps messages for 8760 h");
     report.assertFinding("ok", "start offset", "'doctor' skips no message");
     report.assertFinding(
         "warning", "broker durability", "local-broker", "flushDiskType=SYNC_FLUSH");
 
-    DoctorReport tooShort = doctor(broker, TOPIC, "doctor", "--name-server", broker.nameServer());
-    tooShort.assertFinding("warning", "retention", "8760 h", "--redelivery-horizon 8784h");
+    DoctorReport tooShort =
+        doctor(
+            broker, TOPIC, "doctor", "--id-retention", "30d", "--name-server", broker.nameServer());
+    tooShort.assertFinding("warning", "retention", "8760 h", "--id-retention 8784h");
 
     try (ClosedPort closed = new ClosedPort()) {
       String closedAddress = closed.address();

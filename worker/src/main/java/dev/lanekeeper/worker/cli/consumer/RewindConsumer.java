@@ -74,7 +74,7 @@ public final class RewindConsumer extends ConsumerGroupCommand {
       names = "--force",
       fallbackValue = "true",
       description =
-          "Also rewind to messages from before the start of the inbox, or before the workers' --inbox-retention. They can then be applied twice.")
+          "Also rewind to messages from before the start of the inbox, or that it has forgotten, as after --id-retention. They can then be applied twice.")
   private boolean force;
 
   /** The options that choose the position to rewind to. */

@@ -114,7 +114,8 @@ public final class FindCommand extends ConsumerGroupCommand {
     PrintWriter err = err();
     if (result.isEmpty()) {
       err.println(
-          "no message was found; it may still be in the broker, or retention has deleted it");
+          "no message was found; it may still be in the broker, or retention has deleted it"
+              + " ('history SOURCE#ID' shows whether it was applied)");
     }
     if (result.hasMore()) {
       err.println("more messages match; use --limit or --until");

@@ -9,7 +9,9 @@ import dev.lanekeeper.program.output.Table;
 import dev.lanekeeper.worker.operate.HistoryReport;
 import dev.lanekeeper.worker.store.Timeline;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import org.jdbi.v3.core.Jdbi;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -36,7 +38,8 @@ public final class HistoryCommand extends ConsumerGroupCommand {
   @Parameters(
       paramLabel = "GROUP",
       arity = "0..1",
-      description = "The message group. For a ledger, this is the order ID.")
+      description =
+          "The message group. For a ledger, this is the order ID. For an event whose details have expired, give SOURCE#ID, or the value of --dedup-key.")
   private @Nullable String name;
 
   @Option(
@@ -74,22 +77,31 @@ public final class HistoryCommand extends ConsumerGroupCommand {
     return succeed(table, output);
   }
 
-  private Table history(String group) throws Exception {
-    HistoryReport.History history =
+  private Table history(String text) throws Exception {
+    List<Timeline.Entry> entries =
         read(jdbi -> {
-          GroupKey key = groupOptions.key(jdbi, group);
-          // Without --topic, the report also finds a group in a topic that the consumer group
-          // has left.
-          Optional<String> topic =
-              Optional.of(key.topic()).filter(_ -> groupOptions.hasExplicitTopic());
-          return new HistoryReport(jdbi).of(key.consumerGroup(), topic, group, limit);
+          List<Timeline.Entry> expired =
+              groupOptions.names(jdbi).stream()
+                  .flatMap(stored -> new HistoryReport(jdbi).ofExpiredEvent(stored, text).stream())
+                  .toList();
+          return expired.isEmpty() ? ofGroup(jdbi, text) : expired;
         });
+    return output.format() == OutputFormat.JSON
+        ? HistoryTable.detailed(entries)
+        : HistoryTable.summary(entries);
+  }
+
+  private List<Timeline.Entry> ofGroup(Jdbi jdbi, String group) {
+    GroupKey key = groupOptions.key(jdbi, group);
+    // Without --topic, the report also finds a group in a topic that the consumer group has left.
+    Optional<String> topic = Optional.of(key.topic()).filter(_ -> groupOptions.hasExplicitTopic());
+    HistoryReport.History history =
+        new HistoryReport(jdbi).of(key.consumerGroup(), topic, group, limit);
     if (!history.isComplete()) {
       err().println("only the newest " + limit + " events are shown; --limit N shows more");
     }
-    return output.format() == OutputFormat.JSON
-        ? HistoryTable.detailed(history)
-        : HistoryTable.summary(history);
+    history.expiry().ifPresent(err()::println);
+    return history.entries();
   }
 
   private Table repeats() throws Exception {

@@ -3,7 +3,6 @@ package dev.lanekeeper.worker.cli.groups;
 import dev.lanekeeper.core.message.ErrorText;
 import dev.lanekeeper.core.message.IdText;
 import dev.lanekeeper.program.output.Table;
-import dev.lanekeeper.worker.operate.HistoryReport;
 import dev.lanekeeper.worker.store.Timeline;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -18,11 +17,11 @@ final class HistoryTable {
 
   private HistoryTable() {}
 
-  static Table detailed(HistoryReport.History history) {
+  static Table detailed(List<Timeline.Entry> entries) {
     Table table =
         new Table(
             "at", "until", "event", "why", "sequence", "id", "attempts", "times", "by", "detail");
-    for (Timeline.Entry entry : history.entries()) {
+    for (Timeline.Entry entry : entries) {
       table.row(
           entry.firstAt(),
           entry.lastAt(),
@@ -38,9 +37,9 @@ final class HistoryTable {
     return table;
   }
 
-  static Table summary(HistoryReport.History history) {
+  static Table summary(List<Timeline.Entry> entries) {
     Table table = new Table("time (UTC)", "event", "sequence", "id", "details");
-    for (Timeline.Entry entry : history.entries()) {
+    for (Timeline.Entry entry : entries) {
       table.row(
           TIME.format(entry.firstAt()),
           entry.event(),

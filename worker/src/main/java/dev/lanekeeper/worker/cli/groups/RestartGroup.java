@@ -12,7 +12,7 @@ import picocli.CommandLine.Mixin;
     description = {
       "Start a group's sequence numbers again, and apply the messages that it has kept.",
       "",
-      "Use this command if a producer has reused a group, such as the id of a cart, and counts from the start. Do not use it for old events that were sent again: they would be applied twice."
+      "Use this command if a producer has reused a group, such as the id of a cart, and counts from the start. Do not use it for old events that were sent again: those that the inbox has forgotten would be applied twice."
     },
     footer = {
       "  java -jar worker.jar groups restart cart-17 --reason \"the id was reused\"",

@@ -27,20 +27,25 @@ public final class BatchInbox {
   }
 
   /**
-   * Records the first message with each dedup key as applied, unless the key has a row.
+   * Records the first message with each dedup key as applied, unless the key has a row or a digest.
    *
-   * @return the rows that existed; empty if another transaction has changed them meanwhile, in
-   *     which case the caller must roll back
+   * @return the known messages; empty if another transaction has changed them meanwhile, or if a
+   *     row was written beside a digest. The caller must then roll back
    */
   public Optional<Map<DedupKey, KnownMessage>> addMissing(
       Handle handle, List<IncomingMessage> messages) {
     Map<DedupKey, IncomingMessage> missing = new LinkedHashMap<>();
     messages.forEach(message -> missing.putIfAbsent(message.dedupKey(), message));
     List<IncomingMessage> distinct = List.copyOf(missing.values());
-    RowSet.Inserted<IncomingMessage> first =
+    Optional<RowSet.Inserted<IncomingMessage>> inserted =
         expectsKnown
-            ? new RowSet.Inserted<>(0, distinct)
+            ? Optional.of(new RowSet.Inserted<>(0, distinct))
             : inbox.applyAll(handle, dialect, distinct);
+    if (inserted.isEmpty()) {
+      expectsKnown = true;
+      return Optional.empty();
+    }
+    RowSet.Inserted<IncomingMessage> first = inserted.get();
     if (first.count() == missing.size()) {
       return Optional.of(Map.of());
     }
@@ -49,7 +54,9 @@ public final class BatchInbox {
     missing.keySet().removeAll(known.keySet());
     List<IncomingMessage> rest =
         first.rest().stream().filter(it -> missing.containsKey(it.dedupKey())).toList();
-    int inserted = first.count() + inbox.applyAll(handle, dialect, rest).count();
-    return inserted == missing.size() ? Optional.of(known) : Optional.empty();
+    return inbox
+        .applyAll(handle, dialect, rest)
+        .filter(second -> first.count() + second.count() == missing.size())
+        .map(_ -> known);
   }
 }

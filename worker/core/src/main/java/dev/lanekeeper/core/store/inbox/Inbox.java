@@ -4,35 +4,35 @@ import dev.lanekeeper.api.DedupKey;
 import dev.lanekeeper.api.Message;
 import dev.lanekeeper.core.message.KeyAlias;
 import dev.lanekeeper.core.store.Columns;
+import dev.lanekeeper.core.store.DigestId;
 import dev.lanekeeper.core.store.GroupKey;
 import dev.lanekeeper.core.store.IncomingMessage;
+import dev.lanekeeper.core.store.held.HeldMessages;
 import dev.lanekeeper.core.store.sql.Dialect;
 import dev.lanekeeper.core.store.sql.KeyLookup;
 import dev.lanekeeper.core.store.sql.RowSet;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.sql.Timestamp;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.statement.Query;
 
 /**
  * The inbox: one row per consumer group and dedup key whose fate is final (worker/design.md, G1).
  * Rows are written in the same transaction as the handler's changes, or as the decision not to
- * apply the message. Stateless and thread-safe.
+ * apply the message. Searches by dedup key also find the {@link Digests} of expired rows. Stateless
+ * and thread-safe.
  */
 public final class Inbox {
 
-  private static final String FIND =
-      """
-      select topic, source, event_id, type, message_id, fingerprint, fate, result,
-             json_fingerprint, body
-        from inbox
-       where consumer_group = :consumer_group and source = :source and event_id = :event_id
-      """;
+  private static final Digests DIGESTS = new Digests();
 
   private static final String FIND_BY_SEQUENCE =
       """
@@ -73,9 +73,23 @@ public final class Inbox {
       new KeyLookup(
           """
           select topic, source, event_id, type, message_id, fingerprint, fate, result, json_fingerprint,
-                 body, attempt_id from inbox
+                 body, attempt_id, 0 as id_high, 0 as id_low, 0 as fate_code, 0 as settled_minute,
+                 0 as content_hash, 0 as json_hash, 0 as type_hash, 0 as hashed_as_bytes
+            from inbox
            where consumer_group = :consumer_group and source = :source and event_id in (<keys>)
           """);
+
+  /** One statement reads both tables, so it cannot miss an event that moves between them. */
+  private static final String AND_DIGESTS =
+      " union all select null, null, null, null, null, null, null, null, null, null, null, "
+          + Digests.COLUMNS;
+
+  private static final String APPLY_ALL_UNLESS_KNOWN =
+      "with inserted as (insert into %s (%s) %s on conflict do nothing returning 1) "
+          + Digests.countUnlessKnown("?::int8[]");
+
+  private static final String KEY_OF_HELD =
+      "select source, event_id from held_message\n" + HeldMessages.AT_POSITION;
 
   private static final String SKIP_GAP =
       """
@@ -133,9 +147,8 @@ public final class Inbox {
       """;
 
   public Optional<KnownMessage> find(Handle handle, String consumerGroup, DedupKey dedupKey) {
-    return Columns.bindKey(handle.createQuery(FIND), consumerGroup, dedupKey)
-        .map((row, _) -> KnownMessage.settled(row))
-        .findOne();
+    return Optional.ofNullable(
+        lookUp(handle, consumerGroup, Map.of(dedupKey, OptionalLong.empty())).get(dedupKey));
   }
 
   /** Finds the row of a message, also {@linkplain #findUnderOtherKeys under another key}. */
@@ -162,15 +175,28 @@ public final class Inbox {
         .execute();
   }
 
-  /** Records delivered messages as applied at their first attempt. */
-  RowSet.Inserted<IncomingMessage> applyAll(
+  /**
+   * Records delivered messages as applied at their first attempt.
+   *
+   * @return empty if a row may have been written beside a digest. The caller must then roll back
+   */
+  Optional<RowSet.Inserted<IncomingMessage>> applyAll(
       Handle handle, Dialect dialect, List<IncomingMessage> messages) {
-    return APPLIED.insert(handle, dialect, messages);
+    if (dialect.bindsArrays() && !messages.isEmpty()) {
+      int count =
+          APPLIED.insertAndCount(
+              handle, dialect, messages, APPLY_ALL_UNLESS_KNOWN, Columns.ID_HIGH);
+      return count < 0 ? Optional.empty() : Optional.of(new RowSet.Inserted<>(count, List.of()));
+    }
+    RowSet.Inserted<IncomingMessage> inserted = APPLIED.insert(handle, dialect, messages);
+    return DIGESTS.hasAny(handle, messages.subList(0, inserted.count()))
+        ? Optional.empty()
+        : Optional.of(inserted);
   }
 
   /**
-   * Returns the rows with the dedup keys of messages, except those that these attempts have
-   * written.
+   * Returns the rows and digests with the dedup keys of messages, except the rows that these
+   * attempts have written.
    */
   public Map<DedupKey, KnownMessage> findAll(Handle handle, List<IncomingMessage> messages) {
     return findAll(handle, messages, it -> Optional.of(it.dedupKey()));
@@ -180,27 +206,67 @@ public final class Inbox {
       Handle handle,
       List<IncomingMessage> messages,
       Function<IncomingMessage, Optional<DedupKey>> keyOf) {
-    Map<DedupKey, Long> attemptIds = new HashMap<>();
-    messages.forEach(it -> keyOf.apply(it).ifPresent(key -> attemptIds.put(key, it.attemptId())));
+    Map<String, Map<DedupKey, OptionalLong>> bySource = new HashMap<>();
+    for (IncomingMessage message : messages) {
+      keyOf
+          .apply(message)
+          .ifPresent(key ->
+              bySource
+                  .computeIfAbsent(key.source(), _ -> new HashMap<>())
+                  .put(key, OptionalLong.of(message.attemptId())));
+    }
     Map<DedupKey, KnownMessage> known = new HashMap<>();
-    attemptIds.keySet().stream()
-        .collect(Collectors.groupingBy(DedupKey::source))
-        .forEach((source, keys) ->
-            FIND_ALL
-                .of(handle, keys.stream().map(DedupKey::id).toList())
-                .bind("consumer_group", messages.getFirst().message().consumerGroup())
-                .bind("source", source)
-                .reduceResultSet(
-                    known,
-                    (found, row, _) -> {
-                      DedupKey key = new DedupKey(source, row.getString("event_id"));
-                      Long attemptId = attemptIds.get(key);
-                      if (attemptId != null && attemptId != row.getLong("attempt_id")) {
-                        found.put(key, KnownMessage.settled(row));
-                      }
-                      return found;
-                    }));
+    for (Map<DedupKey, OptionalLong> keys : bySource.values()) {
+      known.putAll(lookUp(handle, messages.getFirst().message().consumerGroup(), keys));
+    }
     return known;
+  }
+
+  /**
+   * Finds the rows and digests of dedup keys that have the same source.
+   *
+   * @param keys each with the attempt whose row does not count
+   */
+  private static Map<DedupKey, KnownMessage> lookUp(
+      Handle handle, String consumerGroup, Map<DedupKey, OptionalLong> keys) {
+    Map<DigestId, DedupKey> byId = new HashMap<>();
+    keys.keySet().forEach(key -> byId.put(DigestId.of(consumerGroup, key), key));
+    Query query =
+        FIND_ALL
+            .of(
+                handle,
+                keys.keySet().stream().map(DedupKey::id).toList(),
+                AND_DIGESTS + Digests.fromCandidates(handle))
+            .bind("consumer_group", consumerGroup)
+            .bind("source", keys.keySet().iterator().next().source());
+    return Digests.bind(query, handle, List.copyOf(byId.keySet()))
+        .reduceResultSet(
+            new HashMap<>(),
+            (found, row, _) -> {
+              read(row, keys, byId)
+                  .ifPresent(it -> found.merge(it.dedupKey(), it, Inbox::decisive));
+              return found;
+            });
+  }
+
+  private static Optional<KnownMessage> read(
+      ResultSet row, Map<DedupKey, OptionalLong> keys, Map<DigestId, DedupKey> byId)
+      throws SQLException {
+    if (row.getString("fate") == null) {
+      EventDigest digest = EventDigest.read(row);
+      return Optional.ofNullable(byId.get(digest.id()))
+          .map(key -> KnownMessage.expired(key, digest));
+    }
+    KnownMessage settled = KnownMessage.settled(row);
+    OptionalLong ownAttempt = keys.get(settled.dedupKey());
+    return ownAttempt == null || ownAttempt.equals(OptionalLong.of(row.getLong("attempt_id")))
+        ? Optional.empty()
+        : Optional.of(settled);
+  }
+
+  /** Chooses between a row and a digest of the same key. Neither may hide that it was applied. */
+  private static KnownMessage decisive(KnownMessage one, KnownMessage other) {
+    return one.fate() == Fate.APPLIED ? one : other;
   }
 
   /**
@@ -218,6 +284,7 @@ public final class Inbox {
       Message message = incoming.message();
       KeyOrderSearch.find(handle, incoming)
           .flatMap(other -> find(handle, message.consumerGroup(), other))
+          .or(() -> KeyOrderSearch.findDigest(handle, incoming))
           .or(() -> aliasOf(incoming).map(byAlias::get).filter(row -> row.hasAliasOf(incoming)))
           .ifPresent(row -> found.put(message.dedupKey(), row));
     }
@@ -240,8 +307,16 @@ public final class Inbox {
         .execute();
   }
 
-  /** Records the fate of a held message that becomes a dead letter. */
+  /** Records the fate of a held message that becomes a dead letter, unless its key has one. */
   public void settleDead(Handle handle, GroupKey key, long position, Fate fate) {
+    DedupKey dedupKey =
+        Columns.bindGroup(handle.createQuery(KEY_OF_HELD), key)
+            .bind("position", position)
+            .map((row, _) -> new DedupKey(row.getString("source"), row.getString("event_id")))
+            .one();
+    if (find(handle, key.consumerGroup(), dedupKey).isPresent()) {
+      return;
+    }
     Columns.bindGroup(handle.createUpdate(SETTLE_DEAD), key)
         .bind("position", position)
         .bind("fate", fate.label())
@@ -249,11 +324,12 @@ public final class Inbox {
   }
 
   /**
-   * Deletes the row of a dead letter that is about to be applied. It is not updated, because the
-   * insertion order of rows shows the order in which messages were applied.
+   * Deletes the row or digest of a dead letter that is about to be applied. A row is not updated,
+   * because the insertion order of rows shows the order in which messages were applied.
    */
   public void delete(Handle handle, String consumerGroup, DedupKey dedupKey) {
     Columns.bindKey(handle.createUpdate(DELETE), consumerGroup, dedupKey).execute();
+    DIGESTS.delete(handle, DigestId.of(consumerGroup, dedupKey));
   }
 
   /** Stores the handler's result, which the handler receives when a duplicate arrives. */

@@ -4,6 +4,7 @@ import dev.lanekeeper.api.DedupKey;
 import dev.lanekeeper.api.Message;
 import dev.lanekeeper.core.message.MessageKeys;
 import dev.lanekeeper.core.store.Columns;
+import dev.lanekeeper.core.store.DigestId;
 import dev.lanekeeper.core.store.IncomingMessage;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,6 +65,19 @@ final class KeyOrderSearch {
     return new KeyOrderSearch(handle, incoming.message())
         .search("", MessageKeys.split(own.id()))
         .map(id -> new DedupKey(own.source(), id));
+  }
+
+  /**
+   * Returns the digest that the event has left in any order of its keys. The caller has already
+   * searched the inbox, so an event that expires meanwhile is not missed.
+   */
+  static Optional<KnownMessage> findDigest(Handle handle, IncomingMessage incoming) {
+    if (!incoming.decoded().hasUnsortedKeys()) {
+      return Optional.empty();
+    }
+    DigestId id = DigestId.ofAnyOrder(incoming.message().consumerGroup(), incoming.dedupKey());
+    return Optional.ofNullable(new Digests().findAll(handle, List.of(id)).get(id))
+        .map(digest -> KnownMessage.expired(incoming.dedupKey(), digest));
   }
 
   private Optional<String> search(String prefix, List<String> keys) {

@@ -9,9 +9,9 @@ import org.jdbi.v3.core.statement.Batch;
 
 /**
  * Records a new message that is next in its group. For an existing group, sends the update of the
- * group's row and the inbox insert in one batch, which MariaDB's driver pipelines. MySQL's driver
- * waits for each response. A JDBC batch of different statements cannot have parameters, so values
- * are inlined as literals, with strings encoded in hexadecimal.
+ * group's row, the inbox insert and the search for a digest in one batch, which MariaDB's driver
+ * pipelines. MySQL's driver waits for each response. A JDBC batch of different statements cannot
+ * have parameters, so values are inlined as literals, with strings encoded in hexadecimal.
  */
 final class MariaDbFastPath implements FastPath {
   /**
@@ -34,6 +34,16 @@ final class MariaDbFastPath implements FastPath {
          <message_keys>, <queue_name>, <queue_offset>)
       """;
 
+  /**
+   * Fails with a duplicate key if the message may have a {@linkplain Digests digest}, and otherwise
+   * changes nothing. A batch cannot contain a query.
+   */
+  private static final String FAIL_IF_DIGESTED =
+      """
+      insert into inbox_digest
+      select * from inbox_digest force index (primary) where id_high = <id_high>
+      """;
+
   private final String advance;
   private final PlainFastPath plain;
 
@@ -49,7 +59,7 @@ final class MariaDbFastPath implements FastPath {
     if (incoming.keepsBody() && incoming.raw().body().length > MAX_LITERAL_BYTES) {
       return plain.tryRecord(handle, incoming, attempt);
     }
-    Batch batch = handle.createBatch().add(advance).add(INSERT_INBOX);
+    Batch batch = handle.createBatch().add(advance).add(INSERT_INBOX).add(FAIL_IF_DIGESTED);
     batch.define("attempts", attempt);
     Columns.MESSAGE.forEach(column -> batch.define(column.name(), column.literal(incoming)));
     // If the group does not exist yet, the inbox row is written before the group's row.

@@ -6,13 +6,14 @@ import dev.lanekeeper.core.store.IncomingMessage;
 import dev.lanekeeper.core.store.Origin;
 import dev.lanekeeper.core.store.deferred.DeferredMessages;
 import dev.lanekeeper.core.store.group.SequencePolicy;
+import java.util.List;
 import java.util.Locale;
 import org.jdbi.v3.core.Handle;
 
 /**
  * Records a new message that is next in its group, on databases without data-modifying common table
- * expressions. It needs two statements for an existing group and three for a new one. It uses plain
- * inserts, which suffice because the group's row is locked first. An insert with {@code on
+ * expressions. It needs three statements for an existing group and four for a new one. It uses
+ * plain inserts, which suffice because the group's row is locked first. An insert with {@code on
  * duplicate key} would make MariaDB lock more than the inserted row.
  */
 final class PlainFastPath implements FastPath {
@@ -77,7 +78,8 @@ final class PlainFastPath implements FastPath {
   public boolean tryRecord(Handle handle, IncomingMessage incoming, int attempt) {
     return SqlFailures.unlessDuplicate(() ->
         (execute(handle, advance, incoming, attempt) || createGroup(handle, incoming))
-            && execute(handle, Inbox.SETTLE, incoming, attempt));
+            && execute(handle, Inbox.SETTLE, incoming, attempt)
+            && !new Digests().hasAny(handle, List.of(incoming)));
   }
 
   /** Creates the group if the message may start one, and no deferred message precedes it. */

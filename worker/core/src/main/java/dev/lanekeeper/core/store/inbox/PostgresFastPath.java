@@ -21,12 +21,14 @@ import org.jdbi.v3.core.Handle;
  * <p>The statement is safe under concurrency although all its parts use one snapshot: {@code
  * update} and {@code on conflict do update} wait for the row's lock and then evaluate its newest
  * version, and {@code on conflict do nothing} also detects rows that are not in the snapshot
- * (https://www.postgresql.org/docs/current/transaction-iso.html#XACT-READ-COMMITTED).
+ * (https://www.postgresql.org/docs/current/transaction-iso.html#XACT-READ-COMMITTED). Only the
+ * search for a {@linkplain Digests digest} needs a later snapshot, and takes one.
  */
 final class PostgresFastPath implements FastPath {
 
   private static final String INSERT_INBOX =
       """
+      , inserted as (
       insert into inbox
         (consumer_group, source, event_id, type, topic, message_group, sequence, fingerprint,
          fate, attempts, received_at, settled_at, message_id, delivery_attempt, body, attempt_id,
@@ -38,7 +40,9 @@ final class PostgresFastPath implements FastPath {
              :json_fingerprint, :message_keys, :queue_name, :queue_offset
         from advanced
       on conflict do nothing
-      """;
+      returning 1)
+      """
+          + Digests.countUnlessKnown("array[:id_high]");
 
   /** The statement for a message that may start a group. Creates the group or advances it. */
   private static final String ENTER_FIRST =
@@ -144,7 +148,7 @@ final class PostgresFastPath implements FastPath {
   @Override
   public boolean tryRecord(Handle handle, IncomingMessage incoming, int attempt) {
     Entry entry = new Entry(incoming, attempt, PostgresStatus.processId(handle.getConnection()));
-    return statement(incoming).execute(handle, entry) == 1;
+    return statement(incoming).count(handle, entry) == 1;
   }
 
   private RowStatement<Entry> statement(IncomingMessage incoming) {

@@ -2,7 +2,6 @@ package dev.lanekeeper.core.store.retention;
 
 import dev.lanekeeper.common.jdbc.Rows;
 import dev.lanekeeper.core.store.sql.Dialect;
-import dev.lanekeeper.core.store.sql.StatementSizes;
 import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
@@ -155,18 +154,15 @@ final class ExpiredMessages {
     return Rows.of(query, Row.class).list();
   }
 
-  /** Deletes rows, in any thread. On MariaDB, a statement for each would take six times as long. */
+  /**
+   * Replaces rows with their digests, in any thread. On MariaDB, a statement for each would take
+   * six times as long.
+   */
   int delete(Handle handle, List<String> addresses) {
-    Dialect dialect = Dialect.of(handle);
+    InboxExpiry expiry = new InboxExpiry(handle, consumerGroup);
     int removed = 0;
     for (List<String> part : Chunks.split(addresses, ExpiredRows.ROWS_PER_STATEMENT)) {
-      removed +=
-          handle
-              .createUpdate(dialect.deleteInboxRows() + STILL_EXPIRED)
-              .bindList("addresses", StatementSizes.padded(part))
-              .bind("consumer_group", consumerGroup)
-              .bind("before", Timestamp.from(before))
-              .execute();
+      removed += expiry.replaceAt(part, STILL_EXPIRED, Map.of("before", Timestamp.from(before)));
     }
     return removed;
   }

@@ -116,10 +116,9 @@ record ExpiredRows(String consumerGroup, Retention retention, Instant now) {
          and status = 'discarded'
       """;
 
-  /** Deletes a dead letter's inbox row, which only records that the message was not applied. */
-  private static final String DELETE_INBOX_ROW =
+  /** Selects a dead letter's inbox row, which only records that the message was not applied. */
+  private static final String OF_DEAD_LETTER =
       """
-      delete from inbox
        where consumer_group = :consumer_group
          and source = :source
          and event_id = :event_id
@@ -159,7 +158,7 @@ record ExpiredRows(String consumerGroup, Retention retention, Instant now) {
       case AUTOMATIC_REDRIVES -> delete(handle, DELETE_ACTION, keys);
       case DISCARDED -> {
         int letters = delete(handle, DELETE_DISCARDED, keys);
-        delete(handle, DELETE_INBOX_ROW, keys);
+        keys.forEach(key -> new InboxExpiry(handle, consumerGroup).replace(OF_DEAD_LETTER, key));
         yield letters;
       }
     };

@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Deletes rows whose retention period has passed according to the database's clock, one small chunk
- * per transaction. Never deletes unfinished or held messages, or dead letters that no operator has
- * discarded. Each round gives every table a turn. While the purge is behind, it uses handlers for
- * further chunks (sql/README.md). Thread-safe.
+ * per transaction. An inbox row leaves a digest. Never deletes unfinished or held messages, or dead
+ * letters that no operator has discarded. Each round gives every table a turn. While the purge is
+ * behind, it uses handlers for further chunks (sql/README.md). Thread-safe.
  */
 public final class Purge {
   /** The pause between two chunks, in which other transactions get the connection. */
@@ -93,8 +93,8 @@ public final class Purge {
 
   /**
    * Returns how long ago the oldest row that may be deleted has expired, whichever process purges.
-   * The result decides whether the next rounds use handlers. Idle groups have no index, and do not
-   * count.
+   * The result decides whether the next rounds use handlers. Idle groups and digests have no index,
+   * and do not count.
    */
   public Duration measureLag() {
     lag = IndexScans.call(jdbi, this::readLag);
@@ -166,6 +166,7 @@ public final class Purge {
               IndexScans.call(jdbi, handle -> messages.next(handle, share.capacity())),
               messages::delete);
       int groups = purgeGroups(now, share);
+      retention.ids().ifPresent(limit -> purgeDigests(limit, now, share));
       return new PurgeResult(
           inbox, groups, effects, hasBacklog || inbox + groups + effects + others > 0);
     }
@@ -176,6 +177,15 @@ public final class Purge {
           IndexScans.call(jdbi, handle -> rows.find(handle, kind, share.capacity()));
       hasBacklog |= keys.size() == share.capacity();
       return share.delete(jdbi, keys, (handle, chunk) -> rows.delete(handle, kind, chunk));
+    }
+
+    private void purgeDigests(Duration limit, Instant now, Chunks share) {
+      DigestOwner owner = jdbi.inTransaction(handle -> DigestOwner.of(handle, consumerGroup));
+      DigestSweep sweep = new DigestSweep(consumerGroup, owner, limit, now);
+      DigestSweep.Step step =
+          IndexScans.call(jdbi, handle -> sweep.advance(handle, share.capacity()));
+      hasBacklog |= step.hasMore();
+      share.delete(jdbi, step.expired(), (handle, chunk) -> sweep.delete(handle, step, chunk));
     }
 
     private int purgeGroups(Instant now, Chunks share) {

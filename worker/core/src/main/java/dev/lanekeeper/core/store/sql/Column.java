@@ -86,7 +86,7 @@ public record Column<T>(String name, Kind kind, Function<T, @Nullable Object> va
   }
 
   /** Returns the values of all rows as one PostgreSQL array. */
-  Argument array(List<T> rows) {
+  public Argument array(List<T> rows) {
     return (position, statement, _) -> setArray(statement, position, rows);
   }
 

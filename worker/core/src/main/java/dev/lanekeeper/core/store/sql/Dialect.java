@@ -49,11 +49,10 @@ public interface Dialect {
   /** Returns the column by which an inbox row is found without a secondary index. */
   String inboxAddress();
 
-  /**
-   * Returns a statement that deletes the inbox rows with the given {@code <addresses>}, and waits
-   * for no other row. More conditions can be appended.
-   */
-  String deleteInboxRows();
+  /** Returns the {@code where} clause for the inbox rows with the given {@code <addresses>}. */
+  default String whereInboxAddresses() {
+    return " where " + inboxAddress() + " in (<addresses>)";
+  }
 
   /** Returns whether a statement can read its rows from arrays, with {@code unnest}. */
   default boolean bindsArrays() {

@@ -4,7 +4,9 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import org.jdbi.v3.core.statement.ParsedParameters;
 import org.jdbi.v3.core.statement.ParsedSql;
+import org.jdbi.v3.core.statement.Query;
 import org.jdbi.v3.core.statement.SqlParser;
+import org.jdbi.v3.core.statement.SqlStatement;
 import org.jdbi.v3.core.statement.StatementContext;
 import org.jdbi.v3.core.statement.StatementCustomizer;
 import org.jdbi.v3.core.statement.Update;
@@ -24,17 +26,25 @@ final class DirectBinding {
 
   /** Executes a statement whose parameters are question marks, and returns its number of rows. */
   static int execute(Update update, Parameters parameters) {
-    return update
+    return bind(update, parameters).execute();
+  }
+
+  /** Does the same for a query whose result is one number. */
+  static int count(Query query, Parameters parameters) {
+    return bind(query, parameters).map((row, _) -> row.getInt(1)).one();
+  }
+
+  private static <S extends SqlStatement<S>> S bind(S statement, Parameters parameters) {
+    return statement
         .setSqlParser(new Verbatim())
         .addCustomizer(
             new StatementCustomizer() {
               @Override
-              public void beforeExecution(PreparedStatement statement, StatementContext context)
+              public void beforeExecution(PreparedStatement prepared, StatementContext context)
                   throws SQLException {
-                parameters.setIn(statement);
+                parameters.setIn(prepared);
               }
-            })
-        .execute();
+            });
   }
 
   /** Passes a statement to the driver without looking for its parameters. */

@@ -62,11 +62,6 @@ final class H2Dialect implements Dialect {
   }
 
   @Override
-  public String deleteInboxRows() {
-    return "delete from inbox where _rowid_ in (<addresses>)";
-  }
-
-  @Override
   public String upsert(List<String> key, List<String> changed) {
     return "merge into %s known using (%3$s) given(%2$s) on "
         + key.stream().map(name -> "known." + name + " = given." + name).collect(joining(" and "))

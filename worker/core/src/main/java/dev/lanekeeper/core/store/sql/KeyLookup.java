@@ -67,10 +67,15 @@ public final class KeyLookup {
 
   /** Creates the query for different keys. */
   public Query of(Handle handle, List<String> keys) {
+    return of(handle, keys, "");
+  }
+
+  /** Creates the query for different keys, and appends a text such as a {@code union}. */
+  public Query of(Handle handle, List<String> keys, String end) {
     if (!Dialect.of(handle).bindsArrays()) {
-      return handle.createQuery(withList).bindList("keys", StatementSizes.padded(keys));
+      return handle.createQuery(withList + end).bindList("keys", StatementSizes.padded(keys));
     }
-    Query query = handle.createQuery(withArray).bind("keys", KEYS.array(keys));
+    Query query = handle.createQuery(withArray + end).bind("keys", KEYS.array(keys));
     return beginsBatch
         ? query.bind("process_id", PostgresStatus.processId(handle.getConnection()))
         : query;

@@ -104,11 +104,6 @@ final class MariaDbDialect implements Dialect {
   }
 
   @Override
-  public String deleteInboxRows() {
-    return deleteByPrimaryKey("inbox") + " where settlement in (<addresses>)";
-  }
-
-  @Override
   public String upsert(List<String> key, List<String> changed) {
     return "insert into %s (%s) %s on duplicate key update "
         + changed.stream().map(name -> name + " = values(" + name + ")").collect(joining(", "));

@@ -148,8 +148,8 @@ final class PostgresDialect implements Dialect {
   }
 
   @Override
-  public String deleteInboxRows() {
-    return "delete from inbox where ctid = any(cast(array[<addresses>] as tid[]))";
+  public String whereInboxAddresses() {
+    return " where ctid = any(cast(array[<addresses>] as tid[]))";
   }
 
   @Override

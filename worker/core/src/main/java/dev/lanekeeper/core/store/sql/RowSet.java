@@ -86,14 +86,33 @@ public final class RowSet<T> {
     if (rows.isEmpty()) {
       return 0;
     }
-    String sql = withArrays.computeIfAbsent(template, _ -> sql(template, unnest(dialect)));
     return DirectBinding.execute(
-        handle.createUpdate(sql),
-        statement -> {
-          for (int i = 0; i < columns.size(); i++) {
-            columns.get(i).setArray(statement, i + 1, rows);
-          }
-        });
+        handle.createUpdate(withArrays(dialect, template)), arrays(columns, rows));
+  }
+
+  /**
+   * Runs a statement on PostgreSQL that inserts rows, and returns the one number that it selects.
+   *
+   * @param template has a {@code %s} each for the table, the list of all columns and the rows
+   * @param further the values of the array parameter that follows the rows
+   */
+  public int insertAndCount(
+      Handle handle, Dialect dialect, List<T> rows, String template, Column<T> further) {
+    List<Column<T>> parameters = Stream.concat(columns.stream(), Stream.of(further)).toList();
+    return DirectBinding.count(
+        handle.createQuery(withArrays(dialect, template)), arrays(parameters, rows));
+  }
+
+  private String withArrays(Dialect dialect, String template) {
+    return withArrays.computeIfAbsent(template, _ -> sql(template, unnest(dialect)));
+  }
+
+  private DirectBinding.Parameters arrays(List<Column<T>> parameters, List<T> rows) {
+    return statement -> {
+      for (int i = 0; i < parameters.size(); i++) {
+        parameters.get(i).setArray(statement, i + 1, rows);
+      }
+    };
   }
 
   private String unnest(Dialect dialect) {

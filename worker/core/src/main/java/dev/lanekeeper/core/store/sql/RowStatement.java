@@ -31,10 +31,10 @@ public final class RowStatement<T> {
     this.sql = PARAMETER.matcher(named).replaceAll("?");
   }
 
-  /** Returns the number of changed rows. */
-  public int execute(Handle handle, T row) {
-    return DirectBinding.execute(
-        handle.createUpdate(sql),
+  /** Runs the statement, and returns the one number that it selects. */
+  public int count(Handle handle, T row) {
+    return DirectBinding.count(
+        handle.createQuery(sql),
         statement -> {
           for (int i = 0; i < parameters.size(); i++) {
             parameters.get(i).set(statement, i + 1, row);

@@ -55,7 +55,7 @@ class OldEffectsTest {
             fixture.database().jdbi(),
             CONSUMER_GROUP,
             "this",
-            new Retention(week, week, Optional.empty()),
+            new Retention(week, week, Optional.empty(), Optional.empty()),
             TestParts.SERIAL,
             System::nanoTime);
     assertThat(purge.next()).isEqualTo(new PurgeResult(0, 0, 1, true));

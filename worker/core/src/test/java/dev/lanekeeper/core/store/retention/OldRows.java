@@ -3,7 +3,11 @@ package dev.lanekeeper.core.store.retention;
 import static dev.lanekeeper.testing.ProcessingFixture.CONSUMER_GROUP;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.lanekeeper.testing.TestParts;
+import java.time.Duration;
+import java.util.Optional;
 import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.Jdbi;
 
 /** Creates rows that are older than the retention period. */
 public final class OldRows {
@@ -55,12 +59,31 @@ public final class OldRows {
           "group_sweep.starts_at",
           "attempt.last_started_at",
           "operator_action.done_at",
+          "digest_owner.swept_at",
           "purge_turn.taken_at"
         }) {
       String[] parts = column.split("\\.", 2);
       handle.execute(
           "update %s set %s = %s - interval '%d' hour"
               .formatted(parts[0], parts[1], parts[1], days * 24));
+    }
+    handle.execute("update inbox_digest set settled_minute = settled_minute - ?", days * 24 * 60);
+  }
+
+  /** Lets some days pass, and runs a whole purge with the default retentions. */
+  public static void expire(Jdbi jdbi, int days) {
+    expire(jdbi, days, Optional.empty());
+  }
+
+  /** Does the same with a limit for digests. */
+  public static void expire(Jdbi jdbi, int days, Optional<Duration> ids) {
+    Retention retention =
+        new Retention(Duration.ofDays(7), Duration.ofDays(90), Optional.empty(), ids);
+    jdbi.useHandle(handle -> daysPass(handle, days));
+    Purge purge =
+        new Purge(jdbi, CONSUMER_GROUP, "this", retention, TestParts.SERIAL, System::nanoTime);
+    while (purge.next().moreMayFollow()) {
+      // The loop condition purges one chunk.
     }
   }
 }

@@ -33,7 +33,7 @@ import org.junit.jupiter.params.ParameterizedClass;
 @UsualDatabases
 class PurgeChunksTest {
   private static final Retention RETENTION =
-      new Retention(Duration.ofDays(7), Duration.ofDays(90), Optional.empty());
+      new Retention(Duration.ofDays(7), Duration.ofDays(90), Optional.empty(), Optional.empty());
 
   private final ProcessingFixture fixture;
   private final Purge purge;
@@ -82,7 +82,7 @@ class PurgeChunksTest {
             fixture.database().jdbi(),
             CONSUMER_GROUP,
             "this",
-            new Retention(Duration.ZERO, Duration.ZERO, Optional.empty()),
+            new Retention(Duration.ZERO, Duration.ZERO, Optional.empty(), Optional.empty()),
             TestParts.SERIAL,
             System::nanoTime);
     fixture.process(sequenced("A", 1));
@@ -143,7 +143,7 @@ class PurgeChunksTest {
     Purge small =
         purge(
             new Chunks(2, 0, Runnable::run),
-            new Retention(Duration.ZERO, Duration.ZERO, Optional.empty()));
+            new Retention(Duration.ZERO, Duration.ZERO, Optional.empty(), Optional.empty()));
     fixture.database().jdbi().useHandle(handle -> handle.execute("delete from inbox"));
     assertThat(small.next()).isEqualTo(new PurgeResult(0, 2, true));
 

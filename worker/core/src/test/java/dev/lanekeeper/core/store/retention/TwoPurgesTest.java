@@ -38,7 +38,7 @@ class TwoPurgesTest {
   private static final int GROUPS = 8;
   private static final int MESSAGES = 25;
   private static final Retention RETENTION =
-      new Retention(Duration.ofDays(7), Duration.ofDays(90), Optional.empty());
+      new Retention(Duration.ofDays(7), Duration.ofDays(90), Optional.empty(), Optional.empty());
 
   private final DatabaseProduct product;
   private final ProcessingFixture fixture;

@@ -84,7 +84,7 @@ class KeyLookupPlanTest {
     assertThat(countScans(handle).entrySet())
         .filteredOn(scans -> !scans.getValue().equals(before.get(scans.getKey())))
         .extracting(Map.Entry::getKey)
-        .containsExactlyInAnyOrder("inbox_pk", "effect_pk");
+        .containsExactlyInAnyOrder("inbox_pk", "inbox_digest_pk", "effect_pk");
   }
 
   /** Returns how often this session has scanned each of the two tables and their indexes. */

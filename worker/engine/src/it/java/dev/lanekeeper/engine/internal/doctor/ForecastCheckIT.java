@@ -59,7 +59,8 @@ class ForecastCheckIT {
         .as("seven days are 14 times as long")
         .isBetween(11 * inbox, 18 * inbox);
     assertThat(finding(Map.of()))
-        .contains("in a year (message_group", "--sequence-retention 90d saves most");
+        .contains(
+            "in a year (message_group", ", inbox_digest ", "--sequence-retention 90d saves most");
     assertThat(
             finding(
                 Map.of(

@@ -92,7 +92,8 @@ class PurgeUnderLoadIT {
   }
 
   private Runnable purge(Database database) {
-    Retention retention = new Retention(Duration.ofDays(7), Duration.ofDays(90), Optional.empty());
+    Retention retention =
+        new Retention(Duration.ofDays(7), Duration.ofDays(90), Optional.empty(), Optional.empty());
     Purge purge =
         new Purge(
             database.jdbi(), CONSUMER_GROUP, "this", retention, TestParts.SERIAL, System::nanoTime);

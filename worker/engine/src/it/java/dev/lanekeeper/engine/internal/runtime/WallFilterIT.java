@@ -133,7 +133,7 @@ class WallFilterIT {
               database.jdbi(),
               "points",
               "test",
-              new Retention(Duration.ZERO, Duration.ZERO, Optional.empty()),
+              new Retention(Duration.ZERO, Duration.ZERO, Optional.empty(), Optional.empty()),
               TestParts.SERIAL,
               System::nanoTime);
 

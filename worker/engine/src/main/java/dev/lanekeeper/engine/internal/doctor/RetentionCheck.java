@@ -7,15 +7,17 @@ import dev.lanekeeper.core.admin.Brokers;
 import dev.lanekeeper.core.admin.TopicReader;
 import dev.lanekeeper.core.admin.TopicReader.BrokerRetention;
 import dev.lanekeeper.core.config.CoreSettings;
+import dev.lanekeeper.core.store.retention.Retention;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /**
- * Checks that inbox rows are kept longer than the brokers keep messages. The brokers' retention is
- * available only through their admin protocol.
+ * Checks that events are remembered longer than the brokers keep messages. The brokers' retention
+ * is available only through their admin protocol.
  */
 record RetentionCheck(CheckContext context) implements Check {
   /**
@@ -38,13 +40,19 @@ record RetentionCheck(CheckContext context) implements Check {
             .nameServers()
             .map(this::queryBrokers)
             .orElseGet(() ->
-                note(
-                    "clients cannot read how long the broker keeps messages"
-                        + " (fileReservedTime, hours)",
-                    WHY,
-                    Phrase.format(
-                        "%s | grep fileReservedTime; or %s NAMESERVER:9876",
-                        Mqadmin.brokerSettings(), CoreSettings.NAME_SERVER))));
+                limit().isEmpty()
+                    ? ok("events are remembered for ever")
+                    : note(
+                        "clients cannot read how long the broker keeps messages"
+                            + " (fileReservedTime, hours)",
+                        WHY,
+                        Phrase.format(
+                            "%s | grep fileReservedTime; or %s NAMESERVER:9876",
+                            Mqadmin.brokerSettings(), CoreSettings.NAME_SERVER))));
+  }
+
+  private Optional<Duration> limit() {
+    return context.retention().flatMap(Retention::ids);
   }
 
   private Finding queryBrokers(NameServers nameServers) {
@@ -65,8 +73,7 @@ record RetentionCheck(CheckContext context) implements Check {
   Finding evaluate(BrokerRetention longest) {
     Duration latest = longest.time().plus(DELETION_INTERVAL);
     long hours = longest.time().toHours();
-    boolean outlasts =
-        context.redeliveryHorizon().filter(horizon -> horizon.compareTo(latest) < 0).isEmpty();
+    boolean outlasts = limit().filter(limit -> limit.compareTo(latest) < 0).isEmpty();
     if (outlasts) {
       return ok(
           String.format(Locale.ROOT, "broker %s keeps messages for %d h", longest.broker(), hours));
@@ -74,15 +81,12 @@ record RetentionCheck(CheckContext context) implements Check {
     return warning(
         Phrase.format(
             "broker %s keeps messages for %s h, and removes them once a day: longer than %s",
-            longest.broker(), hours, CoreSettings.REDELIVERY_HORIZON),
+            longest.broker(), hours, CoreSettings.ID_RETENTION),
         "a message without a sequence that is delivered again after its record was deleted is"
             + " applied twice",
         Phrase.format(
-            "set %s %sh %s %sh, or lower the broker's fileReservedTime",
-            CoreSettings.REDELIVERY_HORIZON,
-            latest.toHours(),
-            CoreSettings.INBOX_RETENTION,
-            latest.toHours()));
+            "set %s %sh, or lower the broker's fileReservedTime",
+            CoreSettings.ID_RETENTION, latest.toHours()));
   }
 
   private Finding unknown(String cause) {

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
  *
  * @param tables the present sizes, by name
  * @param retention empty if workers delete nothing
- * @param horizon the shortest retention that is allowed
+ * @param horizon the shortest retention to suggest
  */
 record SizeForecast(
     Map<String, TableSize> tables,
@@ -33,6 +33,8 @@ record SizeForecast(
   private static final int MIN_ROWS = 1000;
 
   private static final int ASSUMED_ROW_BYTES = 500;
+  private static final int ASSUMED_DIGEST_BYTES = 120;
+  private static final String DIGESTS = "inbox_digest";
 
   /** A table's size with its indexes, from the database's statistics. */
   record TableSize(String name, long bytes, long rowCount) {}
@@ -58,6 +60,12 @@ record SizeForecast(
     Duration sequences = Collections.max(List.of(horizon, SUGGESTED_FOR_SEQUENCES));
     return List.of(
         new Growth("inbox", daily.messages(), CoreSettings.INBOX_RETENTION, inbox, horizon),
+        new Growth(
+            DIGESTS,
+            inbox.isPresent() ? daily.messages() : 0,
+            CoreSettings.ID_RETENTION,
+            retention.flatMap(limits -> limits.ids().map(ids -> ids.minus(limits.inbox()))),
+            horizon),
         new Growth("effect", daily.effects(), CoreSettings.INBOX_RETENTION, inbox, horizon),
         new Growth("group_history", daily.history(), CoreSettings.INBOX_RETENTION, inbox, horizon),
         new Growth(
@@ -126,6 +134,9 @@ record SizeForecast(
       if (RelaySettings.ALL.contains(growth.option)) {
         continue; // Only worker.jar shows the forecast, and it has no settings for its relay.
       }
+      if (growth.table.equals(DIGESTS)) {
+        continue; // That saving would allow events to be applied twice.
+      }
       savings.merge(
           purge + growth.option + " " + (long) Math.ceil(days(growth.shorter)) + "d",
           bytes(growth) - bytes(growth, growth.shorter),
@@ -149,6 +160,9 @@ record SizeForecast(
     TableSize table = tables.get(name);
     if (table != null && table.rowCount >= MIN_ROWS) {
       return (double) table.bytes / table.rowCount;
+    }
+    if (name.equals(DIGESTS)) {
+      return ASSUMED_DIGEST_BYTES;
     }
     return ASSUMED_ROW_BYTES + (name.equals("inbox") ? daily.bodyBytes() : 0);
   }

@@ -15,8 +15,7 @@ import dev.lanekeeper.core.store.consumer.KnownBrokers;
 import dev.lanekeeper.core.store.consumer.LossCause;
 import dev.lanekeeper.core.store.consumer.WorkerRow;
 import dev.lanekeeper.core.store.consumer.WorkerRows;
-import dev.lanekeeper.core.store.retention.Retention;
-import dev.lanekeeper.core.store.sql.Dialect;
+import dev.lanekeeper.core.store.retention.DigestOwner;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -89,8 +88,8 @@ public final class Rewind {
   /**
    * The planned reset of all queues. Immutable.
    *
-   * @param retentionWarning present if retention may have deleted the inbox rows of messages that
-   *     will be redelivered
+   * @param retentionWarning present if retention may have deleted the digests of messages that will
+   *     be redelivered
    */
   public record Plan(List<Step> steps, Optional<String> retentionWarning) {
 
@@ -249,31 +248,28 @@ public final class Rewind {
         : known.stream().map(KnownBroker::name).toList();
   }
 
-  /** Returns the time before which workers delete inbox rows; empty if they delete none. */
+  /** Returns the time before which events may be forgotten; empty if all are remembered. */
   private Optional<Instant> retentionStart() {
-    return jdbi.inTransaction(handle ->
-        checkpoints
-            .state(handle)
-            .map(Checkpoints.TopicState::inboxRetention)
-            .orElse(Optional.of(Retention.DEFAULT_INBOX))
-            .map(Dialect.of(handle).now(handle)::minus));
+    return jdbi.inTransaction(handle -> DigestOwner.find(handle, consumerGroup))
+        .flatMap(DigestOwner::forgottenBefore);
   }
 
   private static String retentionWarning(Instant start) {
-    return "the inbox keeps only messages since "
+    return "the inbox remembers only messages since "
         + start.truncatedTo(ChronoUnit.SECONDS)
         + " ("
-        + CoreSettings.INBOX_RETENTION
-        + "), so earlier ones without a sequence number are applied twice";
+        + CoreSettings.ID_RETENTION
+        + ", or the retention of version 1.2.0 or older), so earlier ones without a sequence number"
+        + " are applied twice";
   }
 
   /**
    * Resets the offsets as planned. If every queue is reset to its checkpoint or earlier, a recorded
    * loss of commits is marked as resolved.
    *
-   * @param force whether the plan may go back further than the inbox retention
-   * @throws NotPossibleException if a worker is still processing messages, or the plan exceeds the
-   *     inbox retention and {@code force} is false
+   * @param force whether the plan may go back further than the inbox remembers
+   * @throws NotPossibleException if a worker is still processing messages, or the plan goes back
+   *     further, and {@code force} is false
    * @throws IOException if a broker is unavailable or refuses the call; the reset can safely be
    *     repeated
    */

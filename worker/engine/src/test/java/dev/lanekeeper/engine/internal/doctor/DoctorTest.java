@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.rocketmq.client.apis.ClientConfiguration;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -241,19 +242,20 @@ class DoctorTest {
         .isEqualTo(severity);
   }
 
-  /**
-   * The four-day horizon covers the broker's default of 72 hours plus up to a day until deletion.
-   */
+  /** Four days cover the broker's default of 72 hours plus up to a day until deletion. */
   @ParameterizedTest
-  @CsvSource({
-    "72,OK,''",
-    "48,OK,''",
-    "73,WARNING,set --redelivery-horizon 97h --inbox-retention 97h"
-  })
-  void brokerRetentionBeyondTheRedeliveryHorizonIsReported(
-      int hours, Severity severity, String fix) {
+  @CsvSource({"72,4d,OK,''", "73,4d,WARNING,set --id-retention 97h", "8760,,OK,''"})
+  void brokerRetentionIsReportedOnlyBeyondALimitOnIds(
+      int hours, @Nullable String limit, Severity severity, String fix) {
+    ConsumerSettings settings =
+        new ConsumerSettings(
+            limit == null
+                ? Map.of()
+                : Map.of(CoreSettings.ID_RETENTION, limit, CoreSettings.INBOX_RETENTION, limit));
+    BrokerConnection unused =
+        BrokerConnection.of(ClientConfiguration.newBuilder().setEndpoints("127.0.0.1:1").build());
     Finding found =
-        new RetentionCheck(NEEDS)
+        new RetentionCheck(CheckContext.of(settings, "topic", "group", unused, false, ""))
             .evaluate(new BrokerRetention("broker-a", Duration.ofHours(hours)));
     assertThat(found.severity()).isEqualTo(severity);
     assertThat(found.what()).contains("broker-a keeps messages for " + hours + " h");

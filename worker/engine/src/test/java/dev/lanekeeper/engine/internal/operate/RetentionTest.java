@@ -40,7 +40,7 @@ import org.junit.jupiter.params.ParameterizedClass;
 @EachDatabase
 class RetentionTest {
   private static final Retention RETENTION =
-      new Retention(Duration.ofDays(7), Duration.ofDays(90), Optional.empty());
+      new Retention(Duration.ofDays(7), Duration.ofDays(90), Optional.empty(), Optional.empty());
   private static final Operator OPERATOR = new Operator("ada", "because of a test");
 
   private final ProcessingFixture fixture;
@@ -139,16 +139,6 @@ class RetentionTest {
   }
 
   @Test
-  void messageWithoutASequenceIsAppliedAgainOnceItsRowIsGone() {
-    fixture.process(unsequenced("A", "x"));
-    assertThat(fixture.process(unsequenced("A", "x"))).isInstanceOf(Outcome.Duplicate.class);
-    daysPass(8);
-    purgeAll();
-
-    assertThat(fixture.process(unsequenced("A", "x"))).isInstanceOf(Outcome.Applied.class);
-  }
-
-  @Test
   void unsettledHeldAndDeadMessagesAreKept() {
     fixture.handlerFails();
     fixture.processWithRetries(sequenced("A", 1));
@@ -197,6 +187,39 @@ class RetentionTest {
     assertThat(fixture.query("select message_group from held_message")).containsExactly("A");
     assertThat(fixture.query("select message_group from inbox")).containsExactly("A");
     assertThat(fixture.process(sequenced("A", 1))).isInstanceOf(Outcome.Duplicate.class);
+  }
+
+  @Test
+  void discardedEventIsRemembered() {
+    fixture.handlerFails();
+    fixture.processWithRetries(unsequenced("A", "x"));
+    fixture.handlerSucceeds();
+    GroupOperations operations = new GroupOperations(fixture.database().jdbi());
+    operations.execute(key("A"), new SkipHeadAction(ExpectedHead.ANY), OPERATOR);
+    DeadLetters.DeadLetter letter =
+        new DeadLetters(fixture.database().jdbi())
+            .find(CONSUMER_GROUP, "test", "A/1")
+            .orElseThrow();
+    operations.execute(key("A"), new DiscardAction(letter), OPERATOR);
+    daysPass(8);
+    purgeAll();
+
+    assertThat(fixture.query("select event_id from inbox")).isEmpty();
+    assertThat(fixture.process(unsequenced("A", "x"))).isInstanceOf(Outcome.Duplicate.class);
+  }
+
+  @Test
+  void skippedConflictDoesNotHideThatItsIdWasApplied() {
+    fixture.process(unsequenced("A", "x"));
+    daysPass(8);
+    purgeAll();
+    fixture.process(unsequenced("A", "x", "{}"));
+
+    new GroupOperations(fixture.database().jdbi())
+        .execute(key("A"), new SkipHeadAction(ExpectedHead.ANY), OPERATOR);
+
+    assertThat(fixture.query("select fate from inbox")).isEmpty();
+    assertThat(fixture.process(unsequenced("A", "x"))).isInstanceOf(Outcome.Duplicate.class);
   }
 
   @Test
@@ -332,7 +355,11 @@ class RetentionTest {
   @Test
   void groupWithASequenceIsForgottenOnlyWithItsOwnRetention() {
     Retention optedIn =
-        new Retention(RETENTION.inbox(), RETENTION.groups(), Optional.of(Duration.ofDays(200)));
+        new Retention(
+            RETENTION.inbox(),
+            RETENTION.groups(),
+            Optional.of(Duration.ofDays(200)),
+            Optional.empty());
     Purge forgetting =
         new Purge(
             fixture.database().jdbi(),
@@ -352,7 +379,7 @@ class RetentionTest {
 
     assertThat(groups()).isEqualTo("B open 2");
     assertThat(fixture.process(sequenced("A", 2))).isInstanceOf(Outcome.Held.class);
-    assertThat(fixture.process(sequenced("A", 1))).isInstanceOf(Outcome.Applied.class);
+    assertThat(fixture.process(sequenced("A", 1))).isInstanceOf(Outcome.Duplicate.class);
   }
 
   @Test
