@@ -33,8 +33,14 @@ class ClocksTest {
               "dev.lanekeeper.core.telemetry.BrokerEvents",
               "the age of a message is a metric, and is never below zero"),
           Map.entry(
-              "dev.lanekeeper.core.telemetry.ConsumerEvents",
-              "it stands in for the broker's clock in a rewind that a person runs"),
+              "dev.lanekeeper.core.consumer.BrokerChecks",
+              "after a truncation, it stands in for the broker's clock, with a minute to spare"),
+          Map.entry(
+              "dev.lanekeeper.engine.internal.runtime.GroupStart",
+              "for an empty queue, it stands in for the producer's clock"),
+          Map.entry(
+              "dev.lanekeeper.worker.config.TimeZoneDecision",
+              "it only decides whether a question offers a zone by its name or its offset"),
           Map.entry(
               "dev.lanekeeper.engine.internal.doctor.ClockCheck",
               "compares it with the database's, to tell a person"),
