@@ -3,8 +3,12 @@ package dev.lanekeeper.worker.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.core.config.OnExhausted;
+import dev.lanekeeper.core.store.group.FirstSequence;
 import dev.lanekeeper.testing.ClosedPort;
 import dev.lanekeeper.testing.InProcessCommands;
+import dev.lanekeeper.testing.Messages;
+import dev.lanekeeper.testing.ProcessingFixture;
 import dev.lanekeeper.testing.ProgramResult;
 import dev.lanekeeper.testing.TestDatabases;
 import java.io.IOException;
@@ -142,6 +146,22 @@ class DecisionsTest {
           .map(DecisionsTest::linesToPaste)
           .containsOnly(
               "handler = Shop.java; handler = ledger; session-time-zone = Asia/Shanghai; session-time-zone = UTC");
+    }
+  }
+
+  @Test
+  void redriveThatRunsTheUsersHandlerItselfNeedsAZoneToo() throws IOException {
+    try (ProcessingFixture fixture =
+        new ProcessingFixture(DatabaseProduct.POSTGRESQL, OnExhausted.PARK, FirstSequence.ONE)) {
+      fixture.handlerFails();
+      fixture.processWithRetries(Messages.sequenced("A", 1));
+      useZone("Asia/Shanghai");
+
+      ProgramResult redrive =
+          run("groups redrive A", "group=tests; handler=Shop.java; db=" + fixture.url());
+
+      assertThat(redrive.exitCode()).as(redrive.stderr()).isEqualTo(78);
+      assertThat(linesToPaste(redrive.stderr())).contains("--session-time-zone UTC");
     }
   }
 

@@ -4,6 +4,8 @@ import dev.lanekeeper.api.HandlerProvider;
 import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.common.settings.OpenDecisions;
+import dev.lanekeeper.common.settings.SettingLine;
 import dev.lanekeeper.core.config.CoreSettings;
 import dev.lanekeeper.core.config.OnUnknownEffect;
 import dev.lanekeeper.core.consumer.WorkerSettings;
@@ -28,6 +30,7 @@ import dev.lanekeeper.engine.internal.operate.request.RequestActions;
 import dev.lanekeeper.engine.internal.operate.request.RequestClient;
 import dev.lanekeeper.outbox.JdbcOutbox;
 import dev.lanekeeper.program.database.Database;
+import dev.lanekeeper.worker.config.TimeZoneDecision;
 import dev.lanekeeper.worker.config.TopicSettings;
 import dev.lanekeeper.worker.handler.Handlers;
 import dev.lanekeeper.worker.handler.TopicHandlers;
@@ -113,6 +116,10 @@ public final class LocalHandler implements AutoCloseable {
     TopicSettings topic = settingsOf(database, consumerGroup);
     if (!options.isForced()) {
       requireHandlerOf(workers, consumerGroup, Handlers.recordedNames(topic.handlerNames()));
+    }
+    if (TimeZoneDecision.concerns(topic.handlerNames())) {
+      new OpenDecisions(TimeZoneDecision.of(database).stream().toList(), SettingLine.COMMAND_LINE)
+          .requireNone();
     }
     Handlers loaded = load(topic);
     loaded
