@@ -138,6 +138,12 @@ class UnusualDeliveriesIT {
     String retryTopic = "%RETRY%" + name + "_" + name;
     RetryTopicReader reader = new RetryTopicReader(TestNameServers.at(nameServer), name, name);
     Instant before = Instant.now().minusSeconds(60);
+    // A database that does not know the consumer group would refuse its advanced offset.
+    try (RunningProgram first = worker(Map.of(), admin)) {
+      first.awaitEvent(TIMEOUT, LogEvent.RECEIVING);
+      first.terminate();
+      programs.drain(first);
+    }
     returnAnUnorderedDelivery("lost");
     await().atMost(TIMEOUT).until(() -> count(reader) == 1);
 
