@@ -4,11 +4,13 @@ import dev.lanekeeper.core.admin.ProbeResult;
 import dev.lanekeeper.core.admin.ReadFailureLog;
 import dev.lanekeeper.core.admin.TopicRoute;
 import dev.lanekeeper.core.store.consumer.ConsumerListener;
+import dev.lanekeeper.core.store.consumer.KnownBrokers;
 import dev.lanekeeper.core.store.queue.AddedQueues;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -78,9 +80,28 @@ final class QueueWatch {
 
   void record() {
     Optional<Reading> reading = first;
-    if (reading.isPresent() && !reading.equals(recorded)) {
-      jdbi.useTransaction(handle -> addedQueues.recordOriginal(handle, reading.get().queues()));
-      recorded = reading;
+    if (reading.isEmpty() || reading.equals(recorded)) {
+      return;
     }
+    if (jdbi.inTransaction(handle -> tryRecord(handle, reading.get().queues()))) {
+      recorded = reading;
+    } else {
+      first = Optional.empty(); // The next route takes its place.
+    }
+  }
+
+  /**
+   * Returns whether the original queues are recorded afterwards. A route that lacks a known broker
+   * is not recorded, because that broker's quiet queues would look added.
+   */
+  private boolean tryRecord(Handle handle, Map<String, Integer> queuesByBroker) {
+    boolean isComplete =
+        new KnownBrokers()
+            .list(handle, addedQueues.consumerGroup(), addedQueues.topic()).stream()
+                .allMatch(broker -> queuesByBroker.containsKey(broker.name()));
+    if (isComplete) {
+      addedQueues.recordOriginal(handle, queuesByBroker);
+    }
+    return isComplete || addedQueues.read(handle).isPresent();
   }
 }
