@@ -137,10 +137,7 @@ public final class Rewind {
   public Plan planToCheckpoints(boolean force) throws IOException {
     Map<String, Long> known = jdbi.inTransaction(checkpoints::recoveryPoint);
     NotPossibleException.unless(
-        !known.isEmpty()
-            || jdbi.withHandle(checkpoints::state)
-                .flatMap(Checkpoints.TopicState::start)
-                .isPresent(),
+        jdbi.withHandle(this::hasCheckpointOrStart),
         "the database has no checkpoint of consumer group "
             + consumerGroup
             + " in topic "
@@ -152,7 +149,8 @@ public final class Rewind {
             + ", or use "
             + CommandOption.TO
             + " with the time at which the oldest message"
-            + " that is missing was sent");
+            + " that is missing was sent. If the backup is from before the group's first start, add "
+            + CommandOption.FORCE);
     Optional<Instant> retentionStart = retentionStart();
     List<OffsetReset.Position> positions = positions(retentionStart.orElse(Instant.EPOCH));
     boolean exceedsRetention =
@@ -177,6 +175,11 @@ public final class Rewind {
     }
     return new Plan(
         steps, retentionStart.filter(_ -> exceedsRetention).map(Rewind::retentionWarning));
+  }
+
+  private boolean hasCheckpointOrStart(Handle handle) {
+    return !checkpoints.recoveryPoint(handle).isEmpty()
+        || checkpoints.state(handle).flatMap(Checkpoints.TopicState::start).isPresent();
   }
 
   private static Step step(OffsetReset.Position position, long offset, long inboxStart) {
@@ -316,6 +319,15 @@ public final class Rewind {
   }
 
   private boolean isComplete(Handle handle, Plan plan) {
+    // In a backup from before the first start, the inbox seems to begin after the lost commits.
+    if (plan.beforeInbox() > 0
+        && !hasCheckpointOrStart(handle)
+        && new CommitLosses(consumerGroup)
+            .find(handle, topic)
+            .filter(loss -> loss.cause() == LossCause.RESTORE)
+            .isPresent()) {
+      return false;
+    }
     Map<String, Long> needed = new HashMap<>(checkpoints.recoveryPoint(handle));
     Map<String, QueueStarts.Required> required = required(handle, plan.queues());
     plan.steps().stream()
