@@ -8,6 +8,7 @@ import dev.lanekeeper.core.store.consumer.CommitLosses;
 import dev.lanekeeper.core.store.consumer.LossCause;
 import dev.lanekeeper.core.store.consumer.WorkerRows;
 import dev.lanekeeper.core.store.inbox.Inbox;
+import dev.lanekeeper.core.store.queue.AddedQueues;
 import dev.lanekeeper.core.store.queue.SettledOffsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -284,12 +285,21 @@ final class Audit {
 
   /**
    * Returns where the inbox begins in a queue that gets its first checkpoint at the given offset.
+   * Returns empty for an added queue, which may have skipped messages, or be on a broker that was
+   * down during a takeover. {@link InboxStart} tells these apart by the time of the messages.
    */
-  long startOffset(String queue, long position) {
-    if (state.isFromFirst() && !expected.hadOtherConsumers()) {
-      return 0;
+  Optional<Long> startOffset(String queue, long position) {
+    if (state.isCheckedFromFirst() && !hasUnreportedGaps()) {
+      return Optional.of(0L);
     }
-    return lowestOffsetAfterGap(queue, position);
+    boolean isAdded =
+        new AddedQueues(settings.consumerGroup(), settings.topic())
+            .read(handle)
+            .filter(original -> !original.queues().contains(queue))
+            .isPresent();
+    return isAdded && !expected.hadOtherConsumers()
+        ? Optional.empty()
+        : Optional.of(lowestOffsetAfterGap(queue, position));
   }
 
   private long lowestOffsetAfterGap(String queue, long limit) {

@@ -10,7 +10,6 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jdbi.v3.core.Handle;
@@ -112,7 +111,7 @@ final class CheckpointWriter {
           sentAt,
           audit.now(),
           audit.reuse(queue),
-          Optional.of(audit.startOffset(queue, position.offset())));
+          audit.startOffset(queue, position.offset()));
     }
     if (current.exact() || audit.hasGaps()) {
       return current;

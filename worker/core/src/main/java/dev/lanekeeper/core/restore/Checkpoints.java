@@ -173,7 +173,7 @@ public record Checkpoints(String consumerGroup, String topic) {
    * @param exact whether every later offset is recorded before it is acknowledged
    * @param sentAt a time before the broker stored the message at {@code nextOffset}
    * @param reuse the last time that the broker lost the end of the queue, or all of it
-   * @param startOffset where the inbox begins; empty if an older version has begun the queue
+   * @param startOffset where the inbox begins; empty if {@link InboxStart} must estimate that
    */
   record Checkpoint(
       long nextOffset,
@@ -238,6 +238,14 @@ public record Checkpoints(String consumerGroup, String topic) {
     /** Returns whether the consumer group has begun each queue at its first message. */
     public boolean isFromFirst() {
       return start.equals(Optional.of(StartFrom.FIRST));
+    }
+
+    /**
+     * Returns whether audits have enforced {@link #isFromFirst}. A filter or another consumer hides
+     * a later start.
+     */
+    boolean isCheckedFromFirst() {
+      return isFromFirst() && !hadGaps;
     }
 
     /** Returns the reuse of all offsets by the topic that was last created again. */

@@ -17,9 +17,9 @@ import org.jdbi.v3.core.Handle;
  * Where the inbox begins in each queue. The database has never recorded the earlier messages, so it
  * cannot recognize those that another consumer has applied. Immutable.
  *
- * <p>A queue's checkpoint has this offset. Without one, or with one of an older version, the inbox
- * begins with the messages that were stored since its oldest record, or with an earlier message
- * that it has.
+ * <p>A queue's checkpoint has this offset, except after an older version and in some added queues.
+ * Otherwise the inbox begins with the messages that were stored since its oldest record, or with an
+ * earlier message that it has.
  */
 public final class InboxStart {
 
@@ -36,7 +36,7 @@ public final class InboxStart {
     var checkpoints = new Checkpoints(consumerGroup, topic);
     var offsets = new SettledOffsets(consumerGroup, topic);
     Optional<TopicState> state = checkpoints.state(handle);
-    this.isFromFirst = state.filter(TopicState::isFromFirst).isPresent();
+    this.isFromFirst = state.filter(TopicState::isCheckedFromFirst).isPresent();
     this.oldestRecord =
         Stream.of(
                 offsets.firstAppliedAt(handle),

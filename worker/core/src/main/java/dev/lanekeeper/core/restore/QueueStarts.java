@@ -120,7 +120,7 @@ public record QueueStarts(String consumerGroup, String topic) {
 
   /** Returns whether every offset that the broker has passed must have a record. */
   private static boolean hasRecordedAll(TopicState state) {
-    return state.isFromFirst() && !state.hadGaps() && state.recreation().isEmpty();
+    return state.isCheckedFromFirst() && state.recreation().isEmpty();
   }
 
   private Checkpoints checkpoints() {

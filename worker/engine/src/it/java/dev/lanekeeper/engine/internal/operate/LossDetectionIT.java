@@ -44,9 +44,12 @@ import dev.lanekeeper.testing.ProcessingFixture;
 import dev.lanekeeper.testing.TestDatabases;
 import dev.lanekeeper.testing.TestDelivery;
 import dev.lanekeeper.testing.TestEvents;
+import dev.lanekeeper.testing.TestNameServers;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -72,6 +75,7 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Workers share one queue and one message group. Deleted rows stand for lost commits. */
 @ParameterizedClass
@@ -771,6 +775,69 @@ class LossDetectionIT {
     execute("delete from inbox");
 
     assertThat(inboxStart(first + 2)).isEqualTo(first);
+  }
+
+  /** The queue of a broker that was down during a takeover looks added, but has older messages. */
+  @ParameterizedTest
+  @CsvSource({"CURRENT, 0", "END, 0", "FIRST, 0", ", 0", "CURRENT, 5", "FIRST, 5"})
+  void filteredInboxIncludesWhatAnAddedQueueHasSkipped(
+      @Nullable StartFrom start, long sinceOldestRecord) {
+    Optional.ofNullable(start).ifPresent(this::startFrom);
+    recordOriginalQueue("b");
+    filtersTags = true;
+
+    new Worker().receive(7);
+
+    assertThat(checkpoint()).isEqualTo(7);
+    assertThat(inboxStart(sinceOldestRecord)).isEqualTo(sinceOldestRecord);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void inboxBeginsAfterTheListenerOfAnUndeclaredTakeoverWithAFilter(boolean keepsFilter) {
+    startFrom(StartFrom.FIRST);
+    recordOriginalQueue("a");
+    filtersTags = true;
+    new Worker().tick();
+    assertThat(inboxStart(500)).as("while the queue is quiet").isEqualTo(500);
+    execute("update topic_checkpoint set gaps_at = gaps_at - interval '1' day");
+    filtersTags = keepsFilter;
+
+    new Worker().receive(500);
+
+    assertThat(inboxStart(0)).isEqualTo(500);
+  }
+
+  @Test
+  void backupFromBeforeTheFirstStartNeedsAForcedRewind() throws IOException {
+    startFrom(StartFrom.FIRST);
+    Worker worker = new Worker();
+    worker.receive(0, 1);
+    worker.tick();
+    loseFrom(0);
+    execute("delete from queue_checkpoint");
+    execute("delete from topic_checkpoint");
+    worker.tick();
+    assertThat(causes()).containsExactly(LossCause.RESTORE);
+
+    try (var silent = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+      var nameServers = TestNameServers.at("127.0.0.1:" + silent.getLocalPort());
+      var rewind = new Rewind(database.database().jdbi(), nameServers, TOPIC, CONSUMER_GROUP);
+
+      assertThat(rewind.isComplete(planFromOffset2To(2))).isFalse();
+      assertThat(rewind.isComplete(planFromOffset2To(0))).isTrue();
+      assertThatThrownBy(() -> rewind.planToCheckpoints(false))
+          .hasMessageContainingAll("--to", "--force");
+
+      execute("update topic_checkpoint set start_from = 'current'");
+      assertThat(rewind.isComplete(planFromOffset2To(2))).as("after a takeover").isTrue();
+    }
+  }
+
+  /** Returns the plan of a rewind that was asked to go back to offset 0. */
+  private static Rewind.Plan planFromOffset2To(long target) {
+    return new Rewind.Plan(
+        List.of(new Rewind.Step(QUEUE, 2, 0, target, 0, target)), Optional.empty());
   }
 
   @Test
