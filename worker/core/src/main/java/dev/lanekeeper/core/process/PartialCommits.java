@@ -152,7 +152,8 @@ record PartialCommits(Jdbi jdbi, GroupRules rules, GroupStore store, PendingWrit
         + (messages == 1
             ? "its transaction"
             : "the transaction that " + messages + " messages shared")
-        + " could not undo changes to a table without transactions (warning 1196); use InnoDB";
+        + " could not undo changes to a table without transactions (warning 1196); use"
+        + " engine = InnoDB, also for temporary tables";
   }
 
   private static String error(String cause, Throwable failure) {
