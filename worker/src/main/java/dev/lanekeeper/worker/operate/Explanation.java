@@ -231,7 +231,9 @@ public final class Explanation {
       case REORDERED ->
           new Advice(name + " is out of order: " + sentence(error) + heldMessages())
               .option("To apply it and the other late messages anyway:", suggest(Kind.REDRIVE))
-              .option("Or, to continue without it:", detail.onHead(Kind.SKIP_HEAD));
+              .option("Or, to continue without it:", detail.onHead(Kind.SKIP_HEAD))
+              .option(
+                  "If the producer always spreads a group over several queues, and their order does not matter, set on-reordered=apply.");
       case PARTLY_APPLIED ->
           new Advice(
                   "The handler did not finish "
