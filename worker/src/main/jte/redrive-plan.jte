@@ -5,6 +5,8 @@
 @import dev.lanekeeper.worker.console.Text
 @import dev.lanekeeper.worker.console.ConsoleUser
 @import dev.lanekeeper.core.store.blocked.BlockedGroup
+@import dev.lanekeeper.engine.internal.operate.BulkSelection
+@import java.util.List
 @import java.util.Map
 @param PageLayout layout
 @param RedrivePlan plan
@@ -14,15 +16,18 @@
   <p class="path"><a href="groups">Groups</a> / Redrive</p>
   <h1>Redrive ${groups}</h1>
   <p class="lead">${CountText.of(plan.messages(), "held message")} will be processed in order. A group stops at its first failure and stays parked. Groups that are not in this list are not touched, and a group that changes before its turn is left alone.</p>
-  @if(!plan.partlyApplied().isEmpty())
-    <h2>Left out <span class="number">${Text.number(plan.partlyApplied().size())}</span></h2>
-    <p>These groups have a message that may be partly applied. A redrive would repeat its stored part. Repair each group, and then redrive it on its own page:
-      @for(BlockedGroup group : plan.partlyApplied().stream().limit(100).toList())
-        <a class="name" href="${Links.group(group.key())}">${group.key().name()}</a>
-      @endfor
-    </p>
-    @if(plan.partlyApplied().size() > 100)<p class="more">The first 100 are shown.</p>@endif
-  @endif
+  @for(BulkSelection.Risk risk : BulkSelection.Risk.values())
+    !{List<BlockedGroup> leftOut = plan.selection().leftOutFor(risk);}
+    @if(!leftOut.isEmpty())
+      <h2>Left out <span class="number">${Text.number(leftOut.size())}</span></h2>
+      <p>In these groups, ${risk.description()}. Resolve each on its own page:
+        @for(BlockedGroup group : leftOut.stream().limit(100).toList())
+          <a class="name" href="${Links.group(group.key())}">${group.key().name()}</a>
+        @endfor
+      </p>
+      @if(leftOut.size() > 100)<p class="more">The first 100 are shown.</p>@endif
+    @endif
+  @endfor
   @if(user.mayChange() && !plan.groups().isEmpty())
     <form class="card plan" method="post" action="start-redrive" hx-disabled-elt="find button">
       <input type="hidden" name="page" value="${user.page()}">

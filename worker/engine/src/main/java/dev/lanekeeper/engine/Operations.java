@@ -62,8 +62,8 @@ public interface Operations {
 
   /**
    * Redrives all parked groups, several at a time, and waits for the result. A group that fails
-   * again does not stop the others. Groups with a message that may be partly applied are left out,
-   * and {@link RedriveResult#problem} names them.
+   * again does not stop the others. Groups with a partly applied or a reordered message are left
+   * out, and {@link RedriveResult#problem} names them.
    */
   RedriveResult redriveAll() throws InterruptedException;
 

@@ -219,10 +219,6 @@ class IncidentsIT {
       }
     }
 
-    CommandRun redrive =
-        CommandRun.of(
-            fixture, (_, _) -> Optional.empty(), "groups", "redrive", "--all-parked", "--dry-run");
-    assertThat(redrive.err()).contains("in 2 groups, the redrive applies late messages");
     follow(Runbook.of("messages-were-reordered"), "groups redrive --all-parked");
 
     assertThat(fixture.query("select event_id from effect_log order by number"))

@@ -19,11 +19,11 @@ public final class RedrivePlan {
 
   private final List<BlockedGroup> groups;
 
-  private final List<BlockedGroup> partlyApplied;
+  private final BulkSelection selection;
 
   RedrivePlan(BulkSelection selection) {
     this.groups = selection.groups();
-    this.partlyApplied = selection.partlyApplied();
+    this.selection = selection;
   }
 
   public String id() {
@@ -35,9 +35,9 @@ public final class RedrivePlan {
     return groups;
   }
 
-  /** Returns the groups that match the selection, but are left out. */
-  public List<BlockedGroup> partlyApplied() {
-    return partlyApplied;
+  /** Returns the selection, which also has the groups that are left out. */
+  public BulkSelection selection() {
+    return selection;
   }
 
   public long messages() {

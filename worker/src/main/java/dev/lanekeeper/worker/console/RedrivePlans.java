@@ -45,7 +45,7 @@ final class RedrivePlans {
   private boolean exceedsLimits() {
     return newestFirst.size() > MAX_PLANS
         || newestFirst.stream()
-                .mapToLong(plan -> plan.groups().size() + (long) plan.partlyApplied().size())
+                .mapToLong(plan -> plan.groups().size() + (long) plan.selection().leftOut().size())
                 .sum()
             > MAX_GROUPS;
   }

@@ -28,9 +28,9 @@ record RedriveSelection(
     BulkSelection selection =
         switch (form.required("of")) {
           case "selected" -> BulkSelection.named(selected(form));
-          case "all" -> blocked.withoutPartlyApplied(all(form));
-          case "cause" -> blocked.withoutPartlyApplied(ofCause(form));
-          case "rest" -> blocked.withoutPartlyApplied(unfinished(form.required("id")));
+          case "all" -> blocked.withoutRisky(all(form));
+          case "cause" -> blocked.withoutRisky(ofCause(form));
+          case "rest" -> blocked.withoutRisky(unfinished(form.required("id")));
           default -> throw new BadRequestResponse("the form selects nothing");
         };
     if (selection.isEmpty()) {

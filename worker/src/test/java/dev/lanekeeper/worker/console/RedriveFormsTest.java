@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.lanekeeper.api.RejectedMessageException;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.testing.EachDatabase;
+import dev.lanekeeper.testing.Messages;
 import dev.lanekeeper.worker.config.Login;
 import dev.lanekeeper.worker.config.Login.Grant;
 import java.time.Duration;
@@ -92,6 +93,20 @@ class RedriveFormsTest {
     start(named, Map.of());
     awaitPage(named, "1 of 1");
     assertThat(parked()).isEmpty();
+  }
+
+  @Test
+  void redriveOfAllLeavesOutAReorderedGroupAndNamesIt() throws Exception {
+    shop.fixture().handlerSucceeds();
+    shop.fixture().process(Messages.sentTo("b/0", 2, Messages.unsequenced("moved", "shipped")));
+    shop.fixture().process(Messages.sentTo("a/0", 1, Messages.unsequenced("moved", "paid")));
+
+    String all = select(Map.of("of", "all"));
+    assertThat(client.get(all)).containsSubsequence("Left out", "reordered", ">moved<");
+    start(all, Map.of());
+
+    awaitPage(all, "13 of 13 groups move again");
+    assertThat(parked()).containsExactly("moved");
   }
 
   @Test

@@ -3,12 +3,10 @@ package dev.lanekeeper.worker.cli.groups;
 import dev.lanekeeper.api.HandlerProvider;
 import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
-import dev.lanekeeper.common.output.CountText;
 import dev.lanekeeper.common.output.ShellWord;
 import dev.lanekeeper.core.store.blocked.BlockedGroup;
 import dev.lanekeeper.core.store.consumer.TopicConsumer;
 import dev.lanekeeper.core.store.group.GroupQueries;
-import dev.lanekeeper.core.store.held.Reason;
 import dev.lanekeeper.engine.internal.operate.BlockedGroups;
 import dev.lanekeeper.engine.internal.operate.BulkSelection;
 import dev.lanekeeper.engine.internal.operate.request.ItemResult;
@@ -57,7 +55,7 @@ final class RedriveGroups extends RequestCommand {
       names = "--all-parked",
       fallbackValue = "true",
       description =
-          "Process all parked groups instead of the groups that you name. Partly applied groups are left out.")
+          "Process all parked groups instead of the groups that you name. Partly applied groups are left out, and so are reordered ones without --reason-is reordered.")
   private boolean allParked;
 
   @Option(
@@ -115,28 +113,11 @@ final class RedriveGroups extends RequestCommand {
   @Override
   Integer run(Database database, LocalHandler handler) throws InterruptedException {
     BulkSelection selection = selected(database);
-    noteReordered(selection.groups());
     Integer exitCode = redrive(database, handler, selection);
     if (errorLike != null) {
       SelectedCauses.print(selection.groups(), err());
     }
     return exitCode;
-  }
-
-  /** An operator who redrives failures may not expect that late messages are applied too. */
-  private void noteReordered(List<BlockedGroup> groups) {
-    long reordered =
-        groups.stream()
-            .filter(group -> group.reason().equals(Optional.of(Reason.REORDERED.label())))
-            .count();
-    if (reordered > 0) {
-      err()
-          .println(
-              "note: in "
-                  + CountText.of(reordered, "group")
-                  + ", the redrive applies late messages after those that overtook them");
-      err().flush();
-    }
   }
 
   private Integer redrive(Database database, LocalHandler handler, BulkSelection selection)
@@ -195,10 +176,10 @@ final class RedriveGroups extends RequestCommand {
   }
 
   private Integer print(TopicTable table, BulkSelection selection, ExitCode ofRedrive) {
-    selection.partlyApplied().forEach(group -> addRow(table, group, BulkSelection.LEFT_OUT));
+    selection.leftOut().forEach(it -> addRow(table, it.group(), it.risk().explanation()));
     table.print(out(), output.format());
     out().flush();
-    boolean isIncomplete = !dryRun && !selection.partlyApplied().isEmpty();
+    boolean isIncomplete = !dryRun && !selection.leftOut().isEmpty();
     return (ofRedrive == ExitCode.OK && isIncomplete ? ExitCode.DATA : ofRedrive).code();
   }
 
@@ -208,10 +189,11 @@ final class RedriveGroups extends RequestCommand {
       return BulkSelection.named(named(jdbi));
     }
     return new BlockedGroups(jdbi)
-        .withoutPartlyApplied(
+        .withoutRisky(
             groupOptions.topics(jdbi).stream()
                 .flatMap(topic -> parked(jdbi, topic).stream())
-                .toList());
+                .toList(),
+            Optional.ofNullable(reasonIs));
   }
 
   private List<BlockedGroup> named(Jdbi jdbi) {

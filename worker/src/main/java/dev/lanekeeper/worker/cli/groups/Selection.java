@@ -117,7 +117,7 @@ final class Selection {
                         Optional.ofNullable(errorLike))
                     .stream())
             .toList();
-    BulkSelection selection = groups.withoutPartlyApplied(matching);
+    BulkSelection selection = groups.withoutRisky(matching);
     List<BlockedGroup> selected = selection.groups();
     List<SelectedGroups.Result> results = new ArrayList<>();
     if (dryRun) {
@@ -128,8 +128,9 @@ final class Selection {
           new SelectedGroups(database.jdbi(), groupOptions.hints(command))
               .execute(selected, action, operator));
     }
-    for (BlockedGroup group : selection.partlyApplied()) {
-      results.add(new SelectedGroups.Result(group.key(), false, BulkSelection.LEFT_OUT));
+    for (BulkSelection.LeftOut leftOut : selection.leftOut()) {
+      results.add(
+          new SelectedGroups.Result(leftOut.group().key(), false, leftOut.risk().explanation()));
     }
     print(command, topics.size(), results);
     SelectedCauses.print(selected, command.commandLine().getErr());

@@ -6,9 +6,13 @@ import dev.lanekeeper.core.store.blocked.ErrorPattern;
 import dev.lanekeeper.core.store.blocked.GroupHeads;
 import dev.lanekeeper.core.store.group.GroupState;
 import dev.lanekeeper.core.store.held.HeldMessages;
+import dev.lanekeeper.core.store.held.Reason;
+import dev.lanekeeper.engine.internal.operate.BulkSelection.LeftOut;
+import dev.lanekeeper.engine.internal.operate.BulkSelection.Risk;
 import dev.lanekeeper.engine.internal.store.BlockedSearch;
 import dev.lanekeeper.engine.internal.store.WaitingPeriods;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -156,19 +160,37 @@ public final class BlockedGroups {
         .toList();
   }
 
+  /** Selects among the groups that match a condition, without partly applied and reordered ones. */
+  public BulkSelection withoutRisky(List<BlockedGroup> matching) {
+    return withoutRisky(matching, Optional.empty());
+  }
+
   /**
-   * Selects among the groups that match a condition. The reason of a group is not enough to decide,
-   * because it shows only one of its messages.
+   * Selects among the groups that match a condition.
+   *
+   * @param namedReason the parking reason that the operator has asked for. Reordered groups take
+   *     part only if it is theirs; partly applied ones never do
    */
-  public BulkSelection withoutPartlyApplied(List<BlockedGroup> matching) {
-    Set<GroupKey> leftOut = new HashSet<>();
+  public BulkSelection withoutRisky(List<BlockedGroup> matching, Optional<String> namedReason) {
+    // The reason of a group does not show a partly applied message behind its head.
+    Set<GroupKey> partlyApplied = new HashSet<>();
     for (String name : matching.stream().map(it -> it.key().consumerGroup()).distinct().toList()) {
       jdbi.useHandle(
-          handle -> leftOut.addAll(new HeldMessages().partlyAppliedGroups(handle, name)));
+          handle -> partlyApplied.addAll(new HeldMessages().partlyAppliedGroups(handle, name)));
     }
-    return new BulkSelection(
-        matching.stream().filter(group -> !leftOut.contains(group.key())).toList(),
-        matching.stream().filter(group -> leftOut.contains(group.key())).toList());
+    Optional<String> reordered = Optional.of(Reason.REORDERED.label());
+    List<BlockedGroup> groups = new ArrayList<>();
+    List<LeftOut> leftOut = new ArrayList<>();
+    for (BlockedGroup group : matching) {
+      if (partlyApplied.contains(group.key())) {
+        leftOut.add(new LeftOut(group, Risk.PARTLY_APPLIED));
+      } else if (group.reason().equals(reordered) && !namedReason.equals(reordered)) {
+        leftOut.add(new LeftOut(group, Risk.REORDERED));
+      } else {
+        groups.add(group);
+      }
+    }
+    return new BulkSelection(groups, leftOut);
   }
 
   /** Returns a group if it is parked. */

@@ -4,19 +4,41 @@ import dev.lanekeeper.core.store.blocked.BlockedGroup;
 import java.util.List;
 
 /**
- * The groups for an operator's action. A group with a partly applied message needs a repair first,
- * so it takes part only if the operator names it. Immutable.
+ * The groups for an operator's action. A group with a partly applied or an overtaken message needs
+ * a decision of its own, so a selection of many groups leaves it out. Immutable.
  *
- * @param partlyApplied the groups that match the selection, but are left out
+ * @param leftOut the groups that match the selection, but do not take part
  */
-public record BulkSelection(List<BlockedGroup> groups, List<BlockedGroup> partlyApplied) {
-  /** Explains why a group is left out. */
-  public static final String LEFT_OUT =
-      "left out, because a message may be partly applied; repair it, and then name the group";
+public record BulkSelection(List<BlockedGroup> groups, List<LeftOut> leftOut) {
+  /** The reason to leave a group out. */
+  public enum Risk {
+    PARTLY_APPLIED("a message may be partly applied", "repair it"),
+    REORDERED("a reordered message can overwrite newer data", "check it");
+
+    private final String description;
+    private final String remedy;
+
+    Risk(String description, String remedy) {
+      this.description = description;
+      this.remedy = remedy;
+    }
+
+    public String description() {
+      return description;
+    }
+
+    /** Returns the text that follows the group's name in a result. */
+    public String explanation() {
+      return "left out, because " + description + "; " + remedy + ", and then name the group";
+    }
+  }
+
+  /** A group that is left out. Immutable. */
+  public record LeftOut(BlockedGroup group, Risk risk) {}
 
   public BulkSelection {
     groups = List.copyOf(groups);
-    partlyApplied = List.copyOf(partlyApplied);
+    leftOut = List.copyOf(leftOut);
   }
 
   /** Selects groups that the operator has named one by one. */
@@ -24,8 +46,13 @@ public record BulkSelection(List<BlockedGroup> groups, List<BlockedGroup> partly
     return new BulkSelection(groups, List.of());
   }
 
+  /** Returns the groups that are left out for one risk. */
+  public List<BlockedGroup> leftOutFor(Risk risk) {
+    return leftOut.stream().filter(it -> it.risk() == risk).map(LeftOut::group).toList();
+  }
+
   /** Returns whether no group has matched. */
   public boolean isEmpty() {
-    return groups.isEmpty() && partlyApplied.isEmpty();
+    return groups.isEmpty() && leftOut.isEmpty();
   }
 }

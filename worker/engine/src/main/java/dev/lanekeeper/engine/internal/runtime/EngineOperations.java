@@ -111,7 +111,7 @@ record EngineOperations(EngineConsumer consumer, Operator operator, Spelling spe
   private RedriveResult redriveAll(SqlDatabase database) throws InterruptedException {
     BlockedGroups blocked = new BlockedGroups(database.reading());
     BulkSelection selection =
-        blocked.withoutPartlyApplied(
+        blocked.withoutRisky(
             blocked.parked(
                 consumer.storedName(), consumer.topic(), Optional.empty(), Optional.empty()));
     List<String> problems = new ArrayList<>();
@@ -122,16 +122,17 @@ record EngineOperations(EngineConsumer consumer, Operator operator, Spelling spe
               database,
               Request.Kind.REDRIVE,
               selection.groups().stream().map(RequestItem::of).toList());
-      int left = consumer.parkedGroups().size() - selection.partlyApplied().size();
+      int left = consumer.parkedGroups().size() - selection.leftOut().size();
       if (left > 0) {
         problems.add(CountText.of(left, "group") + " still parked: " + firstProblem(results));
       }
     }
-    if (!selection.partlyApplied().isEmpty()) {
-      problems.add(
-          selection.partlyApplied().stream().map(group -> group.key().name()).toList()
-              + " "
-              + BulkSelection.LEFT_OUT);
+    for (BulkSelection.Risk risk : BulkSelection.Risk.values()) {
+      List<String> names =
+          selection.leftOutFor(risk).stream().map(group -> group.key().name()).toList();
+      if (!names.isEmpty()) {
+        problems.add(names + " " + risk.explanation());
+      }
     }
     return new Redriven(
         processed(results), problems.stream().reduce((first, next) -> first + "; " + next));

@@ -137,7 +137,7 @@ public final class AutomaticRedrives {
         new HeldMessages()
             .partlyAppliedGroups(handle, consumerGroup).stream().map(GroupKey::name).toList();
     if (!names.equals(leftOut.getAndSet(names)) && !names.isEmpty()) {
-      log.warn("automatic redrive: {} {}", names, BulkSelection.LEFT_OUT);
+      log.warn("automatic redrive: {} {}", names, BulkSelection.Risk.PARTLY_APPLIED.explanation());
     }
   }
 
