@@ -91,7 +91,7 @@ class TlsDecisionTest {
   @Test
   void outageRaisesNoQuestion() throws IOException {
     try (Socket notListening = new Socket()) {
-      notListening.bind(new InetSocketAddress("127.0.0.1", 0));
+      notListening.bind(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0));
 
       assertThat(TlsDecision.find(verifying("127.0.0.1:" + notListening.getLocalPort()))).isEmpty();
     }

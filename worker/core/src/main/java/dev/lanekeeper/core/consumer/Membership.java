@@ -42,7 +42,6 @@ final class Membership {
   final Heartbeat heartbeat;
   final PeerWatch peers;
   final PauseWatch pause;
-  private final ConsumerDefinition consumer;
   private final SqlDatabase database;
   private final SharedDatabase shared;
   private final Member member;
@@ -81,7 +80,6 @@ final class Membership {
     WorkerSite site =
         WorkerSite.of(
             database, consumer.requireBroker(), consumer.settings().mode(), consumer.nameServers());
-    this.consumer = consumer;
     this.database = database;
     this.shared = shared;
     this.member = member;
