@@ -29,10 +29,10 @@ class RetentionOptionsTest {
   }
 
   @Test
-  void onlyALimitOnIdsMustCoverTheRedeliveryHorizon() {
+  void idsAndRecordsOfCallsMustCoverTheRedeliveryHorizon() {
     assertRefused("--id-retention 3 d 23 h", retention("--id-retention", "95h"));
-    assertThat(retention("--inbox-retention", "1d", "--group-retention", "1d").retention())
-        .isPresent();
+    assertRefused("--inbox-retention 3 d 23 h", retention("--inbox-retention", "95h"));
+    assertThat(retention("--group-retention", "1d").retention()).isPresent();
   }
 
   @Test

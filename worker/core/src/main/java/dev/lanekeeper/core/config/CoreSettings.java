@@ -424,7 +424,7 @@ public final class CoreSettings {
               .byDefault("4d")
               .help(
                   Section.RARE,
-                  "How long after the first delivery a message can arrive again. A limit on remembering events may not be shorter, and the default retention times are at least as long."));
+                  "How long after the first delivery a message can arrive again. Neither {inbox-retention} nor {id-retention} may be shorter, and the default retention times are at least as long."));
 
   public static final Setting<Duration> OUTAGE_THRESHOLD =
       add(

@@ -415,6 +415,8 @@ public record ConsumerSettings(Map<Setting<?>, String> values) {
     Duration inbox = retentionTime(CoreSettings.INBOX_RETENTION);
     Optional<Duration> ids = find(CoreSettings.ID_RETENTION);
     ids.ifPresent(_ -> requireHorizon(CoreSettings.ID_RETENTION));
+    // The record of a call expires with the inbox, also if its message is not settled yet.
+    requireHorizon(CoreSettings.INBOX_RETENTION);
     return Optional.of(
         new Retention(
             inbox,
@@ -428,7 +430,7 @@ public record ConsumerSettings(Map<Setting<?>, String> values) {
   }
 
   private void requireHorizon(Setting<Duration> retention) {
-    if (get(retention).compareTo(get(CoreSettings.REDELIVERY_HORIZON)) < 0) {
+    if (retentionTime(retention).compareTo(get(CoreSettings.REDELIVERY_HORIZON)) < 0) {
       throw new ProgramException(
           ErrorCategory.CONFIGURATION,
           Phrase.format(
