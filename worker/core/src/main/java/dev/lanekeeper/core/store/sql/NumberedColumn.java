@@ -27,6 +27,7 @@ public record NumberedColumn(String table, String name, String highest) {
       List.of(
           new NumberedColumn(
               "deferred_message", "position", "select max(position) from deferred_message"),
+          new NumberedColumn("digest_owner", "number", "select max(number) from digest_owner"),
           new NumberedColumn("group_history", "number", "select max(number) from group_history"),
           new NumberedColumn("inbox", "settlement", INBOX_SAMPLE),
           new NumberedColumn(
