@@ -44,6 +44,13 @@ final class MariaDbServer {
        where table_schema = '%s'
       """;
 
+  private static final String CHECKS =
+      """
+      select constraint_name
+        from information_schema.table_constraints
+       where constraint_schema = '%s' and constraint_type = 'CHECK'
+      """;
+
   private static final String TABLES =
       """
       select table_name
@@ -56,6 +63,7 @@ final class MariaDbServer {
   private @Nullable Connection connection;
   private List<String> tables = List.of();
   private List<String> parts = List.of();
+  private int checks;
 
   /** Takes a function that maps a database name to its JDBC URL. */
   private MariaDbServer(UnaryOperator<String> urls) {
@@ -105,7 +113,8 @@ final class MariaDbServer {
     String oldest = used.size() < REUSE_DISTANCE ? null : used.remove();
     if (oldest != null
         && query(SESSIONS, oldest).equals(NONE)
-        && new HashSet<>(query(PARTS, oldest)).containsAll(parts)) {
+        && new HashSet<>(query(PARTS, oldest)).containsAll(parts)
+        && query(CHECKS, oldest).size() == checks) {
       query(TABLES, oldest).forEach(table -> empty(oldest, table));
       used.add(oldest);
       return handOut(oldest);
@@ -120,6 +129,7 @@ final class MariaDbServer {
       TestDatabases.open(create(MIGRATED)).close();
       tables = query(TABLES, MIGRATED);
       parts = query(PARTS, MIGRATED);
+      checks = query(CHECKS, MIGRATED).size();
     }
     create(name);
     for (String table : tables) {

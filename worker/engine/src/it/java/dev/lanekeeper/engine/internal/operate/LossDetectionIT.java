@@ -820,7 +820,7 @@ class LossDetectionIT {
     worker.tick();
     assertThat(causes()).containsExactly(LossCause.RESTORE);
 
-    try (var silent = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+    try (var silent = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
       var nameServers = TestNameServers.at("127.0.0.1:" + silent.getLocalPort());
       var rewind = new Rewind(database.database().jdbi(), nameServers, TOPIC, CONSUMER_GROUP);
 
