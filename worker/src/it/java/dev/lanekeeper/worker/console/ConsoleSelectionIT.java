@@ -83,6 +83,7 @@ class ConsoleSelectionIT {
                 + TestDatabase.of(DatabaseProduct.H2).numbersTo(1500),
             ProcessingFixture.CONSUMER_GROUP));
     try (Tab tab = new Tab(shop.url())) {
+      tab.signIn(TOKEN);
       tab.page().navigate(shop.url() + "groups?error=amount+is+not");
       assertThat(tab.page().locator("tbody tr")).hasCount(1);
       assertThat(tab.page().locator("tbody tr")).containsText("order-200");
