@@ -165,6 +165,7 @@ public final class EffectWorkers {
 
   private static List<String> receiveOptions() {
     return List.of(
+        "--start-from=first", // Several consumer groups may share a topic and a database.
         "--concurrency",
         "1",
         "--receive-batch",
