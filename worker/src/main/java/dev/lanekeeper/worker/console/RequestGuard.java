@@ -5,6 +5,7 @@ import io.javalin.http.Context;
 import io.javalin.http.ForbiddenResponse;
 import io.javalin.http.HandlerType;
 import io.javalin.http.UnauthorizedResponse;
+import io.javalin.http.UnsupportedMediaTypeResponse;
 import io.javalin.security.RouteRole;
 import java.net.InetAddress;
 import java.net.URI;
@@ -48,8 +49,9 @@ final class RequestGuard {
   }
 
   /**
-   * Rejects the forms of other sites. A console that operators open at a loopback address also
-   * rejects unknown {@code Host} headers, to prevent DNS rebinding.
+   * Rejects the forms of other sites, and multipart forms, whose size the server does not limit. A
+   * console that operators open at a loopback address also rejects unknown {@code Host} headers, to
+   * prevent DNS rebinding.
    */
   void check(Context request) {
     request
@@ -63,6 +65,10 @@ final class RequestGuard {
           "this console is known as localhost, not as "
               + host
               + ". If a proxy serves it, give that address as --public-url URL, and let the proxy pass on the Host header");
+    }
+    if (request.isMultipart()) {
+      throw new UnsupportedMediaTypeResponse(
+          "The console takes no uploads. Send the form as application/x-www-form-urlencoded.");
     }
     if (!SAFE_METHODS.contains(request.method())) {
       checkOrigin(request);

@@ -2,6 +2,7 @@ package dev.lanekeeper.worker.console;
 
 import static dev.lanekeeper.testing.Messages.sequenced;
 import static dev.lanekeeper.testing.ProcessingFixture.CONSUMER_GROUP;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -16,6 +17,8 @@ import dev.lanekeeper.testing.RequestWorker;
 import dev.lanekeeper.worker.config.Login;
 import dev.lanekeeper.worker.config.Login.Grant;
 import dev.lanekeeper.worker.operate.CommandHints;
+import java.net.Socket;
+import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -136,5 +139,29 @@ class ConsoleRequestsTest {
         fixture.database(),
         CommandHints.PLAIN,
         Optional.of(_ -> client));
+  }
+
+  @Test
+  void multipartFormIsRefusedBeforeItsBodyIsSent() throws Exception {
+    try (Console console = consoleWithoutHandler()) {
+      URI url = URI.create(console.url());
+      try (Socket socket = new Socket(url.getHost(), url.getPort())) {
+        socket.setSoTimeout(20_000);
+        String start =
+            String.join(
+                "\r\n",
+                "POST /sign-in HTTP/1.1",
+                "Host: " + url.getAuthority(),
+                "Origin: http://" + url.getAuthority(),
+                "Content-Type: multipart/form-data; boundary=part",
+                "Content-Length: 200000000",
+                "",
+                "--part");
+        socket.getOutputStream().write(start.getBytes(UTF_8));
+
+        assertThat(new String(socket.getInputStream().readNBytes(12), UTF_8))
+            .isEqualTo("HTTP/1.1 415");
+      }
+    }
   }
 }
