@@ -10,6 +10,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** The body of a message, such as {@code {"customer":"c-7","amount":"12.30"}}. */
 record Purchase(String customer, BigDecimal amount) {
   private static final int MAX_DIGITS = 15;
+  private static final int MAX_LENGTH = 100;
   private static final JsonMapper JSON = JsonMapper.shared();
 
   /**
@@ -20,10 +21,13 @@ record Purchase(String customer, BigDecimal amount) {
   static Purchase read(byte[] body) {
     try {
       JsonNode json = JSON.readTree(body);
+      String amount = json.required("amount").asString();
+      // Parsing millions of digits, or rounding 1e-999999999, would block the thread.
+      if (amount.length() > MAX_LENGTH || new BigDecimal(amount).scale() > MAX_LENGTH) {
+        throw new RejectedMessageException("no purchase: its amount has too many digits");
+      }
       Purchase purchase =
-          new Purchase(
-              json.required("customer").asString(),
-              new BigDecimal(json.required("amount").asString()));
+          new Purchase(json.required("customer").asString(), new BigDecimal(amount));
       if ((long) purchase.amount.precision() - purchase.amount.scale() > MAX_DIGITS) {
         throw new RejectedMessageException("no purchase: its amount is too large");
       }

@@ -88,6 +88,16 @@ class PointsHandlerTest {
   }
 
   @Test
+  void amountOfMillionsOfDigitsIsRejected() {
+    assertRejected(message(PointsHandler.COMPLETED, "7".repeat(3_000_000)), "too many digits");
+  }
+
+  @Test
+  void amountOfEndlessDecimalsIsRejected() {
+    assertRejected(message(PointsHandler.COMPLETED, "1e-999999999"), "too many digits");
+  }
+
+  @Test
   void amountBeyondAllBoundsIsRejected() {
     assertRejected(message(PointsHandler.COMPLETED, "1e999999999"), "too large");
   }

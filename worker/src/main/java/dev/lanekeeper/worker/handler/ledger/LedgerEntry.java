@@ -32,6 +32,9 @@ record LedgerEntry(
 
   private static final int MAX_INTEGER_DIGITS = 29;
 
+  /** Parsing takes quadratic time. The JSON parser has the same limit for numbers. */
+  private static final int MAX_AMOUNT_LENGTH = 1_000;
+
   /**
    * Parses a message body.
    *
@@ -89,6 +92,10 @@ record LedgerEntry(
     JsonNode value = record.path("amount");
     if (!value.isNumber() && !value.isString()) {
       throw new RejectedMessageException("amount is missing");
+    }
+    if (value.isString() && value.stringValue().length() > MAX_AMOUNT_LENGTH) {
+      throw new RejectedMessageException(
+          "amount has more than " + MAX_AMOUNT_LENGTH + " characters");
     }
     BigDecimal amount;
     try {
