@@ -19,19 +19,26 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Keeps a copy of the table {@code stock} from Canal or Debezium messages. It always writes whole
- * rows, so the copy converges if changes are repeated or stale ones are left out. Thread-safe.
+ * Keeps a copy of the table {@code stock} from Canal or Debezium messages. It writes values, not
+ * differences, so the copy converges if changes are repeated or stale ones are left out.
+ * Thread-safe.
  */
 public final class MirrorHandler implements BatchHandler {
   private static final String SOURCE_TABLE = "stock";
 
+  /** Debezium sends this text in place of a long value that an update has not changed. */
+  private static final String UNAVAILABLE = "__debezium_unavailable_value";
+
+  private record Row(Integer quantity, String note) {}
+
   /** The last state of each row that a batch changes. Sorted ids lock rows in a fixed order. */
   private static final class Changes {
-    final Map<Long, Integer> saved = new TreeMap<>();
+    final Map<Long, Row> saved = new TreeMap<>();
+    final Map<Long, Integer> quantitiesOnly = new TreeMap<>();
     final Set<Long> deleted = new TreeSet<>();
   }
 
-  /** Writes any number of changes with one delete and one upsert. */
+  /** Writes any number of whole rows with one delete and one upsert. */
   @Override
   public void handleBatch(List<Message> messages, Handle handle) throws SQLException {
     Changes changes = new Changes();
@@ -44,18 +51,28 @@ public final class MirrorHandler implements BatchHandler {
     }
     if (!changes.saved.isEmpty()) {
       List<Object> values = new ArrayList<>();
-      changes.saved.forEach((id, quantity) -> Collections.addAll(values, id, quantity));
+      changes.saved.forEach(
+          (id, row) -> Collections.addAll(values, id, row.quantity(), row.note()));
       handle.execute(upsert(handle, changes.saved.size()), values.toArray());
     }
+    changes.quantitiesOnly.forEach((id, quantity) -> {
+      if (handle.execute("update stock_copy set qty = ? where id = ?", quantity, id) == 0) {
+        throw unsupported("a new row whose note Debezium has left out");
+      }
+    });
   }
 
   private static String upsert(Handle handle, int count) throws SQLException {
-    String rows = "stock_copy (id, qty) values " + String.join(", ", nCopies(count, "(?, ?)"));
+    String rows =
+        "stock_copy (id, qty, note) values " + String.join(", ", nCopies(count, "(?, ?, ?)"));
     return switch (handle.getConnection().getMetaData().getDatabaseProductName()) {
       case "H2" -> "merge into " + rows;
       case "PostgreSQL" ->
-          "insert into " + rows + " on conflict (id) do update set qty = excluded.qty";
-      default -> "insert into " + rows + " on duplicate key update qty = values(qty)";
+          "insert into "
+              + rows
+              + " on conflict (id) do update set qty = excluded.qty, note = excluded.note";
+      default ->
+          "insert into " + rows + " on duplicate key update qty = values(qty), note = values(note)";
     };
   }
 
@@ -109,13 +126,21 @@ public final class MirrorHandler implements BatchHandler {
 
   private static void save(JsonNode row, Changes changes) {
     long id = row.required("id").asLong();
-    changes.deleted.remove(id);
-    changes.saved.put(id, row.required("qty").isNull() ? null : row.get("qty").asInt());
+    Integer quantity = row.required("qty").isNull() ? null : row.get("qty").asInt();
+    String note = row.hasNonNull("note") ? row.get("note").asString() : null;
+    if (!UNAVAILABLE.equals(note)) {
+      changes.deleted.remove(id);
+      changes.quantitiesOnly.remove(id);
+      changes.saved.put(id, new Row(quantity, note));
+    } else {
+      changes.quantitiesOnly.put(id, quantity); // Runs after the delete and the upsert.
+    }
   }
 
   private static void delete(JsonNode row, Changes changes) {
     long id = row.required("id").asLong();
     changes.saved.remove(id);
+    changes.quantitiesOnly.remove(id);
     changes.deleted.add(id);
   }
 

@@ -18,6 +18,7 @@ import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.json.JsonMapper;
 
 class MirrorHandlerTest {
   private final JdbcDataSource dataSource = newDatabase();
@@ -88,6 +89,42 @@ class MirrorHandlerTest {
             .toList());
 
     assertThat(rows()).containsExactly("2=7");
+  }
+
+  @Test
+  void longTextIsKeptIfDebeziumLeavesItOutOfAnUpdate() throws IOException {
+    recordedChanges().forEach(consumer::deliver);
+
+    assertLongTextIsKept();
+  }
+
+  @Test
+  void longTextIsKeptWithinABatch() throws IOException {
+    consumer.deliverAll(recordedChanges());
+
+    assertLongTextIsKept();
+  }
+
+  @Test
+  void missingRowIsNotCreatedWithoutItsLongText() throws IOException {
+    consumer.deliver(recordedChanges().getLast());
+
+    assertThat(rows()).isEmpty();
+    assertThat(consumer.failures()).singleElement().asString().contains("Debezium has left out");
+  }
+
+  /** Returns two inserts, of which the second has a long text, and an update of each quantity. */
+  private static List<TestMessage> recordedChanges() throws IOException {
+    return Files.readAllLines(Path.of("src/test/resources/long-text.messages.jsonl")).stream()
+        .map(line -> JsonMapper.shared().readTree(line).get("body").asString())
+        .map(body -> TestMessage.plain("", "", body))
+        .toList();
+  }
+
+  private void assertLongTextIsKept() {
+    assertThat(rows()).containsExactly("1=9", "2=9");
+    assertThat(handle.select("select note from stock_copy where id = 2").mapTo(String.class).one())
+        .startsWith("c4ca4238a0b923820dcc509a6f75849b c81e");
   }
 
   @Test
