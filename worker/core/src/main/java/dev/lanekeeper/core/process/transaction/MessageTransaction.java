@@ -82,7 +82,10 @@ public final class MessageTransaction {
         .anyMatch(RollbackFailedException.class::isInstance);
   }
 
-  /** Returns the handle. Actions of {@link Handle#afterCommit} run only after a verified commit. */
+  /**
+   * Returns the handle. Actions of {@link Handle#afterCommit} run only after a verified commit. In
+   * all other cases those of {@link Handle#afterRollback} run, even if the outcome is unknown.
+   */
   public Handle handle() {
     return handle;
   }
@@ -326,9 +329,22 @@ public final class MessageTransaction {
       handle.rollback();
     } catch (SQLException | JdbiException failure) {
       discardConnection(); // A driver may refuse the rollback, and keep the transaction open.
+      runRollbackActions();
       throw new RollbackFailedException(failure);
     }
     restoreAutoCommit();
+  }
+
+  /**
+   * Runs the remaining after-rollback actions of a transaction whose connection is closed. Jdbi
+   * runs each of them once, within {@link Handle#rollback}, also if that fails.
+   */
+  private void runRollbackActions() {
+    try {
+      handle.rollback();
+    } catch (RuntimeException failure) {
+      log.debug("the rollback on a closed connection has failed", failure);
+    }
   }
 
   private void restoreAutoCommit() {
