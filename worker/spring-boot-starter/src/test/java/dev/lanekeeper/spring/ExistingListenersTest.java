@@ -179,10 +179,12 @@ class ExistingListenersTest {
 
   @Test
   void errorsOfAParkedGroupNameTheProperty() throws InterruptedException {
-    TestConsumer.of(engine, "two").deliver(TestMessage.plain("eve", "", "{}"));
+    TestConsumer consumer = TestConsumer.of(engine, "two");
+    consumer.deliver(TestMessage.plain("eve", "", "{}"));
 
     assertThat(
             List.of(
+                consumer.failures().stream().findFirst().map(Throwable::getMessage),
                 parked("two", "eve").error(),
                 engine.consumer("two").operations("ann", "test").redriveAll().problem()))
         .allSatisfy(error ->

@@ -147,6 +147,58 @@ class TestConsumerIT {
   }
 
   @Test
+  void unreadableDedupKeyIsAFailureThatNamesTheKey() {
+    TestConsumer consumer = consumer(builder -> builder.set("dedup-key", "json:/eventId"));
+
+    assertThat(consumer.deliver(TestMessage.plain("a", "paid", "{}"))).isEqualTo(PARKED);
+
+    assertThat(calls).isEmpty();
+    assertThat(consumer.failures())
+        .singleElement()
+        .isInstanceOf(RejectedMessageException.class)
+        .asString()
+        .contains("/eventId");
+  }
+
+  @Test
+  void conflictIsAFailureAlsoAfterAnAttemptOfAnotherMessageHasFailed() {
+    TestConsumer consumer =
+        TestConsumer.of(
+            dataSource,
+            (_, _) -> {
+              calls.add("handler");
+              if (calls.size() == 1) {
+                throw new IOException("broken");
+              }
+              return Optional.empty();
+            });
+    consumer.deliver(step(1));
+
+    assertThat(consumer.deliver(TestMessage.event("a", "step", "2").withSequence(1)))
+        .isEqualTo(PARKED);
+
+    assertThat(consumer.failures()).hasSize(2).last().asString().contains("conflict");
+  }
+
+  @Test
+  void failureBeforeTheCommitRunsTheRollbackHook() {
+    TestConsumer consumer =
+        TestConsumer.of(
+            dataSource,
+            (_, handle) -> {
+              handle.afterCommit(() -> calls.add("commit"));
+              handle.afterRollback(() -> calls.add("rollback"));
+              return Optional.empty();
+            });
+    TestMessage message = step(1);
+
+    consumer.failBeforeCommit(message);
+    consumer.deliver(message);
+
+    assertThat(calls).containsExactly("rollback", "commit");
+  }
+
+  @Test
   void interceptorsSurroundTheHandlerInTheirOrder() {
     consumer(builder -> builder.interceptor(recording("outer")).interceptor(recording("inner")))
         .deliver(step(1));

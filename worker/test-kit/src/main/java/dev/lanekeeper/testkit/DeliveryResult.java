@@ -8,7 +8,7 @@ public enum DeliveryResult {
   DUPLICATE,
   /** The message is stored, because it came before its predecessor or its group is blocked. */
   HELD,
-  /** The message has failed or conflicts with another one, and its group waits for an operator. */
+  /** The message's group waits for an operator. {@link TestConsumer#failures} has the cause. */
   PARKED,
   /** The message is a dead letter. */
   DEAD_LETTERED,

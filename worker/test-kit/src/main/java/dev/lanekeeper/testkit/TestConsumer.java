@@ -7,7 +7,9 @@ import dev.lanekeeper.api.EffectHandler;
 import dev.lanekeeper.api.EnvironmentException;
 import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.api.Outbox;
+import dev.lanekeeper.api.RejectedMessageException;
 import dev.lanekeeper.common.jdbc.Proxies;
+import dev.lanekeeper.core.message.DecodedMessage;
 import dev.lanekeeper.core.message.RawMessage;
 import dev.lanekeeper.core.process.Envelope;
 import dev.lanekeeper.core.process.HandlerSlot;
@@ -18,6 +20,8 @@ import dev.lanekeeper.core.process.ProcessListener;
 import dev.lanekeeper.core.process.Processing;
 import dev.lanekeeper.core.process.failure.FailureClassifier;
 import dev.lanekeeper.core.store.GroupKey;
+import dev.lanekeeper.core.store.held.Reason;
+import dev.lanekeeper.core.store.inbox.Fate;
 import dev.lanekeeper.engine.LaneConsumer;
 import dev.lanekeeper.engine.Lanekeeper;
 import dev.lanekeeper.engine.NonTransactionalHandler;
@@ -66,11 +70,28 @@ public final class TestConsumer {
     this.consumer = consumer;
     ProcessListener listener =
         new ProcessListener() {
+          private boolean hasFailure;
+
           @Override
           public void failed(FailureClassifier.Kind kind, Throwable cause) {
             if (kind != FailureClassifier.Kind.ENVIRONMENT) {
               failures.add(cause);
+              hasFailure = true;
             }
+          }
+
+          @Override
+          public void givenUp(
+              DecodedMessage message, Fate fate, Reason reason, int attempts, String error) {
+            if (!hasFailure) {
+              failures.add(
+                  new RejectedMessageException(reason.label() + ": " + consumer.explain(error)));
+            }
+          }
+
+          @Override
+          public void settled(RawMessage raw, int attempt, Outcome.Settled outcome) {
+            hasFailure = false;
           }
         };
     this.processing = consumer.processing(this::withInjectedFailure, Listeners.of(listener));
@@ -225,7 +246,8 @@ public final class TestConsumer {
 
   /**
    * Returns the exception of each failed attempt, oldest first. Failures of an unavailable database
-   * or service are not included.
+   * or service are not included. A message that is parked or dead-lettered without such an attempt,
+   * as for an unreadable key, has a {@link RejectedMessageException} with the reason.
    */
   public List<Throwable> failures() {
     return List.copyOf(failures);

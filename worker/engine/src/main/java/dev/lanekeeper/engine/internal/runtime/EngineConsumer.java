@@ -9,6 +9,7 @@ import dev.lanekeeper.common.jdbc.SqlDatabase;
 import dev.lanekeeper.common.tracing.MessageSpans;
 import dev.lanekeeper.core.admin.ProbeResult;
 import dev.lanekeeper.core.config.CoreSettings;
+import dev.lanekeeper.core.config.StoredAdvice;
 import dev.lanekeeper.core.consumer.ConsumerDefinition;
 import dev.lanekeeper.core.consumer.Feature;
 import dev.lanekeeper.core.consumer.WorkerRules;
@@ -165,6 +166,11 @@ public final class EngineConsumer implements LaneConsumer {
                 .parked(expectedName(), topic(), Optional.empty(), Optional.empty()).stream()
                     .map(group -> group.key().name())
                     .toList());
+  }
+
+  /** Returns a stored error with the settings in the application's spelling. */
+  public String explain(String error) {
+    return StoredAdvice.render(error, definition.spelling());
   }
 
   @Override
