@@ -1,5 +1,8 @@
 package dev.lanekeeper.common.jdbc;
 
+import java.sql.DatabaseMetaData;
+import java.sql.SQLException;
+
 /** The drivers for MariaDB and MySQL, which name a trusted certificate with different options. */
 public enum MySqlDriver {
   /** MariaDB's driver, which is in the jars. */
@@ -11,6 +14,14 @@ public enum MySqlDriver {
 
   MySqlDriver(String certificateOption) {
     this.certificateOption = certificateOption;
+  }
+
+  public static MySqlDriver of(DatabaseMetaData metaData) throws SQLException {
+    return metaData.getDriverName().startsWith("MySQL") ? CONNECTOR_J : MARIADB;
+  }
+
+  boolean knowsSslMode(int majorVersion) {
+    return majorVersion >= (this == CONNECTOR_J ? 8 : 3);
   }
 
   /** Returns the options of a URL that turn on TLS and verify the server's certificate. */

@@ -1,5 +1,10 @@
 package dev.lanekeeper.common.jdbc;
 
+import java.sql.Connection;
+import java.sql.DatabaseMetaData;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -20,6 +25,9 @@ public enum MySqlTls {
   private static final Pattern RELAXATION =
       Pattern.compile(
           "(?i)(?<=[?&])(trustServerCertificate|disableSslHostnameVerification)\\b[^&]*&?");
+
+  private static final Pattern ENFORCING_MODE =
+      Pattern.compile("[?&]sslMode=(?i:required|trust|verify)");
 
   private final Pattern request;
 
@@ -45,5 +53,38 @@ public enum MySqlTls {
                 + "sslMode="
                 + kind)
         .orElse(url);
+  }
+
+  /** Asks the server whether a session is encrypted. */
+  public static boolean isUsedBy(Connection connection) throws SQLException {
+    // SQL firewalls such as Druid's may refuse the statement.
+    try (Statement statement = Wrappers.physical(connection).createStatement();
+        ResultSet cipher = statement.executeQuery("show session status like 'Ssl_cipher'")) {
+      return cipher.next() && !cipher.getString("Value").isEmpty();
+    }
+  }
+
+  /**
+   * Checks a connection of an application's pool, whose URL Lanekeeper cannot change.
+   *
+   * @throws IllegalArgumentException if the driver has ignored the URL's request for TLS
+   */
+  static void requireIfRequested(Connection connection) throws SQLException {
+    DatabaseMetaData metaData = connection.getMetaData();
+    String url = metaData.getURL();
+    if (requestedBy(url).isEmpty()) {
+      return;
+    }
+    MySqlDriver driver = MySqlDriver.of(metaData);
+    // Behind a proxy that ends TLS, the server reports none. So rely on a driver that enforces it.
+    boolean isEnforced =
+        ENFORCING_MODE.matcher(url).find() && driver.knowsSslMode(metaData.getDriverMajorVersion());
+    if (!isEnforced && !isUsedBy(connection)) {
+      throw new IllegalArgumentException(
+          "the data source's connection has no TLS, although its URL asks for it. The driver ignores"
+              + " that option; use a current driver, and write "
+              + driver.tlsOptions()
+              + " instead; see worker/docs/databases.md#mariadb-and-mysql");
+    }
   }
 }

@@ -92,7 +92,8 @@ public class SqlDatabase {
    *
    * @param dataSource provides connections with or without auto-commit, but never within a
    *     transaction
-   * @throws IllegalArgumentException if the database is not supported
+   * @throws IllegalArgumentException if the database is not supported, or the connection lacks the
+   *     TLS that its URL asks for
    * @throws SQLException if the database cannot be reached
    */
   public static SqlDatabase borrowing(DataSource dataSource, SessionSettings settings)
@@ -112,6 +113,9 @@ public class SqlDatabase {
                       "the data source connects to "
                           + productName
                           + "; use a driver of H2, PostgreSQL, MariaDB or MySQL"));
+      if (product == DatabaseProduct.MARIADB) {
+        MySqlTls.requireIfRequested(connection);
+      }
       StatementTranslator translator =
           product == DatabaseProduct.H2
               ? new StatementTranslator(

@@ -1,7 +1,13 @@
 package dev.lanekeeper.common.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
+import java.sql.Connection;
+import java.sql.DatabaseMetaData;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -40,5 +46,29 @@ class MySqlTlsTest {
       })
   void otherUrlsStayAsTheyAre(String url) {
     assertThat(MySqlTls.enforce(url)).isEqualTo(url);
+  }
+
+  /** Behind a proxy that ends TLS, the server would report none. */
+  @ParameterizedTest
+  @CsvSource({"MariaDB Connector/J, 3", "MySQL Connector/J, 8"})
+  void serverIsNotAskedIfTheDriverEnforcesTls(String driver, int version) {
+    Map<String, Object> answers =
+        Map.of(
+            "getURL", URL + "sslMode=VERIFY_CA",
+            "getDriverName", driver,
+            "getDriverMajorVersion", version);
+    DatabaseMetaData metaData =
+        Proxies.proxy(DatabaseMetaData.class, (_, method, _) -> answers.get(method.getName()));
+    List<String> calls = new ArrayList<>();
+    Connection connection =
+        Proxies.proxy(
+            Connection.class,
+            (_, method, _) -> {
+              calls.add(method.getName());
+              return metaData;
+            });
+
+    assertThatCode(() -> MySqlTls.requireIfRequested(connection)).doesNotThrowAnyException();
+    assertThat(calls).containsOnly("getMetaData");
   }
 }

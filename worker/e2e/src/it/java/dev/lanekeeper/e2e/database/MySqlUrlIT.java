@@ -29,7 +29,6 @@ import org.junit.jupiter.api.io.TempDir;
 class MySqlUrlIT {
 
   private static final String LOGIN = "database login";
-  private static final String TLS = "database TLS";
 
   private final TestBroker broker;
   private final MySqlServer server = MySqlServer.shared();
@@ -95,10 +94,7 @@ class MySqlUrlIT {
             url + "&requireSSL=true",
             url.replace("jdbc:mariadb:", "jdbc:mysql:"),
             server.url("mariadb", "urls"))) {
-      assertThat(doctor(other).text())
-          .as(other)
-          .contains("database session")
-          .doesNotContain(LOGIN, TLS);
+      assertThat(doctor(other).text()).as(other).contains("database session").doesNotContain(LOGIN);
     }
   }
 

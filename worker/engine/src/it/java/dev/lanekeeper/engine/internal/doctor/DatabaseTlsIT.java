@@ -4,12 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
-import dev.lanekeeper.common.jdbc.SessionSettings;
-import dev.lanekeeper.common.jdbc.SqlDatabase;
+import dev.lanekeeper.engine.Lanekeeper;
+import dev.lanekeeper.engine.LanekeeperException;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.testing.MariaDbDriver;
 import dev.lanekeeper.testing.TestDatabases;
-import org.junit.jupiter.api.Test;
+import java.io.IOException;
+import javax.sql.DataSource;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -35,20 +36,22 @@ class DatabaseTlsIT {
     assertThatThrownBy(() -> connect(url + "&" + option)).hasMessageMatching("(?is).*ssl.*");
   }
 
-  @Test
-  void poolWhoseDriverIgnoresTheRequestIsAnError() throws Exception {
-    try (MariaDbDriver driver = new MariaDbDriver("3.5.4");
-        Database own = TestDatabases.open(plainUrl)) {
-      SessionSettings session = own.sessionSettings();
-      SqlDatabase plain = SqlDatabase.borrowing(driver.dataSource(plainUrl), session);
-      SqlDatabase asking =
-          SqlDatabase.borrowing(driver.dataSource(plainUrl + "&requireSSL=true"), session);
-
-      assertThat(Doctor.examineForRelay(plain).findings()).isEmpty();
-      assertThat(Doctor.examineForRelay(asking).findings())
-          .extracting(Finding::severity)
-          .containsExactly(Severity.ERROR);
+  @ParameterizedTest
+  @CsvSource({"3.5.4, requireSSL=true", "2.5.4, sslMode=VERIFY_CA"})
+  void poolWhoseDriverIgnoresTheRequestIsRefusedWithoutAnyPreflight(String version, String option)
+      throws IOException {
+    try (MariaDbDriver driver = new MariaDbDriver(version);
+        Lanekeeper plain = sender(driver.dataSource(plainUrl));
+        Lanekeeper asking = sender(driver.dataSource(plainUrl + "&" + option))) {
+      assertThat(plain.outbox()).isNotNull();
+      assertThatThrownBy(asking::outbox)
+          .isInstanceOf(LanekeeperException.class)
+          .hasMessageContaining("has no TLS, although its URL asks for it");
     }
+  }
+
+  private static Lanekeeper sender(DataSource pool) {
+    return Lanekeeper.builder(pool).set("preflight", "off").build();
   }
 
   private static void connect(String url) {

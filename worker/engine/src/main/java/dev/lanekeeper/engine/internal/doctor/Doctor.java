@@ -81,11 +81,6 @@ public final class Doctor {
     return new Doctor(checks).examine();
   }
 
-  /** Runs the checks before the start of a relay, which may have no consumer beside it. */
-  public static Diagnosis examineForRelay(SqlDatabase database) {
-    return new Doctor(List.of(new RequireSslCheck(database))).examine();
-  }
-
   /** Reports that the database could not be opened, and runs the checks that need no database. */
   public static Diagnosis examine(
       BrokerConnection broker, ProgramException databaseFailure, CheckContext context) {
@@ -186,7 +181,6 @@ public final class Doctor {
                 new ServerCheck(database),
                 new SchemaCheck(database, context),
                 new SessionCheck(database),
-                new RequireSslCheck(database),
                 new WritingNodeCheck(database),
                 new DurabilityCheck(database),
                 new PacketSizeCheck(database),

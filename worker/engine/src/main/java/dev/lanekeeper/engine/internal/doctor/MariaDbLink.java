@@ -1,6 +1,7 @@
 package dev.lanekeeper.engine.internal.doctor;
 
 import dev.lanekeeper.common.jdbc.MySqlDriver;
+import dev.lanekeeper.common.jdbc.MySqlTls;
 import java.sql.SQLException;
 import java.util.regex.Pattern;
 import org.jdbi.v3.core.ConnectionException;
@@ -20,7 +21,7 @@ record MariaDbLink(Handle handle) {
         .find();
   }
 
-  String url() {
+  private String url() {
     try {
       return handle.getConnection().getMetaData().getURL();
     } catch (SQLException failure) {
@@ -30,20 +31,17 @@ record MariaDbLink(Handle handle) {
 
   MySqlDriver driver() {
     try {
-      return handle.getConnection().getMetaData().getDriverName().startsWith("MySQL")
-          ? MySqlDriver.CONNECTOR_J
-          : MySqlDriver.MARIADB;
+      return MySqlDriver.of(handle.getConnection().getMetaData());
     } catch (SQLException failure) {
       throw new ConnectionException(failure);
     }
   }
 
   boolean usesTls() {
-    return handle
-        .select("show session status like 'Ssl_cipher'")
-        .map((row, _) -> row.getString("Value"))
-        .findOne()
-        .filter(cipher -> !cipher.isEmpty())
-        .isPresent();
+    try {
+      return MySqlTls.isUsedBy(handle.getConnection());
+    } catch (SQLException failure) {
+      throw new ConnectionException(failure);
+    }
   }
 }

@@ -19,7 +19,6 @@ import dev.lanekeeper.core.shared.Host;
 import dev.lanekeeper.core.shared.SharedRuntime;
 import dev.lanekeeper.core.telemetry.LogEvent;
 import dev.lanekeeper.engine.OutboxHealth;
-import dev.lanekeeper.engine.internal.doctor.Doctor;
 import dev.lanekeeper.outbox.EmbeddedRelay;
 import dev.lanekeeper.outbox.JdbcOutbox;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -166,8 +165,6 @@ final class OutboxRuntime {
       Set<String> topics, Function<String, MessageSender> senders, BooleanSupplier mayPoll) {
     BrokerConnection broker = connection.orElseThrow(ConsumerDefinition::missingBroker);
     SqlDatabase database = database();
-    new PreflightCheck(settings.preflight(), Spelling.COMMAND_LINE)
-        .run(() -> Doctor.examineForRelay(database));
     Schema schema = new Schema(database);
     if (settings.migrates(database.isEmbedded())) {
       schema.migrate();
