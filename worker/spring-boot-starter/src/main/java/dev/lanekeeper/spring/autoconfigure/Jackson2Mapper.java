@@ -2,14 +2,17 @@ package dev.lanekeeper.spring.autoconfigure;
 
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.SerializationConfig;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.util.StdDateFormat;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import java.io.IOException;
 import java.lang.reflect.Type;
 import java.util.Optional;
+import java.util.TimeZone;
 import java.util.stream.Stream;
 import org.apache.rocketmq.spring.support.RocketMQMessageConverter;
 import org.jspecify.annotations.Nullable;
@@ -73,6 +76,32 @@ record Jackson2Mapper(ObjectMapper mapper, String description) implements Payloa
   @Override
   public boolean failsOnUnknownProperties() {
     return mapper.isEnabled(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+  }
+
+  @Override
+  public DateSettings dates() {
+    SerializationConfig config = mapper.getSerializationConfig();
+    return new DateSettings(
+        config.getTimeZone().toZoneId(),
+        Optional.of(config.getDateFormat()).filter(format -> !(format instanceof StdDateFormat)));
+  }
+
+  @Override
+  public PayloadMapper with(DateSettings dates, String description) {
+    ObjectMapper copy = new Copy(mapper);
+    if (!dates.format().equals(dates().format())) { // The setter also turns timestamps off.
+      copy.setDateFormat(dates.format().orElse(StdDateFormat.instance));
+    }
+    return new Jackson2Mapper(copy.setTimeZone(TimeZone.getTimeZone(dates.zone())), description);
+  }
+
+  /** {@link ObjectMapper#copy} throws for an application's subclass. */
+  private static final class Copy extends ObjectMapper {
+    private static final long serialVersionUID = 1L;
+
+    Copy(ObjectMapper original) {
+      super(original);
+    }
   }
 
   /** Is loaded only if rocketmq-spring is on the class path. */

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,6 +36,10 @@ import tools.jackson.databind.json.JsonMapper;
  *
  * <p>A mapper is skipped if the body's names suit another one better, such as {@code totalCents}
  * for a mapper with {@code total_cents}.
+ *
+ * <p>A date without an offset can be read in any time zone, so no failure would reveal a wrong one.
+ * A mapper whose {@link DateSettings} differ from rocketmq-spring's is therefore preceded by a copy
+ * that has those. The original only reads the bodies that its copy cannot.
  */
 final class JacksonConverter implements PayloadConverter {
   private static final Logger log = LoggerFactory.getLogger(JacksonConverter.class);
@@ -129,6 +134,14 @@ final class JacksonConverter implements PayloadConverter {
     if (versions.contains(Version.JACKSON_3) && !hasBean) {
       Jackson3Mapper.standard().ifPresent(mappers::add);
     }
-    return mappers;
+    return mappers.stream().flatMap(this::withDatesOfRocketMq).toList();
+  }
+
+  private Stream<PayloadMapper> withDatesOfRocketMq(PayloadMapper mapper) {
+    DateSettings dates = rocketMqSpring.map(PayloadMapper::dates).orElse(DateSettings.STANDARD);
+    String description = mapper.description() + ", with the dates of RocketMQTemplate";
+    return mapper.dates().equals(dates)
+        ? Stream.of(mapper)
+        : Stream.of(mapper.with(dates, description), mapper);
   }
 }

@@ -36,4 +36,9 @@ interface PayloadMapper {
   Stream<String> propertyNames(Class<?> type);
 
   boolean failsOnUnknownProperties();
+
+  DateSettings dates();
+
+  /** Returns a copy of the mapper with other settings for dates. */
+  PayloadMapper with(DateSettings dates, String description);
 }

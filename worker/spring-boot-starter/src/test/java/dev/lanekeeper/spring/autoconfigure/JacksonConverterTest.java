@@ -1,34 +1,53 @@
 package dev.lanekeeper.spring.autoconfigure;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import com.fasterxml.jackson.datatype.jsr310.deser.LocalDateTimeDeserializer;
 import dev.lanekeeper.spring.PayloadConverter;
 import dev.lanekeeper.spring.RecordedLog;
 import java.io.IOException;
+import java.text.SimpleDateFormat;
 import java.time.LocalDateTime;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.Date;
 import java.util.List;
 import java.util.Locale;
+import java.util.TimeZone;
+import java.util.stream.Stream;
 import org.apache.rocketmq.spring.support.RocketMQMessageConverter;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.messaging.Message;
+import org.springframework.messaging.converter.CompositeMessageConverter;
+import org.springframework.messaging.converter.MappingJackson2MessageConverter;
+import org.springframework.messaging.converter.MessageConverter;
+import org.springframework.messaging.support.GenericMessage;
 import tools.jackson.databind.PropertyNamingStrategies.KebabCaseStrategy;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Which mapper converts a payload. */
 class JacksonConverterTest {
   private static final LocalDateTime NOON = LocalDateTime.of(2026, 1, 2, 12, 0);
+  private static final TimeZone SHANGHAI = TimeZone.getTimeZone(ZoneOffset.ofHours(8));
 
   @AutoClose private final GenericApplicationContext context = new GenericApplicationContext();
   @AutoClose private final RecordedLog log = new RecordedLog();
@@ -157,6 +176,88 @@ class JacksonConverterTest {
 
     assertThat(read(converter, "{'total_cents': 5, 'other': 1}", OfJackson2.class))
         .isEqualTo(new OfJackson2(5));
+  }
+
+  record Payment(@JsonFormat(pattern = "yyyy-MM-dd HH:mm:ss") Date paidAt) {}
+
+  record Shipment(Date sentAt, OffsetDateTime dueAt) {}
+
+  /** Jackson cannot {@code copy()} such a subclass. */
+  static class WebMapper extends ObjectMapper {
+    private static final long serialVersionUID = 1L;
+  }
+
+  /** What {@code spring.jackson.time-zone} makes of the mappers of Spring Boot 3 and 4. */
+  static Stream<Arguments> mappersInShanghai() {
+    return Stream.of(null, "yyyy-MM-dd HH:mm:ss", "yyyy-MM-dd")
+        .flatMap(pattern -> {
+          ObjectMapper old = new WebMapper().registerModule(new JavaTimeModule());
+          JsonMapper.Builder current = JsonMapper.builder();
+          if (pattern != null) {
+            old.setDateFormat(new SimpleDateFormat(pattern, Locale.ROOT));
+            current.defaultDateFormat(new SimpleDateFormat(pattern, Locale.ROOT));
+          }
+          return Stream.of(old.setTimeZone(SHANGHAI), current.defaultTimeZone(SHANGHAI).build());
+        })
+        .flatMap(mapper -> Stream.of(arguments(mapper, true), arguments(mapper, false)));
+  }
+
+  @ParameterizedTest
+  @MethodSource("mappersInShanghai")
+  void datesMeanTheSameAsForRocketMqSpring(Object mapper, boolean keepsRocketMqSpring)
+      throws IOException {
+    RocketMQMessageConverter old = new RocketMQMessageConverter();
+
+    assertSameDates(old, keepsRocketMqSpring ? converter(mapper, old) : converter(mapper));
+  }
+
+  @Test
+  void datesFollowACustomizedMapperOfRocketMqSpring() throws IOException {
+    RocketMQMessageConverter old = new RocketMQMessageConverter();
+    ((CompositeMessageConverter) old.getMessageConverter())
+        .getConverters().stream()
+            .filter(MappingJackson2MessageConverter.class::isInstance)
+            .map(MappingJackson2MessageConverter.class::cast)
+            .forEach(jackson -> jackson.getObjectMapper().setTimeZone(SHANGHAI));
+
+    assertSameDates(old, converter(old));
+  }
+
+  @Test
+  void dateInTheApplicationsOwnFormatKeepsItsTimeZone() throws IOException {
+    ObjectMapper mapper =
+        new ObjectMapper()
+            .registerModule(new JavaTimeModule())
+            .setDateFormat(new SimpleDateFormat("yyyy-MM-dd HH:mm:ss", Locale.ROOT))
+            .setTimeZone(SHANGHAI);
+
+    assertThat(read(converter(mapper), "{'sentAt': '2026-01-02 20:00:00'}", Shipment.class))
+        .hasFieldOrPropertyWithValue("sentAt", Date.from(NOON.toInstant(ZoneOffset.UTC)));
+  }
+
+  @Test
+  void mapperOfTheApplicationKeepsItsTimeZone() throws IOException {
+    ObjectMapper mapper = new ObjectMapper().setTimeZone(SHANGHAI);
+    Payment payment = new Payment(Date.from(NOON.toInstant(ZoneOffset.UTC)));
+
+    assertThat(converter(mapper).write(payment)).asString(UTF_8).contains("12:00:00");
+    assertThat(mapper.writeValueAsString(payment)).contains("20:00:00");
+  }
+
+  private static void assertSameDates(RocketMQMessageConverter old, PayloadConverter converter)
+      throws IOException {
+    MessageConverter template = old.getMessageConverter();
+    Date date = Date.from(NOON.toInstant(ZoneOffset.UTC));
+    for (Object payload :
+        List.of(new Payment(date), new Shipment(date, NOON.atOffset(ZoneOffset.ofHours(2))))) {
+      Class<?> type = payload.getClass();
+      Message<?> sent = requireNonNull(template.toMessage(payload, null));
+      Object before = requireNonNull(template.fromMessage(sent, type));
+
+      assertThat(converter.read((byte[]) sent.getPayload(), type)).isEqualTo(before);
+      assertThat(template.fromMessage(new GenericMessage<>(converter.write(payload)), type))
+          .isEqualTo(before);
+    }
   }
 
   private static ObjectMapper webMapper() {
