@@ -10,18 +10,12 @@ import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.core.GenericTypeResolver;
-import org.springframework.core.annotation.AnnotatedElementUtils;
-import org.springframework.scheduling.annotation.Async;
-import org.springframework.transaction.TransactionDefinition;
-import org.springframework.transaction.annotation.AnnotationTransactionAttributeSource;
-import org.springframework.transaction.interceptor.TransactionAttribute;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
@@ -29,16 +23,13 @@ import org.springframework.util.ReflectionUtils;
  * A {@link LaneHandler} method, which is called through the Spring proxy of its bean. Immutable.
  */
 final class HandlerMethod {
-  private static final Set<Integer> SEPARATE_PROPAGATIONS =
-      Set.of(
-          TransactionDefinition.PROPAGATION_REQUIRES_NEW,
-          TransactionDefinition.PROPAGATION_NOT_SUPPORTED,
-          TransactionDefinition.PROPAGATION_NEVER);
-
   private final Object bean;
   private final Method method;
+
+  /** The same method as the proxy has it. */
+  private final Method invocable;
+
   private final boolean takesBatches;
-  private final boolean leavesTransaction;
 
   /** The readers of the arguments, or of their elements if the method takes batches. */
   private final List<Function<Message, @Nullable Object>> readers;
@@ -50,7 +41,11 @@ final class HandlerMethod {
 
     Class<?> beanClass = AopProxyUtils.ultimateTargetClass(bean);
     this.bean = bean;
-    this.method = AopUtils.selectInvocableMethod(declared, bean.getClass());
+    this.method = declared;
+    this.invocable =
+        AopUtils.isJdkDynamicProxy(bean)
+            ? interfaceMethod(beanClass)
+            : AopUtils.selectInvocableMethod(declared, bean.getClass());
     this.takesBatches = takesBatches;
     this.rolledBack = new RolledBackCalls(ClassUtils.getQualifiedMethodName(declared, beanClass));
     List<Type> parameters =
@@ -59,15 +54,30 @@ final class HandlerMethod {
             .map(this::elementType)
             .toList();
 
-    if (declared.getReturnType() != void.class
-        || parameters.stream().filter(type -> !type.equals(Message.class)).count() > 1) {
+    if (declared.getReturnType() != void.class) {
+      throw new SetupException(
+          this + " returns a " + declared.getReturnType().getSimpleName() + ".",
+          "Return void, and wait for asynchronous work: a message counts as applied when the method returns.");
+    }
+    if (parameters.stream().filter(type -> !type.equals(Message.class)).count() > 1) {
       throw new SetupException(
           "The signature of " + this + " is not supported.",
-          "Return void, and take at most one payload besides " + Message.class.getName() + ".");
+          "Take at most one payload besides " + Message.class.getName() + ".");
     }
-    this.leavesTransaction = leavesTransaction(declared, beanClass);
     this.readers = parameters.stream().map(arguments::readerOf).toList();
-    ReflectionUtils.makeAccessible(method);
+    ReflectionUtils.makeAccessible(invocable);
+  }
+
+  /** Spring's own search compares parameter types, which differ in a generic interface. */
+  private Method interfaceMethod(Class<?> beanClass) {
+    return Stream.of(bean.getClass().getInterfaces())
+        .flatMap(type -> Stream.of(type.getMethods()))
+        .filter(candidate -> AopUtils.getMostSpecificMethod(candidate, beanClass).equals(method))
+        .findFirst()
+        .orElseThrow(() ->
+            new SetupException(
+                this + " is in no interface, so the JDK proxy of its bean cannot call it.",
+                "Declare it in an interface, or set spring.aop.proxy-target-class=true."));
   }
 
   private Type elementType(Type parameter) {
@@ -87,24 +97,6 @@ final class HandlerMethod {
 
   boolean takesBatches() {
     return takesBatches;
-  }
-
-  /** Throws a {@link SetupException} if the method would run outside the message's transaction. */
-  void requireTransaction() {
-    if (leavesTransaction) {
-      throw new SetupException(
-          this
-              + " would run outside the message's transaction, so its work could be repeated or lost.",
-          "Remove @Async, and use the default propagation of @Transactional. Or set @LaneListener(transactional = false).");
-    }
-  }
-
-  private static boolean leavesTransaction(Method method, Class<?> beanClass) {
-    TransactionAttribute attribute =
-        new AnnotationTransactionAttributeSource(false).getTransactionAttribute(method, beanClass);
-    return (attribute != null && SEPARATE_PROPAGATIONS.contains(attribute.getPropagationBehavior()))
-        || AnnotatedElementUtils.hasAnnotation(method, Async.class)
-        || AnnotatedElementUtils.hasAnnotation(beanClass, Async.class);
   }
 
   Method method() {
@@ -128,7 +120,7 @@ final class HandlerMethod {
 
   private void call(Object[] arguments) throws Exception {
     try {
-      method.invoke(bean, arguments);
+      invocable.invoke(bean, arguments);
     } catch (InvocationTargetException thrown) {
       Throwable failure = thrown.getTargetException();
       for (Object argument : arguments) {

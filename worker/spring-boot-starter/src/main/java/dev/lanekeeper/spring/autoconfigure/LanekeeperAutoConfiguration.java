@@ -157,13 +157,12 @@ public final class LanekeeperAutoConfiguration {
       List<MessageInterceptor> interceptors) {
     rocketMq.check(listener);
     MessageHandler handler = MethodDispatcher.handlerOf(listener, converter, context);
-
+    new AnnotationCheck(listener).check(handler);
     listener.configure(consumer, handler);
     if (listener.isTransactional()) {
       ownPool.requireAbsent(
           "The listener '" + listener.name() + "'", "set @LaneListener(transactional = false)");
       if (handler instanceof MethodDispatcher methods) {
-        methods.requireTransaction();
         new AdviceCheck(properties.list("harmless-advice")).check(listener, methods);
       }
       databases

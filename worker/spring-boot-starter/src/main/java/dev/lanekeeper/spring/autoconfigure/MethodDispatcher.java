@@ -113,10 +113,6 @@ sealed class MethodDispatcher implements MessageHandler {
     return method;
   }
 
-  void requireTransaction() {
-    methods.values().forEach(HandlerMethod::requireTransaction);
-  }
-
   Stream<Method> methods() {
     return methods.values().stream().map(HandlerMethod::method);
   }

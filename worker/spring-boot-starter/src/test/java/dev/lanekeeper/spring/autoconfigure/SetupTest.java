@@ -44,8 +44,6 @@ import org.springframework.core.io.support.SpringFactoriesLoader;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
-import org.springframework.transaction.annotation.Propagation;
-import org.springframework.transaction.annotation.Transactional;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -68,12 +66,6 @@ class SetupTest {
   @LaneListener(topic = "shop", consumerGroup = "points", groupKey = "customer")
   static class WrongKey {
     @LaneHandler
-    void on() {}
-  }
-
-  static class SeparateTransaction {
-    @LaneHandler
-    @Transactional(propagation = Propagation.REQUIRES_NEW)
     void on() {}
   }
 
@@ -219,14 +211,12 @@ class SetupTest {
               "has no handler",
               (MessageListener) _ -> ConsumeResult.SUCCESS,
               "does not call consume(MessageView)",
-              new SeparateTransaction(),
-              "outside the message's transaction",
               new TwoPayloads(),
               "at most one payload",
               new SameType(),
               "both handle")
           .forEach((bean, error) ->
-              assertThatThrownBy(() -> dispatcherOf(bean, context).requireTransaction())
+              assertThatThrownBy(() -> dispatcherOf(bean, context))
                   .isInstanceOf(SetupException.class)
                   .hasMessageContaining(error));
     }
