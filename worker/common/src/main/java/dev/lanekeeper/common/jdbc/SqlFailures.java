@@ -43,12 +43,16 @@ public final class SqlFailures {
     try {
       return inserts.getAsBoolean();
     } catch (JdbiException failure) {
-      if (failure.getCause() instanceof SQLException sql
-          && String.valueOf(sql.getSQLState()).startsWith(CONSTRAINT_VIOLATION_CLASS)) {
+      if (failure.getCause() instanceof SQLException sql && violatesConstraint(sql)) {
         return false;
       }
       throw failure;
     }
+  }
+
+  /** Returns whether a statement has violated a constraint, such as a unique key. */
+  public static boolean violatesConstraint(SQLException failure) {
+    return String.valueOf(failure.getSQLState()).startsWith(CONSTRAINT_VIOLATION_CLASS);
   }
 
   /**
