@@ -11,8 +11,8 @@ data:
   worker.properties: |
     endpoints = rocketmq-proxy.rocketmq:8081
     name-server = rocketmq-nameserver.rocketmq:9876
-    # RocketMQ generates a certificate that nobody can verify. Give it your own, and replace this line with tls-ca.
-    tls-verify = false
+    # If the JVM does not trust RocketMQ's certificate, add ca.pem to the secret. See worker/docs/clusters.md#tls.
+    # tls-ca = /run/secrets/lanekeeper/ca.pem
     topic = ledger
     group = ledger-worker
     db = jdbc:postgresql://postgres.databases/orders

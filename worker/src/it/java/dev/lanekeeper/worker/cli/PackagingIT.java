@@ -68,6 +68,15 @@ class PackagingIT {
         environment, Files.writeString(folder.resolve("worker.properties"), settings.asString()));
   }
 
+  @Test
+  void settingsForServersLeaveTlsToTheirUser() throws IOException {
+    assertThat(
+            List.of(
+                Files.readString(OPS.resolve("systemd/worker.properties")),
+                manifest("ConfigMap").at("/data/worker.properties").asString()))
+        .allSatisfy(settings -> assertThat(settings.lines()).noneMatch(it -> it.startsWith("tls")));
+  }
+
   private void assertValidSettings(Map<String, String> environment, Path file) throws IOException {
     Map<String, String> localEnvironment = new HashMap<>(environment);
     Path secret = Files.writeString(folder.resolve("secret"), "secret");
