@@ -139,7 +139,6 @@ class ImagesIT {
     return publish(restricted(image), METRICS_PORT)
         .withCommand(
             "run",
-            "--handler=ledger",
             "--name-server=none",
             "--migrate",
             "--topic=" + name,
