@@ -137,12 +137,7 @@ class ImagesIT {
     broker.createTopic(name, 4);
     broker.createGroup(name, true);
     return publish(restricted(image), METRICS_PORT)
-        .withCommand(
-            "run",
-            "--name-server=none",
-            "--migrate",
-            "--topic=" + name,
-            "--group=" + name)
+        .withCommand("run", "--name-server=none", "--migrate", "--topic=" + name, "--group=" + name)
         .withEnv(
             "LANEKEEPER_DB",
             "jdbc:postgresql://" + ContainerTestBroker.addressOf(postgres) + "/shop")
