@@ -10,7 +10,9 @@ import dev.lanekeeper.ledger.Notes;
 import dev.lanekeeper.ledger.ParsedRecord;
 import dev.lanekeeper.ledger.Position;
 import dev.lanekeeper.ledger.RecordIdentity;
+import dev.lanekeeper.ledger.ValueQuoter;
 import dev.lanekeeper.producer.message.RecordMessages;
+import dev.lanekeeper.producer.read.EarlierRuns;
 import dev.lanekeeper.producer.read.LedgerFile;
 import dev.lanekeeper.producer.read.ReadingRules;
 import dev.lanekeeper.producer.read.RecordReader;
@@ -242,8 +244,35 @@ public final class LedgerCheck {
     if (record instanceof GenericRecord generic) {
       crossCheck.addId(generic, location);
       warnIfAmbiguous(position, generic.id());
+      rules
+          .earlier()
+          .withIdOf(generic)
+          .ifPresent(sent -> suspectIfChanged(position, generic, sent));
     } else if (wholeOrders || record.sequence().isEmpty()) {
       crossCheck.addToLifecycles(LedgerRecord.of(record), location);
+    }
+  }
+
+  /** Names a record that would park its group, because its ID was sent with another record. */
+  private void suspectIfChanged(
+      Position position, GenericRecord record, EarlierRuns.SentRecord sent) {
+    String start = "an earlier run has sent the id " + ValueQuoter.quote(record.id());
+    if (!sent.group().equals(record.messageGroup())) {
+      notes.addSuspicion(
+          position,
+          "id of another group",
+          () ->
+              start
+                  + " in the group '"
+                  + sent.group()
+                  + "', so this record would park its own; give each group its own --type");
+    } else if (sent.digest() != Overlap.digest(record.source(), record.body())) {
+      notes.addSuspicion(
+          position,
+          "changed record",
+          () ->
+              start
+                  + " with other content, so this record would park its group; delete it, or give the change an id of its own");
     }
   }
 

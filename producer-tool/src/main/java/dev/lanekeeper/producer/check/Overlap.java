@@ -95,7 +95,7 @@ final class Overlap {
     return sequence -> digest(source, RecordMessages.body(record, sequence));
   }
 
-  private static long digest(String source, byte[] body) {
+  static long digest(String source, byte[] body) {
     return Sent.digestOf(source, Fingerprint.of(MessageAttributes.JSON, body).hex());
   }
 }

@@ -56,14 +56,14 @@ final class ReadingOptions {
       paramLabel = "NUMBER_FORMAT",
       defaultValue = "dot",
       description =
-          "How all files write amounts: dot (1234.56), comma (1234,56), dot-grouped (1,234.56) or comma-grouped (1.234,56). JSON numbers are not affected. Default: ${DEFAULT-VALUE}.")
+          "How ledgers write amounts: dot (1234.56), comma (1234,56), dot-grouped (1,234.56) or comma-grouped (1.234,56). JSON numbers are not affected. Other data is not converted, so it takes only dot. Default: ${DEFAULT-VALUE}.")
   private NumberFormat numbers = NumberFormat.DOT;
 
   @Option(
       names = "--time-zone",
       paramLabel = "ZONE",
       description =
-          "The time zone of times without an offset, such as Europe/Berlin. Without this option, such times are refused.")
+          "For ledgers: the time zone of times without an offset, such as Europe/Berlin. Without this option, such times are refused.")
   private @Nullable ZoneId zone;
 
   @Option(
@@ -143,7 +143,7 @@ final class ReadingOptions {
       names = "--accept-suspect",
       fallbackValue = "true",
       description =
-          "Accept input that seems to be broken: a quoted field that joins rows, a rounded ID, a row of totals, or a folder with data that is not read. Without this option, such input is refused.")
+          "Accept input that seems to be broken: a quoted field that joins rows, a rounded ID, a row of totals, a row that has changed since it was sent, or a folder with data that is not read. Without this option, such input is refused.")
   private boolean acceptSuspect;
 
   List<Path> earlierReceipts() {
@@ -160,6 +160,7 @@ final class ReadingOptions {
    * @param genericData the mapping of fields to message attributes; empty for ledgers
    */
   ReadingRules rules(Optional<FieldMapping> genericData, Destination destination) {
+    refuseIneffectiveOptions(genericData.isPresent());
     if (repeatedHour == RepeatedHour.FILE_ORDER && isNewestFirst()) {
       throw new ProgramException(
           ErrorCategory.USAGE,
@@ -189,6 +190,29 @@ final class ReadingOptions {
         strict,
         acceptSuspect,
         EarlierReceipts.read(earlierReceipts, destination, Optional.ofNullable(possibleRepeats)));
+  }
+
+  private void refuseIneffectiveOptions(boolean isGenericData) {
+    if (isGenericData && numbers != NumberFormat.DOT) {
+      throw onlyForLedgers("--number-format", "numbers");
+    }
+    if (isGenericData && (zone != null || repeatedHour != null)) {
+      throw onlyForLedgers(zone != null ? "--time-zone" : "--repeated-hour", "times");
+    }
+    if (repeatedHour != null && zone == null) {
+      throw new ProgramException(
+          ErrorCategory.USAGE,
+          "--repeated-hour has no effect without --time-zone; add that, or leave it out");
+    }
+  }
+
+  private static ProgramException onlyForLedgers(String option, String values) {
+    return new ProgramException(
+        ErrorCategory.USAGE,
+        option
+            + " is only for ledgers, and other data is sent as it is written; convert the "
+            + values
+            + " in the file or in your handler, and leave the option out");
   }
 
   /** Converts the value of {@code --date-format}. */

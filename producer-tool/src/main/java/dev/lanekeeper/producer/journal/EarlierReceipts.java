@@ -4,10 +4,12 @@ import dev.lanekeeper.api.Receipt;
 import dev.lanekeeper.api.internal.TextFiles;
 import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.ledger.FieldMapping;
 import dev.lanekeeper.ledger.Position;
 import dev.lanekeeper.producer.read.EarlierRuns;
 import dev.lanekeeper.producer.read.EarlierRuns.LatestTime;
 import dev.lanekeeper.producer.read.EarlierRuns.Sent;
+import dev.lanekeeper.producer.read.EarlierRuns.SentRecord;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -30,6 +32,7 @@ import java.util.function.BinaryOperator;
 public final class EarlierReceipts {
   private final Destination destination;
   private final Map<String, List<Sent>> groups = new HashMap<>();
+  private final Map<Long, SentRecord> records = new HashMap<>();
   private final Map<String, LatestTime> latestTimes = new HashMap<>();
 
   private EarlierReceipts(Destination destination) {
@@ -50,6 +53,7 @@ public final class EarlierReceipts {
     receipts.groups.replaceAll((_, sent) -> distinctInOrder(sent));
     return new EarlierRuns(
         Collections.unmodifiableMap(receipts.groups),
+        Collections.unmodifiableMap(receipts.records),
         Collections.unmodifiableMap(receipts.latestTimes),
         possibleRepeats);
   }
@@ -91,17 +95,20 @@ public final class EarlierReceipts {
           new LatestTime(line.time().get(), position.file()),
           BinaryOperator.maxBy(Comparator.comparing(LatestTime::time)));
     }
+    String source = receipt.dedupKey().source();
+    long digest = Sent.digestOf(source, receipt.fingerprint());
+    if (FieldMapping.isSource(source)) {
+      records.putIfAbsent(
+          EarlierRuns.keyOf(source, receipt.dedupKey().id()),
+          new SentRecord(receipt.messageGroup().intern(), digest));
+    }
     List<Sent> sent = groups.computeIfAbsent(receipt.messageGroup(), _ -> new ArrayList<>(1));
     if (receipt.sequence() > 0) {
       Optional<String> otherEndpoints =
           Optional.of(line.destination())
               .filter(destination::hasOtherAddressesThan)
               .map(other -> other.endpoints().intern());
-      sent.add(
-          new Sent(
-              receipt.sequence(),
-              Sent.digestOf(receipt.dedupKey().source(), receipt.fingerprint()),
-              otherEndpoints));
+      sent.add(new Sent(receipt.sequence(), digest, otherEndpoints));
     }
   }
 

@@ -29,6 +29,11 @@ public record FieldMapping(
 
   private static final String SOURCE = "/records";
 
+  /** Returns whether a CloudEvents source is one of generic data. */
+  public static boolean isSource(String source) {
+    return source.startsWith(SOURCE);
+  }
+
   /**
    * Returns the names of all required fields.
    *

@@ -3,12 +3,12 @@ package dev.lanekeeper.ledger;
 import java.util.Locale;
 
 /** Quotes a value for an error message, escaping control characters and truncating long text. */
-final class ValueQuoter {
+public final class ValueQuoter {
   private static final int MAX_LENGTH = 60;
 
   private ValueQuoter() {}
 
-  static String quote(String text) {
+  public static String quote(String text) {
     StringBuilder quoted = new StringBuilder("\"");
     text.codePoints()
         .limit(MAX_LENGTH)
