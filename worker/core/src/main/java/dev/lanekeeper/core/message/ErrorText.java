@@ -199,7 +199,7 @@ public final class ErrorText {
   }
 
   /** Quotes a value from a message. The result is short and has one line. */
-  static String quoted(String value) {
+  public static String quoted(String value) {
     return JsonTrees.STANDARD.quoted(
         value.length() <= MAX_QUOTED_LENGTH
             ? value

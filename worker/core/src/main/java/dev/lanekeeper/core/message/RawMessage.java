@@ -137,6 +137,17 @@ public record RawMessage(
     return QueueGroup.matches(messageGroup);
   }
 
+  /** Returns the message group, unless it only stands for the queue or for the message itself. */
+  public Optional<String> namedGroup() {
+    return namedGroup(messageGroup, messageId);
+  }
+
+  /** Does the same for a stored message. */
+  public static Optional<String> namedGroup(String messageGroup, String messageId) {
+    return Optional.of(messageGroup)
+        .filter(group -> !group.equals(messageId) && !QueueGroup.matches(group));
+  }
+
   /**
    * Returns a dedup key made of the topic and the RocketMQ message id. Undecodable messages are
    * stored under it.

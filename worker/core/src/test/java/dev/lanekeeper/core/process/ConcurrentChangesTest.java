@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.core.config.OnExhausted;
+import dev.lanekeeper.core.message.QueueGroup;
 import dev.lanekeeper.core.message.RawMessage;
 import dev.lanekeeper.core.store.blocked.BlockedGroup;
 import dev.lanekeeper.core.store.group.FirstSequence;
@@ -122,7 +123,7 @@ class ConcurrentChangesTest {
     fixture.process(unsequenced("A", "2"));
     fixture.handlerSucceeds();
     if (isAppliedElsewhere) {
-      fixture.process(Messages.inGroup("B", head));
+      fixture.process(Messages.inGroup(QueueGroup.UNKNOWN, head));
     }
 
     fixture.processing().redrives().redriveNext(key("A"), "test", HandlerSlot.NONE);

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lanekeeper.api.RejectedMessageException;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.core.config.OnExhausted;
+import dev.lanekeeper.core.message.QueueGroup;
 import dev.lanekeeper.core.message.RawMessage;
 import dev.lanekeeper.core.store.consumer.ConsumerRules;
 import dev.lanekeeper.core.store.consumer.Rule;
@@ -111,10 +112,10 @@ class WaitingMessagesTest {
   }
 
   @Test
-  void heldMessageThatAnotherGroupHasAppliedIsADuplicate() {
+  void heldMessageThatTheGroupOfAQueueHasAppliedIsADuplicate() {
     RawMessage event = unsequenced("A", "1");
     park(event);
-    fixture.process(Messages.inGroup("B", event));
+    fixture.process(Messages.inGroup(QueueGroup.UNKNOWN, event));
 
     assertThat(fixture.redrive("A")).singleElement().isInstanceOf(Outcome.Duplicate.class);
     assertThat(fixture.effects("A")).isEmpty();

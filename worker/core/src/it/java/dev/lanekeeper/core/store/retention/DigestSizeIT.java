@@ -50,7 +50,7 @@ class DigestSizeIT {
   private static List<EventDigest> chunk(int number) {
     return IntStream.range(0, ExpiredRows.CHUNK_SIZE)
         .mapToObj(i -> DigestId.hash(number + "/" + i))
-        .map(id -> new EventDigest(id, Fate.APPLIED, 30_000_000, 1, 1, 1, true))
+        .map(id -> new EventDigest(id, Fate.APPLIED, 30_000_000, 1, 1, 1, 1, true))
         .toList();
   }
 

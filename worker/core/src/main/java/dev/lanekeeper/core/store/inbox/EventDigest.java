@@ -18,6 +18,7 @@ import java.util.Optional;
  * @param contentHash the hash of its fingerprint
  * @param jsonHash the hash of the fingerprint of its canonical JSON form, or 0
  * @param typeHash the hash of its type, or 0
+ * @param groupHash 15 bits of the hash of its named message group, or 0
  */
 public record EventDigest(
     DigestId id,
@@ -26,10 +27,12 @@ public record EventDigest(
     int contentHash,
     int jsonHash,
     int typeHash,
+    int groupHash,
     boolean wasHashedAsBytes)
     implements KnownContent {
 
   private static final int UNKNOWN = 0;
+  private static final int MAX_GROUP_HASH = 0x7fff;
 
   /** The position of a fate is its stored code, so new ones go to the end. */
   private static final List<Fate> FATES =
@@ -52,7 +55,10 @@ public record EventDigest(
           number("content_hash", it -> (long) it.contentHash),
           number("json_hash", it -> (long) it.jsonHash),
           number("type_hash", it -> (long) it.typeHash),
-          number("hashed_as_bytes", it -> it.wasHashedAsBytes ? 1L : 0L));
+          // The group's hash has the upper bits, because a further column would enlarge the row.
+          number(
+              "hashed_as_bytes",
+              it -> (long) (short) (2 * it.groupHash + (it.wasHashedAsBytes ? 1 : 0))));
 
   /** Computes the digest of a row of the inbox, with its body. */
   public static EventDigest ofInboxRow(DigestId id, ResultSet row) throws SQLException {
@@ -65,6 +71,7 @@ public record EventDigest(
         hash(details.fingerprint()),
         json.map(EventDigest::hash).orElse(UNKNOWN),
         details.type().map(EventDigest::hash).orElse(UNKNOWN),
+        details.namedGroup().map(EventDigest::hashGroup).orElse(UNKNOWN),
         details.wasHashedAsBytes(json));
   }
 
@@ -77,7 +84,8 @@ public record EventDigest(
         row.getInt("content_hash"),
         row.getInt("json_hash"),
         row.getInt("type_hash"),
-        row.getInt("hashed_as_bytes") == 1);
+        (row.getInt("hashed_as_bytes") >> 1) & MAX_GROUP_HASH,
+        (row.getInt("hashed_as_bytes") & 1) == 1);
   }
 
   public static long minuteOf(Instant time) {
@@ -91,7 +99,7 @@ public record EventDigest(
 
   public EventDigest withId(DigestId other) {
     return new EventDigest(
-        other, fate, settledMinute, contentHash, jsonHash, typeHash, wasHashedAsBytes);
+        other, fate, settledMinute, contentHash, jsonHash, typeHash, groupHash, wasHashedAsBytes);
   }
 
   @Override
@@ -107,6 +115,15 @@ public record EventDigest(
   @Override
   public boolean mayHaveType(String other) {
     return typeHash == UNKNOWN || typeHash == hash(other);
+  }
+
+  @Override
+  public boolean mayHaveGroup(String other) {
+    return groupHash == UNKNOWN || groupHash == hashGroup(other);
+  }
+
+  private static int hashGroup(String group) {
+    return 1 + Math.floorMod(hash(group), MAX_GROUP_HASH);
   }
 
   private static int hash(String text) {

@@ -37,7 +37,7 @@ public final class Inbox {
   private static final String FIND_BY_SEQUENCE =
       """
       select topic, source, event_id, type, message_id, fingerprint, fate, result,
-             json_fingerprint, body
+             json_fingerprint, body, message_group
         from inbox
        where consumer_group = :consumer_group
          and topic = :topic
@@ -73,15 +73,15 @@ public final class Inbox {
       new KeyLookup(
           """
           select topic, source, event_id, type, message_id, fingerprint, fate, result, json_fingerprint,
-                 body, attempt_id, 0 as id_high, 0 as id_low, 0 as fate_code, 0 as settled_minute,
-                 0 as content_hash, 0 as json_hash, 0 as type_hash, 0 as hashed_as_bytes
+                 body, message_group, attempt_id, 0 as id_high, 0 as id_low, 0 as fate_code,
+                 0 as settled_minute, 0 as content_hash, 0 as json_hash, 0 as type_hash, 0 as hashed_as_bytes
             from inbox
            where consumer_group = :consumer_group and source = :source and event_id in (<keys>)
           """);
 
   /** One statement reads both tables, so it cannot miss an event that moves between them. */
   private static final String AND_DIGESTS =
-      " union all select null, null, null, null, null, null, null, null, null, null, null, "
+      " union all select null, null, null, null, null, null, null, null, null, null, null, null, "
           + Digests.COLUMNS;
 
   private static final String APPLY_ALL_UNLESS_KNOWN =

@@ -11,6 +11,9 @@ public sealed interface KnownContent permits MessageDetails, EventDigest {
   /** Returns whether the message has this type, or was recorded without one. */
   boolean mayHaveType(String other);
 
+  /** Returns whether the message has this group, or none that its producer or the user named. */
+  boolean mayHaveGroup(String other);
+
   /** Returns true only if the message had no JSON content type, which the producer tool sets. */
   boolean wasHashedAsBytes();
 }

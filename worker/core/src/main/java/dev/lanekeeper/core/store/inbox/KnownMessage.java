@@ -2,6 +2,7 @@ package dev.lanekeeper.core.store.inbox;
 
 import dev.lanekeeper.api.DedupKey;
 import dev.lanekeeper.core.config.StoredAdvice;
+import dev.lanekeeper.core.message.ErrorText;
 import dev.lanekeeper.core.message.KeyAlias;
 import dev.lanekeeper.core.message.MessageKeys;
 import dev.lanekeeper.core.store.IncomingMessage;
@@ -69,10 +70,24 @@ public record KnownMessage(
   }
 
   /**
-   * Returns whether the incoming message has the same dedup key and, if it is compared, content.
+   * Returns whether the incoming message has the same dedup key, the same named group and, if it is
+   * compared, the same content.
    */
   public boolean isSame(IncomingMessage incoming) {
+    return isSameApartFromGroup(incoming) && hasGroupOf(incoming);
+  }
+
+  private boolean isSameApartFromGroup(IncomingMessage incoming) {
     return hasKeyOf(incoming) && (!incoming.decoded().comparesContent() || hasContentOf(incoming));
+  }
+
+  /**
+   * Ignores the group of a redelivered message, which differs only if the group key was changed.
+   */
+  private boolean hasGroupOf(IncomingMessage incoming) {
+    return !isAnotherCopy(incoming)
+        || dedupKey.equals(incoming.raw().messageIdDedupKey())
+        || incoming.raw().namedGroup().map(content::mayHaveGroup).orElse(true);
   }
 
   /**
@@ -141,6 +156,16 @@ public record KnownMessage(
                   + incoming.dedupKey()
                   + StoredAdvice.DEDUP_KEY_CHANGED
               : fingerprints(incoming));
+    }
+    if (isSameApartFromGroup(incoming)) {
+      return "another message was "
+          + where
+          + " under the same dedup key, but in "
+          + details()
+              .flatMap(MessageDetails::namedGroup)
+              .map(group -> "the message group " + ErrorText.quoted(group))
+              .orElse("another message group")
+          + ". An id must be unique across all groups, not only within each account or order";
     }
     return "another message was "
         + where

@@ -10,12 +10,14 @@ import java.util.function.Supplier;
 /**
  * What the row of a message shows of its content. Immutable.
  *
+ * @param namedGroup see {@link RawMessage#namedGroup()}
  * @param type its type; empty in rows that were written before types were recorded
  * @param jsonFingerprint computes the hash of its canonical JSON form, if that is available
  * @param body its body, if that is stored
  */
 record MessageDetails(
     String topic,
+    Optional<String> namedGroup,
     Optional<String> type,
     String messageId,
     String fingerprint,
@@ -29,6 +31,7 @@ record MessageDetails(
     Optional<MessageBody> body = Optional.ofNullable(row.getBytes("body")).map(MessageBody::new);
     return new MessageDetails(
         row.getString("topic"),
+        RawMessage.namedGroup(row.getString("message_group"), row.getString("message_id")),
         Optional.ofNullable(row.getString("type")),
         row.getString("message_id"),
         row.getString("fingerprint"),
@@ -39,6 +42,7 @@ record MessageDetails(
   static MessageDetails of(RawMessage raw, Optional<String> type, String fingerprint) {
     return new MessageDetails(
         raw.topic(),
+        raw.namedGroup(),
         type,
         raw.messageId(),
         fingerprint,
@@ -59,6 +63,11 @@ record MessageDetails(
   @Override
   public boolean mayHaveType(String other) {
     return type.map(other::equals).orElse(true);
+  }
+
+  @Override
+  public boolean mayHaveGroup(String other) {
+    return namedGroup.map(other::equals).orElse(true);
   }
 
   @Override

@@ -28,7 +28,7 @@ final class InboxExpiry {
   private static final String LOCK =
       """
       select <address> as address, source, event_id, topic, type, message_id, fingerprint,
-             json_fingerprint, fate, settled_at, octet_length(body) > 4096 as is_large,
+             json_fingerprint, fate, settled_at, message_group, octet_length(body) > 4096 as is_large,
              case when octet_length(body) <= 4096 then body end as body
         from inbox
       """;
@@ -37,7 +37,8 @@ final class InboxExpiry {
 
   private static final String READ_LARGE =
       """
-      select topic, type, message_id, fingerprint, json_fingerprint, fate, settled_at, body
+      select topic, type, message_id, fingerprint, json_fingerprint, fate, settled_at, body,
+             message_group
         from inbox
        where consumer_group = :consumer_group and source = :source and event_id = :event_id
       """;

@@ -9,6 +9,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.core.config.OnExhausted;
+import dev.lanekeeper.core.message.QueueGroup;
 import dev.lanekeeper.core.message.RawMessage;
 import dev.lanekeeper.core.process.Outcome;
 import dev.lanekeeper.core.store.group.FirstSequence;
@@ -77,7 +78,7 @@ class DigestRaceTest {
     try (Handle holder = fixture.database().jdbi().open().begin()) {
       holder.execute("update message_group set held_count = 0");
       repeat = startUntilBlocked(List.of(EVENT));
-      fixture.process(inGroup("B", EVENT));
+      fixture.process(inGroup(QueueGroup.UNKNOWN, EVENT));
       fixture.database().jdbi().useTransaction(purge -> expire(purge, "x"));
       holder.rollback();
     }
@@ -109,7 +110,7 @@ class DigestRaceTest {
   }
 
   private void applyInAnotherGroupAndExpire(RawMessage event) {
-    fixture.process(inGroup("B", Messages.with(event, "sequence", "")));
+    fixture.process(inGroup(QueueGroup.UNKNOWN, Messages.with(event, "sequence", "")));
     fixture.database().jdbi().useTransaction(purge -> expire(purge, "2"));
   }
 

@@ -276,7 +276,7 @@ class DigestsTest {
                 "select concat(id_high, ' ', id_low, ' ', content_hash, ' ', json_hash, ' ',"
                     + " type_hash, ' ', fate_code, ' ', hashed_as_bytes) from inbox_digest"))
         .containsExactly(
-            "-484941665022857778 3780002942349692564 529516255 529516255 1250708130 0 0");
+            "-484941665022857778 3780002942349692564 529516255 529516255 1250708130 0 7836");
   }
 
   private Optional<Instant> forgottenBefore() {
