@@ -85,6 +85,7 @@ public final class ProcessingFixture implements AutoCloseable {
   private volatile MessageTraces traces = MessageTraces.OFF;
   private volatile BatchLimits batchLimits = BatchLimits.fixed(1);
   private volatile InboxBody inboxBody = InboxBody.KEEP;
+  private volatile long maxBodyBytes = Long.MAX_VALUE;
   private final List<Boolean> shared = new CopyOnWriteArrayList<>();
   private volatile Processing processing;
 
@@ -202,7 +203,8 @@ public final class ProcessingFixture implements AutoCloseable {
             MAX_HELD,
             batchLimits,
             GAP_TIMEOUT,
-            inboxBody),
+            inboxBody,
+            maxBodyBytes),
         new Decoder(CONSUMER_GROUP, keyRules),
         ownHandler.orElseGet(Handler::new),
         CircuitBreaker.neverOpen(),
@@ -286,6 +288,11 @@ public final class ProcessingFixture implements AutoCloseable {
   /** Sets how much of an applied message's content the inbox keeps. */
   public void setInboxBody(InboxBody body) {
     inboxBody = body;
+    processing = wire();
+  }
+
+  public void setMaxBodyBytes(long bytes) {
+    maxBodyBytes = bytes;
     processing = wire();
   }
 

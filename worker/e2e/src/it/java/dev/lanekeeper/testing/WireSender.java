@@ -88,9 +88,18 @@ public final class WireSender implements AutoCloseable {
 
   /** Sends a message with a GZIP body of the given size, which starts with its id. */
   public void sendLarge(String group, String id, int bytes) throws Exception {
+    sendRepeated(group, id, id, " ", bytes - id.length());
+  }
+
+  /** Sends a message with a GZIP body, in which a text follows the start many times. */
+  public void sendRepeated(String group, String id, String start, String text, int times)
+      throws Exception {
     ByteArrayOutputStream compressed = new ByteArrayOutputStream();
     try (OutputStream gzip = new GZIPOutputStream(compressed)) {
-      gzip.write((id + " ".repeat(bytes - id.length())).getBytes(UTF_8));
+      gzip.write(start.getBytes(UTF_8));
+      for (int left = times; left > 0; left -= 65_536) {
+        gzip.write(text.repeat(Math.min(left, 65_536)).getBytes(UTF_8));
+      }
     }
     send(group, id, Encoding.GZIP, compressed.toByteArray());
   }

@@ -1,16 +1,19 @@
 package dev.lanekeeper.pull;
 
+import dev.lanekeeper.common.broker.CompressedBodies;
 import dev.lanekeeper.core.message.QueueGroup;
 import dev.lanekeeper.core.message.QueueOffset;
 import dev.lanekeeper.core.message.RawMessage;
 import dev.lanekeeper.core.restore.Bookmark;
-import java.io.IOException;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.rocketmq.client.java.message.MessageIdCodec;
-import org.apache.rocketmq.client.java.misc.Utilities;
 import org.apache.rocketmq.common.message.MessageConst;
 import org.apache.rocketmq.common.message.MessageExt;
 import org.apache.rocketmq.common.sysflag.MessageSysFlag;
@@ -27,8 +30,9 @@ final class PulledMessages {
    * Converts a message whose body is still compressed.
    *
    * @param topic the topic's name without a namespace
+   * @param maxBodyBytes a larger body stays compressed
    */
-  static RawMessage raw(String topic, MessageExt message) {
+  static RawMessage raw(String topic, MessageExt message, long maxBodyBytes) {
     Map<String, String> properties = new HashMap<>();
     message
         .getProperties()
@@ -39,10 +43,11 @@ final class PulledMessages {
         });
     byte[] body = message.getBody() == null ? new byte[0] : message.getBody();
     if (MessageSysFlag.check(message.getSysFlag(), MessageSysFlag.COMPRESSED_FLAG)) {
-      try {
-        body = Utilities.decompressBytes(body);
-      } catch (IOException | RuntimeException damaged) {
-        properties.put(RawMessage.DAMAGED, "true");
+      Optional<String> mark = CompressedBodies.check(body, maxBodyBytes);
+      if (mark.isPresent()) {
+        properties.put(CompressedBodies.MARK, mark.get());
+      } else {
+        body = CompressedBodies.decompress(body);
       }
     }
     String group = properties.getOrDefault(MessageConst.PROPERTY_SHARDING_KEY, "");
@@ -64,6 +69,19 @@ final class PulledMessages {
                 QueueOffset.of(
                     message.getBrokerName(), message.getQueueId(), message.getQueueOffset())))
         .withStoredAt(Optional.of(Instant.ofEpochMilli(message.getStoreTimestamp())));
+  }
+
+  /** Converts leading messages until their bodies exceed {@code maxBytes} in all. */
+  static List<RawMessage> leading(
+      String topic, Collection<MessageExt> messages, long maxBytes, long maxBodyBytes) {
+    List<RawMessage> part = new ArrayList<>();
+    long free = maxBytes;
+    for (Iterator<MessageExt> rest = messages.iterator(); rest.hasNext() && free >= 0; ) {
+      RawMessage raw = raw(topic, rest.next(), maxBodyBytes);
+      free -= raw.body().length;
+      part.add(raw);
+    }
+    return part;
   }
 
   static Bookmark bookmark(MessageExt message) {

@@ -19,7 +19,7 @@ import org.apache.rocketmq.common.message.MessageExt;
  *
  * @param topic the topic's name without a namespace
  */
-record QueueCursor(String topic, BrokerQueue queue, QueueHistory history) {
+record QueueCursor(String topic, BrokerQueue queue, QueueHistory history, long maxBodyBytes) {
   /** No broker loses a message and stores its replacement within this time. */
   private static final Duration MIN_RECOVERY_TIME = Duration.ofMillis(100);
 
@@ -176,6 +176,7 @@ record QueueCursor(String topic, BrokerQueue queue, QueueHistory history) {
   private boolean precedes(MessageExt message, Bookmark lost) {
     Duration lead = Duration.between(PulledMessages.bookmark(message).storedAt(), lost.storedAt());
     return lead.compareTo(MAX_CLOCK_SKEW) > 0
-        || (!lead.isNegative() && history.isRecorded(PulledMessages.raw(topic, message)));
+        || (!lead.isNegative()
+            && history.isRecorded(PulledMessages.raw(topic, message, maxBodyBytes)));
   }
 }

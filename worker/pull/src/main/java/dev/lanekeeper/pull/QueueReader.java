@@ -13,10 +13,8 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -93,7 +91,8 @@ final class QueueReader {
     this.maxBytes = maxBytes;
     this.onFatal = onFatal;
     this.queue = queue;
-    this.cursor = new QueueCursor(settings.topic(), queue, dispatcher.history());
+    this.cursor =
+        new QueueCursor(settings.topic(), queue, dispatcher.history(), settings.maxBodyBytes());
     this.isLocked = isLocked;
   }
 
@@ -228,14 +227,8 @@ final class QueueReader {
 
   /** Converts as many leading messages as fit into the queue's share of memory. */
   private List<RawMessage> decompress(Collection<MessageExt> messages) {
-    List<RawMessage> part = new ArrayList<>();
-    long free = maxBytes.getAsLong();
-    for (Iterator<MessageExt> rest = messages.iterator(); rest.hasNext() && free >= 0; ) {
-      RawMessage raw = PulledMessages.raw(cursor.topic(), rest.next());
-      free -= raw.body().length;
-      part.add(raw);
-    }
-    return part;
+    return PulledMessages.leading(
+        cursor.topic(), messages, maxBytes.getAsLong(), settings.maxBodyBytes());
   }
 
   /** Removes the messages of a shipment as they become durable. */

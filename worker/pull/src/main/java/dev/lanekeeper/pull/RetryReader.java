@@ -80,9 +80,13 @@ final class RetryReader {
     }
     hasBacklog = true;
     List<RawMessage> own =
-        found.stream()
-            .takeWhile(message -> isOf(topic, message))
-            .map(message -> PulledMessages.raw(topic, message).withQueueOffset(Optional.empty()))
+        PulledMessages.leading(
+                topic,
+                found.stream().takeWhile(message -> isOf(topic, message)).toList(),
+                settings.maxBytes(),
+                settings.receiving().maxBodyBytes())
+            .stream()
+            .map(message -> message.withQueueOffset(Optional.empty()))
             .toList();
     int durable = own.isEmpty() ? 0 : dispatcher.dispatchRetries(own, isOwner);
     if (durable > 0) {

@@ -41,6 +41,7 @@ public final class ReceiveBudget {
   private static final long UNLIMITED = Long.MAX_VALUE;
 
   private final long maxBytes;
+  private final long maxBodyBytes;
   private final IdentityHashMap<MessageView, Integer> acceptedBytes = new IdentityHashMap<>();
   private final IdentityHashMap<MessageView, Message> refused = new IdentityHashMap<>();
 
@@ -54,12 +55,17 @@ public final class ReceiveBudget {
 
   /** Returns a budget that never refuses a message, and whose messages need not be released. */
   public static ReceiveBudget unlimited() {
-    return new ReceiveBudget(UNLIMITED);
+    return new ReceiveBudget(UNLIMITED, UNLIMITED);
   }
 
-  /** Creates a budget. The message that exhausts it may exceed {@code maxBytes}. */
-  public ReceiveBudget(long maxBytes) {
+  /**
+   * Creates a budget. The message that exhausts it may exceed {@code maxBytes}.
+   *
+   * @param maxBodyBytes a larger body is not decompressed, and gets a {@link CompressedBodies#MARK}
+   */
+  public ReceiveBudget(long maxBytes, long maxBodyBytes) {
     this.maxBytes = maxBytes;
+    this.maxBodyBytes = maxBodyBytes;
   }
 
   private record Request(int messages, CompletableFuture<Optional<Reservation>> result) {}
@@ -154,7 +160,8 @@ public final class ReceiveBudget {
       synchronized (decoding) {
         for (Message message : messages) {
           refusing = refusing || (isExhausted() && areOrdered(messages));
-          MessageViewImpl view = StoreTime.decode(refusing ? withoutBody(message) : message, queue);
+          MessageViewImpl view =
+              StoreTime.decode(refusing ? withoutBody(message) : limited(message), queue);
           if (refusing) {
             refuse(view, message);
           } else {
@@ -175,6 +182,22 @@ public final class ReceiveBudget {
     return messages.stream()
         .flatMap(it -> ReceiptHandle.parse(it.getSystemProperties().getReceiptHandle()).stream())
         .allMatch(ReceiptHandle::ordered);
+  }
+
+  /** Keeps the client from decompressing a body that is too large or damaged. */
+  private Message limited(Message message) {
+    if (maxBodyBytes == UNLIMITED
+        || message.getSystemProperties().getBodyEncoding() != Encoding.GZIP) {
+      return message;
+    }
+    return CompressedBodies.check(message.getBody().toByteArray(), maxBodyBytes)
+        .map(mark ->
+            message.toBuilder()
+                .putUserProperties(CompressedBodies.MARK, mark)
+                .setSystemProperties(
+                    message.getSystemProperties().toBuilder().setBodyEncoding(Encoding.IDENTITY))
+                .build())
+        .orElse(message);
   }
 
   private static Message withoutBody(Message message) {
@@ -208,7 +231,7 @@ public final class ReceiveBudget {
 
   /** Returns a copy of a refused message with its body, which the budget does not count. */
   public MessageView withBody(MessageView message) {
-    return StoreTime.decode(encoded(message), null);
+    return StoreTime.decode(limited(encoded(message)), null);
   }
 
   private synchronized Message encoded(MessageView message) {

@@ -2,9 +2,11 @@ package dev.lanekeeper.common.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import apache.rocketmq.v2.Encoding;
 import apache.rocketmq.v2.Message;
 import apache.rocketmq.v2.SystemProperties;
 import dev.lanekeeper.common.broker.ReceiveBudget.Reservation;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -15,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class ReceiveBudgetTest {
   private static final int MAX_BYTES = 8000;
 
-  private final ReceiveBudget budget = new ReceiveBudget(MAX_BYTES);
+  private final ReceiveBudget budget = new ReceiveBudget(MAX_BYTES, MAX_BYTES);
 
   @Test
   void callsShrinkAfterALargeMessageAndGrowAgain() {
@@ -82,6 +84,30 @@ class ReceiveBudgetTest {
     assertThat(budget.isExhausted()).isFalse();
   }
 
+  @Test
+  void bodyAboveTheLimitStaysCompressedAlsoIfItWasRefusedFirst() {
+    byte[] compressed = CompressedBodies.compress(new byte[MAX_BYTES + 1]);
+    MessageView accepted = accept(compressed, Encoding.GZIP).getFirst();
+    accept(MAX_BYTES);
+    MessageView refused = accept(compressed, Encoding.GZIP).getFirst();
+
+    assertThat(List.of(accepted, budget.withBody(refused)))
+        .allSatisfy(view -> {
+          assertThat(view.getBody()).isEqualTo(ByteBuffer.wrap(compressed));
+          assertThat(view.getProperties())
+              .containsEntry(CompressedBodies.MARK, CompressedBodies.TOO_LARGE);
+        });
+  }
+
+  @Test
+  void bodyAtTheLimitIsDecompressed() {
+    MessageView view =
+        accept(CompressedBodies.compress(new byte[MAX_BYTES]), Encoding.GZIP).getFirst();
+
+    assertThat(view.getBody().remaining()).isEqualTo(MAX_BYTES);
+    assertThat(view.getProperties()).isEmpty();
+  }
+
   private int grantedMessages() {
     Reservation reservation = budget.reserve(32).join().orElseThrow();
     reservation.end();
@@ -89,10 +115,15 @@ class ReceiveBudgetTest {
   }
 
   private List<MessageView> accept(int bytes) {
+    return accept(new byte[bytes], Encoding.IDENTITY);
+  }
+
+  private List<MessageView> accept(byte[] body, Encoding encoding) {
     Message message =
         Message.newBuilder()
-            .setSystemProperties(SystemProperties.newBuilder().setMessageId("id"))
-            .setBody(ByteString.copyFrom(new byte[bytes]))
+            .setSystemProperties(
+                SystemProperties.newBuilder().setMessageId("id").setBodyEncoding(encoding))
+            .setBody(ByteString.copyFrom(body))
             .build();
     return List.copyOf(budget.decode(List.of(message), null));
   }

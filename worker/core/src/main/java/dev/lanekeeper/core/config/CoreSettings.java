@@ -269,6 +269,16 @@ public final class CoreSettings {
                   Section.RARE,
                   "How many messages of one blocked message group to store in the database. Further messages stay in the broker and block their queue."));
 
+  public static final Setting<Integer> MAX_BODY_MIB =
+      add(
+          PROCESSING,
+          Setting.of("max-body-mib", ValueType.COUNT)
+              .byDefault("16")
+              .range(Range.between(1, 1024))
+              .help(
+                  Section.RARE,
+                  "The largest body after decompression, in MiB, from 1 to 1024. A larger body is not read. It is stored compressed, and its group is parked."));
+
   public static final Setting<Integer> MESSAGES_PER_TRANSACTION =
       add(
           PROCESSING,

@@ -25,6 +25,10 @@ public enum StoredAdvice {
       ConnectionSettings.IDLE_IN_TRANSACTION_TIMEOUT),
   NO_GROUP("sent without a message group (see %s)", CoreSettings.GROUP_KEY),
   GROUP_FULL("redrive it, or raise %s", CoreSettings.MAX_HELD),
+  BODY_TOO_LARGE(
+      "its body is larger than %s allows, so it is stored compressed. To apply it, raise that limit"
+          + " and the heap, and redrive it",
+      CoreSettings.MAX_BODY_MIB),
   GROUP_DEFERRED_LIMIT("the group has reached %s", CoreSettings.MAX_DEFERRED),
   TOTAL_DEFERRED_LIMIT(
       "the consumer group has reached the total limit; see %s", CoreSettings.MAX_DEFERRED),

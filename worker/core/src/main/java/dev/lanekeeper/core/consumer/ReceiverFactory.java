@@ -65,7 +65,8 @@ public final class ReceiverFactory {
 
   Receiver simple() {
     return simple(
-        SimpleReceiver.proxyConnector(client, start, settings), new ReceiveBudget(maxBytes));
+        SimpleReceiver.proxyConnector(client, start, settings),
+        new ReceiveBudget(maxBytes, settings.maxBodyBytes()));
   }
 
   public Receiver simple(
@@ -82,7 +83,9 @@ public final class ReceiverFactory {
   }
 
   Receiver push() {
-    return push(PushReceiver.proxyClients(client, settings), new ReceiveBudget(maxBytes));
+    return push(
+        PushReceiver.proxyClients(client, settings),
+        new ReceiveBudget(maxBytes, settings.maxBodyBytes()));
   }
 
   public Receiver push(

@@ -115,7 +115,8 @@ public final class LaneScheduler {
    */
   public Envelope envelope(
       RawMessage delivered, BooleanSupplier hasLease, CrashDetection.Past past) {
-    RawMessage raw = processing.processor().decoder().grouped(delivered);
+    RawMessage raw =
+        processing.processor().decoder().grouped(processing.largeBodies().admit(delivered));
     GroupKey key = new GroupKey(consumerGroup, raw.topic(), raw.messageGroup());
     return crashDetection.delivered(key, raw, hasLease, past);
   }
@@ -167,7 +168,9 @@ public final class LaneScheduler {
   public boolean deferForAnyWorker(List<RawMessage> messages, boolean exceedsLimits) {
     return processing
         .deferrals()
-        .storeUnclaimed(messages, exceedsLimits ? Deferrals.UNLIMITED : settings.maxDeferred());
+        .storeUnclaimed(
+            messages.stream().map(processing.largeBodies()::admit).toList(),
+            exceedsLimits ? Deferrals.UNLIMITED : settings.maxDeferred());
   }
 
   /**

@@ -8,6 +8,7 @@ package dev.lanekeeper.core.message;
 public final class BodyLimits {
   private static final int RECEIVED_HEAP_DIVISOR = 64;
   private static final int DEFERRED_HEAP_DIVISOR = 64;
+  private static final int HARMLESS_HEAP_DIVISOR = 256;
   private static final long MIN_RECEIVED_BYTES = 1L << 20;
   private static final long MAX_DEFERRED_BYTES = 32L << 20;
 
@@ -17,6 +18,11 @@ public final class BodyLimits {
   public static long received(int consumers) {
     return Math.max(
         MIN_RECEIVED_BYTES, Runtime.getRuntime().maxMemory() / RECEIVED_HEAP_DIVISOR / consumers);
+  }
+
+  /** Returns the size up to which no body can exhaust the heap while it is decoded. */
+  public static long harmless() {
+    return Runtime.getRuntime().maxMemory() / HARMLESS_HEAP_DIVISOR;
   }
 
   /** Returns the limit for the deferred messages of one consumer. */

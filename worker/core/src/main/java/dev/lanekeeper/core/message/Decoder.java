@@ -3,6 +3,8 @@ package dev.lanekeeper.core.message;
 import dev.lanekeeper.api.DedupKey;
 import dev.lanekeeper.api.Message;
 import dev.lanekeeper.api.MessageAttributes;
+import dev.lanekeeper.common.broker.CompressedBodies;
+import dev.lanekeeper.core.config.StoredAdvice;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
@@ -51,8 +53,8 @@ public final class Decoder {
   /** Decodes a message that {@link #grouped} has returned. */
   public DecodedMessage decode(RawMessage raw) {
     try {
-      if (raw.properties().containsKey(RawMessage.DAMAGED)) {
-        throw new UndecodableMessageException("its body does not match its checksum");
+      if (raw.mark().isPresent()) {
+        throw new UndecodableMessageException(explain(raw.mark().get()));
       }
       KeyLimit.MESSAGE_GROUP.check(raw.messageGroup());
       boolean isStructured = readsStructuredEvents && Event.isStructured(raw);
@@ -75,6 +77,16 @@ public final class Decoder {
     } catch (UndecodableMessageException problem) {
       return undecodable(raw, problem);
     }
+  }
+
+  private static String explain(String mark) {
+    return switch (mark) {
+      case CompressedBodies.TOO_LARGE -> StoredAdvice.BODY_TOO_LARGE.toString();
+      case CompressedBodies.EXHAUSTS_HEAP ->
+          "its attempts did not end: the worker stopped or crashed while it read the large body,"
+              + " which is now stored compressed. To apply it, raise the heap, and redrive it";
+      default -> "its body does not match its checksum";
+    };
   }
 
   /**

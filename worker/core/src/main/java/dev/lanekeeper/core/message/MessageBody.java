@@ -32,6 +32,9 @@ public final class MessageBody {
    */
   private volatile @Nullable SoftReference<JsonNode> tree;
 
+  /** Kept, because computing it takes several times the memory of the body. */
+  private volatile @Nullable String jsonFingerprint;
+
   public MessageBody(byte[] bytes) {
     this.bytes = bytes;
   }
@@ -80,6 +83,13 @@ public final class MessageBody {
 
   /** Returns the fingerprint of the canonical JSON form, or empty if the body has no such form. */
   public Optional<String> jsonFingerprint() {
+    if (jsonFingerprint == null) {
+      jsonFingerprint = computeJsonFingerprint().orElse(null);
+    }
+    return Optional.ofNullable(jsonFingerprint);
+  }
+
+  private Optional<String> computeJsonFingerprint() {
     JsonNode json = json();
     if (json.isMissingNode()) {
       return Optional.empty();

@@ -1,7 +1,9 @@
 package dev.lanekeeper.core.message;
 
 import dev.lanekeeper.api.DedupKey;
+import dev.lanekeeper.common.broker.CompressedBodies;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -36,12 +38,6 @@ public record RawMessage(
     Optional<QueueOffset> queueOffset,
     Optional<String> queue,
     Optional<Instant> storedAt) {
-
-  /**
-   * The property that marks a body which does not match its checksum. It is stored with the
-   * message, so that a redrive also refuses the body.
-   */
-  public static final String DAMAGED = "lanekeeper-damaged";
 
   public RawMessage {
     properties = Map.copyOf(properties);
@@ -80,6 +76,30 @@ public record RawMessage(
   /** Returns a copy with another body. */
   public RawMessage withBody(byte[] body) {
     return copy(messageGroup, new MessageBody(body), queueOffset, queue, storedAt);
+  }
+
+  /** Returns why the body must not be read, as a value of {@link CompressedBodies#MARK}. */
+  public Optional<String> mark() {
+    return Optional.ofNullable(properties.get(CompressedBodies.MARK));
+  }
+
+  /** Returns a copy with another body, and with the given {@link #mark} or none. */
+  public RawMessage withBody(byte[] body, Optional<String> mark) {
+    Map<String, String> changed = new HashMap<>(properties);
+    changed.compute(CompressedBodies.MARK, (_, _) -> mark.orElse(null));
+    return new RawMessage(
+        topic,
+        messageGroup,
+        tag,
+        keys,
+        changed,
+        new MessageBody(body),
+        messageId,
+        deliveryAttempt,
+        bornAt,
+        queueOffset,
+        queue,
+        storedAt);
   }
 
   /** Returns a copy with the position at which the broker delivered it. */

@@ -26,7 +26,6 @@ import org.jdbi.v3.core.Handle;
  * failure, as in a database outage. Thread-safe.
  */
 record AttemptRecorder(ProcessingScope scope, RetryPolicy retryPolicy, SuspectSlot suspects) {
-  private static final Duration RECHECK_INTERVAL = Duration.ofMillis(50);
 
   private static final GroupHistory HISTORY = new GroupHistory();
 
@@ -68,7 +67,8 @@ record AttemptRecorder(ProcessingScope scope, RetryPolicy retryPolicy, SuspectSl
       if (wasInterrupted && !suspects.tryEnter(attempt)) {
         String reason = "another message suspected of crashing a worker is running in isolation";
         return new StepResult.End(
-            new Outcome.TryAgain(RECHECK_INTERVAL, new IllegalStateException(reason), envelope));
+            new Outcome.TryAgain(
+                SuspectSlot.RECHECK_INTERVAL, new IllegalStateException(reason), envelope));
       }
     }
     if (wasInterrupted) {

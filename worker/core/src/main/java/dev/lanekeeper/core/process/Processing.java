@@ -33,6 +33,7 @@ import org.jdbi.v3.core.Jdbi;
 public record Processing(
     Rules rules,
     Processor processor,
+    LargeBodies largeBodies,
     Optional<ListenerCalls> listenerCalls,
     WaitingMessages waiting,
     Deferrals deferrals,
@@ -50,6 +51,7 @@ public record Processing(
    * @param messagesPerTransaction the maximum number of messages in one transaction
    * @param gapTimeout how long a group waits for a missing message before it is parked
    * @param inboxBody what is kept of the content of applied messages
+   * @param maxBodyBytes the size above which a body is not read
    */
   public record Rules(
       String consumerGroup,
@@ -61,7 +63,8 @@ public record Processing(
       int maxHeld,
       BatchLimits messagesPerTransaction,
       Duration gapTimeout,
-      InboxBody inboxBody) {}
+      InboxBody inboxBody,
+      long maxBodyBytes) {}
 
   /** Creates the components. */
   public static Processing of(
@@ -119,12 +122,14 @@ public record Processing(
             pendingWrites,
             new AttemptSpans(traces));
     DeferredClaims claims = new DeferredClaims(rules.consumerGroup(), scope.workerId());
+    LargeBodies largeBodies = new LargeBodies(scope, rules, decoder, suspects);
     Deferrals deferrals = new Deferrals(scope, claims, decoder);
     Rekeying rekeying = new Rekeying(jdbi, decoder, groupRules, store, order);
     WaitingMessages waiting = new WaitingMessages(jdbi, rules.consumerGroup(), deferrals, rekeying);
     return new Processing(
         rules,
         processor,
+        largeBodies,
         isListener
             ? Optional.of(
                 new ListenerCalls(scope, processor, new CallClaims(scope.dialect(), name)))
@@ -133,7 +138,7 @@ public record Processing(
         deferrals,
         watchdog,
         renewals,
-        new Redrives(jdbi, decoder, waiting, processor),
+        new Redrives(jdbi, decoder, largeBodies, waiting, processor),
         new GapTimeout(jdbi, rules, store),
         failureRun,
         pendingWrites);

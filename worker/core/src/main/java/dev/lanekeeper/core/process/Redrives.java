@@ -20,7 +20,12 @@ import org.jdbi.v3.core.Jdbi;
  * Gives stored messages one attempt each, at an operator's request. Thread-safe; several processes
  * may also do so concurrently.
  */
-public record Redrives(Jdbi jdbi, Decoder decoder, WaitingMessages waiting, Processor processor) {
+public record Redrives(
+    Jdbi jdbi,
+    Decoder decoder,
+    LargeBodies largeBodies,
+    WaitingMessages waiting,
+    Processor processor) {
 
   /**
    * Attempts the next held message of a parked group. The group stays parked until its last held
@@ -39,8 +44,12 @@ public record Redrives(Jdbi jdbi, Decoder decoder, WaitingMessages waiting, Proc
   public Outcome redriveNext(
       GroupKey key, String author, HandlerSlot slot, Predicate<MessageGroup> condition) {
     waiting.rekeying().orderForRedrive(key);
-    Optional<HeldRow> next =
-        waiting.nextHeld(key, condition.and(group -> group.state() == GroupState.PARKED));
+    Predicate<MessageGroup> isDue = condition.and(group -> group.state() == GroupState.PARKED);
+    Optional<HeldRow> next = waiting.nextHeld(key, isDue);
+    if (next.filter(row -> LargeBodies.isWithheld(row.message().raw())).isPresent()) {
+      largeBodies.restoreAll(key);
+      next = waiting.nextHeld(key, isDue);
+    }
     if (next.isPresent()) {
       return process(key, new Source.Redrive(next.get()), slot);
     }
@@ -65,8 +74,9 @@ public record Redrives(Jdbi jdbi, Decoder decoder, WaitingMessages waiting, Proc
    *     was applied with its dedup key
    * @throws Exception if the attempt fails; the message stays a dead letter
    */
-  public boolean replay(GroupKey key, HeldRow row, HandlerSlot slot, Consumer<Handle> onApplied)
+  public boolean replay(GroupKey key, HeldRow letter, HandlerSlot slot, Consumer<Handle> onApplied)
       throws Exception {
+    HeldRow row = largeBodies.restore(key, letter);
     decoder.decode(row.message().raw(), row.message().keys()).orThrow();
     Outcome outcome = process(key, new Source.DeadLetter(row, onApplied), slot);
     if (outcome instanceof Outcome.TryAgain failed) {

@@ -13,8 +13,10 @@ public final class SuspectSlot {
   /** A suspect that runs longer loses the slot, so that a hanging one cannot block the others. */
   static final Duration MAX_ISOLATION = Duration.ofSeconds(30);
 
+  static final Duration RECHECK_INTERVAL = Duration.ofMillis(50);
+
   private final LongSupplier nanoTime;
-  private @Nullable Attempt running;
+  private @Nullable Object running;
   private long enteredAt;
 
   public SuspectSlot(LongSupplier nanoTime) {
@@ -22,7 +24,7 @@ public final class SuspectSlot {
   }
 
   /** Returns false if another suspect is running in isolation. */
-  synchronized boolean tryEnter(Attempt attempt) {
+  synchronized boolean tryEnter(Object attempt) {
     long now = nanoTime.getAsLong();
     if (running != null && now - enteredAt < MAX_ISOLATION.toNanos()) {
       return false;
@@ -32,8 +34,19 @@ public final class SuspectSlot {
     return true;
   }
 
+  /** Waits for the slot. An interrupt ends the wait without it. */
+  synchronized void enter(Object attempt) {
+    try {
+      while (!tryEnter(attempt)) {
+        wait(RECHECK_INTERVAL.toMillis());
+      }
+    } catch (InterruptedException stopping) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
   /** Frees the slot, if this attempt has it. */
-  synchronized void leave(Attempt attempt) {
+  synchronized void leave(Object attempt) {
     if (attempt.equals(running)) {
       running = null;
     }

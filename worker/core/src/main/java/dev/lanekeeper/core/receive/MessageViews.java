@@ -1,5 +1,6 @@
 package dev.lanekeeper.core.receive;
 
+import dev.lanekeeper.common.broker.CompressedBodies;
 import dev.lanekeeper.common.broker.ReceiptHandle;
 import dev.lanekeeper.common.broker.StoreTime;
 import dev.lanekeeper.core.message.QueueGroup;
@@ -60,13 +61,13 @@ final class MessageViews {
   }
 
   /**
-   * Returns the message's properties, and adds {@link RawMessage#DAMAGED} if the client found the
-   * body corrupted. A SimpleConsumer delivers such messages without an error.
+   * Returns the message's properties, and adds {@link CompressedBodies#MARK} if the client found
+   * the body corrupted. A SimpleConsumer delivers such messages without an error.
    */
   private static Map<String, String> properties(MessageView view) {
     Map<String, String> properties = new HashMap<>(view.getProperties());
     if (view instanceof MessageViewImpl impl && impl.isCorrupted()) {
-      properties.put(RawMessage.DAMAGED, "true");
+      properties.put(CompressedBodies.MARK, CompressedBodies.DAMAGED);
     }
     return properties;
   }

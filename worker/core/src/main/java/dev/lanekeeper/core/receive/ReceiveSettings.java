@@ -16,6 +16,7 @@ import org.apache.rocketmq.client.apis.consumer.FilterExpression;
  * @param invisibleTime how long the broker reserves a queue in this mode, unless the worker renews
  *     that
  * @param linger how long messages gather before a receive call in simple and push mode
+ * @param maxBodyBytes the size above which a body is not decompressed
  */
 public record ReceiveSettings(
     String topic,
@@ -24,7 +25,8 @@ public record ReceiveSettings(
     int loops,
     OptionalInt receiveSize,
     Duration invisibleTime,
-    ReceiveLinger.Intervals linger) {
+    ReceiveLinger.Intervals linger,
+    long maxBodyBytes) {
 
   /**
    * How long the RocketMQ proxy keeps a receive call open while there are no messages. This is the

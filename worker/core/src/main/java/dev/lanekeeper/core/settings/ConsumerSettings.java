@@ -187,7 +187,12 @@ public record ConsumerSettings(Map<Setting<?>, String> values) {
         mode().lockTime(invisibleTime),
         values.containsKey(CoreSettings.RECEIVE_LINGER)
             ? ReceiveLinger.Intervals.atMost(get(CoreSettings.RECEIVE_LINGER))
-            : ReceiveLinger.Intervals.DEFAULT);
+            : ReceiveLinger.Intervals.DEFAULT,
+        maxBodyBytes());
+  }
+
+  private long maxBodyBytes() {
+    return (long) get(CoreSettings.MAX_BODY_MIB) << 20;
   }
 
   /** Returns the filter by which the broker selects messages. */
@@ -344,7 +349,8 @@ public record ConsumerSettings(Map<Setting<?>, String> values) {
             .map(BatchLimits::fixed)
             .orElse(handler.canShareTransactions() ? shared : BatchLimits.fixed(1)),
         get(CoreSettings.GAP_TIMEOUT),
-        get(CoreSettings.INBOX_BODY));
+        get(CoreSettings.INBOX_BODY),
+        maxBodyBytes());
   }
 
   private RetryPolicy retries() {

@@ -56,7 +56,7 @@ class DispatcherTest implements DeliveryCalls, DeliveryFilter {
   private static final int SPENT = 7;
 
   /** Enough for three bodies. */
-  private final ReceiveBudget budget = new ReceiveBudget(6);
+  private final ReceiveBudget budget = new ReceiveBudget(6, Long.MAX_VALUE);
 
   private final ProcessingFixture fixture =
       new ProcessingFixture(DatabaseProduct.POSTGRESQL, OnExhausted.PARK, FirstSequence.ONE);

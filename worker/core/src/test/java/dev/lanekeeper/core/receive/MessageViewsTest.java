@@ -4,6 +4,7 @@ import static dev.lanekeeper.testing.Messages.sequenced;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lanekeeper.common.broker.CompressedBodies;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.core.config.OnExhausted;
 import dev.lanekeeper.core.message.RawMessage;
@@ -32,7 +33,7 @@ class MessageViewsTest {
 
   @Test
   void intactBodyIsNotMarkedAsDamaged() {
-    assertThat(MessageViews.raw(view(false)).properties()).doesNotContainKey(RawMessage.DAMAGED);
+    assertThat(MessageViews.raw(view(false)).properties()).doesNotContainKey(CompressedBodies.MARK);
   }
 
   private static MessageViewImpl view(boolean corrupted) {

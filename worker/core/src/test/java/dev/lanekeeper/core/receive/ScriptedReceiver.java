@@ -81,7 +81,8 @@ final class ScriptedReceiver {
         1,
         receiveSize,
         LEASE,
-        ReceiveLinger.Intervals.DEFAULT);
+        ReceiveLinger.Intervals.DEFAULT,
+        Long.MAX_VALUE);
   }
 
   private static DispatcherFactory dispatchers(

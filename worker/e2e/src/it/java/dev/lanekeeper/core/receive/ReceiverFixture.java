@@ -49,6 +49,7 @@ final class ReceiverFixture implements AutoCloseable {
   private static final Duration OUTAGE_THRESHOLD = Duration.ofSeconds(1);
   private static final Duration TIMEOUT = Duration.ofSeconds(40);
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(1);
+  private static final long MAX_BODY_BYTES = 16 << 20;
   private static final int LOOPS = 3;
 
   private final AtomicLong clockOffset = new AtomicLong();
@@ -100,7 +101,7 @@ final class ReceiverFixture implements AutoCloseable {
   private final ReceiveEvents events =
       new ReceiveEvents(
           outage, new IdleTimer(INVISIBLE_TIME, this::nanoTime), FaultPoints.NONE, listeners);
-  private final ReceiveBudget budget = new ReceiveBudget(BodyLimits.received(1));
+  private final ReceiveBudget budget = new ReceiveBudget(BodyLimits.received(1), MAX_BODY_BYTES);
   private final FaultProxy proxy;
   private final String name;
   private final ClientConfiguration client;
@@ -157,7 +158,8 @@ final class ReceiverFixture implements AutoCloseable {
         LOOPS,
         receiveSize,
         INVISIBLE_TIME,
-        ReceiveLinger.Intervals.DEFAULT);
+        ReceiveLinger.Intervals.DEFAULT,
+        MAX_BODY_BYTES);
   }
 
   private DispatcherFactory dispatchers() {

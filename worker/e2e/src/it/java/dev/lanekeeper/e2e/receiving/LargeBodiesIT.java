@@ -79,6 +79,59 @@ class LargeBodiesIT {
     }
   }
 
+  /** Parsing the second body needs over 200 MB, although it is within the limit. */
+  @ParameterizedTest
+  @MethodSource("dev.lanekeeper.testing.TestOptions#modes")
+  void bodiesThatExceedTheLimitOrTheHeapParkOnlyTheirGroups(
+      String mode, TestBroker broker, @TempDir Path folder) throws Exception {
+    String name = "huge-bodies-" + mode;
+    broker.createTopic(name, 1);
+    broker.createGroup(name, true);
+    LedgerDatabase database = new LedgerDatabase(DatabaseProduct.POSTGRESQL, folder);
+    database.execute("create table done (number serial, id text)");
+    Path handler =
+        new HandlerJar(folder)
+            .handler("recorder", List.of(WireSender.TYPE), HANDLER)
+            .build("recorder.jar");
+    try (WireSender sender = new WireSender(broker, name)) {
+      sender.sendLarge("A", "above-limit", 300_000_000);
+      sender.sendRepeated("B", "above-heap", "[", "{},", 3_000_000);
+      sender.send("C", "small");
+    }
+    Programs programs =
+        new Programs(folder, broker, name, name)
+            .with(Map.of("_JAVA_OPTIONS", "-Xmx128m -XX:+ExitOnOutOfMemoryError"));
+
+    int starts = 0;
+    while (applied(database).isEmpty()) {
+      assertThat(++starts).isLessThanOrEqualTo(3);
+      try (JavaProcess worker =
+          programs.workerProcess(
+              database,
+              "--mode=" + mode,
+              "--handler=recorder",
+              "--handlers-path=" + handler,
+              "--dedup-key=message-id",
+              "--max-attempts=1")) {
+        await()
+            .atMost(TIMEOUT)
+            .until(() ->
+                !worker.isAlive()
+                    || (!applied(database).isEmpty() && errors(database).size() == 2));
+      }
+    }
+
+    assertThat(applied(database)).containsExactly("small");
+    assertThat(errors(database))
+        .satisfiesExactly(
+            error -> assertThat(error).contains("larger than --max-body-mib"),
+            error -> assertThat(error).contains("raise the heap"));
+  }
+
+  private static List<String> errors(LedgerDatabase database) {
+    return database.query("select last_error from held_message order by message_group");
+  }
+
   private static List<String> applied(LedgerDatabase database) {
     return database.query("select id from done order by number");
   }

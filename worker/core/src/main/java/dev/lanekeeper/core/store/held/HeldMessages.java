@@ -1,6 +1,7 @@
 package dev.lanekeeper.core.store.held;
 
 import dev.lanekeeper.api.DedupKey;
+import dev.lanekeeper.core.message.RawMessage;
 import dev.lanekeeper.core.store.Columns;
 import dev.lanekeeper.core.store.GroupKey;
 import dev.lanekeeper.core.store.IncomingMessage;
@@ -133,6 +134,11 @@ public final class HeldMessages {
              fingerprint = :fingerprint
       """
           + AT_POSITION;
+
+  private static final String SET_PROPERTIES =
+      "update held_message set properties = :properties\n"
+          + AT_POSITION
+          + "   and fingerprint = :fingerprint";
 
   private static final String CHANGE =
       """
@@ -331,5 +337,23 @@ public final class HeldMessages {
         .bind("body", body)
         .bind("fingerprint", fingerprint)
         .execute();
+  }
+
+  /**
+   * Changes the {@link RawMessage#mark} of a row, unless its body was replaced since it was read.
+   */
+  public void mark(Handle handle, GroupKey key, HeldRow row, String mark) {
+    RawMessage raw = row.message().raw();
+    at(handle.createUpdate(SET_PROPERTIES), key, row.position())
+        .bind("properties", Columns.properties(raw.withBody(raw.body(), Optional.of(mark))))
+        .bind("fingerprint", row.message().fingerprint())
+        .execute();
+  }
+
+  /** Returns the held message or dead letter at a position. */
+  public Optional<HeldRow> read(Handle handle, GroupKey key, long position) {
+    return at(handle.createQuery("select * from held_message\n" + AT_POSITION), key, position)
+        .map((row, _) -> HeldRow.read(row))
+        .findOne();
   }
 }

@@ -2,6 +2,7 @@ package dev.lanekeeper.core.store.held;
 
 import dev.lanekeeper.api.DedupKey;
 import dev.lanekeeper.api.internal.JsonTrees;
+import dev.lanekeeper.common.broker.CompressedBodies;
 import dev.lanekeeper.core.message.MessageFormat;
 import dev.lanekeeper.core.message.RawMessage;
 import dev.lanekeeper.core.message.StoredKeys;
@@ -40,7 +41,7 @@ public record HeldRow(
   }
 
   static HeldMessage message(ResultSet row) throws SQLException {
-    RawMessage raw = raw(row).fromQueue(row.getString("queue_name"));
+    RawMessage raw = decompressIfRestored(raw(row)).fromQueue(row.getString("queue_name"));
     return new HeldMessage(
         Reason.ofLabel(row.getString("why")),
         keys(row, raw),
@@ -83,5 +84,12 @@ public record HeldRow(
         row.getString("message_id"),
         row.getInt("delivery_attempt"),
         bornAt);
+  }
+
+  /** A restored body stays compressed in its row, because it may not fit into a statement. */
+  private static RawMessage decompressIfRestored(RawMessage raw) {
+    return raw.mark().equals(Optional.of(CompressedBodies.RESTORED))
+        ? raw.withBody(CompressedBodies.contentOf(raw.body()), Optional.empty())
+        : raw;
   }
 }

@@ -41,7 +41,7 @@ public record SimulatedTransport(
 
   @Override
   public Receiver receiver(ReceiverFactory receivers) {
-    ReceiveBudget budget = new ReceiveBudget(maxBytes);
+    ReceiveBudget budget = new ReceiveBudget(maxBytes, Long.MAX_VALUE);
     return mode == Mode.PUSH ? receivers.push(push, budget) : receivers.simple(simple, budget);
   }
 }
