@@ -140,7 +140,6 @@ public final class PullDispatcher {
     }
     events.received(messages.size());
     RawMessage first = messages.getFirst();
-    warnOfQueueGroups(first);
     guard.delivered(first.queueOffset().orElseThrow(), first.bornAt());
     List<Envelope> deliveries = envelopes(messages, queue::isLocked, queue.past());
     Submission submission = lanes.submit(deliveries);
@@ -178,7 +177,6 @@ public final class PullDispatcher {
   public int dispatchRetries(List<RawMessage> messages, BooleanSupplier hasLease)
       throws InterruptedException {
     events.received(messages.size());
-    warnOfQueueGroups(messages.getFirst());
     List<Envelope> deliveries = envelopes(messages, hasLease, CrashDetection.Past.MAY_BE_ATTEMPTED);
     Submission submission = lanes.submit(deliveries);
     while (!submission.hasEnded()) {
@@ -193,9 +191,12 @@ public final class PullDispatcher {
   private List<Envelope> envelopes(
       List<RawMessage> messages, BooleanSupplier hasLease, CrashDetection.Past past) {
     Instant now = traces.now();
-    return messages.stream()
-        .map(raw -> lanes.envelope(raw, hasLease, past).traced(traces.received(raw, now)))
-        .toList();
+    List<Envelope> envelopes =
+        messages.stream()
+            .map(raw -> lanes.envelope(raw, hasLease, past).traced(traces.received(raw, now)))
+            .toList();
+    warnOfQueueGroups(envelopes.getFirst().raw());
+    return envelopes;
   }
 
   /** Records that a concurrent listener has consumed with this consumer group. */
@@ -206,7 +207,7 @@ public final class PullDispatcher {
   private void warnOfQueueGroups(RawMessage message) {
     if (followsConcurrentListener
         && !hasWarnedOfQueueGroups.get()
-        && history.decoder().grouped(message).isGroupedByQueue()
+        && message.isGroupedByQueue()
         && !hasWarnedOfQueueGroups.getAndSet(true)) {
       log.warn(
           "consumer group {} had a concurrent listener, but now each queue is one group, so a failing message blocks its queue."

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -45,16 +46,9 @@ class LargeBodiesIT {
   void largeBodiesAfterSmallOnesAreAppliedInOrder(
       String mode, TestBroker broker, @TempDir Path folder) throws Exception {
     String name = "large-bodies-" + mode;
-    broker.createTopic(name, 1);
-    broker.createGroup(name, true);
-    LedgerDatabase database = new LedgerDatabase(DatabaseProduct.POSTGRESQL, folder);
-    database.execute("create table done (number serial, id text)");
-    Path handler =
-        new HandlerJar(folder)
-            .handler("recorder", List.of(WireSender.TYPE), HANDLER)
-            .build("recorder.jar");
+    LedgerDatabase database = newDatabase(folder);
     List<String> sent = new ArrayList<>();
-    try (WireSender sender = new WireSender(broker, name)) {
+    try (WireSender sender = newTopic(broker, name)) {
       for (int n = 0; n < SMALL_MESSAGES + LARGE_MESSAGES; n++) {
         sent.add("m" + n);
         sender.sendLarge("A", "m" + n, n < SMALL_MESSAGES ? 10 : MessageLimits.MAX_BODY_BYTES);
@@ -62,15 +56,12 @@ class LargeBodiesIT {
     }
 
     try (JavaProcess worker =
-        new Programs(folder, broker, name, name)
-            .with(Map.of("_JAVA_OPTIONS", "-Xmx128m -XX:+ExitOnOutOfMemoryError"))
-            .workerProcess(
-                database,
-                "--mode=" + mode,
-                "--handler=recorder",
-                "--handlers-path=" + handler,
-                "--dedup-key=message-id",
-                "--inbox-body=hash")) {
+        start(
+            new Programs(folder, broker, name, name),
+            database,
+            mode,
+            newHandler(folder),
+            "--inbox-body=hash")) {
       await()
           .atMost(TIMEOUT)
           .until(() -> !worker.isAlive() || applied(database).size() >= sent.size());
@@ -79,53 +70,89 @@ class LargeBodiesIT {
     }
   }
 
-  /** Parsing the second body needs over 200 MB, although it is within the limit. */
   @ParameterizedTest
   @MethodSource("dev.lanekeeper.testing.TestOptions#modes")
-  void bodiesThatExceedTheLimitOrTheHeapParkOnlyTheirGroups(
-      String mode, TestBroker broker, @TempDir Path folder) throws Exception {
-    String name = "huge-bodies-" + mode;
-    broker.createTopic(name, 1);
-    broker.createGroup(name, true);
-    LedgerDatabase database = new LedgerDatabase(DatabaseProduct.POSTGRESQL, folder);
-    database.execute("create table done (number serial, id text)");
-    Path handler =
-        new HandlerJar(folder)
-            .handler("recorder", List.of(WireSender.TYPE), HANDLER)
-            .build("recorder.jar");
-    try (WireSender sender = new WireSender(broker, name)) {
-      sender.sendLarge("A", "above-limit", 300_000_000);
-      sender.sendRepeated("B", "above-heap", "[", "{},", 3_000_000);
-      sender.send("C", "small");
+  void bodyAboveTheLimitParksOnlyItsGroup(String mode, TestBroker broker, @TempDir Path folder)
+      throws Exception {
+    String name = "above-limit-" + mode;
+    try (WireSender sender = newTopic(broker, name)) {
+      sender.sendLarge("A", "huge", 300_000_000);
+      sender.send("B", "small");
     }
-    Programs programs =
-        new Programs(folder, broker, name, name)
-            .with(Map.of("_JAVA_OPTIONS", "-Xmx128m -XX:+ExitOnOutOfMemoryError"));
 
-    int starts = 0;
-    while (applied(database).isEmpty()) {
-      assertThat(++starts).isLessThanOrEqualTo(3);
+    assertParksOneMessage(name, mode, broker, folder, 1, "larger than --max-body-mib");
+  }
+
+  /** Parsing this body of 9 MB needs over 200 MB. The first crash uses no attempt. */
+  @Tag("long")
+  @ParameterizedTest
+  @MethodSource("dev.lanekeeper.testing.TestOptions#modes")
+  void bodyThatExhaustsTheHeapUsesItsAttempts(String mode, TestBroker broker, @TempDir Path folder)
+      throws Exception {
+    String name = "above-heap-" + mode;
+    try (WireSender sender = newTopic(broker, name)) {
+      sender.sendRepeated("A", "huge", "[", "{},", 3_000_000);
+      sender.send("B", "small");
+    }
+
+    assertParksOneMessage(name, mode, broker, folder, 3, "raise the heap");
+  }
+
+  private static void assertParksOneMessage(
+      String name, String mode, TestBroker broker, Path folder, int starts, String reason)
+      throws Exception {
+    LedgerDatabase database = newDatabase(folder);
+    Path handler = newHandler(folder);
+    for (int start = 1; start <= starts; start++) {
       try (JavaProcess worker =
-          programs.workerProcess(
+          start(
+              new Programs(folder, broker, name, name),
               database,
-              "--mode=" + mode,
-              "--handler=recorder",
-              "--handlers-path=" + handler,
-              "--dedup-key=message-id",
+              mode,
+              handler,
               "--max-attempts=1")) {
         await()
             .atMost(TIMEOUT)
             .until(() ->
-                !worker.isAlive()
-                    || (!applied(database).isEmpty() && errors(database).size() == 2));
+                !worker.isAlive() || (!applied(database).isEmpty() && !errors(database).isEmpty()));
+        assertThat(worker.isAlive()).as(worker.stderr()).isEqualTo(start == starts);
       }
     }
 
     assertThat(applied(database)).containsExactly("small");
-    assertThat(errors(database))
-        .satisfiesExactly(
-            error -> assertThat(error).contains("larger than --max-body-mib"),
-            error -> assertThat(error).contains("raise the heap"));
+    assertThat(errors(database)).singleElement().asString().contains(reason);
+  }
+
+  private static WireSender newTopic(TestBroker broker, String name) throws Exception {
+    broker.createTopic(name, 1);
+    broker.createGroup(name, true);
+    return new WireSender(broker, name);
+  }
+
+  private static LedgerDatabase newDatabase(Path folder) throws Exception {
+    LedgerDatabase database = new LedgerDatabase(DatabaseProduct.POSTGRESQL, folder);
+    database.execute("create table done (number serial, id text)");
+    return database;
+  }
+
+  private static Path newHandler(Path folder) throws Exception {
+    return new HandlerJar(folder)
+        .handler("recorder", List.of(WireSender.TYPE), HANDLER)
+        .build("recorder.jar");
+  }
+
+  private static JavaProcess start(
+      Programs programs, LedgerDatabase database, String mode, Path handler, String option)
+      throws Exception {
+    return programs
+        .with(Map.of("_JAVA_OPTIONS", "-Xmx128m -XX:+ExitOnOutOfMemoryError"))
+        .workerProcess(
+            database,
+            "--mode=" + mode,
+            "--handler=recorder",
+            "--handlers-path=" + handler,
+            "--dedup-key=message-id",
+            option);
   }
 
   private static List<String> errors(LedgerDatabase database) {
