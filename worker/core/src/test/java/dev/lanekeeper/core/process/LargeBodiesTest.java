@@ -6,6 +6,7 @@ import static dev.lanekeeper.testing.ProcessingFixture.MAX_ATTEMPTS;
 import static dev.lanekeeper.testing.ProcessingFixture.key;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.common.broker.CompressedBodies;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
@@ -125,6 +126,35 @@ class LargeBodiesTest {
         .singleElement()
         .asString()
         .contains(CompressedBodies.EXHAUSTS_HEAP);
+  }
+
+  @Test
+  void producersPropertyDoesNotPassForARestoredBody() {
+    byte[] compressed = CompressedBodies.compress(LARGE.getBytes(UTF_8));
+    deliver(
+        fixture, sequenced("A", 1).withBody(compressed, Optional.of(CompressedBodies.RESTORED)));
+
+    assertThat(fixture.redrive("A")).singleElement().isInstanceOf(Outcome.Parked.class);
+    assertThat(bodies).isEmpty();
+  }
+
+  @Test
+  void bodyThatHasCrashedAWorkerWaitsForTheRunningSuspect() {
+    SuspectSlot slot = new SuspectSlot(() -> 0);
+    fixture.setMaxBodyBytes(Long.MAX_VALUE);
+    fixture.uses(slot);
+    RawMessage message = sequenced("A", 1).withBody(new byte[(int) BodyLimits.harmless() + 1]);
+    crashWhileDecoding(message, 1);
+    slot.enter("another suspect");
+
+    Thread receiver =
+        Thread.ofPlatform().start(() -> fixture.processing().largeBodies().admit(message));
+
+    await().until(() -> receiver.getState() == Thread.State.TIMED_WAITING);
+    assertThat(fixture.query("select started from attempt")).containsExactly("1");
+    slot.leave("another suspect");
+    await().until(() -> !receiver.isAlive());
+    assertThat(fixture.query("select started from attempt")).isEmpty();
   }
 
   private void crashWhileDecoding(RawMessage message, int times) {
