@@ -118,7 +118,7 @@ public final class TestDatabases {
     return settings(url, 8);
   }
 
-  static DatabaseSettings settings(String url, int connections) {
+  public static DatabaseSettings settings(String url, int connections) {
     return settings(url, connections, Duration.ofSeconds(5));
   }
 

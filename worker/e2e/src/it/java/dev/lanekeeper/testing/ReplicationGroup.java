@@ -20,6 +20,8 @@ public final class ReplicationGroup implements DatabaseCluster {
   private static final String ACCEPTS_WRITES =
       "select not @@global.read_only and count(*) > 0 from orders.worker";
 
+  private static final String RIGHT = "select on performance_schema.replication_group_members";
+
   private final ThreeNodes nodes = new ThreeNodes();
   private final List<MySqlServer> servers = new ArrayList<>();
   private final String url;
@@ -38,6 +40,7 @@ public final class ReplicationGroup implements DatabaseCluster {
     }
     nodes.awaitTrue(0, ARE_ALL_ONLINE);
     nodes.createDatabase();
+    nodes.execute(0, "grant " + RIGHT + " to lanekeeper@'127.0.0.1'");
   }
 
   private MySqlServer start(int node) throws IOException, InterruptedException {
@@ -68,6 +71,30 @@ public final class ReplicationGroup implements DatabaseCluster {
   /** Lets every node accept writes. */
   public void switchToSeveralPrimaries() {
     nodes.execute(0, "select group_replication_switch_to_multi_primary_mode()");
+  }
+
+  /** Lets the first node leave the group, and waits until the second accepts writes. */
+  public void stopReplicationOnFirstNode() {
+    nodes.execute(0, "stop group_replication");
+    nodes.awaitTrue(1, "select not @@global.read_only");
+  }
+
+  /** Gives the first node, which has left the group, the state that it has after a restart. */
+  public void makeFirstNodeWritable() {
+    nodes.execute(0, "set global read_only = off");
+  }
+
+  public void killThirdNode() {
+    servers.get(2).close();
+  }
+
+  /** Keeps the workers' user from reading the members of the group. */
+  public void revokeRight() {
+    nodes.execute(0, "revoke " + RIGHT + " from lanekeeper@'127.0.0.1'");
+  }
+
+  public void executeOnFirstNode(String statement) {
+    nodes.execute(0, statement);
   }
 
   @Override

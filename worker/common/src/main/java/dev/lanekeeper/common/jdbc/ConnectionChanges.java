@@ -85,7 +85,7 @@ public final class ConnectionChanges implements AutoCloseable {
             SqlFailures.firstLine(failure.getMessage()));
       }
       try {
-        connection.abort(Runnable::run);
+        Wrappers.discard(connection);
         // This call is meant to fail on the aborted connection. The pool sees the exception, and
         // evicts the connection.
         connection.rollback();

@@ -41,6 +41,19 @@ public final class Wrappers {
     return physical.isPresent() ? (Connection) physical.get() : connection.unwrap(Connection.class);
   }
 
+  /**
+   * Ends the driver's connection, even during a statement. It is closed too, because H2 ignores an
+   * abort, and MariaDB's driver would reconnect through a failover URL. May block.
+   */
+  public static void discard(Connection connection) throws SQLException {
+    // Druid unwraps even a connection that is back in the pool, where others may be using it.
+    if (!connection.isClosed()) {
+      try (Connection physical = physical(connection)) {
+        physical.abort(Runnable::run);
+      }
+    }
+  }
+
   /** Returns the wrapped object that has one of the given types. */
   static Optional<Object> unwrap(Wrapper wrapper, List<Class<?>> types) throws SQLException {
     for (Class<?> type : types) {

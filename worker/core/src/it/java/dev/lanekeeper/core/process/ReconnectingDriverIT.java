@@ -3,12 +3,12 @@ package dev.lanekeeper.core.process;
 import static dev.lanekeeper.testing.Messages.unsequenced;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.common.jdbc.Wrappers;
 import dev.lanekeeper.core.process.failure.FailureClassifier;
 import dev.lanekeeper.core.process.failure.LostConnectionException;
-import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.testing.ApplicationPool;
 import dev.lanekeeper.testing.FaultProxy;
 import dev.lanekeeper.testing.ProcessingFixture;
@@ -17,6 +17,7 @@ import dev.lanekeeper.testing.TestDelivery;
 import java.net.URI;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** With a failover URL, MariaDB's driver replaces a lost session by itself. */
+/** With a failover URL, MariaDB's driver replaces a lost session of an application's pool. */
 class ReconnectingDriverIT {
 
   private static final String SESSION =
@@ -94,35 +95,15 @@ class ReconnectingDriverIT {
     }
   }
 
-  /**
-   * The driver repeats the pool's test of an idle connection on a new session, without an error.
-   */
+  /** After an abort alone, the driver would open a new session for the next statement. */
   @Test
-  void idleConnectionThatHasFailedOverIsReplaced() throws SQLException {
-    try (ProcessingFixture fixture = fixture("sequential")) {
-      Database database = fixture.database();
-      try (Connection idle = database.pooledConnection()) {
-        first.set(FaultProxy.Fault.REFUSING);
+  void abortedConnectionStaysClosed() throws SQLException {
+    try (Connection connection = DriverManager.getConnection(url("sequential"))) {
+      Wrappers.discard(connection);
 
-        assertThat(idle.isValid(5)).isFalse();
-      }
-      await()
-          .ignoreExceptions()
-          .untilAsserted(() ->
-              assertThat(database.jdbi().withHandle(ReconnectingDriverIT::session))
-                  .isEqualTo("+08:00 7"));
-    }
-  }
-
-  @Test
-  void readingFromTheReplicaIsNoFailover() throws SQLException {
-    try (ProcessingFixture fixture = fixture("replication");
-        Handle handle = fixture.database().jdbi().open()) {
-      handle.getConnection().setReadOnly(true);
-      assertThat(session(handle)).isNotEmpty();
-
-      handle.getConnection().setReadOnly(false);
-      assertThat(session(handle)).isEqualTo("+08:00 7");
+      assertThat(connection.isClosed()).isTrue();
+      assertThatThrownBy(() -> connection.createStatement().execute("select 1"))
+          .isInstanceOf(SQLException.class);
     }
   }
 
@@ -150,13 +131,15 @@ class ReconnectingDriverIT {
     }
   }
 
+  private String url(String mode) {
+    return "jdbc:mariadb:%s://%s,%s%s"
+        .formatted(mode, first.endpoints(), second.endpoints(), databaseAndLogin);
+  }
+
   private ProcessingFixture fixture(String mode) {
-    String url =
-        "jdbc:mariadb:%s://%s,%s%s"
-            .formatted(mode, first.endpoints(), second.endpoints(), databaseAndLogin);
     return new ProcessingFixture(
         DatabaseProduct.MARIADB,
-        TestDatabases.withOptions(url, "--session-time-zone=+08:00", "--lock-timeout=7s"));
+        TestDatabases.withOptions(url(mode), "--session-time-zone=+08:00", "--lock-timeout=7s"));
   }
 
   private static String session(Handle handle) {

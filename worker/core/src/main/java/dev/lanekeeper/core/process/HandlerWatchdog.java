@@ -1,9 +1,11 @@
 package dev.lanekeeper.core.process;
 
+import dev.lanekeeper.common.broker.BoundedClose;
 import dev.lanekeeper.common.output.DurationText;
 import dev.lanekeeper.core.config.StoredAdvice;
 import dev.lanekeeper.core.message.RawMessage;
 import dev.lanekeeper.core.process.transaction.MessageTransaction;
+import dev.lanekeeper.core.schedule.Deadline;
 import dev.lanekeeper.core.store.GroupKey;
 import dev.lanekeeper.core.store.group.MessageGroups;
 import java.time.Duration;
@@ -30,6 +32,9 @@ public final class HandlerWatchdog {
   private static final int MAX_STUCK_THREADS = 16;
 
   private static final int PROBE_TIMEOUT_SECONDS = 1;
+
+  /** How long one check waits for all the attempts that it ends. */
+  private static final Duration ABORT_TIMEOUT = Duration.ofSeconds(1);
 
   /**
    * The number of checks after which a handler in one statement is reported. The lock timeout does
@@ -124,12 +129,13 @@ public final class HandlerWatchdog {
 
   /** Checks all running handlers. May wait for the database. */
   public void check(Limits limits) {
+    Deadline aborts = Deadline.after(ABORT_TIMEOUT, scope.nanoTime());
     running.stream()
-        .filter(handler -> !handler.hasTimedOut())
-        .forEach(handler -> check(handler, limits));
+        .filter(handler -> !handler.isOverdue())
+        .forEach(handler -> check(handler, limits, aborts));
   }
 
-  private void check(RunningHandler handler, Limits limits) {
+  private void check(RunningHandler handler, Limits limits, Deadline aborts) {
     long now = scope.nanoTime().getAsLong();
     if (handler.isInTransaction()
         && handler.age(now).toSeconds() >= 1
@@ -143,17 +149,21 @@ public final class HandlerWatchdog {
     }
     if (handler.exceeds(limits.timeout(), now)) {
       timeOut(
-          handler, StoredAdvice.HANDLER_TIMEOUT + " (" + DurationText.of(limits.timeout()) + ")");
+          handler,
+          StoredAdvice.HANDLER_TIMEOUT + " (" + DurationText.of(limits.timeout()) + ")",
+          aborts);
     } else if (handler.isInTransaction()
         && handler.isHanging()
         && isUnlocked(handler.incoming().key())) {
-      timeOut(handler, StoredAdvice.TRANSACTION_ENDED.toString());
+      timeOut(handler, StoredAdvice.TRANSACTION_ENDED.toString(), aborts);
     }
   }
 
-  private void timeOut(RunningHandler handler, String reason) {
+  /** Uses another thread, because a driver's {@code abort} can wait for a frozen server. */
+  private void timeOut(RunningHandler handler, String reason, Deadline deadline) {
     report(handler);
-    handler.timeOut(reason);
+    handler.markOverdue();
+    BoundedClose.close(() -> handler.timeOut(reason), deadline.remaining());
   }
 
   private void report(RunningHandler handler) {

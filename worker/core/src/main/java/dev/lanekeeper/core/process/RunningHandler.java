@@ -27,6 +27,7 @@ final class RunningHandler {
   private boolean hasOwnFailure;
   private boolean finished;
   private volatile boolean reported;
+  private volatile boolean isOverdue;
   private boolean abandoned;
   private volatile @Nullable HandlerTimeoutException timeout;
 
@@ -91,7 +92,19 @@ final class RunningHandler {
     return timeout != null;
   }
 
-  /** Fails the attempt, unless the call has finished. */
+  /** Notes that {@link #timeOut} is about to run, so that the call needs no further check. */
+  void markOverdue() {
+    isOverdue = true;
+  }
+
+  boolean isOverdue() {
+    return isOverdue;
+  }
+
+  /**
+   * Fails the attempt, unless the call has finished. Holds the monitor until the transaction is
+   * aborted, so that the handler's thread cannot pass its connection on.
+   */
   @SuppressWarnings("Interruption") // Synchronized, so the thread is still in this call.
   synchronized void timeOut(String reason) {
     if (finished) {

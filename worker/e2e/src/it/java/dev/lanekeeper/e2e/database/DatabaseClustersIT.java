@@ -1,6 +1,7 @@
 package dev.lanekeeper.e2e.database;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.core.telemetry.LogEvent;
@@ -19,6 +20,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.UUID;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -86,19 +89,57 @@ class DatabaseClustersIT {
   }
 
   @Test
-  void groupWithSeveralPrimariesGetsTheRuleAndABalancingUrlAWarning() throws Exception {
+  void primaryThatLeavesItsGroupUsesNoAttempt() throws Exception {
     try (ReplicationGroup group = new ReplicationGroup(0, 1, 2)) {
-      group.switchToSeveralPrimaries();
-      doctor(group.url()).assertFinding("note", CHECK, "several primaries", RULE);
-
-      LedgerDatabase balanced =
-          new LedgerDatabase(group.url().replace("sequential", "loadbalance"));
-      new LedgerDatabase(group.url()).migrate();
-      try (PlainStream stream = new PlainStream(folder, broker, name, 1, balanced);
-          RunningProgram worker = stream.worker()) {
+      LedgerDatabase database = new LedgerDatabase(group.url());
+      database.migrate();
+      try (PlainStream stream = new PlainStream(folder, broker, name, 8, database);
+          RunningProgram worker = stream.worker("--max-attempts=1")) {
         worker.awaitEvent(TIMEOUT, LogEvent.RECEIVING);
-        assertThat(worker.stderr()).contains("the URL spreads connections");
+        for (int i = 0; i < 50 * GROUPS; i++) {
+          stream.send("group-" + i % GROUPS, "sleep 200");
+        }
+
+        group.stopReplicationOnFirstNode();
+
+        stream.awaitApplied();
+        assertThat(database.query("select last_error from held_message")).isEmpty();
       }
+    }
+  }
+
+  @Test
+  void loginsNeedAnOnlinePrimaryThatSeesAMajority() throws Exception {
+    try (ReplicationGroup group = new ReplicationGroup(0, 1, 2)) {
+      LedgerDatabase database = new LedgerDatabase(group.url());
+      assertThat(database.query("select @@server_id")).containsExactly("1");
+
+      group.stopReplicationOnFirstNode();
+      group.makeFirstNodeWritable();
+      assertThat(database.query("select @@server_id")).containsExactly("2");
+
+      group.killThirdNode();
+      await()
+          .atMost(TIMEOUT)
+          .untilAsserted(() ->
+              assertThatThrownBy(() -> database.query("select @@server_id"))
+                  .hasMessageContaining("majority"));
+    }
+  }
+
+  @Test
+  void doctorNamesTheMissingGrantAndTheRuleForSeveralPrimaries() throws Exception {
+    try (ReplicationGroup group = new ReplicationGroup(0, 1, 2)) {
+      group.revokeRight();
+      DoctorReport refused = doctor(group.url());
+      Matcher grant = Pattern.compile("grant select on [^\";]+").matcher(refused.text());
+      assertThat(grant.find()).as(refused.text()).isTrue();
+      assertThat(refused.exitCode()).isEqualTo(78);
+
+      group.executeOnFirstNode(grant.group());
+      group.switchToSeveralPrimaries();
+
+      doctor(group.url()).assertFinding("note", CHECK, "several primaries", RULE);
     }
   }
 

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -34,8 +35,13 @@ final class MariaDbConnector implements Connector {
 
   private static final int UNKNOWN_DATABASE = 1049;
   private static final int UNKNOWN_TIME_ZONE = 1298;
-  private static final int OPTION_PREVENTS_STATEMENT = 1290;
-  private static final int READ_ONLY_MODE = 1836;
+
+  /**
+   * ER_OPTION_PREVENTS_STATEMENT, ER_READ_ONLY_MODE and ER_RUN_HOOK_ERROR. A primary that is
+   * demoted or leaves its group keeps its connections open, and only new ones can reach its
+   * successor.
+   */
+  private static final Set<Integer> FORMER_PRIMARY_CODES = Set.of(1290, 1836, 3100);
 
   /**
    * The interval at which the pool pings idle connections. On MySQL, the idle-in-transaction
@@ -62,13 +68,8 @@ final class MariaDbConnector implements Connector {
     pool.setJdbcUrl(settings.url());
     pool.setDataSource(new MariaDbDataSource(settings));
     pool.setKeepaliveTime(KEEP_ALIVE.toMillis());
-    // A primary that is demoted to a read-only replica keeps its connections open. Evict a
-    // connection after a read-only error, so that its replacement can reach the new primary.
     pool.setExceptionOverride(
-        new ConnectionEviction(failure ->
-            SqlFailures.hasDriverReconnected(failure)
-                || failure.getErrorCode() == OPTION_PREVENTS_STATEMENT
-                || failure.getErrorCode() == READ_ONLY_MODE));
+        new ConnectionEviction(failure -> FORMER_PRIMARY_CODES.contains(failure.getErrorCode())));
   }
 
   /** Rejects old servers, which do not support {@code skip locked}. */
@@ -106,6 +107,16 @@ final class MariaDbConnector implements Connector {
               settings,
               refusal,
               "load the server's time zone tables, with mysql_tzinfo_to_sql or mariadb-tzinfo-to-sql"));
+    }
+    if (refusal.getErrorCode() == GroupMember.ACCESS_DENIED) {
+      return Optional.of(
+          new ProgramException(
+              ErrorCategory.CONFIGURATION,
+              "the database "
+                  + settings
+                  + " cannot be used: "
+                  + SqlFailures.firstLine(refusal.getMessage()),
+              refusal));
     }
     for (Map.Entry<MySqlDriver, String> error : MISSING_PUBLIC_KEY.entrySet()) {
       if (Causes.of(refusal).stream()

@@ -9,6 +9,7 @@ import java.sql.Driver;
 import java.sql.SQLException;
 import java.util.Properties;
 import java.util.ServiceLoader;
+import org.mariadb.jdbc.Configuration;
 
 /**
  * Creates connections to MariaDB and MySQL. Thread-safe.
@@ -19,7 +20,7 @@ import java.util.ServiceLoader;
 final class MariaDbDataSource extends SettingsDataSource {
   private static final String MYSQL = "jdbc:mysql:";
 
-  private final GroupPrimary primary = new GroupPrimary();
+  private final MariaDbHosts hosts = new MariaDbHosts();
 
   MariaDbDataSource(DatabaseSettings settings) {
     super(DatabaseProduct.MARIADB, settings);
@@ -54,10 +55,8 @@ final class MariaDbDataSource extends SettingsDataSource {
     // Unlike sslMode, this property cannot override any spelling of the URL's options.
     Properties properties = properties();
     properties.setProperty("useSsl", "false");
-    org.mariadb.jdbc.Connection first =
-        new org.mariadb.jdbc.Driver()
-            .connect(url.replaceFirst("^" + MYSQL, "jdbc:mariadb:"), properties);
-    return SingleSession.wrap(primary.follow(first));
+    return hosts.connect(
+        Configuration.parse(url.replaceFirst("^" + MYSQL, "jdbc:mariadb:"), properties));
   }
 
   /** Returns the driver properties. Parameters in the URL override them. */

@@ -30,6 +30,7 @@ class MariaDbDialectIT {
     "1213, CONTENTION",
     "3101, CONTENTION",
     "1927, TIMEOUT",
+    "3100, TIMEOUT",
     "1969, TIMEOUT",
     "1053, UNAVAILABLE",
     "1290, UNAVAILABLE"

@@ -114,9 +114,8 @@ public final class MessageTransaction {
    * in the pool. Another thread may call this while a handler hangs.
    */
   public void abort() {
-    try (handle;
-        Connection physical = ownPhysicalConnection()) {
-      physical.abort(Runnable::run);
+    try (handle) {
+      Wrappers.discard(connection);
     } catch (SQLException | RuntimeException failure) {
       log.debug("an aborted connection did not close cleanly", failure);
     }
@@ -290,7 +289,7 @@ public final class MessageTransaction {
   /** Closes the driver's connection. The next call then fails, so the pool replaces it. */
   private void discardConnection() {
     try {
-      ownPhysicalConnection().abort(Runnable::run);
+      Wrappers.discard(connection);
     } catch (SQLException | RuntimeException failure) {
       log.debug("a discarded connection did not close cleanly", failure);
     }
