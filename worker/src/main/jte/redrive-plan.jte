@@ -15,7 +15,10 @@
 @template.layout(layout = layout, content = @`
   <p class="path"><a href="groups">Groups</a> / Redrive</p>
   <h1>Redrive ${groups}</h1>
-  <p class="lead">${CountText.of(plan.messages(), "held message")} will be processed in order. A group stops at its first failure and stays parked. Groups that are not in this list are not touched, and a group that changes before its turn is left alone.</p>
+  <p class="lead">${CountText.of(plan.messages(), "held message")} will be processed in order. A group stops at its first failure and stays parked. This redrive takes only the groups in this list, and leaves one alone if it changes before its turn.</p>
+  @for(String note : plan.others().notes())
+    <p class="elsewhere" role="note">${note}</p>
+  @endfor
   @for(BulkSelection.Risk risk : BulkSelection.Risk.values())
     !{List<BlockedGroup> leftOut = plan.selection().leftOutFor(risk);}
     @if(!leftOut.isEmpty())

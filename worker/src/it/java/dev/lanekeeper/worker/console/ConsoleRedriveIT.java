@@ -69,8 +69,13 @@ class ConsoleRedriveIT {
 
   @Test
   void groupsOfOneFailureAreRedrivenAfterACanary() {
+    fixture.handlerFails();
+    fixture.processWithRetries(sequenced("other", 1));
+    fixture.execute("update held_message set recoveries = 0 where message_group = 'other'");
     page.navigate(console.url() + "failures");
-    button("Redrive").click();
+    button("Redrive").first().click();
+    assertThat(page.locator("[role=note]")).containsText("1 other group");
+    PageChecks.screenshot(page, "plan-with-others");
     assertThat(page.locator("h1")).hasText("Redrive 50 groups");
     assertThat(page.locator("main")).containsText("order * has no currency");
     park("order-200");
@@ -86,7 +91,7 @@ class ConsoleRedriveIT {
     assertThat(page.locator("h1")).hasText("49 of 50 groups move again");
     assertThat(page.locator("tbody tr")).hasCount(1);
     assertThat(page.locator("tbody tr")).containsText("order order-107 has no currency");
-    assertThat(parked()).containsExactly("order-107", "order-200");
+    assertThat(parked()).containsExactly("order-107", "order-200", "other");
     assertThat(fixture.query("select distinct author || ': ' || reason from operator_action"))
         .containsExactly("grace: the currency is known now");
     page.getByText("order-107", new Page.GetByTextOptions().setExact(true)).click();

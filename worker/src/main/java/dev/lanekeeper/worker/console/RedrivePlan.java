@@ -2,6 +2,7 @@ package dev.lanekeeper.worker.console;
 
 import dev.lanekeeper.core.store.blocked.BlockedGroup;
 import dev.lanekeeper.engine.internal.operate.BulkSelection;
+import dev.lanekeeper.engine.internal.operate.UnselectedGroups;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,10 +21,12 @@ public final class RedrivePlan {
   private final List<BlockedGroup> groups;
 
   private final BulkSelection selection;
+  private final UnselectedGroups others;
 
-  RedrivePlan(BulkSelection selection) {
+  RedrivePlan(BulkSelection selection, UnselectedGroups others) {
     this.groups = selection.groups();
     this.selection = selection;
+    this.others = others;
   }
 
   public String id() {
@@ -38,6 +41,10 @@ public final class RedrivePlan {
   /** Returns the selection, which also has the groups that are left out. */
   public BulkSelection selection() {
     return selection;
+  }
+
+  public UnselectedGroups others() {
+    return others;
   }
 
   public long messages() {

@@ -1,6 +1,7 @@
 package dev.lanekeeper.worker.console;
 
 import dev.lanekeeper.engine.internal.operate.BulkSelection;
+import dev.lanekeeper.engine.internal.operate.UnselectedGroups;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
@@ -29,8 +30,8 @@ final class RedrivePlans {
     lastStarted = Optional.of(plan.id());
   }
 
-  synchronized RedrivePlan add(BulkSelection selection) {
-    RedrivePlan plan = new RedrivePlan(selection);
+  synchronized RedrivePlan add(BulkSelection selection, UnselectedGroups others) {
+    RedrivePlan plan = new RedrivePlan(selection, others);
     newestFirst.addFirst(plan);
     while (newestFirst.size() > 1 && exceedsLimits()) {
       newestFirst.removeLast();

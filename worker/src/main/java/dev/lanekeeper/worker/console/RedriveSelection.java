@@ -5,18 +5,20 @@ import dev.lanekeeper.core.store.blocked.BlockedGroup;
 import dev.lanekeeper.engine.internal.operate.BlockedGroups;
 import dev.lanekeeper.engine.internal.operate.BulkSelection;
 import dev.lanekeeper.engine.internal.operate.NotPossibleException;
+import dev.lanekeeper.engine.internal.operate.UnselectedGroups;
 import dev.lanekeeper.engine.internal.operate.request.RequestItem;
 import dev.lanekeeper.engine.internal.operate.request.Requests;
 import io.javalin.http.BadRequestResponse;
 import java.util.List;
 import java.util.Optional;
+import org.jdbi.v3.core.Jdbi;
 
 /**
  * Creates redrive plans from the selections in forms. A plan is the list of parked groups that an
  * operator has selected for a redrive. Thread-safe.
  */
 record RedriveSelection(
-    String consumerGroup, BlockedGroups blocked, RedrivePlans plans, Requests requests) {
+    Jdbi jdbi, String consumerGroup, BlockedGroups blocked, RedrivePlans plans, Requests requests) {
 
   /**
    * Stores the selected groups as a plan, so that exactly these are redriven.
@@ -36,7 +38,9 @@ record RedriveSelection(
     if (selection.isEmpty()) {
       throw new NotPossibleException("None of these groups is parked any more.");
     }
-    return RedrivePage.url(plans.add(selection));
+    return RedrivePage.url(
+        plans.add(
+            selection, UnselectedGroups.read(jdbi, List.of(consumerGroup), selection.groups())));
   }
 
   private List<BlockedGroup> all(Form form) {

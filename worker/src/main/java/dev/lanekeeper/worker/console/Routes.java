@@ -44,7 +44,7 @@ final class Routes implements AutoCloseable {
     RedrivePlans plans = new RedrivePlans();
     RedrivePage page = new RedrivePage(pages, plans);
     pageHandlers.put("redrive", page::show);
-    background.ifPresent(requests -> addRedrives(plans, requests));
+    background.ifPresent(requests -> addRedrives(database.reading(), plans, requests));
   }
 
   private void addPages(
@@ -75,14 +75,15 @@ final class Routes implements AutoCloseable {
             part.forEach((route, change) -> formHandlers.put(route, changes.handler(change))));
   }
 
-  private void addRedrives(RedrivePlans plans, BackgroundRequests requests) {
+  private void addRedrives(Jdbi jdbi, RedrivePlans plans, BackgroundRequests requests) {
     RedriveChanges redrives = new RedriveChanges(pages, plans, requests);
     FormHandlers changes = new FormHandlers(pages);
 
     formHandlers.put(
         "select-redrive",
         changes.pageAction(
-            new RedriveSelection(pages.consumerGroup(), pages.blocked(), plans, pages.requests())
+            new RedriveSelection(
+                    jdbi, pages.consumerGroup(), pages.blocked(), plans, pages.requests())
                 ::execute));
     formHandlers.put("start-redrive", changes.pageAction(redrives::start));
     formHandlers.put("stop-redrive", changes.handler(redrives::stop));

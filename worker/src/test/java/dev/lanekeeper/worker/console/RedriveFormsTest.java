@@ -6,7 +6,9 @@ import static org.awaitility.Awaitility.await;
 import dev.lanekeeper.api.RejectedMessageException;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.testing.EachDatabase;
+import dev.lanekeeper.testing.InProcessCommands;
 import dev.lanekeeper.testing.Messages;
+import dev.lanekeeper.testing.ProcessingFixture;
 import dev.lanekeeper.worker.config.Login;
 import dev.lanekeeper.worker.config.Login.Grant;
 import java.time.Duration;
@@ -107,6 +109,36 @@ class RedriveFormsTest {
 
     awaitPage(all, "13 of 13 groups move again");
     assertThat(parked()).containsExactly("moved");
+  }
+
+  @Test
+  void planAndCommandCountTheOtherGroupsThatContinueByThemselves() throws Exception {
+    ProcessingFixture fixture = shop.fixture();
+    Map<String, String> one = Map.of("of", "selected", "group", "test/order-101");
+    assertThat(client.get(select(one))).doesNotContain("role=\"note\"");
+    fixture.execute(
+        "update held_message set recoveries = 0 where why = 'rejected' and message_group like 'order-10%'");
+    fixture.handlerFails();
+    fixture.processWithRetries(Messages.sequenced("exhausted", 1));
+
+    String command =
+        InProcessCommands.worker(
+                List.of(
+                    "groups",
+                    "redrive",
+                    "order-101",
+                    "--dry-run",
+                    "--db",
+                    fixture.url(),
+                    "--group",
+                    ProcessingFixture.CONSUMER_GROUP))
+            .stderr();
+
+    assertThat(List.of(client.get(select(one)), command))
+        .allSatisfy(text ->
+            assertThat(text)
+                .containsSubsequence("8 other groups", "--redrive-after", "1 other group "));
+    assertThat(client.get(select(Map.of("of", "all")))).doesNotContain("role=\"note\"");
   }
 
   @Test

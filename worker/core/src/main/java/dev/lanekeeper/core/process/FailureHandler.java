@@ -77,11 +77,11 @@ final class FailureHandler {
   }
 
   /** Counts a message whose result was committed, as evidence that the database works. */
-  void settled(Outcome.Settled outcome) {
+  void settled(Source source, Outcome.Settled outcome) {
     settled.increment();
     breaker.succeeded();
     if (outcome instanceof Outcome.Applied) {
-      run.applied();
+      run.applied(source);
     }
   }
 

@@ -57,6 +57,7 @@ public final class FailureRun {
   private volatile long receivedFailures;
   private volatile boolean isSuspect;
   private volatile boolean hasApplied;
+  private volatile boolean wasClearedByRedrive;
 
   FailureRun(Jdbi jdbi, OpenFailures openFailures) {
     this.jdbi = jdbi;
@@ -80,7 +81,8 @@ public final class FailureRun {
   }
 
   /** Ends the run. */
-  void applied() {
+  void applied(Source source) {
+    wasClearedByRedrive = source.getsOneAttempt() && (wasClearedByRedrive || isInDoubt());
     hasApplied = true;
     if (failures > 0) {
       end();
@@ -169,6 +171,11 @@ public final class FailureRun {
   /** Returns whether the worker is suspect, or has had nothing but failures since its start. */
   public boolean isInDoubt() {
     return isSuspect || (!hasApplied && failures > 0);
+  }
+
+  /** Returns whether the worker has applied only redriven messages since it was last in doubt. */
+  public boolean wasClearedByRedrive() {
+    return wasClearedByRedrive;
   }
 
   /** Returns whether the worker has ever applied a message. */

@@ -161,7 +161,7 @@ public record Processor(
     for (Attempt attempt : batch) {
       if (outcome.of(attempt.envelope()) instanceof Outcome.Settled settled) {
         scope.faults().passed(settledStep(attempt.envelope().source()));
-        failures.settled(settled);
+        failures.settled(attempt.envelope().source(), settled);
         scope.report(it -> it.settled(attempt.envelope().raw(), attempt.number(), settled));
         if (settled instanceof Outcome.Duplicate duplicate) {
           duplicate.result().ifPresent(result -> handler.repeated(attempt, result));

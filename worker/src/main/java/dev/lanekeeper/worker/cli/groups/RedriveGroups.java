@@ -9,6 +9,7 @@ import dev.lanekeeper.core.store.consumer.TopicConsumer;
 import dev.lanekeeper.core.store.group.GroupQueries;
 import dev.lanekeeper.engine.internal.operate.BlockedGroups;
 import dev.lanekeeper.engine.internal.operate.BulkSelection;
+import dev.lanekeeper.engine.internal.operate.UnselectedGroups;
 import dev.lanekeeper.engine.internal.operate.request.ItemResult;
 import dev.lanekeeper.engine.internal.operate.request.Request;
 import dev.lanekeeper.engine.internal.operate.request.RequestItem;
@@ -131,6 +132,12 @@ final class RedriveGroups extends RequestCommand {
             "left",
             "state",
             "error");
+    if (!groups.isEmpty()) {
+      UnselectedGroups.read(database.reading(), groupOptions.names(database.reading()), groups)
+          .notes()
+          .forEach(note -> err().println("note: " + note));
+      err().flush();
+    }
     if (dryRun || groups.isEmpty()) {
       groups.forEach(group -> addRow(table, group, ""));
       return print(table, selection, ExitCode.OK);

@@ -11,7 +11,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.mapper.Nested;
 import org.jdbi.v3.core.statement.Query;
 
 /**
@@ -61,17 +63,48 @@ public final class RedriveSchedule {
           + "))\n";
 
   private static final String ELIGIBLE = PARKED_HEADS + " and " + IS_TEMPORARY;
+
+  /**
+   * An SQL condition on a parked group ({@code known}) and its {@code item} in a {@code request}.
+   * It matches if an operator's redrive is open or was stopped, or has ended before it reached the
+   * group. Only an operator then redrives the group, for as long as it stays parked.
+   */
+  public static final String IS_LEFT_TO_OPERATOR =
+      """
+       request.kind = 'redrive' and request.created_at >= known.changed_at
+         and (request.state in ('new', 'started', 'stopped')
+              or (request.state <> 'withdrawn' and coalesce(item.status, 'stopped') = 'stopped'))
+      """;
+
+  private static final String ITEMS_OF_GROUP =
+      """
+      select 1
+        from request_item item
+        join operator_request request on request.id = item.request_id
+       where request.consumer_group = known.consumer_group
+         and item.topic = known.topic and item.message_group = known.name
+      """;
+
   private static final String NOT_REQUESTED =
-      """
-         and not exists (select 1
-                           from request_item item
-                           join operator_request request on request.id = item.request_id
-                          where request.consumer_group = known.consumer_group
-                            and item.topic = known.topic and item.message_group = known.name
-                            and item.status is null and
-      """
+      " and not exists ("
+          + ITEMS_OF_GROUP
+          + " and ((item.status is null and "
           + PendingWork.IS_OPEN_REQUEST
-          + ")\n";
+          + ") or ("
+          + IS_LEFT_TO_OPERATOR
+          + ")))\n";
+
+  private static final String HAS_OPERATORS_REQUEST =
+      " exists (" + ITEMS_OF_GROUP + " and " + IS_LEFT_TO_OPERATOR + ")\n";
+
+  private static final String ONE_LEFT_TO_OPERATOR =
+      """
+      select 1
+        from message_group known
+       where known.consumer_group = :consumer_group and known.topic = :topic
+         and known.name = :message_group and
+      """
+          + HAS_OPERATORS_REQUEST;
 
   /**
    * Groups that stay due, because their handler cannot reach a service, cannot starve the others.
@@ -90,23 +123,41 @@ public final class RedriveSchedule {
           + NOT_REQUESTED
           + LEAST_RECENTLY_TRIED;
 
-  private static final String RECOVERABLE =
-      SELECT
-          + PARKED_HEADS
-          + " and (known.reason = 'rejected' or "
+  private static final String MAY_RECOVER =
+      "(known.reason = 'rejected' or "
           + IS_TEMPORARY
           + ")\n"
           + """
              and held.recoveries < :redrives
-             and (held.redriven_at is null or held.redriven_at < current_timestamp - interval '5' second)
              and not exists (select 1
                                from held_message other
                               where other.consumer_group = known.consumer_group
                                 and other.topic = known.topic and other.message_group = known.name
                                 and other.status = 'held' and other.why = 'conflict')
+          """;
+
+  private static final String RECOVERABLE =
+      SELECT
+          + PARKED_HEADS
+          + " and "
+          + MAY_RECOVER
+          + """
+             and (held.redriven_at is null or held.redriven_at < current_timestamp - interval '5' second)
           """
           + NOT_REQUESTED
           + " order by held.recoveries, held.held_at desc fetch first 1000 rows only";
+
+  private static final String CANDIDATES =
+      "select known.consumer_group, known.topic, known.name, case when "
+          + MAY_RECOVER
+          + " then true else false end as is_recovery\n"
+          + PARKED_HEADS
+          + " and ("
+          + IS_TEMPORARY
+          + " or ("
+          + MAY_RECOVER
+          + ")) and not"
+          + HAS_OPERATORS_REQUEST;
 
   private static final String REJECTED =
       PARKED_HEADS
@@ -174,6 +225,13 @@ public final class RedriveSchedule {
           + ELIGIBLE
           + " and coalesce(held.redrives, 0) < :redrives group by coalesce(held.redrives, 0)";
 
+  /**
+   * A group that workers may redrive by themselves. Immutable.
+   *
+   * @param isRecovery whether that needs no {@code --redrive-after}
+   */
+  public record Candidate(@Nested GroupKey key, boolean isRecovery) {}
+
   private record Wait(int redrives, Instant now, Instant since) {}
 
   private final MessageGroups groups = new MessageGroups();
@@ -206,6 +264,23 @@ public final class RedriveSchedule {
    */
   public List<BlockedGroup> recoverable(Handle handle, String consumerGroup, int maxRecoveries) {
     return list(query(handle, RECOVERABLE, consumerGroup, maxRecoveries));
+  }
+
+  /**
+   * Streams the groups that workers may redrive now or later. PostgreSQL fetches rows in chunks
+   * only inside a transaction.
+   */
+  public void forEachCandidate(Handle handle, String consumerGroup, Consumer<Candidate> reader) {
+    Query query = query(handle, CANDIDATES, consumerGroup, MAX_RECOVERIES);
+    Rows.of(query.setFetchSize(GroupHeads.FETCH_SIZE), Candidate.class).forEach(reader);
+  }
+
+  /** Returns whether {@link #IS_LEFT_TO_OPERATOR} matches a parked group. */
+  public boolean isLeftToOperator(Handle handle, GroupKey key) {
+    return Columns.bindGroup(handle.createQuery(ONE_LEFT_TO_OPERATOR), key)
+        .mapTo(Integer.class)
+        .findOne()
+        .isPresent();
   }
 
   /** Returns the types of the messages that block a group after the given rejection. */

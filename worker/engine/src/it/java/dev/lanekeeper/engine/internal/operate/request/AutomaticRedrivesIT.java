@@ -19,6 +19,8 @@ import dev.lanekeeper.core.config.OnExhausted;
 import dev.lanekeeper.core.config.OnUnknownEffect;
 import dev.lanekeeper.core.consumer.WorkerSettings;
 import dev.lanekeeper.core.store.group.FirstSequence;
+import dev.lanekeeper.engine.internal.operate.BlockedGroups;
+import dev.lanekeeper.engine.internal.operate.Operator;
 import dev.lanekeeper.testing.EachDatabase;
 import dev.lanekeeper.testing.ProcessingFixture;
 import dev.lanekeeper.testing.RequestWorker;
@@ -31,6 +33,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.BooleanSupplier;
+import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -270,6 +273,73 @@ class AutomaticRedrivesIT {
     logger.detachAppender(log);
     assertThat(fixture.query("select message_group from operator_action")).containsExactly("B");
     assertThat(log.list).anyMatch(line -> line.getFormattedMessage().contains("[A] left out"));
+  }
+
+  @Test
+  void stoppedRequestKeepsItsGroupParkedAlsoAfterAWeek() {
+    park("A");
+    park("B");
+    stop(storeRedrive(fixture, "A"));
+    fixture.handlerSucceeds();
+    timePasses();
+    fixture.execute("update operator_request set created_at = timestamp '2021-01-01 00:00:00'");
+
+    fixture.database().jdbi().useTransaction(new RequestRows(CONSUMER_GROUP)::deleteExpired);
+    run(first);
+    assertThat(fixture.query("select message_group from effect_log")).containsExactly("B");
+
+    fixture.redrive("A");
+    fixture.database().jdbi().useTransaction(new RequestRows(CONSUMER_GROUP)::deleteExpired);
+    assertThat(fixture.query("select id from operator_request")).isEmpty();
+  }
+
+  @Test
+  void stoppedRequestDoesNotCoverALaterParking() {
+    park("A");
+    stop(storeRedrive(fixture, "A"));
+    fixture.handlerSucceeds();
+    fixture.redrive("A");
+    fixture.handlerFails();
+    fixture.processWithRetries(sequenced("A", 2));
+    fixture.handlerSucceeds();
+    timePasses();
+    fixture.execute("update operator_request set created_at = timestamp '2019-01-01 00:00:00'");
+
+    run(first);
+
+    assertThat(fixture.effects("A")).containsExactly("1", "2");
+  }
+
+  @Test
+  void automaticRedriveSkipsAGroupThatAnOperatorHasSelectedMeanwhile() {
+    park("A");
+    park("B");
+    storeRedrive(fixture, "A");
+    storeRedrive(fixture, "B");
+    fixture.execute("update operator_request set kind = 'automatic-redrive'");
+    stop(storeRedrive(fixture, "A"));
+    fixture.handlerSucceeds();
+
+    first.polling();
+
+    await().until(() -> fixture.query("select id from operator_request").size() == 1);
+    assertThat(fixture.query("select message_group from effect_log")).containsExactly("B");
+  }
+
+  /** Stores an operator's redrive of a parked group, and returns its id. */
+  static String storeRedrive(ProcessingFixture fixture, String group) {
+    Jdbi jdbi = fixture.database().jdbi();
+    RequestItem item =
+        RequestItem.of(new BlockedGroups(jdbi).parked(ProcessingFixture.key(group)).orElseThrow());
+    Request request =
+        Request.of(Request.Kind.REDRIVE, new Operator("ada", "fixed"), Request.Limits.NONE);
+    jdbi.useTransaction(
+        handle -> new RequestRows(CONSUMER_GROUP).insert(handle, request, List.of(item)));
+    return request.id();
+  }
+
+  private void stop(String request) {
+    new Requests(fixture.database(), CONSUMER_GROUP).stop(request);
   }
 
   private void park(String group) {

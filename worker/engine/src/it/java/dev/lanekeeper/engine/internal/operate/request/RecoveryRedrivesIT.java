@@ -4,6 +4,7 @@ import static dev.lanekeeper.testing.Messages.sequenced;
 import static dev.lanekeeper.testing.ProcessingFixture.CONSUMER_GROUP;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.api.EffectHandler;
 import dev.lanekeeper.api.IdempotencyKey;
@@ -33,6 +34,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -248,6 +250,79 @@ class RecoveryRedrivesIT {
     backdateRedrives();
     repeat(3, newWorker());
     assertThat(parked()).hasSize(RecoveryRedrives.CANARIES);
+  }
+
+  @Test
+  void successInAnOperatorsRedriveStartsNoRecovery() {
+    runBadRelease();
+    Runnable wave = newWorker();
+    repeat(3, wave);
+    fixture.handlerSucceeds();
+    backdateRedrives();
+
+    redriveInWorker("G0");
+    repeat(3, wave);
+    assertThat(parked()).hasSize(GROUPS - 1);
+
+    workers.get(0).receive(sequenced("new", 1)).join();
+    repeat(2, wave);
+    assertThat(parked()).isEmpty();
+  }
+
+  @Test
+  void successInAnOperatorsRedriveDoesNotReleaseTheLastRecoveries() {
+    runBadRelease();
+    Runnable wave = newWorker();
+    repeat(3, wave);
+    execute("update held_message set recoveries = 3 where recoveries is not null");
+    fixture.handlerSucceeds();
+    backdateRedrives();
+    now.addAndGet(Duration.ofHours(1).toNanos());
+
+    redriveInWorker("G0");
+    repeat(3, wave);
+
+    assertThat(parked()).hasSize(GROUPS - 1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "started, , 1",
+    "started, failed, 1",
+    "stopped, , 1",
+    "stopped, stopped, 1",
+    "stopped, failed, 1",
+    "canary-failed, , 1",
+    "unavailable, , 1",
+    "unavailable, unavailable, 0",
+    "done, failed, 0",
+    "withdrawn, , 0"
+  })
+  void groupOfAnUnfinishedRequestIsLeftToItsOperator(
+      String state, @Nullable String status, int staysParked) {
+    runBadRelease();
+    store("G0");
+    execute("update operator_request set state = '" + state + "'");
+    if (status != null) {
+      execute("update request_item set status = '" + status + "'");
+    }
+    fixture.handlerSucceeds();
+
+    repeat(3, newWorker());
+
+    assertThat(parked()).hasSize(staysParked).isSubsetOf("G0");
+  }
+
+  /** Stores an operator's redrive. */
+  private void store(String group) {
+    AutomaticRedrivesIT.storeRedrive(fixture, group);
+  }
+
+  private void redriveInWorker(String group) {
+    store(group);
+    RequestWorker worker = workers.get(0).polling();
+    await().until(() -> !parked().contains(group));
+    worker.awaitIdle();
   }
 
   /** Installs a handler that charges a customer, and then reads the body. */

@@ -15,8 +15,9 @@ import org.jdbi.v3.core.Handle;
 /**
  * Redrives the groups that were parked during a {@link FailureRun}, as after a bad release. The
  * worker first tries a few of them itself. If one continues, all workers take the others. If none
- * does, it tries again after growing delays, or as soon as its own run of failures ends. One thread
- * calls {@link #run} periodically.
+ * does, it tries again after growing delays, or as soon as a received message succeeds. A success
+ * in an operator's redrive starts nothing, because the operator has chosen the groups and the rate.
+ * One thread calls {@link #run} periodically.
  */
 public final class RecoveryRedrives {
   static final int CANARIES = 5;
@@ -35,6 +36,7 @@ public final class RecoveryRedrives {
   private Optional<RequestExecution> wave = Optional.empty();
   private boolean haveCanariesPassed;
   private boolean wasInDoubt;
+  private boolean wasHealthy = true;
   private long lastMarked;
   private int failedWaves;
   private long nextWaveAt;
@@ -64,15 +66,17 @@ public final class RecoveryRedrives {
       return;
     }
     boolean isInDoubt = failures.isInDoubt();
+    boolean isHealthy = !isInDoubt && !failures.wasClearedByRedrive();
     if (wave.filter(last -> !last.hasProcessed()).isPresent() || (isInDoubt && !wasInDoubt)) {
       backOff();
-    } else if (wave.isPresent() || (!isInDoubt && (wasInDoubt || marked > lastMarked))) {
+    } else if (wave.isPresent() || (isHealthy && (!wasHealthy || marked > lastMarked))) {
       haveCanariesPassed |= wave.isPresent();
       failedWaves = 0;
       nextWaveAt = nanoTime.getAsLong();
     }
     haveCanariesPassed &= marked > 0 && !isInDoubt;
     wasInDoubt = isInDoubt;
+    wasHealthy = isHealthy;
     lastMarked = marked;
     wave = Optional.empty();
     if (marked > 0 && nanoTime.getAsLong() - nextWaveAt >= 0) {
@@ -90,7 +94,9 @@ public final class RecoveryRedrives {
         schedule.recoverable(
             handle,
             consumerGroup,
-            wasInDoubt ? MAX_RECOVERIES_IN_DOUBT : RedriveSchedule.MAX_RECOVERIES);
+            wasHealthy || haveCanariesPassed
+                ? RedriveSchedule.MAX_RECOVERIES
+                : MAX_RECOVERIES_IN_DOUBT);
     haveCanariesPassed &= !groups.isEmpty();
     if (haveCanariesPassed || groups.size() <= CANARIES) {
       return groups;

@@ -59,6 +59,9 @@ final class RedriveAction implements ItemAction {
       }
     } else if (hasChanged(item)) {
       return finish(key, BlockedGroup.CHANGED_SINCE_SELECTION);
+    } else if (item.request().kind() == Request.Kind.AUTOMATIC_REDRIVE
+        && jdbi.withHandle(handle -> new RedriveSchedule().isLeftToOperator(handle, key))) {
+      return finish(key, "an operator has selected it meanwhile");
     } else {
       start(item);
     }

@@ -2,6 +2,7 @@ package dev.lanekeeper.engine.internal.operate.request;
 
 import dev.lanekeeper.common.jdbc.Rows;
 import dev.lanekeeper.core.message.ErrorText;
+import dev.lanekeeper.core.store.blocked.RedriveSchedule;
 import dev.lanekeeper.core.store.consumer.PendingWork;
 import java.util.List;
 import java.util.Optional;
@@ -77,6 +78,17 @@ record RequestRows(String consumerGroup) {
          and not (
       """
           + PendingWork.IS_OPEN_REQUEST
+          + """
+             )
+             and not exists (select 1
+                               from request_item item
+                               join message_group known
+                                 on known.topic = item.topic and known.name = item.message_group
+                              where item.request_id = request.id
+                                and known.consumer_group = :consumer_group
+                                and known.state = 'parked' and
+          """
+          + RedriveSchedule.IS_LEFT_TO_OPERATOR
           + ") fetch first 5 rows only";
   private static final String DELETE_ITEMS = "delete from request_item where request_id = :id";
   private static final String DELETE = "delete from operator_request where id = :id";
@@ -157,7 +169,10 @@ record RequestRows(String consumerGroup) {
     endUnowned(handle, id, RequestProgress.State.STOPPED);
   }
 
-  /** Deletes a few requests that have ended and are more than a week old. */
+  /**
+   * Deletes a few requests that have ended and are more than a week old. Keeps those that still
+   * prevent the automatic redrive of a group.
+   */
   void deleteExpired(Handle handle) {
     query(handle, EXPIRED).mapTo(String.class).list().forEach(id -> delete(handle, id));
   }
