@@ -37,7 +37,10 @@ public interface Operations {
   /** Pauses a message group, so that its new messages are held. */
   void pauseGroup(String messageGroup);
 
-  /** Resumes a paused message group, beginning with its held messages. */
+  /**
+   * Resumes a paused message group, beginning with its held messages. If the first of them was
+   * given up, the group is parked again, and needs a redrive.
+   */
   void resumeGroup(String messageGroup);
 
   /**

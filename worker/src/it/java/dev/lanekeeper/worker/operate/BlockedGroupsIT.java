@@ -178,7 +178,7 @@ class BlockedGroupsIT {
   }
 
   @Test
-  void pausedGroupsAreTriedAgainByTheWorkersWhenTheyAreResumed() {
+  void pausedGroupsAreRedrivenOnlyAfterTheyAreResumed() {
     reject("A", "no currency");
     fixture.process(sequenced("A", 2));
 
@@ -194,7 +194,8 @@ class BlockedGroupsIT {
 
     fixture.handlerSucceeds();
     new GroupOperations(fixture.database().jdbi()).execute(key("A"), StateAction.RESUME, OPERATOR);
-    fixture.drain("A");
+    assertThat(fixture.drain("A")).isEmpty();
+    fixture.redrive("A");
     assertThat(fixture.effects("A")).containsExactly("1", "2");
   }
 

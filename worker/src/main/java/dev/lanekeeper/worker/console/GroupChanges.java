@@ -43,8 +43,8 @@ final class GroupChanges {
   }
 
   private String resume(Form form) {
-    groups.execute(form.group(), StateAction.RESUME, form.operator());
-    return form.group().name() + " continues. The workers process its held messages in order.";
+    String state = groups.execute(form.group(), StateAction.RESUME, form.operator());
+    return form.group().name() + StateAction.describeResume(state) + ".";
   }
 
   private String skipHead(Form form) {

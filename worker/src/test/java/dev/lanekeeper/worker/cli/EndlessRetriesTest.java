@@ -267,8 +267,8 @@ class EndlessRetriesTest {
   @Test
   void resumedMessageShowsItsNewestErrorAndKeepsTheOneThatParkedIt() {
     parkB("no currency");
-    run("groups", "pause", "B", "--reason=test");
-    run("groups", "resume", "B");
+    // Version 1.2.0 leaves this row when it resumes a group that was parked before its pause.
+    fixture.execute("update message_group set state = 'waiting', reason = null where name = 'B'");
     fixture.handlerDoes(EndlessRetriesTest::serviceIsDown);
 
     RetriedMessage.held(fixture.processing(), "B").fails(6);

@@ -20,6 +20,6 @@ final class ResumeGroup extends MessageGroupCommand {
     return execute(
         StateAction.RESUME,
         operator.operator(),
-        (key, _) -> key + " continues; the workers process its held messages in order");
+        (key, state) -> key + StateAction.describeResume(state));
   }
 }
